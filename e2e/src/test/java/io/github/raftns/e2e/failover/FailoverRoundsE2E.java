@@ -42,6 +42,7 @@ final class FailoverRoundsE2E {
         MASTER_KILLED,
         MASTER_PAUSED,
         SLAVE_KILLED,
+        SLAVE_PAUSED_UNTIL_MASTER_DIES,
         ALL_BROKERS_KILLED,
         MASTER_AND_LEADER_KILLED,
         MASTER_AND_LEADER_PAUSED,
@@ -100,6 +101,7 @@ final class FailoverRoundsE2E {
         RaftnsCluster cluster = traffic.cluster();
         FailoverStatus before = group.awaitInSync();
         StockBroker master = group.masterIn(before);
+        StockBroker slave = group.brokers().get(group.brokers().get(0) == master ? 1 : 0);
         RestartableProcess leader = cluster.awaitLeader(PATIENCE).process();
         switch (fault) {
             case MASTER_KILLED -> master.process().kill();
@@ -110,12 +112,10 @@ final class FailoverRoundsE2E {
                 master.process().kill();
             }
             case SLAVE_KILLED -> {
-                group.brokers()
-                        .get(group.brokers().get(0) == master ? 1 : 0)
-                        .process()
-                        .kill();
+                slave.process().kill();
                 group.awaitStatus("a smaller set", now -> now.getSyncStateSetEpoch() > before.getSyncStateSetEpoch());
             }
+            case SLAVE_PAUSED_UNTIL_MASTER_DIES -> loseMasterOfLaggingSlave(traffic, before, slave);
             case ALL_BROKERS_KILLED -> {
                 master.process().kill();
                 for (StockBroker broker : group.brokers()) {
@@ -146,5 +146,20 @@ final class FailoverRoundsE2E {
         for (RestartableProcess process : processes) {
             process.resume();
         }
+    }
+
+    private static void loseMasterOfLaggingSlave(GroupTraffic traffic, FailoverStatus before, StockBroker slave)
+            throws InterruptedException {
+        ControlledGroup group = traffic.group();
+        RestartableProcess master = group.masterIn(before).process();
+        slave.process().pause();
+        group.awaitStatus("a smaller set", now -> now.getSyncStateSetEpoch() > before.getSyncStateSetEpoch());
+        traffic.awaitSends();
+        master.kill();
+        slave.process().resume();
+        master.restart();
+        traffic.awaitSends();
+
+        assertThat(group.masterIn(group.awaitInSync())).isNotSameAs(slave);
     }
 }
