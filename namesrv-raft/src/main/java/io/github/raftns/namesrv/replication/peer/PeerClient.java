@@ -3,6 +3,7 @@ package io.github.raftns.namesrv.replication.peer;
 import com.alipay.remoting.Connection;
 import com.alipay.remoting.ConnectionPool;
 import com.alipay.remoting.DefaultConnectionManager;
+import com.alipay.remoting.LifeCycleException;
 import com.alipay.remoting.util.FutureTaskUtil;
 import com.alipay.sofa.jraft.ReplicatorGroup;
 import com.alipay.sofa.jraft.error.InvokeTimeoutException;
@@ -76,7 +77,11 @@ final class PeerClient implements RpcClient {
     private Optional<Endpoint> connection(Endpoint peer, boolean dial) {
         return address(peer).flatMap(resolver::now).filter(socket -> {
             forgetDeadPool(socket);
-            return !isDialling(socket) && bolt.checkConnection(socket, dial);
+            try {
+                return !isDialling(socket) && bolt.checkConnection(socket, dial);
+            } catch (LifeCycleException shutDown) {
+                return false;
+            }
         });
     }
 
@@ -101,7 +106,7 @@ final class PeerClient implements RpcClient {
             }
         } catch (InterruptedException closing) {
             Thread.currentThread().interrupt();
-        } catch (com.alipay.remoting.exception.RemotingException unreachable) {
+        } catch (com.alipay.remoting.exception.RemotingException | LifeCycleException unreachable) {
             LOG.debug("no connection to {}", peer, unreachable);
         }
         return checkConnection(peer);

@@ -60,7 +60,9 @@ class PeerClientIT {
 
     @AfterEach
     void close() throws IOException {
-        client.shutdown();
+        if (bolt.isStarted()) {
+            client.shutdown();
+        }
         resolver.close();
         listening.close();
     }
@@ -78,6 +80,13 @@ class PeerClientIT {
         }
 
         awaitConnection();
+    }
+
+    @Test
+    void aDialThatMeetsTheShutdownFindsNoConnection() {
+        client.shutdown();
+
+        assertThat(client.dial(peer, TIMEOUT)).isFalse();
     }
 
     @Test
