@@ -89,7 +89,11 @@ final class StartupGate {
                     parts.memberState.markCaughtUp();
                     stockItems.ifPresent(this::warnUnlessImported);
                     waitingFor.set("warming up");
-                });
+                })
+                // A node that has served must be able to serve its state again after a restart without a leader.
+                .thenRunAsync(
+                        () -> parts.leaderContactFile.write(parts.time.millis()),
+                        task -> parts.diskTime.after(Duration.ZERO, task));
         port.openAfter(upToDate.runAfterBoth(warm, () -> {}), "caught up with the leader");
         return staleCheck;
     }

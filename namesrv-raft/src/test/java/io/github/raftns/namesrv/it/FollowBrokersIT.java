@@ -10,7 +10,6 @@ import io.github.raftns.testkit.FreePorts;
 import io.github.raftns.testkit.Group;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Map;
@@ -99,8 +98,9 @@ class FollowBrokersIT {
     @Test
     @Tag(Group.SLOW)
     void aRestartServesTheCommittedStateHoweverOldAndASlaveLearnsItsMaster() throws IOException {
-        Path contact = cluster.dataDirectory(1).resolve("leader-contact"); // a node that never had a leader waits
-        Cluster.await(Cluster.PATIENCE).until(() -> Files.exists(contact));
+        assertThat(cluster.dataDirectory(1).resolve("leader-contact"))
+                .as("written before a node serves")
+                .exists();
         registered(broker("old").holds("orders"));
         loseQuorum();
         registered(broker("fresh").holds("orders"));
