@@ -43,6 +43,7 @@ final class BrokersCommand implements Callable<Integer> {
             BrokerTable brokers =
                     BrokerSkippedTopics.merge(answer.value(), nodes.askAll(others, NodeConnection::brokers));
             long now = nodes.wallMillis();
+            ProvisionalNote.print(ns, survey);
             if (survey.leader()
                     .filter(leader -> leader.address().equals(answer.address()))
                     .isEmpty()) {

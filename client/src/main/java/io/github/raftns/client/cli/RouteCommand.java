@@ -1,6 +1,7 @@
 package io.github.raftns.client.cli;
 
 import com.fasterxml.jackson.core.JsonGenerator;
+import io.github.raftns.client.node.NodeConnection;
 import io.github.raftns.rpc.codec.BodyException;
 import io.github.raftns.rpc.codec.RouteBody;
 import io.github.raftns.rpc.message.RouteGroup;
@@ -10,6 +11,7 @@ import io.github.raftns.rpc.model.BrokerName;
 import io.github.raftns.rpc.model.EncodedBody;
 import io.github.raftns.rpc.model.HostPort;
 import io.github.raftns.rpc.model.ShellText;
+import io.github.raftns.rpc.wire.NodeStatus;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -58,6 +60,10 @@ final class RouteCommand implements Callable<Integer> {
         Answer<Optional<EncodedBody>> answer;
         try (Nodes nodes = ns.connect()) {
             answer = FirstAnswer.of(ns, nodes, ns.addresses(), node -> node.route(topic));
+            Answer<NodeStatus> status = nodes.ask(answer.address(), NodeConnection::status);
+            if (status.given()) {
+                ProvisionalNote.print(ns, answer.address(), status.value());
+            }
         }
         EncodedBody body = answer.value()
                 .orElseThrow(
@@ -81,6 +87,7 @@ final class RouteCommand implements Callable<Integer> {
         List<String> silent = new ArrayList<>();
         survey.absent().forEach(node -> silent.add(node.name() + ": " + node.problem()));
         survey.nonMemberNotes().forEach(ns::note);
+        ProvisionalNote.print(ns, survey);
         Map<Optional<EncodedBody>, List<HostPort>> groups = new LinkedHashMap<>();
         for (Answer<Optional<EncodedBody>> answer : answers) {
             if (answer.given()) {

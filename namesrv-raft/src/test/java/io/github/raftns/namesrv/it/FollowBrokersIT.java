@@ -58,6 +58,8 @@ class FollowBrokersIT {
         assertThatThrownBy(() -> route("unknown")).hasCauseInstanceOf(RpcException.class);
         assertThat(cluster.applied(1)).isEqualTo(applied);
         assertThat(operator.fail("status")).contains("routes are provisional");
+        assertThat(operator.run("route", "orders")).contains("this is the committed state");
+        assertThat(operator.run("brokers")).contains("this is the committed state");
         assertThat(CommandLine.nsInThisJvm(operator.arguments("explain", "new")).output())
                 .contains("This route is provisional");
         try (NameServerClient client = NameServerClient.connect(cluster.addresses())) {
