@@ -188,7 +188,8 @@ public final class FailoverService implements FailoverRequests, FailoverPeers.Ha
     private CompletionStage<FailoverReply> asLeader(FailoverRequest request, String requester) {
         return ports.leadership().current().isLeader()
                 ? leader.handle(request, requester)
-                : CompletableFuture.completedStage(unavailable("the cluster has no leader now; try again"));
+                : CompletableFuture.completedStage(
+                        unavailable("the cluster has no leader now; 'ns status' shows which nodes are missing"));
     }
 
     /** Never repeats a request: a second election would give a running master a new epoch. */
