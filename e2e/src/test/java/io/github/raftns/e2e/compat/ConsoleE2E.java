@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.github.raftns.bench.load.BrokerTable;
+import io.github.raftns.bench.scenario.LiveBrokers;
 import io.github.raftns.client.NameServerClient;
 import io.github.raftns.client.registration.BrokerProfile;
 import io.github.raftns.e2e.Browser;
@@ -16,7 +17,6 @@ import io.github.raftns.lab.process.RestartableProcess;
 import io.github.raftns.lab.process.TestJvm;
 import io.github.raftns.lab.traffic.RawClient;
 import io.github.raftns.lab.traffic.SimulatedBrokers;
-import io.github.raftns.rpc.message.OutgoingRequest;
 import io.github.raftns.rpc.message.RequestCode;
 import io.github.raftns.rpc.model.BrokerAddress;
 import io.github.raftns.rpc.model.BrokerId;
@@ -35,6 +35,7 @@ import java.net.Socket;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.AutoClose;
@@ -60,6 +61,9 @@ final class ConsoleE2E {
     private RaftnsCluster cluster;
     private NameServerClient client;
     private int brokers;
+
+    @AutoClose
+    private LiveBrokers connected;
 
     @BeforeEach
     void openBrowser() throws IOException, InterruptedException {
@@ -325,12 +329,10 @@ final class ConsoleE2E {
     void aLargeTableIsSearchedOnTheServer() throws Exception {
         startCluster(1);
         RaftnsNode node = cluster.nodes().get(0);
-        for (int number = 0; number < 300; number++) {
-            // Each topic is on three brokers.
-            OutgoingRequest table =
-                    BrokerTable.of(number, "team" + number / 3, 1_000).registration();
-            ask(node, table.code(), table.extFields(), table.body().toByteArray());
-        }
+        List<BrokerTable> tables = IntStream.range(0, 300)
+                .mapToObj(number -> BrokerTable.of(number, "team" + number / 3, 1_000))
+                .toList();
+        connected = LiveBrokers.register(node.address(), tables);
         open(node, "#brokers");
         browser.awaitText("#broker-list footer", "50 of 300 brokers");
         browser.click("#broker-list footer a");
