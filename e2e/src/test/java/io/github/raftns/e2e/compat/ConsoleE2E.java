@@ -62,7 +62,6 @@ final class ConsoleE2E {
     private NameServerClient client;
     private int brokers;
 
-    @AutoClose
     private LiveBrokers connected;
 
     @BeforeEach
@@ -74,6 +73,9 @@ final class ConsoleE2E {
     void closeBrowserAndClient() throws IOException, InterruptedException {
         if (client != null) {
             client.close();
+        }
+        if (connected != null) {
+            connected.close();
         }
         try (Browser closing = browser) {
             if (closing != null) {
@@ -329,6 +331,7 @@ final class ConsoleE2E {
     void aLargeTableIsSearchedOnTheServer() throws Exception {
         startCluster(1);
         RaftnsNode node = cluster.nodes().get(0);
+        // Each topic is on three brokers.
         List<BrokerTable> tables = IntStream.range(0, 300)
                 .mapToObj(number -> BrokerTable.of(number, "team" + number / 3, 1_000))
                 .toList();
