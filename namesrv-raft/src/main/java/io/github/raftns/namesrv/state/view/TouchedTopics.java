@@ -94,6 +94,7 @@ public final class TouchedTopics implements RouteChange.Visitor {
             return oneShown == otherShown;
         }
         return one.address().equals(other.address())
+                && one.cluster().equals(other.cluster())
                 && one.actingMaster() == other.actingMaster()
                 && Objects.equals(one.zone(), other.zone())
                 && one.filterServers().equals(other.filterServers());

@@ -75,6 +75,15 @@ class TouchedTopicsTest {
     }
 
     @Example
+    void anotherClusterOfAMemberTouchesTheTopicsOfItsGroup() {
+        publish(List.of(Rows.group("b"), Rows.member("b", 0, "a:1").put(), Rows.topic("b", "T")));
+
+        assertThat(touched(Rows.member("b", 0, "a:1").cluster("OTHER").put()))
+                .extracting(Object::toString)
+                .containsExactly("T");
+    }
+
+    @Example
     void anotherAddressTouchesAllTopicsOfTheGroupAndNoOther() {
         publish(List.of(
                 Rows.group("b"),
