@@ -43,7 +43,7 @@ final class AdoptionRules {
     static Optional<GroupChange> due(GroupFacts facts) {
         FailoverGroup row = facts.row();
         if (!row.isHeld()) {
-            return whyNotOurs(facts)
+            return whyMasterIsForeign(facts)
                     .map(why -> new GroupChange(EventKind.GROUP_HELD, row.held(why, facts.nowMillis())));
         }
         // Without known roles there may be replicas that nobody has heard, and one of them may be the real master.
@@ -54,7 +54,7 @@ final class AdoptionRules {
                 .map(master -> adoptRunning(facts, master, "all its brokers agreed on it"));
     }
 
-    private static Optional<String> whyNotOurs(GroupFacts facts) {
+    private static Optional<String> whyMasterIsForeign(GroupFacts facts) {
         if (facts.registeredEpoch() > facts.row().roles().masterEpoch()) {
             return Optional.of("a broker has the epoch " + facts.registeredEpoch() + " from another controller");
         }

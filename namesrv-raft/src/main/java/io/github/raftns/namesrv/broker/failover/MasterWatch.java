@@ -23,7 +23,7 @@ final class MasterWatch {
     private static final Logger LOG = LoggerFactory.getLogger(MasterWatch.class);
 
     /** After this much silence of a master, the other members are asked for its heartbeats. */
-    private static final long DOUBT_AFTER_MILLIS = 1_500;
+    private static final long SUSPECT_AFTER_MILLIS = 1_500;
 
     private final FailoverService.Ports ports;
     private final FailoverLeader leader;
@@ -47,13 +47,13 @@ final class MasterWatch {
                 .failoverGroups()
                 .map(row -> leader.facts(row.name()))
                 .toList();
-        List<BrokerName> doubtful = groups.stream()
-                .filter(MasterWatch::isInDoubt)
+        List<BrokerName> suspects = groups.stream()
+                .filter(MasterWatch::isSuspect)
                 .map(facts -> facts.row().name())
                 .toList();
-        if (!asking && !doubtful.isEmpty()) {
+        if (!asking && !suspects.isEmpty()) {
             asking = true;
-            leader.askMembers(doubtful).whenCompleteAsync((asked, fault) -> asking = false, ports::execute);
+            leader.askMembers(suspects).whenCompleteAsync((asked, fault) -> asking = false, ports::execute);
         }
         for (GroupFacts facts : groups) {
             BrokerName name = facts.row().name();
@@ -75,10 +75,10 @@ final class MasterWatch {
         }
     }
 
-    private static boolean isInDoubt(GroupFacts facts) {
+    private static boolean isSuspect(GroupFacts facts) {
         return facts.row().isHeld()
                 || facts.contact(facts.row().roles().master())
-                        .filter(master -> !master.disconnected() && master.ageMillis() < DOUBT_AFTER_MILLIS)
+                        .filter(master -> !master.disconnected() && master.ageMillis() < SUSPECT_AFTER_MILLIS)
                         .isEmpty();
     }
 

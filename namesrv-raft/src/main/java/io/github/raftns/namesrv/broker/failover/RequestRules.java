@@ -135,8 +135,7 @@ final class RequestRules {
             return result.withCode(ControllerCode.NOT_LEADER, AdoptionRules.whyHeld(change.next()));
         }
         // A master registers after a restart. Given its old epoch, it would make its slaves delete that epoch's
-        // messages.
-        // Told of no master, it asks for an election.
+        // messages. Told of no master, it asks for an election.
         return id == row.roles().master() ? result.namingNoMaster() : result;
     }
 

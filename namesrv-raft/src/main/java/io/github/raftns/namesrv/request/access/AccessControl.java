@@ -19,6 +19,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.Function;
+import java.util.function.Supplier;
 
 /**
  * Applies the present policy to requests according to its mode, and reports what is or would be refused. It also signs
@@ -88,35 +90,42 @@ public final class AccessControl {
         if (code == RequestCode.ADMINISTER_CLUSTER) {
             return decideClusterCommand(proofOf(call));
         }
-        if (present.policy().mode() == AccessMode.OFF) {
-            return Decision.UNCHECKED;
-        }
-        Decision decision =
-                present.decide(proofOf(call), neededFor(call), scope -> scope.excess(call.request(), registered));
-        return decision.refusal().isEmpty()
-                ? decision
-                : refuseOrAudit(
+        return present.policy().mode() == AccessMode.OFF
+                ? Decision.UNCHECKED
+                : decide(
                         present,
-                        decision,
-                        call.peer().host(),
-                        call.request() instanceof UnsupportedRequest ? "an unknown request" : RequestText.of(code));
+                        call,
+                        neededFor(call),
+                        scope -> scope.excess(call.request(), registered),
+                        () -> call.request() instanceof UnsupportedRequest
+                                ? "an unknown request"
+                                : RequestText.of(code));
     }
 
     /** Decides on a request to the controller port, which names this cluster and broker, or else empty texts. */
     public Decision decideAtController(
             Call call, Privilege needed, String cluster, String broker, BrokerScope.Registered registered) {
         PolicyRules present = rules;
-        if (present.policy().mode() == AccessMode.OFF) {
-            return Decision.UNCHECKED;
-        }
-        Decision decision = present.decide(proofOf(call), needed, scope -> scope.excess(cluster, broker, registered));
+        return present.policy().mode() == AccessMode.OFF
+                ? Decision.UNCHECKED
+                : decide(
+                        present,
+                        call,
+                        needed,
+                        scope -> scope.excess(cluster, broker, registered),
+                        () -> RequestText.of(call.header().code()));
+    }
+
+    private Decision decide(
+            PolicyRules present,
+            Call call,
+            Privilege needed,
+            Function<BrokerScope, Optional<String>> excess,
+            Supplier<String> requestName) {
+        Decision decision = present.decide(proofOf(call), needed, excess);
         return decision.refusal().isEmpty()
                 ? decision
-                : refuseOrAudit(
-                        present,
-                        decision,
-                        call.peer().host(),
-                        RequestText.of(call.header().code()));
+                : refuseOrAudit(present, decision, call.peer().host(), requestName.get());
     }
 
     private static Privilege neededFor(Call call) {

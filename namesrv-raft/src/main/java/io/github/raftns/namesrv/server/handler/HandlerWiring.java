@@ -78,7 +78,7 @@ public final class HandlerWiring {
                 node.access(),
                 wiring.contexts,
                 failover,
-                wiring.handlers().config());
+                new ConfigHandler(node.configuration(), wiring.adminWrites));
     }
 
     private RequestRouter router() {

@@ -80,35 +80,27 @@ public record MemberRecord(
 
     /** @param changed null to lift it */
     public MemberRecord withFence(Fence changed) {
-        return new MemberRecord(
-                key,
-                cluster,
-                address,
-                epoch,
-                dataVersion,
-                haServerAddress,
-                heartbeatTimeoutMillis,
-                actingMaster,
-                zone,
-                filterServers,
-                registeredAtMillis,
-                changed);
+        return with(dataVersion, changed);
     }
 
     public MemberRecord withoutDataVersion() {
+        return with(DataVersion.INITIAL, fence);
+    }
+
+    private MemberRecord with(DataVersion newVersion, Fence newFence) {
         return new MemberRecord(
                 key,
                 cluster,
                 address,
                 epoch,
-                DataVersion.INITIAL,
+                newVersion,
                 haServerAddress,
                 heartbeatTimeoutMillis,
                 actingMaster,
                 zone,
                 filterServers,
                 registeredAtMillis,
-                fence);
+                newFence);
     }
 
     public BrokerIdentity identity() {
