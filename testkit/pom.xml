@@ -10,8 +10,14 @@
   <name>raftns testkit</name>
   <description>Free ports, hand-written frames and captured logs, shared by the tests of every module and by the lab</description>
 
-  <!-- Only CapturedLog needs these, and the modules whose tests use it have them. -->
+  <!-- Only CapturedLog and FixedSeed need these, and the modules whose tests use those have them. -->
   <dependencies>
+    <dependency>
+      <groupId>net.jqwik</groupId>
+      <artifactId>jqwik-api</artifactId>
+      <version>${jqwik.version}</version>
+      <scope>provided</scope>
+    </dependency>
     <dependency>
       <groupId>org.slf4j</groupId>
       <artifactId>slf4j-api</artifactId>
