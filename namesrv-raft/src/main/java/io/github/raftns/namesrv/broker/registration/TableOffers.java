@@ -78,12 +78,14 @@ public final class TableOffers {
 
     /**
      * Returns whether the leader's answer can spare this node the table of a registered broker. A new connection may be
-     * a new process, a table that has queued here is long past on the leader, and only parsed tables end skipped topics.
+     * a new process, a table that has queued here is long past on the leader, one that has failed here is a mere repeat
+     * there, and only parsed tables end skipped topics.
      */
     private boolean isWorthOffering(PendingRegistration pending, MemberRecord member) {
         return !pending.needsConfirmation()
                 && !pending.arrival().newConnection()
                 && !pending.entry().waited()
+                && pending.reconciler().hasRecorded(pending.number() - 1)
                 && !pending.reconciler().lastTableOmittedTopics()
                 && !mustCompareHere(ports.views().view(), pending.broker())
                 && ports.skippedTopics().of(member).isEmpty();

@@ -229,6 +229,19 @@ class TableOffersTest {
         assertThat(follower.forwarder.forwarded().get(2).intent()).isInstanceOf(ControllerRequest.Register.class);
     }
 
+    @Test
+    void aTableThatHasFailedHereIsNotOfferedAgainSinceTheLeaderTakesItForARepeat() {
+        registerWithBoth();
+        RecordedCall failed = follower.register(BROKER.versioned(2));
+        answerOffer(CompletableFuture.completedFuture(new Outcome.Overloaded("forwarded requests")));
+        follower.forwarder.forwarded().get(last()).word().complete(new Outcome.Overloaded("forwarded requests"));
+        assertThat(failed.answer().code()).isEqualTo(ResponseCode.SYSTEM_BUSY);
+
+        follower.register(BROKER.versioned(2));
+
+        assertThat(follower.forwarder.forwarded().get(last()).intent()).isInstanceOf(ControllerRequest.Register.class);
+    }
+
     private void registerWithBoth() {
         RecordedCall call = follower.register(BROKER);
         CompletableFuture<Outcome> outcome = deliverOffer();
