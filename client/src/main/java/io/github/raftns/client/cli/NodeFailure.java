@@ -29,7 +29,8 @@ record NodeFailure(String address, CallFailed.Kind kind, String problem) {
         if (!sent.isEmpty() && sent.stream().allMatch(NodeFailure::refused)) {
             return new CliFailure(sent.get(0).asRefusal());
         }
-        return new CliFailure("no node answers: "
+        boolean someAnswered = sent.stream().anyMatch(failure -> failure.kind() != CallFailed.Kind.NO_ANSWER);
+        return new CliFailure((someAnswered ? "no node can serve this: " : "no node answers: ")
                 + failures.stream().map(NodeFailure::toString).collect(Collectors.joining("; "))
                 + (sent.isEmpty() ? "" : ifExecuted));
     }

@@ -264,13 +264,13 @@ class NsCompareIT {
     }
 
     @Test
-    void whereNoNodeAnswersItCannotTell() {
+    void whereEveryNodeAnswersWithAnErrorItCannotTell() {
         cluster.all().forEach(node -> node.broken = true);
 
         Ns ns = compare();
 
         assertThat(ns.code()).isEqualTo(2);
-        assertThat(ns.err()).startsWith("ns: no node answers: ");
+        assertThat(ns.err()).startsWith("ns: no node can serve this: ");
         assertThat(ns.out()).isEmpty();
     }
 

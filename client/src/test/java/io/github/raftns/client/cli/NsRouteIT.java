@@ -103,6 +103,18 @@ class NsRouteIT {
     }
 
     @Test
+    void aNodeThatAnswersWithAnErrorIsNotCalledSilent() {
+        cluster.node(1).close();
+        cluster.node(2).close();
+        cluster.node(3).broken = true;
+
+        Ns ns = Ns.ask(cluster.all(), "route", "T");
+
+        assertThat(ns.code()).isEqualTo(1);
+        assertThat(ns.err()).startsWith("ns: no node can serve this: ").contains("disk on fire");
+    }
+
+    @Test
     void allSaysThatTheBytesAreIdentical() {
         Ns ns = Ns.ask(cluster.all(), "route", "T", "--all");
 
