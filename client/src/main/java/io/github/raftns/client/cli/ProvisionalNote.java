@@ -5,7 +5,6 @@ import io.github.raftns.rpc.wire.NodeStatus;
 
 /** Tells the operator when stock clients get other routes from a node than the committed ones that a command shows. */
 final class ProvisionalNote {
-    private static final String TROUBLE = "routes are provisional";
 
     private ProvisionalNote() {}
 
@@ -14,7 +13,7 @@ final class ProvisionalNote {
     }
 
     static void print(NsMain ns, HostPort address, NodeStatus status) {
-        if (status.getTroublesList().stream().anyMatch(trouble -> trouble.startsWith(TROUBLE))) {
+        if (status.getProvisionalRoutes()) {
             ns.note("this is the committed state; stock clients of " + address
                     + " get provisional routes, which 'ns explain TOPIC' shows");
         }

@@ -441,6 +441,7 @@ final class NodeAssembly {
         }
         return new NodeCondition(
                 notReady.isEmpty() && health.live(),
+                hasProvisionalRoutes(),
                 troubles,
                 Stream.concat(memberState.status().warnings().stream(), security.warnings().stream())
                         .toList(),

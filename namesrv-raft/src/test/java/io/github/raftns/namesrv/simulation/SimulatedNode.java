@@ -341,7 +341,7 @@ final class SimulatedNode {
                         views,
                         leadership,
                         this::leaderAge,
-                        () -> new NodeCondition(true, List.of(), List.of(), NodeCondition.Security.NONE),
+                        () -> new NodeCondition(true, false, List.of(), List.of(), NodeCondition.Security.NONE),
                         AccessControl.off(),
                         (request, sender) -> {
                             throw new AssertionError("no cluster command is sent here");

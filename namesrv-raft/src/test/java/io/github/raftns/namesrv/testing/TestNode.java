@@ -81,7 +81,7 @@ public final class TestNode {
     public ClusterAdministration admin = (request, sender) -> {
         throw new AssertionError("no cluster command is expected");
     };
-    public NodeCondition condition = new NodeCondition(true, List.of(), List.of(), NodeCondition.Security.NONE);
+    public NodeCondition condition = new NodeCondition(true, false, List.of(), List.of(), NodeCondition.Security.NONE);
     public RuntimeException leaderAgeFault; // thrown once
     public Runnable beforeLeaderAge = () -> {}; // run once
 

@@ -6,10 +6,12 @@ import java.util.List;
  * Describes the health of this node.
  *
  * @param ready whether clients should be sent here: the node is ready, and nothing is stuck
+ * @param provisionalRoutes whether stock clients get provisional routes here, and not the committed ones
  * @param troubles what is wrong, one line each; empty when nothing is
  * @param warnings what the operator should look at although the node is well
  */
-public record NodeCondition(boolean ready, List<String> troubles, List<String> warnings, Security security) {
+public record NodeCondition(
+        boolean ready, boolean provisionalRoutes, List<String> troubles, List<String> warnings, Security security) {
     /**
      * Describes the node's security. Each text is empty if the node does not use the feature.
      *

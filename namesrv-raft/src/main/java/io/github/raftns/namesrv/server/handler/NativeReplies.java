@@ -87,6 +87,7 @@ final class NativeReplies {
                 .setProcessId(nodeInfo.processId())
                 .setVersion(nodeInfo.version())
                 .setReady(health.ready())
+                .setProvisionalRoutes(health.provisionalRoutes())
                 .addAllTroubles(health.troubles())
                 .addAllWarnings(health.warnings())
                 .setAccessMode(health.security().accessMode())

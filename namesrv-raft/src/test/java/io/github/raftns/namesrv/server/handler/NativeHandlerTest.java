@@ -326,7 +326,7 @@ class NativeHandlerTest {
     @Test
     void theStatusSaysWhatIsWrongAndWhetherClientsMayCome() throws InvalidProtocolBufferException {
         node.condition = new NodeCondition(
-                false, List.of("apply has been stuck for 7000 ms"), List.of(), NodeCondition.Security.NONE);
+                false, false, List.of("apply has been stuck for 7000 ms"), List.of(), NodeCondition.Security.NONE);
         NodeStatus status = ask(RequestCode.NODE_STATUS, NodeStatus.parser());
         assertThat(status.getReady()).isFalse();
         assertThat(status.getTroublesList()).containsExactly("apply has been stuck for 7000 ms");
