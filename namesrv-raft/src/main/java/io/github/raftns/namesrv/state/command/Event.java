@@ -40,7 +40,7 @@ public record Event(long sequence, LogIndex index, Origin origin, Change change)
      * @param former the registration that {@code member} replaced; null if there was none
      * @param topics those that were added, changed or removed
      * @param names the namespace and the key of an item, or {@code key=value} for each setting; of a failover
-     *     group, its master's id, address and epoch, the ids in sync, and all ids
+     *     group, its {@link Replicas}
      */
     public record Change(
             EventKind kind, List<BrokerName> brokers, Member member, Member former, Topics topics, List<String> names) {
@@ -49,6 +49,18 @@ public record Event(long sequence, LogIndex index, Origin origin, Change change)
             Objects.requireNonNull(topics, "topics");
             brokers = brokers.stream().toList();
             names = names.stream().toList();
+        }
+    }
+
+    /** Describes a failover group after a change. It is stored as the change's names, in this order. */
+    public record Replicas(String masterId, String masterAddress, String masterEpoch, String inSyncIds, String allIds) {
+        public static Replicas of(Change change) {
+            List<String> names = change.names();
+            return new Replicas(names.get(0), names.get(1), names.get(2), names.get(3), names.get(4));
+        }
+
+        public List<String> asNames() {
+            return List.of(masterId, masterAddress, masterEpoch, inSyncIds, allIds);
         }
     }
 

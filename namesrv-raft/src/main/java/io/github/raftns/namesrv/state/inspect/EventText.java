@@ -75,9 +75,10 @@ public final class EventText {
             case MASTER_ELECTED -> "Elected " + electedMaster(change) + " as the master of " + brokers + because + ".";
             case IN_SYNC_CHANGED ->
                 "The replicas of " + brokers + " that are in sync are "
-                        + change.names().get(3) + ".";
+                        + Event.Replicas.of(change).inSyncIds() + ".";
             case REPLICAS_CHANGED ->
-                "The replicas of " + brokers + " are " + change.names().get(4) + because + ".";
+                "The replicas of " + brokers + " are "
+                        + Event.Replicas.of(change).allIds() + because + ".";
             case GROUP_HELD -> "Elections for " + brokers + " are held" + because + ".";
             case GROUP_ADOPTED -> "Adopted " + brokers + " with the master " + electedMaster(change) + because + ".";
         };
@@ -93,8 +94,8 @@ public final class EventText {
     }
 
     private static String electedMaster(Event.Change change) {
-        List<String> facts = change.names();
-        return facts.get(1) + " (id " + facts.get(0) + ", epoch " + facts.get(2) + ")";
+        Event.Replicas replicas = Event.Replicas.of(change);
+        return replicas.masterAddress() + " (id " + replicas.masterId() + ", epoch " + replicas.masterEpoch() + ")";
     }
 
     private static String replaced(Event.Change change) {
@@ -105,7 +106,10 @@ public final class EventText {
         if (!former.address().equals(change.member().address())) {
             return " in place of " + former.address();
         }
-        return former.id().equals(change.member().id()) ? " as a new process" : " instead of id " + former.id();
+        if (former.id().equals(change.member().id())) {
+            return " as a new process";
+        }
+        return former.id().isMaster() ? " after being the master" : " after being slave " + former.id();
     }
 
     private static String lostTopics(Event.Change change) {

@@ -47,13 +47,14 @@ final class FailoverTable {
 
     static Event.Change event(ChangeFailoverGroup command) {
         FailoverGroup group = command.next();
-        List<String> facts = List.of(
+        Event.Replicas replicas = new Event.Replicas(
                 Long.toString(group.roles().master()),
                 group.masterAddress().map(BrokerAddress::value).orElse(""),
                 Integer.toString(group.roles().masterEpoch()),
                 group.roles().inSync().toString(),
                 group.replicas().keySet().toString());
-        return new Event.Change(command.event(), List.of(group.name()), null, null, Event.Topics.NONE, facts);
+        return new Event.Change(
+                command.event(), List.of(group.name()), null, null, Event.Topics.NONE, replicas.asNames());
     }
 
     /**

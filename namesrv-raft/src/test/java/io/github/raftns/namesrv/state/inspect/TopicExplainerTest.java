@@ -176,7 +176,7 @@ class TopicExplainerTest {
         cluster.unregister(A);
         cluster.register(A);
         cluster.register(broker("broker-a", 1).at(A.address()));
-        assertThat(only("Orders", "no-master").getDetail()).endsWith("registered instead of id 0.");
+        assertThat(only("Orders", "no-master").getDetail()).endsWith("registered after being the master.");
     }
 
     @Test
