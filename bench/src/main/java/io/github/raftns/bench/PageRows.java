@@ -25,12 +25,13 @@ final class PageRows {
             new Choice("flood-300x10000-shared", Figure.RESTART, "its restart: until it has all routes"),
             new Choice("idle", Figure.IDLE_CPU, "an idle server: CPU"),
             new Choice("idle", Figure.RESIDENT_MEMORY, "an idle server: resident memory"),
-            new Choice(MasterLoss.KILLED.name(), Figure.FIRST_SEND, "a master is killed: until a send succeeds"),
-            new Choice(MasterLoss.HANGS.name(), Figure.FIRST_SEND, "a master hangs: until a send succeeds"),
+            new Choice(MasterLoss.KILLED.name(), Figure.MASTER_ROUTED, "a master is killed: until the new route"),
+            new Choice(MasterLoss.KILLED.name(), Figure.FIRST_SEND, "the same, until a send with the agent succeeds"),
+            new Choice(MasterLoss.HANGS.name(), Figure.MASTER_ROUTED, "a master hangs: until the new route"),
             new Choice(
                     MasterLoss.HANGS_WITH_LEADER.name(),
-                    Figure.FIRST_SEND,
-                    "it hangs with the leader: until a send succeeds"),
+                    Figure.MASTER_ROUTED,
+                    "it hangs with the leader: until the new route"),
             new Choice("failover-killed-steady", Figure.MEDIAN_WAIT, "the leader is killed: until the next write"),
             new Choice("write-visibility", Figure.VISIBLE_P90, "a write shows on every node: p90"));
 

@@ -38,7 +38,9 @@ record Run(Map<String, Rounds> results, List<String> failures, Duration took) {
                     .println("[" + (i + 1) + "/" + steps.size() + ", " + minutes(since(begun)) + "] " + step.name());
             try {
                 results.putAll(step.measurement().run(setup));
-            } catch (RuntimeException | AssertionError failure) {
+            } catch (InterruptedException stopped) {
+                throw stopped;
+            } catch (Exception | AssertionError failure) { // Awaitility throws checked exceptions undeclared
                 failure.printStackTrace(setup.progress());
                 failures.add(step.name() + ": "
                         + failure.toString().lines().findFirst().orElseThrow());

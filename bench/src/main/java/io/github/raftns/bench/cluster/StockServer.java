@@ -9,6 +9,7 @@ import io.github.raftns.lab.rocketmq.StockNameServer;
 import io.github.raftns.lab.traffic.FirstAnswer;
 import io.github.raftns.rpc.message.RequestCode;
 import io.github.raftns.rpc.model.HostPort;
+import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -64,7 +65,7 @@ final class StockServer extends Server {
         return false;
     }
 
-    /** Any answer counts, because stock has forgotten its brokers. */
+    /** Restarts the last server. Any answer counts, because stock has forgotten its brokers. */
     @Override
     public Duration restart(String topic) throws InterruptedException {
         StockNameServer last = servers.get(servers.size() - 1);
@@ -82,6 +83,7 @@ final class StockServer extends Server {
     public int leadingController() {
         return controllers.indexOf(await("a leading controller")
                 .atMost(READY_TIMEOUT)
+                .ignoreExceptionsInstanceOf(IOException.class)
                 .until(() -> ControlledGroup.leaderAt(controllers.get(0)), Optional::isPresent)
                 .orElseThrow());
     }

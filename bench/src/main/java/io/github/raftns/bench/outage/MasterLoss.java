@@ -50,7 +50,7 @@ public record MasterLoss(String name, String title, boolean hangs, boolean withL
     private static final int SENDS_PER_SECOND = 10;
     private static final Duration LIMIT = Duration.ofMinutes(3);
 
-    /** The period of the producer's poll, which is the longest one. A fault comes at a random moment of it. */
+    /** The period of the producer's poll, which is the longest one. */
     private static final int CYCLE_MILLIS = 30_000;
 
     private record Pair(Server servers, ControlledGroup group, StockApplication producer, List<Figures> rounds) {}
@@ -73,8 +73,9 @@ public record MasterLoss(String name, String title, boolean hangs, boolean withL
                             .forEach(RestartableProcess::restart);
                 }
                 pairs.forEach(pair -> pair.group().awaitInSync());
-                for (Pair pair : pairs) {
-                    pair.rounds().add(measure(pair));
+                for (int turn = 0; turn < pairs.size(); turn++) {
+                    Pair pair = pairs.get((round + turn) % pairs.size());
+                    pair.rounds().add(measure(pair, setup.pace().rounds()));
                 }
                 setup.progress()
                         .println("  raftns, then stock: "
@@ -102,9 +103,19 @@ public record MasterLoss(String name, String title, boolean hangs, boolean withL
         return new Pair(servers, group, producer, new ArrayList<>());
     }
 
-    private Figures measure(Pair pair) throws InterruptedException {
+    /**
+     * Gives each round its own part of the cycle, and a random moment in that part. Otherwise the median of a few rounds
+     * would mostly show where the faults happened to fall between two polls.
+     */
+    private static Duration timeUntilFault(int round, int rounds) {
+        int part = CYCLE_MILLIS / rounds;
+        int moment = round * part + ThreadLocalRandom.current().nextInt(part);
+        return Duration.ofMillis(Math.floorMod(moment - System.currentTimeMillis(), CYCLE_MILLIS));
+    }
+
+    private Figures measure(Pair pair, int rounds) throws InterruptedException {
         firstSuccessAfter(System.currentTimeMillis(), pair.producer());
-        DueTime.after(Duration.ofMillis(ThreadLocalRandom.current().nextInt(CYCLE_MILLIS)));
+        DueTime.after(timeUntilFault(pair.rounds().size(), rounds));
         StockBroker master = pair.group().masterIn(pair.group().awaitInSync());
         StockBroker slave =
                 pair.group().brokers().get(1 - pair.group().brokers().indexOf(master));
@@ -129,6 +140,9 @@ public record MasterLoss(String name, String title, boolean hangs, boolean withL
                     .getAsLong();
             for (RestartableProcess process : paused) {
                 process.resume();
+            }
+            if (hangs) {
+                pair.group().awaitInSync();
             }
             return Figures.NONE
                     .with(Figure.MASTER_ROUTED, (routedMillis - faultMillis) / 1e3)

@@ -74,9 +74,7 @@ public record Flood(String name, Topics topics, String heap, boolean restart) im
     private Figures round(Server server, List<Frames> registrations, List<BrokerTable> residents, Setup setup)
             throws InterruptedException {
         List<HostPort> addresses = server.addresses();
-        List<RequestSource> registering = registrations.stream()
-                .flatMap(broker -> broker.sources(addresses.size()).stream())
-                .toList();
+        List<RequestSource> registering = sources(registrations, addresses.size());
         List<OutgoingRequest> lookups = IntStream.range(0, RESIDENT_TOPICS)
                 .mapToObj(number -> BrokerTable.lookup(BrokerTable.topic(RESIDENT_PREFIX, number)))
                 .toList();
@@ -109,7 +107,7 @@ public record Flood(String name, Topics topics, String heap, boolean restart) im
                         .with(Figure.FENCES, (double)
                                 (now.fences() - counted.get().fences()));
             }
-            return flood.finished() ? withAftermath(figures, server, flood.elapsed()) : figures;
+            return flood.finished() ? withAftermath(figures, server, registrations) : figures;
         }
     }
 
@@ -129,8 +127,9 @@ public record Flood(String name, Topics topics, String heap, boolean restart) im
         }
     }
 
-    /** Adds the heap and the restart. A server that forgets its routes needs the flood again after its start. */
-    private Figures withAftermath(Figures figures, Server server, Duration flood) throws InterruptedException {
+    /** Adds the heap and the restart. A server that forgets its routes gets a flood of its own after its start. */
+    private Figures withAftermath(Figures figures, Server server, List<Frames> registrations)
+            throws InterruptedException {
         for (HostPort address : server.addresses()) {
             requireAllBrokers(address);
         }
@@ -139,7 +138,21 @@ public record Flood(String name, Topics topics, String heap, boolean restart) im
             return withHeap;
         }
         Duration start = server.restart(lastTopic(topics.brokers() - 1));
-        return withHeap.with(Figure.RESTART, seconds(server.keepsRoutes() ? start : start.plus(flood)));
+        if (server.keepsRoutes()) {
+            return withHeap.with(Figure.RESTART, seconds(start));
+        }
+        HostPort restarted = server.addresses().get(server.addresses().size() - 1);
+        try (Load brokers = Load.connect(List.of(restarted), topics.brokers())) {
+            FloodResult flood = brokers.flood(sources(registrations, 1), FloodTiming.STOCK, new CompletableFuture<>());
+            requireAllBrokers(restarted);
+            return withHeap.with(Figure.RESTART, seconds(start.plus(flood.elapsed())));
+        }
+    }
+
+    private static List<RequestSource> sources(List<Frames> registrations, int servers) {
+        return registrations.stream()
+                .flatMap(broker -> broker.sources(servers).stream())
+                .toList();
     }
 
     /** Checks that a server shows what it has accepted, by the last topic of each broker. */
