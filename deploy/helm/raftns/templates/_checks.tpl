@@ -65,8 +65,8 @@
   {{- $least := add $heap 256 -}}
   {{- if lt (include "raftns.bytes" $limit | int64) (mul $least 1048576) -}}
     {{- include "raftns.refuse" (list
-      "resources.limits.memory" $limit "is too small for a heap of" (printf "%s," $.Values.heap) "which a node takes"
-      "at its start. Set at least" (printf "%dMi," $least) "lower the heap, or leave the limit to the chart.") -}}
+      "resources.limits.memory" $limit "is too small for a heap of" (printf "%s," $.Values.heap) "which a node fills"
+      "under load. Set at least" (printf "%dMi," $least) "lower the heap, or leave the limit to the chart.") -}}
   {{- end -}}
 {{- end -}}
 {{- end -}}

@@ -87,6 +87,7 @@ final class RemotingPort {
             if (parts.config.failover().isOn()) {
                 servers.add(parts.bindController(parts.config.failover().port()));
             }
+            // A leader without the controller port elects too, by the heartbeats that reach the other members.
             parts.failover.start();
             LOG.info(
                     "event=serving node={} address={} index={} reason=\"{}\"",

@@ -10,7 +10,7 @@ import io.github.raftns.rpc.message.ResponseCode;
  *
  * <pre>
  * outcome      stock code        native code             may the sender retry?
- * Refused      1  SYSTEM_ERROR   the same                no: the result would be the same
+ * Refused      1  SYSTEM_ERROR   the same                only if the remark says so
  *   (expired)                    29104 SESSION_EXPIRED   no: the first result is no longer known
  * Overloaded   2  SYSTEM_BUSY    the same                yes, later or on another node
  * NotLeader    2  SYSTEM_BUSY    29100 NOT_LEADER        yes
