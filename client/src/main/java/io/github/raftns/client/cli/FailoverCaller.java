@@ -51,7 +51,7 @@ final class FailoverCaller {
         FailoverReply reply = FirstAnswer.toChange(ns, nodes, leaderFirst, node -> node.failover(request.build()))
                 .value();
         groups.addAll(reply.getGroupsList());
-        if (reply.getCode() != ResponseCode.SUCCESS && reply.getCode() != ControllerCode.MASTER_EXISTS) {
+        if (reply.getCode() != ResponseCode.SUCCESS && reply.getCode() != ControllerCode.MASTER_STILL_EXIST) {
             fail(reply.getRemark());
         }
     }

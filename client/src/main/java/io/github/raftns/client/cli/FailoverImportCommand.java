@@ -66,16 +66,19 @@ final class FailoverImportCommand extends FailoverCommand.Subcommand {
     }
 
     private List<FailoverStatus> groupsOf(Nodes nodes, List<String> names) throws CliFailure {
-        String leader = ask(nodes, stock, ControllerCode.FIND_LEADER, EncodedBody.EMPTY)
+        String leader = ask(nodes, stock, ControllerCode.GET_METADATA_INFO, EncodedBody.EMPTY)
                 .extFields()
                 .getOrDefault("controllerLeaderAddress", "");
         if (leader.isEmpty()) {
             throw new CliFailure("the controller at " + stock + " has no leader; start its peers and try again");
         }
         try {
-            return ReplicasInfoBody.decode(
-                    ask(nodes, HostPort.parse(leader), ControllerCode.LIST_GROUPS, ReplicasInfoBody.names(names))
-                            .body());
+            return ReplicasInfoBody.decode(ask(
+                            nodes,
+                            HostPort.parse(leader),
+                            ControllerCode.GET_SYNC_STATE_DATA,
+                            ReplicasInfoBody.names(names))
+                    .body());
         } catch (BodyException | IllegalArgumentException unreadable) {
             throw new CliFailure(
                     "the answer of the controller at " + stock + " cannot be read: " + unreadable.getMessage());

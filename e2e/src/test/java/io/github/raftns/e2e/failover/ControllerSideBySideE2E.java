@@ -71,7 +71,7 @@ final class ControllerSideBySideE2E {
                 name = "first";
                 for (Socket server : servers) {
                     await().atMost(PATIENCE)
-                            .until(() -> ask(server, ControllerCode.CLAIM_ID, claim(1, 0), "")
+                            .until(() -> ask(server, ControllerCode.APPLY_BROKER_ID, claim(1, 0), "")
                                             .code()
                                     == 0);
                 }
@@ -91,15 +91,15 @@ final class ControllerSideBySideE2E {
     private void found(String group) throws IOException {
         name = group;
         known.clear();
-        both(ControllerCode.READ_GROUP, Map.of(), "");
-        both(ControllerCode.ELECT, Map.of("brokerId", 1), "");
-        both(ControllerCode.CLAIM_ID, claim(2, 0), "");
+        both(ControllerCode.GET_REPLICA_INFO, Map.of(), "");
+        both(ControllerCode.ELECT_MASTER, Map.of("brokerId", 1), "");
+        both(ControllerCode.APPLY_BROKER_ID, claim(2, 0), "");
         for (int id = 1; id <= LIVE + 1; id++) {
-            both(ControllerCode.NEXT_ID, Map.of(), "");
-            both(ControllerCode.CLAIM_ID, claim(id, 0), "");
-            both(ControllerCode.REGISTER, Map.of("brokerId", id, "brokerAddress", address(id)), "");
+            both(ControllerCode.GET_NEXT_BROKER_ID, Map.of(), "");
+            both(ControllerCode.APPLY_BROKER_ID, claim(id, 0), "");
+            both(ControllerCode.REGISTER_BROKER, Map.of("brokerId", id, "brokerAddress", address(id)), "");
         }
-        both(ControllerCode.ELECT, Map.of("brokerId", 1 + random.nextInt(LIVE)), "");
+        both(ControllerCode.ELECT_MASTER, Map.of("brokerId", 1 + random.nextInt(LIVE)), "");
     }
 
     private void sendAny() throws IOException {
@@ -122,15 +122,16 @@ final class ControllerSideBySideE2E {
         int id = 1 + random.nextInt(LIVE + 2);
         int slave = id == number("masterBrokerId") ? LIVE + 1 : id;
         switch (random.nextInt(14)) {
-            case 0 -> both(ControllerCode.READ_GROUP, Map.of(), "");
-            case 1 -> both(ControllerCode.LIST_GROUPS, Map.of(), "[\"unknown\",\"" + name + "\"]");
-            case 2 -> both(ControllerCode.CLAIM_ID, claim(Math.min(id, LIVE), random.nextInt(2)), "");
-            case 3 -> both(ControllerCode.REGISTER, Map.of("brokerId", slave, "brokerAddress", address(slave)), "");
-            case 4 -> both(ControllerCode.ELECT, Map.of("brokerId", Math.min(slave, LIVE + 1)), "");
-            case 5, 6 -> both(ControllerCode.ELECT, Map.of("brokerId", id, "designateElect", true), "");
+            case 0 -> both(ControllerCode.GET_REPLICA_INFO, Map.of(), "");
+            case 1 -> both(ControllerCode.GET_SYNC_STATE_DATA, Map.of(), "[\"unknown\",\"" + name + "\"]");
+            case 2 -> both(ControllerCode.APPLY_BROKER_ID, claim(Math.min(id, LIVE), random.nextInt(2)), "");
+            case 3 ->
+                both(ControllerCode.REGISTER_BROKER, Map.of("brokerId", slave, "brokerAddress", address(slave)), "");
+            case 4 -> both(ControllerCode.ELECT_MASTER, Map.of("brokerId", Math.min(slave, LIVE + 1)), "");
+            case 5, 6 -> both(ControllerCode.ELECT_MASTER, Map.of("brokerId", id, "designateElect", true), "");
             case 7 ->
                 both(
-                        ControllerCode.CLEAN,
+                        ControllerCode.CLEAN_BROKER_DATA,
                         Map.of(
                                 "brokerControllerIdsToClean",
                                 List.of("", "x", "1;2", "9").get(random.nextInt(4))),
@@ -145,7 +146,7 @@ final class ControllerSideBySideE2E {
                 .boxed()
                 .toList();
         both(
-                ControllerCode.CHANGE_SET,
+                ControllerCode.ALTER_SYNC_STATE_SET,
                 Map.of("masterBrokerId", mostly("masterBrokerId"), "masterEpoch", mostly("masterEpoch")),
                 "{\"syncStateSet\":" + ids + ",\"syncStateSetEpoch\":" + mostly("syncStateSetEpoch") + "}");
     }
@@ -182,7 +183,7 @@ final class ControllerSideBySideE2E {
         server.getOutputStream().write(RawClient.frame(code, sent, body.getBytes(StandardCharsets.UTF_8)));
         RawResponse reply = RawClient.read(server);
         Map<String, String> fields = new TreeMap<>();
-        if (reply.code() == 0 || reply.code() == ControllerCode.MASTER_EXISTS) {
+        if (reply.code() == 0 || reply.code() == ControllerCode.MASTER_STILL_EXIST) {
             Pattern.compile("\"(\\w+)\":\"([^\"]*)\"")
                     .matcher(reply.header())
                     .results()

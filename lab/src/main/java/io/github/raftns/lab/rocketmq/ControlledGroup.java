@@ -84,7 +84,7 @@ public record ControlledGroup(String name, List<StockBroker> brokers, List<HostP
 
     /** Returns the controller that the given one names as the leader. */
     public static Optional<HostPort> leaderAt(HostPort controller) throws IOException {
-        String header = RawClient.ask(controller, ControllerCode.FIND_LEADER, Map.of(), ASK_TIMEOUT)
+        String header = RawClient.ask(controller, ControllerCode.GET_METADATA_INFO, Map.of(), ASK_TIMEOUT)
                 .header();
         return Pattern.compile("\"controllerLeaderAddress\":\"([^\"]+)")
                 .matcher(header)
@@ -100,7 +100,7 @@ public record ControlledGroup(String name, List<StockBroker> brokers, List<HostP
         }
         RawResponse list = RawClient.ask(
                 leader.get(),
-                ControllerCode.LIST_GROUPS,
+                ControllerCode.GET_SYNC_STATE_DATA,
                 Map.of(),
                 ReplicasInfoBody.names(List.of(name)).toByteArray(),
                 ASK_TIMEOUT);

@@ -43,16 +43,17 @@ class FailoverIT {
             int follower = cluster.followers().get(0);
             try (StockConnection controller = connect(follower)) {
                 Cluster.await(Cluster.PATIENCE)
-                        .until(() -> ask(controller, ControllerCode.CLAIM_ID, 1, first.address())
+                        .until(() -> ask(controller, ControllerCode.APPLY_BROKER_ID, 1, first.address())
                                 .isSuccess());
-                ask(controller, ControllerCode.CLAIM_ID, 2, second.address());
-                assertThat(ask(controller, ControllerCode.ELECT, 1, "").extFields())
+                ask(controller, ControllerCode.APPLY_BROKER_ID, 2, second.address());
+                assertThat(ask(controller, ControllerCode.ELECT_MASTER, 1, "").extFields())
                         .containsEntry("masterEpoch", "1");
                 cluster.broker("a").at(first.address()).holds("orders").register(follower);
                 cluster.broker("a").at(second.address()).withId(2).register(follower);
                 ask(controller, RequestCode.HEARTBEAT, 1, first.address());
                 ask(controller, RequestCode.HEARTBEAT, 2, second.address());
-                assertThat(ask(controller, ControllerCode.CHANGE_SET, 1, "").code())
+                assertThat(ask(controller, ControllerCode.ALTER_SYNC_STATE_SET, 1, "")
+                                .code())
                         .isZero();
                 assertThat(operator.run("failover", "status")).contains("master", " in-sync");
                 assertThat(operator.fail("failover", "elect", "a", "7")).contains("a has no replica 7");
@@ -96,14 +97,16 @@ class FailoverIT {
             cluster.start(1);
             cluster.awaitReady(1);
             try (StockConnection controller = connect(1)) {
-                assertThat(ask(controller, ControllerCode.FIND_LEADER, 0, "").extFields())
+                assertThat(ask(controller, ControllerCode.GET_METADATA_INFO, 0, "")
+                                .extFields())
                         .doesNotContainKey("controllerLeaderAddress");
                 assertThat(operator.fail("status")).contains("broker failover needs feature level 2");
                 assertThat(cluster.shows(1, "enableElectUncleanMaster=false")).isTrue();
 
                 operator.run("upgrade", "finalize");
 
-                assertThat(ask(controller, ControllerCode.FIND_LEADER, 0, "").extFields())
+                assertThat(ask(controller, ControllerCode.GET_METADATA_INFO, 0, "")
+                                .extFields())
                         .containsEntry("controllerLeaderAddress", "127.0.0.1:" + ports.get(0));
                 Cluster.await(Cluster.PATIENCE).until(() -> cluster.shows(1, "enableElectUncleanMaster=true"));
             }
@@ -151,7 +154,8 @@ class FailoverIT {
         Stream.of("brokerId", "appliedBrokerId", "masterBrokerId")
                 .forEach(field -> fields.put(field, Long.toString(id)));
         Stream.of("brokerAddr", "brokerAddress", "registerCheckCode").forEach(field -> fields.put(field, address));
-        String body = code == ControllerCode.CHANGE_SET ? "{\"syncStateSet\":[1,2],\"syncStateSetEpoch\":1}" : "";
+        String body =
+                code == ControllerCode.ALTER_SYNC_STATE_SET ? "{\"syncStateSet\":[1,2],\"syncStateSetEpoch\":1}" : "";
         return controller.ask(code, Release.V5_3.version(), fields, body.getBytes(StandardCharsets.UTF_8));
     }
 }

@@ -18,7 +18,7 @@ public final class ControllerReplies {
     private ControllerReplies() {}
 
     public static Response encode(FailoverRequest request, FailoverReply reply) {
-        if (reply.getCode() != ResponseCode.SUCCESS && reply.getCode() != ControllerCode.MASTER_EXISTS) {
+        if (reply.getCode() != ResponseCode.SUCCESS && reply.getCode() != ControllerCode.MASTER_STILL_EXIST) {
             return Response.error(reply.getCode(), reply.getRemark());
         }
         if (request.getKind() == FailoverRequest.Kind.LIST) {
@@ -57,7 +57,7 @@ public final class ControllerReplies {
         return new Response(reply.getCode(), reply.getRemark().isEmpty() ? null : reply.getRemark(), fields, body);
     }
 
-    /** Answers {@code FIND_LEADER} (code 1005) for a node that names either itself or nobody. */
+    /** Answers {@code GET_METADATA_INFO} (code 1005) for a node that names either itself or nobody. */
     public static Response leader(String nodeId, HostPort address, boolean available) {
         SortedMap<String, String> fields = new TreeMap<>();
         fields.put("group", "raftns");
@@ -71,7 +71,7 @@ public final class ControllerReplies {
     }
 
     public static OutgoingRequest roleNotice(FailoverStatus group) {
-        return OutgoingRequest.of(ControllerCode.ROLE_NOTICE, roles(group), setWithEpoch(group));
+        return OutgoingRequest.of(ControllerCode.NOTIFY_BROKER_ROLE_CHANGED, roles(group), setWithEpoch(group));
     }
 
     private static SortedMap<String, String> master(FailoverStatus group) {

@@ -63,29 +63,29 @@ public final class ControllerRequests {
     private static FailoverRequest.Builder read(IncomingRequest sent, FieldReader fields)
             throws InvalidField, IOException {
         return switch (sent.code()) {
-            case ControllerCode.LIST_GROUPS ->
+            case ControllerCode.GET_SYNC_STATE_DATA ->
                 FailoverRequest.newBuilder().setKind(Kind.LIST).addAllNames(names(sent.body()));
-            case ControllerCode.READ_GROUP -> about(Kind.READ, fields);
-            case ControllerCode.NEXT_ID -> inCluster(Kind.NEXT_ID, fields);
-            case ControllerCode.CLAIM_ID ->
+            case ControllerCode.GET_REPLICA_INFO -> about(Kind.READ, fields);
+            case ControllerCode.GET_NEXT_BROKER_ID -> inCluster(Kind.NEXT_ID, fields);
+            case ControllerCode.APPLY_BROKER_ID ->
                 inCluster(Kind.CLAIM_ID, fields)
                         .setId(fields.number("appliedBrokerId"))
                         .setAddress(fields.named("registerCheckCode", code -> new BrokerAddress(code.split(";", 2)[0]))
                                 .value())
                         .setCheckCode(fields.text("registerCheckCode"));
-            case ControllerCode.REGISTER ->
+            case ControllerCode.REGISTER_BROKER ->
                 inCluster(Kind.REGISTER, fields)
                         .setId(fields.number("brokerId"))
                         .setAddress(fields.named("brokerAddress", BrokerAddress::new)
                                 .value());
-            case ControllerCode.ELECT ->
+            case ControllerCode.ELECT_MASTER ->
                 about(fields.flag("designateElect") ? Kind.DESIGNATE : Kind.ASK_FOR_ELECTION, fields)
                         .setId(fields.number("brokerId"));
-            case ControllerCode.CHANGE_SET ->
+            case ControllerCode.ALTER_SYNC_STATE_SET ->
                 withSet(sent.body(), about(Kind.CHANGE_SET, fields))
                         .setId(fields.number("masterBrokerId"))
                         .setMasterEpoch(JsonValues.integer(fields.number("masterEpoch"), "masterEpoch"));
-            case ControllerCode.CLEAN ->
+            case ControllerCode.CLEAN_BROKER_DATA ->
                 about(Kind.CLEAN, fields)
                         .addAllIds(idsToClean(fields))
                         .setEvenIfAlive(fields.flag("isCleanLivingBroker"));

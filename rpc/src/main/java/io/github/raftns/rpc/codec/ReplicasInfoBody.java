@@ -13,7 +13,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 
-/** Encodes and decodes the JSON of a controller's {@code LIST_GROUPS} (code 1006). Stateless. */
+/** Encodes and decodes the JSON of a controller's {@code GET_SYNC_STATE_DATA} (code 1006). Stateless. */
 public final class ReplicasInfoBody {
     private static final JsonFactory JSON = new JsonFactory();
     private static final String TABLE = "replicasInfoTable";

@@ -29,8 +29,8 @@ public final class RequestText {
             case RequestCode.DELETE_TOPIC -> "delete a topic";
             case RequestCode.REGISTER_TOPIC -> "register a topic";
             case RequestCode.LIST_KV -> "list key-value items";
-            case RequestCode.UPDATE_CONFIG, ControllerCode.UPDATE_CONFIG -> "change the configuration";
-            case RequestCode.READ_CONFIG, ControllerCode.READ_CONFIG -> "read the configuration";
+            case RequestCode.UPDATE_CONFIG, ControllerCode.UPDATE_CONTROLLER_CONFIG -> "change the configuration";
+            case RequestCode.READ_CONFIG, ControllerCode.GET_CONTROLLER_CONFIG -> "read the configuration";
             case RequestCode.QUERY_DATA_VERSION -> "compare a broker's data version";
             case RequestCode.ADD_WRITE_PERMISSION -> "restore a write permission";
             case RequestCode.MEMBER_GROUP -> "list a broker's group";
@@ -55,12 +55,13 @@ public final class RequestText {
             case RequestCode.LIST_CLIENTS -> "list clients";
             case RequestCode.OPERATE_FAILOVER -> "list failover groups or elect a master";
             case RequestCode.ADMINISTER_FAILOVER -> "adopt or import a failover group";
-            case ControllerCode.CHANGE_SET -> "change the in-sync replicas";
-            case ControllerCode.ELECT -> "elect a master";
-            case ControllerCode.REGISTER, ControllerCode.NEXT_ID, ControllerCode.CLAIM_ID -> "join a failover group";
-            case ControllerCode.READ_GROUP, ControllerCode.LIST_GROUPS -> "read a failover group";
-            case ControllerCode.FIND_LEADER -> "find the controller";
-            case ControllerCode.CLEAN -> "clean a failover group";
+            case ControllerCode.ALTER_SYNC_STATE_SET -> "change the in-sync replicas";
+            case ControllerCode.ELECT_MASTER -> "elect a master";
+            case ControllerCode.REGISTER_BROKER, ControllerCode.GET_NEXT_BROKER_ID, ControllerCode.APPLY_BROKER_ID ->
+                "join a failover group";
+            case ControllerCode.GET_REPLICA_INFO, ControllerCode.GET_SYNC_STATE_DATA -> "read a failover group";
+            case ControllerCode.GET_METADATA_INFO -> "find the controller";
+            case ControllerCode.CLEAN_BROKER_DATA -> "clean a failover group";
             default -> "";
         };
     }

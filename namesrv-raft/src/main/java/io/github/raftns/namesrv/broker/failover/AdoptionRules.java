@@ -70,14 +70,14 @@ final class AdoptionRules {
     static RequestResult adopt(GroupFacts facts, long chosen) {
         FailoverGroup row = facts.row();
         if (!row.exists()) {
-            return RequestRules.unknown(ControllerCode.UNKNOWN_GROUP, facts);
+            return RequestRules.unknown(ControllerCode.BROKER_METADATA_NOT_EXIST, facts);
         }
         Optional<Long> running =
                 row.isHeld() ? runningMaster(facts) : Optional.of(row.roles().master());
         if (running.isPresent()) {
             if (chosen != FailoverGroup.NO_MASTER && chosen != running.get()) {
                 return refused(
-                        ControllerCode.ELECTION_FAILED,
+                        ControllerCode.ELECT_MASTER_FAILED,
                         "replica " + running.get() + " is the master of " + row.name()
                                 + (row.isHeld()
                                         ? "; leave --master out, or stop it first if it was deposed"
@@ -89,7 +89,7 @@ final class AdoptionRules {
         }
         if (chosen == FailoverGroup.NO_MASTER) {
             return refused(
-                    ControllerCode.ELECTION_FAILED,
+                    ControllerCode.ELECT_MASTER_FAILED,
                     "no master of " + row.name()
                             + " sends heartbeats here and has registered the newest epoch. Check its"
                             + " controllerAddr and wait for 30 s. If no master runs, name the replica with the newest"
@@ -97,7 +97,7 @@ final class AdoptionRules {
         }
         FailoverGroup known = withHeard(facts);
         if (!known.replicas().containsKey(chosen)) {
-            return refused(ControllerCode.ELECTION_FAILED, RequestRules.noSuchId(known, chosen));
+            return refused(ControllerCode.ELECT_MASTER_FAILED, RequestRules.noSuchId(known, chosen));
         }
         int epoch = aboveAnyEarlier(facts, Math.max(row.roles().masterEpoch(), facts.registeredEpoch()));
         return changed(
@@ -115,7 +115,7 @@ final class AdoptionRules {
         }
         if (stock.getMasterEpoch() < row.roles().masterEpoch()) {
             return refused(
-                    ControllerCode.WRONG_MASTER_EPOCH,
+                    ControllerCode.FENCED_MASTER_EPOCH,
                     row.name() + " has had the epoch " + row.roles().masterEpoch()
                             + " here, and that controller knows only " + stock.getMasterEpoch());
         }

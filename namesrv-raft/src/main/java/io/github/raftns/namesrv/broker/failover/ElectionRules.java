@@ -78,7 +78,7 @@ final class ElectionRules {
         FailoverGroup row = facts.row();
         Roles roles = row.roles();
         if (!row.replicas().containsKey(id)) {
-            return refused(ControllerCode.ELECTION_FAILED, RequestRules.noSuchId(row, id));
+            return refused(ControllerCode.ELECT_MASTER_FAILED, RequestRules.noSuchId(row, id));
         }
         if (roles.inSync().isEmpty()) {
             return changed(facts, elect(facts, id, "it was the first to ask"));
@@ -91,14 +91,15 @@ final class ElectionRules {
         }
         if (runsAsMaster(facts, id)) {
             return refused(
-                    ControllerCode.ELECTION_FAILED, "replica " + id + " has its role, so this request is an old one");
+                    ControllerCode.ELECT_MASTER_FAILED,
+                    "replica " + id + " has its role, so this request is an old one");
         }
         if (roles.inSync().stream()
                 .anyMatch(other -> other != id
                         && !facts.isCurrent(other)
                         && (facts.isAlive(other) || !facts.listenedLongEnough()))) {
             return refused(
-                    ControllerCode.ELECTION_FAILED,
+                    ControllerCode.ELECT_MASTER_FAILED,
                     "a replica that may have more messages has yet to be heard; try again");
         }
         // A restarted master may have lost messages, so it is ranked like the others, and last without a heartbeat.
@@ -121,11 +122,11 @@ final class ElectionRules {
     static RequestResult designate(GroupFacts facts, long id) {
         FailoverGroup row = facts.row();
         if (!row.replicas().containsKey(id)) {
-            return refused(ControllerCode.ELECTION_FAILED, RequestRules.noSuchId(row, id));
+            return refused(ControllerCode.ELECT_MASTER_FAILED, RequestRules.noSuchId(row, id));
         }
         if (!facts.isCurrent(id)) {
             return refused(
-                    ControllerCode.ELECTION_FAILED,
+                    ControllerCode.ELECT_MASTER_FAILED,
                     "replica " + id + " of " + row.name() + " sends no heartbeats; start it first");
         }
         if (id == row.roles().master()) {
@@ -141,7 +142,7 @@ final class ElectionRules {
 
     private static RequestResult notInSync(FailoverGroup row, long id) {
         return refused(
-                ControllerCode.ELECTION_FAILED,
+                ControllerCode.ELECT_MASTER_FAILED,
                 "replica " + id + " of " + row.name() + " is not in sync and may lack messages; wait until it is,"
                         + " or set enableElectUncleanMaster=true");
     }
@@ -149,7 +150,7 @@ final class ElectionRules {
     private static RequestResult masterStays(GroupFacts facts) {
         return RequestResult.unchanged(facts)
                 .withCode(
-                        ControllerCode.MASTER_EXISTS,
+                        ControllerCode.MASTER_STILL_EXIST,
                         "replica " + facts.row().roles().master() + " is the master of "
                                 + facts.row().name() + " already");
     }

@@ -44,14 +44,17 @@ final class RequestRules {
         return switch (request.getKind()) {
             case NEXT_ID -> unchanged(facts);
             case CLAIM_ID -> claimId(facts, request);
-            case READ -> exists ? unchanged(facts) : unknown(ControllerCode.UNKNOWN_GROUP, facts);
+            case READ -> exists ? unchanged(facts) : unknown(ControllerCode.BROKER_METADATA_NOT_EXIST, facts);
             case ASK_FOR_ELECTION ->
-                exists ? ElectionRules.askedBy(facts, request.getId()) : unknown(ControllerCode.NOT_REGISTERED, facts);
+                exists
+                        ? ElectionRules.askedBy(facts, request.getId())
+                        : unknown(ControllerCode.BROKER_NEED_TO_BE_REGISTERED, facts);
             case DESIGNATE ->
                 exists
                         ? ElectionRules.designate(facts, request.getId())
-                        : unknown(ControllerCode.NOT_REGISTERED, facts);
-            case CHANGE_SET -> exists ? changeSet(facts, request) : unknown(ControllerCode.SET_REFUSED, facts);
+                        : unknown(ControllerCode.BROKER_NEED_TO_BE_REGISTERED, facts);
+            case CHANGE_SET ->
+                exists ? changeSet(facts, request) : unknown(ControllerCode.ALTER_SYNC_STATE_SET_FAILED, facts);
             default -> refused(ControllerCode.INVALID_REQUEST, "this release does not know the request");
         };
     }
@@ -73,13 +76,13 @@ final class RequestRules {
             return holder.checkCode().equals(request.getCheckCode())
                     ? unchanged(facts)
                     : refused(
-                            ControllerCode.INVALID_ID,
+                            ControllerCode.BROKER_ID_INVALID,
                             "the id " + id + " of " + row.name() + " belongs to " + holder.address());
         }
         Optional<String> unfit = whyUnfit(row, request);
         if (unfit.isPresent() || (!row.exists() && id != row.nextId())) {
             return refused(
-                    ControllerCode.INVALID_ID,
+                    ControllerCode.BROKER_ID_INVALID,
                     unfit.orElse("the first id of " + row.name() + " must be " + row.nextId()));
         }
         if (!row.exists() && AdoptionRules.mayRunAlready(facts)) {
@@ -120,7 +123,7 @@ final class RequestRules {
         Optional<String> unfit = whyUnfit(row, request);
         boolean hasAllIds = row.exists() && !row.isHeld() && !row.status().adopted();
         if (unfit.isPresent() || (hasAllIds && !row.replicas().containsKey(id))) {
-            return refused(ControllerCode.NOT_REGISTERED, unfit.orElse(noSuchId(row, id)));
+            return refused(ControllerCode.BROKER_NEED_TO_BE_REGISTERED, unfit.orElse(noSuchId(row, id)));
         }
         FailoverGroup next =
                 row.in(new ClusterName(request.getCluster())).withAddress(id, new BrokerAddress(request.getAddress()));
@@ -144,27 +147,29 @@ final class RequestRules {
         Roles roles = row.roles();
         SortedSet<Long> wanted = new TreeSet<>(request.getIdsList());
         if (wanted.equals(roles.inSync())) {
-            return refused(ControllerCode.SET_REFUSED, "the replicas in sync are " + wanted + " already");
+            return refused(
+                    ControllerCode.ALTER_SYNC_STATE_SET_FAILED, "the replicas in sync are " + wanted + " already");
         }
         if (roles.master() == FailoverGroup.NO_MASTER || request.getId() != roles.master()) {
-            return refused(ControllerCode.NOT_MASTER, "replica " + request.getId() + " is not the master");
+            return refused(ControllerCode.INVALID_MASTER, "replica " + request.getId() + " is not the master");
         }
         if (request.getMasterEpoch() != roles.masterEpoch()) {
-            return refused(ControllerCode.WRONG_MASTER_EPOCH, "the master epoch is " + roles.masterEpoch());
+            return refused(ControllerCode.FENCED_MASTER_EPOCH, "the master epoch is " + roles.masterEpoch());
         }
         if (request.getSyncStateSetEpoch() != roles.inSyncEpoch()) {
-            return refused(ControllerCode.WRONG_SET_EPOCH, "the epoch of the set is " + roles.inSyncEpoch());
+            return refused(
+                    ControllerCode.FENCED_SYNC_STATE_SET_EPOCH, "the epoch of the set is " + roles.inSyncEpoch());
         }
         for (long id : wanted) {
             if (!row.replicas().containsKey(id)) {
-                return refused(ControllerCode.UNKNOWN_REPLICA, noSuchId(row, id));
+                return refused(ControllerCode.INVALID_REPLICAS, noSuchId(row, id));
             }
             if (id != roles.master() && !facts.isAlive(id)) {
-                return refused(ControllerCode.REPLICA_NOT_ALIVE, "replica " + id + " sends no heartbeats");
+                return refused(ControllerCode.BROKER_NOT_ALIVE, "replica " + id + " sends no heartbeats");
             }
         }
         if (!wanted.contains(roles.master())) {
-            return refused(ControllerCode.SET_REFUSED, "the replicas in sync must include the master");
+            return refused(ControllerCode.ALTER_SYNC_STATE_SET_FAILED, "the replicas in sync must include the master");
         }
         Roles next = new Roles(roles.master(), roles.masterEpoch(), wanted, roles.inSyncEpoch() + 1);
         return changed(facts, new GroupChange(EventKind.IN_SYNC_CHANGED, row.with(next), ""));
@@ -173,24 +178,24 @@ final class RequestRules {
     private static RequestResult clean(GroupFacts facts, FailoverRequest request) {
         FailoverGroup row = facts.row();
         if (!row.exists()) {
-            return unknown(ControllerCode.CLEAN_REFUSED, facts);
+            return unknown(ControllerCode.INVALID_CLEAN_BROKER_METADATA, facts);
         }
         Set<Long> ids = request.getIdsCount() == 0 ? row.replicas().keySet() : new TreeSet<>(request.getIdsList());
         List<Long> alive = ids.stream().filter(facts::isAlive).toList();
         if (!alive.isEmpty() && !request.getEvenIfAlive()) {
             return refused(
-                    ControllerCode.CLEAN_REFUSED,
+                    ControllerCode.INVALID_CLEAN_BROKER_METADATA,
                     "the replicas " + alive + " of " + row.name() + " are alive; stop them first");
         }
         if (!facts.listenedLongEnough()) {
             return refused(
-                    ControllerCode.CLEAN_REFUSED,
+                    ControllerCode.INVALID_CLEAN_BROKER_METADATA,
                     "the leader has just started, and may not know yet who is alive; try again");
         }
         FailoverGroup next = row.without(ids);
         if (next.exists() && alive.contains(row.roles().master())) {
             return refused(
-                    ControllerCode.CLEAN_REFUSED,
+                    ControllerCode.INVALID_CLEAN_BROKER_METADATA,
                     "replica " + row.roles().master() + " is the running master; elect another one first");
         }
         if (!next.exists()) {

@@ -63,13 +63,13 @@ final class ControllerRouter implements RequestHandler {
         try {
             switch (sent.code()) {
                 case RequestCode.HEARTBEAT -> heartbeat(call, ControllerRequests.heartbeat(sent));
-                case ControllerCode.FIND_LEADER ->
+                case ControllerCode.GET_METADATA_INFO ->
                     admit(call, Privilege.READ)
                             .ifPresent(context ->
                                     context.reply(ControllerReplies.leader(nodeId, address, failover.isAvailable())));
-                case ControllerCode.READ_CONFIG ->
+                case ControllerCode.GET_CONTROLLER_CONFIG ->
                     admit(call, Privilege.OPERATE).ifPresent(config::read);
-                case ControllerCode.UPDATE_CONFIG -> {
+                case ControllerCode.UPDATE_CONTROLLER_CONFIG -> {
                     UpdateConfigRequest update = new UpdateConfigRequest(
                             PropertiesBody.decode(sent.body().buffer()));
                     admit(call, Privilege.ADMINISTER).ifPresent(context -> config.update(context, update));
@@ -81,8 +81,9 @@ final class ControllerRouter implements RequestHandler {
                                     () -> call.reply(RequestRouter.notSupported(sent.code())));
             }
         } catch (IllegalArgumentException | BodyException unreadable) {
-            int code =
-                    sent.code() == ControllerCode.CLEAN ? ControllerCode.CLEAN_REFUSED : ControllerCode.INVALID_REQUEST;
+            int code = sent.code() == ControllerCode.CLEAN_BROKER_DATA
+                    ? ControllerCode.INVALID_CLEAN_BROKER_METADATA
+                    : ControllerCode.INVALID_REQUEST;
             call.reply(Response.error(code, unreadable.getMessage()));
         }
     }

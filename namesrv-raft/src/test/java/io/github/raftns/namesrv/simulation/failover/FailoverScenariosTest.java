@@ -142,7 +142,7 @@ class FailoverScenariosTest {
         slave.state = State.RUNNING;
 
         assertStaysFor(60_000);
-        assertThat(code(Kind.DESIGNATE, slave.id)).isEqualTo(ControllerCode.ELECTION_FAILED);
+        assertThat(code(Kind.DESIGNATE, slave.id)).isEqualTo(ControllerCode.ELECT_MASTER_FAILED);
         world.allowUnclean();
         assertReplacedBetween(0, 1_000);
         assertThat(world.row().status().reason()).endsWith("it was not in sync");
@@ -161,7 +161,7 @@ class FailoverScenariosTest {
 
     @Test
     void theRunningMasterIsNotElectedAgain() {
-        assertThat(code(Kind.DESIGNATE, master.id)).isEqualTo(ControllerCode.MASTER_EXISTS);
+        assertThat(code(Kind.DESIGNATE, master.id)).isEqualTo(ControllerCode.MASTER_STILL_EXIST);
         assertStaysFor(1_000);
     }
 
@@ -178,7 +178,7 @@ class FailoverScenariosTest {
     @Test
     void cleaningOneLiveIdLeavesTheOthers() {
         assertThat(world.ask(request(Kind.CLEAN, 0).addIds(slave.id)).getCode())
-                .isEqualTo(ControllerCode.CLEAN_REFUSED);
+                .isEqualTo(ControllerCode.INVALID_CLEAN_BROKER_METADATA);
 
         world.ask(request(Kind.CLEAN, 0).addIds(slave.id).setEvenIfAlive(true));
 
@@ -197,7 +197,7 @@ class FailoverScenariosTest {
 
         assertThat(world.row().isHeld()).isTrue();
         assertThat(world.row().roles().masterEpoch()).isOne();
-        assertThat(code(Kind.ADOPT, 0)).isEqualTo(ControllerCode.ELECTION_FAILED);
+        assertThat(code(Kind.ADOPT, 0)).isEqualTo(ControllerCode.ELECT_MASTER_FAILED);
         assertThat(code(Kind.ADOPT, slave.id)).isZero();
         world.pass(10_000);
         assertThat(world.lastMaster).isEqualTo(slave.id);
@@ -213,7 +213,7 @@ class FailoverScenariosTest {
         }
 
         assertThat(world.ask(request(Kind.ASK_FOR_ELECTION, 2).setBroker("b")).getCode())
-                .isEqualTo(ControllerCode.ELECTION_FAILED);
+                .isEqualTo(ControllerCode.ELECT_MASTER_FAILED);
         assertThat(world.ask(request(Kind.NEXT_ID, 0).setBroker("b"))
                         .getGroups(0)
                         .getNextId())
@@ -303,7 +303,7 @@ class FailoverScenariosTest {
 
     @Test
     void aLateRequestOfTheRunningMasterStartsNoElection() {
-        assertThat(code(Kind.ASK_FOR_ELECTION, master.id)).isEqualTo(ControllerCode.ELECTION_FAILED);
+        assertThat(code(Kind.ASK_FOR_ELECTION, master.id)).isEqualTo(ControllerCode.ELECT_MASTER_FAILED);
         assertStaysFor(1_000);
     }
 
@@ -313,7 +313,7 @@ class FailoverScenariosTest {
         world.pass(4_000);
         master.kill();
 
-        assertThat(code(Kind.ASK_FOR_ELECTION, master.id)).isEqualTo(ControllerCode.ELECTION_FAILED);
+        assertThat(code(Kind.ASK_FOR_ELECTION, master.id)).isEqualTo(ControllerCode.ELECT_MASTER_FAILED);
         world.pass(7_000);
         assertThat(code(Kind.ASK_FOR_ELECTION, master.id)).isZero();
     }
@@ -331,7 +331,7 @@ class FailoverScenariosTest {
     void theRunningMasterIsNotCleaned() {
         assertThat(world.ask(request(Kind.CLEAN, 0).addIds(master.id).setEvenIfAlive(true))
                         .getCode())
-                .isEqualTo(ControllerCode.CLEAN_REFUSED);
+                .isEqualTo(ControllerCode.INVALID_CLEAN_BROKER_METADATA);
     }
 
     private int code(Kind kind, long id) {

@@ -121,7 +121,7 @@ final class ModelBroker {
         }
         if (polls) {
             send(request(Kind.READ, id), reply -> {
-                if (reply.getCode() == ControllerCode.UNKNOWN_GROUP) {
+                if (reply.getCode() == ControllerCode.BROKER_METADATA_NOT_EXIST) {
                     send(request(Kind.REGISTER, id), this::take);
                 }
                 take(reply);
@@ -206,7 +206,7 @@ final class ModelBroker {
     }
 
     private void take(FailoverReply reply) {
-        if (reply.getCode() == 0 || reply.getCode() == ControllerCode.MASTER_EXISTS) {
+        if (reply.getCode() == 0 || reply.getCode() == ControllerCode.MASTER_STILL_EXIST) {
             take(reply.getGroups(0));
         }
     }
