@@ -13,9 +13,13 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.StringJoiner;
+import java.util.stream.Collectors;
 
 /**
  * Sends an administration command to the first node that accepts it, and repeats it until the reply is final or the
@@ -125,7 +129,7 @@ final class AdminCaller implements AutoCloseable {
                     return new Outcome(found.get(), remotingAddresses.get(0), true);
                 }
                 state = round.failure();
-                if (!reached || round.unauthorized == round.problems.size()) {
+                if (!reached || round.unauthorized == round.failures) {
                     throw new CliFailure(state + (repeated ? advice(request) : ""));
                 }
             }
@@ -212,7 +216,8 @@ final class AdminCaller implements AutoCloseable {
 
     /** Tries each address once, until a node accepts the request. */
     private final class Round {
-        private final List<String> problems = new ArrayList<>();
+        private final Map<String, StringJoiner> addressesByProblem = new LinkedHashMap<>();
+        private int failures;
         private int unauthorized;
         private boolean connected;
         private boolean lost;
@@ -233,18 +238,27 @@ final class AdminCaller implements AutoCloseable {
                         return;
                     }
                     unauthorized++;
-                    problems.add(address + ": " + (security.identifies() ? answer.getMessage() : "not authorized"));
+                    note(address, security.identifies() ? answer.getMessage() : "not authorized");
                 } catch (CallFailed failed) {
                     connected |= failed.kind() != CallFailed.Kind.UNREACHABLE;
                     lost |= failed.kind() == CallFailed.Kind.NO_ANSWER;
-                    problems.add(address + ": " + failed.getMessage());
+                    note(address, failed.getMessage());
                 }
                 askLast(address);
             }
         }
 
+        private void note(HostPort address, String problem) {
+            failures++;
+            addressesByProblem
+                    .computeIfAbsent(problem, first -> new StringJoiner(", "))
+                    .add(address.toString());
+        }
+
         String failure() {
-            String reasons = String.join("; ", problems);
+            String reasons = addressesByProblem.entrySet().stream()
+                    .map(problem -> problem.getValue() + ": " + problem.getKey())
+                    .collect(Collectors.joining("; "));
             if (unauthorized == 0) {
                 return "no node answers: " + reasons;
             }

@@ -43,6 +43,15 @@ class AdminCallerIT {
     }
 
     @Test
+    void aReasonThatAllNodesShareIsGivenOnce() {
+        cluster.all().forEach(node -> node.replies(reply(AdminResult.NOT_AUTHORIZED, "no")));
+
+        assertThat(Ns.ask(cluster.all(), "upgrade", "status").err())
+                .contains(cluster.node(1).address(), cluster.node(3).address())
+                .containsOnlyOnce("not authorized");
+    }
+
+    @Test
     void aTokenFileThatIsMissingOrEmptyIsRefusedBeforeAnyRequest() throws IOException {
         Path token = directory.resolve("token");
         assertThat(Ns.ask(cluster.all(), "upgrade", "status", "--token-file", token.toString())
