@@ -5,17 +5,18 @@ import io.github.raftns.rpc.time.MonotonicClock;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.EnumMap;
-import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Counts refusals, and logs them at a bounded rate. Within a minute, each caller gets one line for each kind of request,
- * and all callers together get {@link #LINES_MAX}. The lines of the last two minutes are kept for {@code ns status}, since
- * brokers repeat their requests every 30 s. Thread-safe.
+ * Counts refusals, and logs them at a bounded rate. Within a minute, each caller gets one line for each kind of request
+ * and reason, and all callers together get {@link #LINES_MAX}. The lines of the last two minutes are kept for
+ * {@code ns status}, since brokers repeat their requests every 30 s. Thread-safe.
  */
 public final class RefusalLog {
     static final int LINES_MAX = 100;
@@ -31,14 +32,14 @@ public final class RefusalLog {
         AUDITED
     }
 
-    private record Kind(Result result, String caller, String request) {}
+    private record Kind(Result result, String caller, String request, String reason) {}
 
     private final MonotonicClock clock;
 
     // guarded by this
     private final Map<Result, Long> counts = new EnumMap<>(Result.class);
-    private Map<Kind, String> present = new LinkedHashMap<>();
-    private Map<Kind, String> former = Map.of();
+    private Set<Kind> present = new LinkedHashSet<>();
+    private Set<Kind> former = Set.of();
     private long windowBegunNanos;
     private long unlogged;
 
@@ -49,10 +50,10 @@ public final class RefusalLog {
 
     /** @param caller with its host but without a port, so that new connections do not count as new callers */
     public void record(Result result, String caller, String request, String reason) {
-        Kind kind = new Kind(result, caller, request);
+        Kind kind = new Kind(result, caller, request, reason);
         synchronized (this) {
             counts.merge(result, 1L, Long::sum);
-            if (present.size() >= LINES_MAX || present.putIfAbsent(kind, reason) != null) {
+            if (present.size() >= LINES_MAX || !present.add(kind)) {
                 unlogged++;
                 return;
             }
@@ -79,18 +80,18 @@ public final class RefusalLog {
         }
         windowBegunNanos = clock.nanoTime();
         former = present;
-        present = new LinkedHashMap<>();
+        present = new LinkedHashSet<>();
         unlogged = 0;
     }
 
     /** Returns a few lines about the recent refusals. */
     public synchronized List<String> recent() {
-        Map<Kind, String> all = new LinkedHashMap<>(present);
-        former.forEach(all::putIfAbsent);
-        List<String> lines = all.entrySet().stream()
+        Set<Kind> all = new LinkedHashSet<>(present);
+        all.addAll(former);
+        List<String> lines = all.stream()
                 .limit(SHOWN_MAX)
-                .map(entry -> (entry.getKey().result() == Result.REFUSED ? "refused " : "would refuse ")
-                        + entry.getKey().request() + " from " + entry.getKey().caller() + ": " + entry.getValue())
+                .map(kind -> (kind.result() == Result.REFUSED ? "refused " : "would refuse ") + kind.request()
+                        + " from " + kind.caller() + ": " + kind.reason())
                 .collect(Collectors.toCollection(ArrayList::new));
         if (all.size() > SHOWN_MAX) {
             lines.add(

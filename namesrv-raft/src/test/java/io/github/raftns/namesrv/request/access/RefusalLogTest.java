@@ -38,6 +38,14 @@ class RefusalLogTest {
     }
 
     @Test
+    void aWrongSecretIsNotHiddenByAnAnonymousCallerOnItsHost() {
+        refusals.record(RefusalLog.Result.REFUSED, "anonymous at host", "request 103", "no role");
+        refusals.record(RefusalLog.Result.REFUSED, "anonymous at host", "request 103", "wrong secret");
+
+        assertThat(refusals.recent()).hasSize(2).last().asString().endsWith("wrong secret");
+    }
+
+    @Test
     void aCallersTextCannotForgeALineOrAField() {
         try (CapturedLog log = new CapturedLog(RefusalLog.class)) {
             refusals.record(RefusalLog.Result.REFUSED, "anonymous", "request 103", "a\" by=\"b\nc");
