@@ -50,7 +50,7 @@ public record MasterLoss(String name, String title, boolean hangs, boolean withL
     private static final int SENDS_PER_SECOND = 10;
     private static final Duration LIMIT = Duration.ofMinutes(3);
 
-    /** The period of the producer's poll, which is the longest one. */
+    /** The period of a broker's registration and of a client's own poll. All other timers are shorter. */
     private static final int CYCLE_MILLIS = 30_000;
 
     private record Pair(Server servers, ControlledGroup group, StockApplication producer, List<Figures> rounds) {}
@@ -105,7 +105,7 @@ public record MasterLoss(String name, String title, boolean hangs, boolean withL
 
     /**
      * Gives each round its own part of the cycle, and a random moment in that part. Otherwise the median of a few rounds
-     * would mostly show where the faults happened to fall between two polls.
+     * would mostly show where the faults happened to fall in that cycle.
      */
     private static Duration timeUntilFault(int round, int rounds) {
         int part = CYCLE_MILLIS / rounds;

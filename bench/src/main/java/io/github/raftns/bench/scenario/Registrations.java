@@ -40,7 +40,7 @@ public final class Registrations extends RequestScenario {
         this.changing = changing;
     }
 
-    /** Returns unchanged registrations of brokers that take turns, so that no table stays in a processor's cache. */
+    /** Returns unchanged registrations of several brokers that take turns, as they do in a real cluster. */
     public static Registrations inTurn(Topics topics) {
         return new Registrations(topics, false, Sender.PLAIN);
     }
