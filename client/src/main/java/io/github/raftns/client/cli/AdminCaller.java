@@ -221,6 +221,7 @@ final class AdminCaller implements AutoCloseable {
         private int unauthorized;
         private boolean connected;
         private boolean lost;
+        private boolean answeredWithError;
 
         /** Both are null while no node has accepted the request. */
         private AdminReply reply;
@@ -242,6 +243,8 @@ final class AdminCaller implements AutoCloseable {
                 } catch (CallFailed failed) {
                     connected |= failed.kind() != CallFailed.Kind.UNREACHABLE;
                     lost |= failed.kind() == CallFailed.Kind.NO_ANSWER;
+                    answeredWithError |= failed.kind() == CallFailed.Kind.BAD_ANSWER
+                            || failed.kind() == CallFailed.Kind.NOT_PERMITTED;
                     note(address, failed.getMessage());
                 }
                 askLast(address);
@@ -260,7 +263,7 @@ final class AdminCaller implements AutoCloseable {
                     .map(problem -> problem.getValue() + ": " + problem.getKey())
                     .collect(Collectors.joining("; "));
             if (unauthorized == 0) {
-                return "no node answers: " + reasons;
+                return (answeredWithError ? "no node can serve this: " : "no node answers: ") + reasons;
             }
             return "no node accepts the command: " + reasons + "; "
                     + (token.isEmpty() ? "" : "each node has its own token, so ")

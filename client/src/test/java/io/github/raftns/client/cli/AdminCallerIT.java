@@ -43,6 +43,14 @@ class AdminCallerIT {
     }
 
     @Test
+    void nodesThatAnswerWithAnErrorAreNotCalledSilent() {
+        cluster.all().forEach(node -> node.broken = true);
+
+        assertThat(Ns.ask(cluster.all(), "upgrade", "status", "--wait", "1s").err())
+                .contains("no node can serve this: ", "disk on fire");
+    }
+
+    @Test
     void aReasonThatAllNodesShareIsGivenOnce() {
         cluster.all().forEach(node -> node.replies(reply(AdminResult.NOT_AUTHORIZED, "no")));
 
