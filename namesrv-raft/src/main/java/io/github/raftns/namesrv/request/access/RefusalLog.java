@@ -14,9 +14,10 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Counts refusals, and logs them at a bounded rate. Within a minute, each caller gets one line for each kind of request
- * and reason, and all callers together get {@link #LINES_MAX}. The lines of the last two minutes are kept for
- * {@code ns status}, since brokers repeat their requests every 30 s. Thread-safe.
+ * Counts refusals, and logs them at a bounded rate. Within a minute, each caller gets lines for at most
+ * {@link #REASONS_MAX} reasons for each kind of request, and all callers together get {@link #LINES_MAX} lines. The
+ * lines of the last two minutes are kept for {@code ns status}, since brokers repeat their requests every 30 s.
+ * Thread-safe.
  */
 public final class RefusalLog {
     static final int LINES_MAX = 100;
@@ -25,6 +26,9 @@ public final class RefusalLog {
     private static final Logger LOG = LoggerFactory.getLogger(RefusalLog.class);
     private static final int SHOWN_MAX = 5;
 
+    /** A reason can name a broker or a topic, so one caller could otherwise use up the lines of all. */
+    private static final int REASONS_MAX = 2;
+
     /** Says what became of the request. */
     public enum Result {
         REFUSED,
@@ -32,7 +36,11 @@ public final class RefusalLog {
         AUDITED
     }
 
-    private record Kind(Result result, String caller, String request, String reason) {}
+    private record Kind(Result result, String caller, String request, String reason) {
+        boolean equalsApartFromReason(Kind other) {
+            return result == other.result && caller.equals(other.caller) && request.equals(other.request);
+        }
+    }
 
     private final MonotonicClock clock;
 
@@ -53,7 +61,9 @@ public final class RefusalLog {
         Kind kind = new Kind(result, caller, request, reason);
         synchronized (this) {
             counts.merge(result, 1L, Long::sum);
-            if (present.size() >= LINES_MAX || !present.add(kind)) {
+            if (present.size() >= LINES_MAX
+                    || present.stream().filter(kind::equalsApartFromReason).count() >= REASONS_MAX
+                    || !present.add(kind)) {
                 unlogged++;
                 return;
             }

@@ -46,6 +46,16 @@ class RefusalLogTest {
     }
 
     @Test
+    void aCallerWithManyReasonsDoesNotHideOtherCallers() {
+        for (int i = 0; i < RefusalLog.LINES_MAX; i++) {
+            refusals.record(RefusalLog.Result.REFUSED, "key a at host", "request 103", "may not be broker-" + i);
+        }
+        refusals.record(RefusalLog.Result.REFUSED, "key b at host", "request 103", "no role");
+
+        assertThat(refusals.recent()).contains("refused request 103 from key b at host: no role");
+    }
+
+    @Test
     void aCallersTextCannotForgeALineOrAField() {
         try (CapturedLog log = new CapturedLog(RefusalLog.class)) {
             refusals.record(RefusalLog.Result.REFUSED, "anonymous", "request 103", "a\" by=\"b\nc");
