@@ -13,14 +13,18 @@ import io.github.raftns.namesrv.state.cluster.FeatureGate;
 import io.github.raftns.namesrv.state.cluster.Member;
 import io.github.raftns.namesrv.state.cluster.Membership;
 import io.github.raftns.namesrv.state.cluster.NodeId;
+import io.github.raftns.namesrv.state.command.ChangeFailoverGroup;
 import io.github.raftns.namesrv.state.command.ChangePermission;
 import io.github.raftns.namesrv.state.command.Command;
+import io.github.raftns.namesrv.state.command.EventKind;
+import io.github.raftns.namesrv.state.command.FailoverGroup;
 import io.github.raftns.namesrv.state.command.Origin;
 import io.github.raftns.namesrv.state.command.Outcome;
 import io.github.raftns.namesrv.state.command.Refusal;
 import io.github.raftns.namesrv.state.command.RegisterBroker;
 import io.github.raftns.rpc.model.BrokerName;
 import io.github.raftns.rpc.model.HostPort;
+import io.github.raftns.rpc.model.Term;
 import java.lang.reflect.Proxy;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -80,6 +84,18 @@ class LogProposerTest {
         assertThat(inLog.getNow(null)).isInstanceOf(Outcome.Unknown.class);
         assertThat(other.getNow(null)).isInstanceOf(Outcome.Unknown.class);
         assertThat(registration).isNotDone();
+    }
+
+    @Test
+    void anElectionPassesTheRegistrationsThatWait() {
+        proposer.propose(Brokers.register("first"), Origin.NONE);
+        proposer.propose(Brokers.register("second"), Origin.NONE);
+        assertThat(log).hasSize(1);
+
+        FailoverGroup group = FailoverGroup.absent(new BrokerName("a")).nextRevision();
+        proposer.propose(new ChangeFailoverGroup(group, EventKind.MASTER_ELECTED, new Term(1)), Origin.NONE);
+
+        assertThat(log).hasSize(2);
     }
 
     /** The leader's reads wait for all that is committed, and it counts as isolated if they take too long. */
