@@ -231,6 +231,18 @@ class ClusterScriptIT {
     }
 
     @Test
+    void nodesThatReportAProblemKeepRunningSoThatItCanBeMended() throws IOException, InterruptedException {
+        madeButNotStarted();
+        fake(1, "trouble=broker-a is held");
+
+        ClusterScript.Result result = cluster.run("start");
+
+        assertThat(result.code()).as(result.err()).isZero();
+        assertThat(result.out()).contains("node 1: broker-a is held");
+        assertThat(runs(cluster.pid(1))).isTrue();
+    }
+
+    @Test
     void aMovedDirectoryIsRefusedBecauseItsFilesPointToTheOldOne() throws IOException, InterruptedException {
         madeButNotStarted();
         Path file = directory.resolve("node-1").resolve("node.properties");

@@ -62,6 +62,9 @@ final class FakeNodeMain {
             status.addMembers(
                     NodeMember.newBuilder().setNodeId("4").setRemotingAddress(fake.substring("added=".length())));
         }
+        if (fake.startsWith("trouble=")) {
+            status.addTroubles(fake.substring("trouble=".length()));
+        }
         node.status = status.build();
         System.err.println("node " + id + " listens on " + properties.getProperty("listenPort"));
         up.set(true);
