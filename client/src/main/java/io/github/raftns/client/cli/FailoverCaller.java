@@ -53,6 +53,8 @@ final class FailoverCaller {
         groups.addAll(reply.getGroupsList());
         if (reply.getCode() != ResponseCode.SUCCESS && reply.getCode() != ControllerCode.MASTER_STILL_EXIST) {
             fail(reply.getRemark());
+        } else if (!reply.getRemark().isEmpty()) {
+            ns.note(reply.getRemark());
         }
     }
 
@@ -109,7 +111,7 @@ final class FailoverCaller {
         table.printTo(ns.out());
         groups.stream()
                 .filter(group -> !group.getReason().isEmpty())
-                .forEach(group -> ns.print(group.getName() + (group.getHeld() ? " is held" : " has its master")
+                .forEach(group -> ns.print(group.getName() + (group.getHeld() ? " is held" : " got its master")
                         + " because " + group.getReason()));
     }
 }

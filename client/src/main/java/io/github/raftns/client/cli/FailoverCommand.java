@@ -63,9 +63,17 @@ final class FailoverCommand {
                             + ShellText.command("ns failover adopt", group.getName()));
                 } else if (group.getReplicasList().stream()
                         .noneMatch(replica -> replica.getId() == group.getMasterId() && replica.getAlive())) {
-                    caller.fail(group.getName() + " has no live master; start a replica that is in sync");
+                    caller.fail(group.getName() + " has no live master; start " + candidates(group));
                 }
             }
+        }
+
+        private static String candidates(FailoverStatus group) {
+            List<String> inSync = group.getReplicasList().stream()
+                    .filter(FailoverStatus.Replica::getInSync)
+                    .map(replica -> "replica " + replica.getId() + " at " + replica.getAddress())
+                    .toList();
+            return inSync.isEmpty() ? "any replica" : String.join(" or ", inSync);
         }
     }
 

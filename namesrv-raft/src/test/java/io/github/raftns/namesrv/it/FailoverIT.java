@@ -57,6 +57,11 @@ class FailoverIT {
                         .isZero();
                 assertThat(operator.run("failover", "status")).contains("master", " in-sync");
                 assertThat(operator.fail("failover", "elect", "a", "7")).contains("a has no replica 7");
+                Cluster.await(Cluster.PATIENCE).untilAsserted(() -> {
+                    ask(controller, RequestCode.HEARTBEAT, 1, first.address());
+                    assertThat(operator.run("failover", "elect", "a", "1")).contains("is the master of a already");
+                });
+                assertThat(operator.run("failover", "adopt", "a")).contains("a is not held");
                 cluster.broker("a").at(first.address()).unregister(follower);
 
                 Cluster.await(Cluster.PATIENCE).untilAsserted(() -> {
@@ -76,6 +81,9 @@ class FailoverIT {
                     .contains("a is held because the cluster was restored or recovered");
             assertThat(cluster.counter(1, "raftns_failover_groups_held")).isOne();
             assertThat(operator.run("failover", "adopt", "a", "--master", "2")).contains("active");
+            Cluster.await(Cluster.PATIENCE)
+                    .untilAsserted(() -> assertThat(operator.fail("failover", "status"))
+                            .contains("a has no live master; start replica 2 at " + second.address()));
         }
     }
 

@@ -8,6 +8,7 @@ import io.github.raftns.namesrv.state.command.FailoverGroup;
 import io.github.raftns.namesrv.state.command.FailoverGroup.Roles;
 import io.github.raftns.namesrv.state.command.MemberRecord;
 import io.github.raftns.rpc.message.ControllerCode;
+import io.github.raftns.rpc.message.ResponseCode;
 import io.github.raftns.rpc.model.BrokerAddress;
 import io.github.raftns.rpc.model.ClusterName;
 import io.github.raftns.rpc.model.DataVersion;
@@ -85,7 +86,8 @@ final class AdoptionRules {
             }
             return row.isHeld()
                     ? changed(facts, adoptRunning(facts, running.get(), "an operator adopted it"))
-                    : RequestResult.unchanged(facts);
+                    : RequestResult.unchanged(facts)
+                            .withCode(ResponseCode.SUCCESS, row.name() + " is not held, so nothing has changed");
         }
         if (chosen == FailoverGroup.NO_MASTER) {
             return refused(

@@ -12,6 +12,7 @@ import java.util.Comparator;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Decides when a group that is not held gets a new master, and which. Stateless. */
@@ -87,7 +88,7 @@ final class ElectionRules {
             return masterStays(facts); // even a failed one: only with a role does the broker send steady heartbeats
         }
         if (!isEligible(facts, id)) {
-            return notInSync(row, id);
+            return notInSync(facts, id);
         }
         if (runsAsMaster(facts, id)) {
             return refused(
@@ -132,7 +133,7 @@ final class ElectionRules {
         if (id == row.roles().master()) {
             return masterStays(facts); // a new epoch for a running master would break its replication
         }
-        return isEligible(facts, id) ? changed(facts, elect(facts, id, "an operator chose it")) : notInSync(row, id);
+        return isEligible(facts, id) ? changed(facts, elect(facts, id, "an operator chose it")) : notInSync(facts, id);
     }
 
     private static boolean isEligible(GroupFacts facts, long id) {
@@ -140,11 +141,16 @@ final class ElectionRules {
         return facts.uncleanAllowed() || inSync.isEmpty() || inSync.contains(id);
     }
 
-    private static RequestResult notInSync(FailoverGroup row, long id) {
+    private static RequestResult notInSync(GroupFacts facts, long id) {
+        FailoverGroup row = facts.row();
+        Set<Long> inSync = row.roles().inSync();
+        String advice = inSync.stream().anyMatch(facts::isAlive)
+                ? "wait until it is"
+                : "start replica " + inSync.stream().map(String::valueOf).collect(Collectors.joining(" or "));
         return refused(
                 ControllerCode.ELECT_MASTER_FAILED,
-                "replica " + id + " of " + row.name() + " is not in sync and may lack messages; wait until it is,"
-                        + " or set enableElectUncleanMaster=true");
+                "replica " + id + " of " + row.name() + " is not in sync and may lack messages; " + advice
+                        + ", or accept the loss with enableElectUncleanMaster=true");
     }
 
     private static RequestResult masterStays(GroupFacts facts) {

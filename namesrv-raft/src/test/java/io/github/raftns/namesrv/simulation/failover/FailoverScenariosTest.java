@@ -149,6 +149,19 @@ class FailoverScenariosTest {
     }
 
     @Test
+    void nobodyIsToldToWaitUntilASlaveHasCaughtUpWithADeadMaster() {
+        world.slaves().forEach(ModelBroker::kill);
+        world.pass(5_000);
+        master.kill();
+        slave.state = State.RUNNING;
+        world.pass(30_000);
+
+        assertThat(world.ask(request(Kind.DESIGNATE, slave.id)).getRemark())
+                .contains("start replica " + master.id)
+                .doesNotContain("wait");
+    }
+
+    @Test
     void aRestartedMasterThatWinsAgainGetsANewEpoch() {
         world.brokers.forEach(ModelBroker::kill);
 
