@@ -93,9 +93,13 @@ class LogProposerTest {
         assertThat(log).hasSize(1);
 
         FailoverGroup group = FailoverGroup.absent(new BrokerName("a")).nextRevision();
-        proposer.propose(new ChangeFailoverGroup(group, EventKind.MASTER_ELECTED, new Term(1)), Origin.NONE);
+        CompletableFuture<Outcome> election = proposer.propose(
+                        new ChangeFailoverGroup(group, EventKind.MASTER_ELECTED, new Term(1)), Origin.NONE)
+                .toCompletableFuture();
 
         assertThat(log).hasSize(2);
+        log.get(1).getDone().run(new Status(1, "lost"));
+        assertThat(election).isDone();
     }
 
     /** The leader's reads wait for all that is committed, and it counts as isolated if they take too long. */
