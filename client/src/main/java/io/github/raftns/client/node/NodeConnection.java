@@ -294,7 +294,7 @@ public final class NodeConnection implements AutoCloseable {
     private static CallFailed refused(IncomingResponse response) {
         if (response.code() == ResponseCode.REQUEST_CODE_NOT_SUPPORTED) {
             return new CallFailed(
-                    "it does not know this request: not the NameServer port of a raftns node, or an older one");
+                    "it does not know this request: this is not the remoting port of a raftns node, or the node is an older one");
         }
         String remark = response.remark() == null ? "" : ": " + firstLine(response.remark());
         return response.code() == ResponseCode.NO_PERMISSION

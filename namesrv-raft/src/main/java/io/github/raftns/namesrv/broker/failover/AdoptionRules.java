@@ -73,21 +73,18 @@ final class AdoptionRules {
         if (!row.exists()) {
             return RequestRules.unknown(ControllerCode.BROKER_METADATA_NOT_EXIST, facts);
         }
-        Optional<Long> running =
-                row.isHeld() ? runningMaster(facts) : Optional.of(row.roles().master());
+        if (!row.isHeld()) {
+            return notHeld(facts, chosen);
+        }
+        Optional<Long> running = runningMaster(facts);
         if (running.isPresent()) {
             if (chosen != FailoverGroup.NO_MASTER && chosen != running.get()) {
                 return refused(
                         ControllerCode.ELECT_MASTER_FAILED,
                         "replica " + running.get() + " is the master of " + row.name()
-                                + (row.isHeld()
-                                        ? "; leave --master out, or stop it first if it was deposed"
-                                        : "; to change that, use \"ns failover elect\""));
+                                + "; leave --master out, or stop it first if it was deposed");
             }
-            return row.isHeld()
-                    ? changed(facts, adoptRunning(facts, running.get(), "an operator adopted it"))
-                    : RequestResult.unchanged(facts)
-                            .withCode(ResponseCode.SUCCESS, row.name() + " is not held, so nothing has changed");
+            return changed(facts, adoptRunning(facts, running.get(), "an operator adopted it"));
         }
         if (chosen == FailoverGroup.NO_MASTER) {
             return refused(
@@ -107,6 +104,18 @@ final class AdoptionRules {
                 new GroupChange(
                         EventKind.MASTER_ELECTED,
                         adopted(facts, chosen, epoch, "an operator chose it for the held group")));
+    }
+
+    private static RequestResult notHeld(GroupFacts facts, long chosen) {
+        FailoverGroup row = facts.row();
+        if (chosen == FailoverGroup.NO_MASTER || chosen == row.roles().master()) {
+            return RequestResult.unchanged(facts)
+                    .withCode(ResponseCode.SUCCESS, row.name() + " is not held, so nothing has changed");
+        }
+        return refused(
+                ControllerCode.ELECT_MASTER_FAILED,
+                row.name() + " is not held; use \"ns failover elect\". If all replicas in sync are lost for good,"
+                        + " remove them with \"mqadmin cleanBrokerMetadata -b\" and repeat this command");
     }
 
     static RequestResult importGroup(GroupFacts facts, ClusterName cluster, FailoverStatus stock) {
@@ -135,7 +144,7 @@ final class AdoptionRules {
                 inSync,
                 Math.max(stock.getSyncStateSetEpoch(), row.roles().inSyncEpoch())));
         return next.equals(row)
-                ? RequestResult.unchanged(facts)
+                ? RequestResult.unchanged(facts).withCode(ResponseCode.SUCCESS, row.name() + " is imported already")
                 : changed(
                         facts,
                         new GroupChange(

@@ -145,7 +145,7 @@ final class ElectionRules {
         FailoverGroup row = facts.row();
         Set<Long> inSync = row.roles().inSync();
         String advice = inSync.stream().anyMatch(facts::isAlive)
-                ? "wait until it is"
+                ? "wait until it is in sync"
                 : "start replica " + inSync.stream().map(String::valueOf).collect(Collectors.joining(" or "));
         return refused(
                 ControllerCode.ELECT_MASTER_FAILED,

@@ -159,6 +159,7 @@ class FailoverScenariosTest {
         assertThat(world.ask(request(Kind.DESIGNATE, slave.id)).getRemark())
                 .contains("start replica " + master.id)
                 .doesNotContain("wait");
+        assertThat(world.ask(request(Kind.ADOPT, slave.id)).getRemark()).contains("not held", "cleanBrokerMetadata");
     }
 
     @Test
