@@ -197,7 +197,8 @@ final class TopicReconciler {
             if (isTable) {
                 TopicSet omitted = removable(view, group, report.table().topics());
                 counting = awaitsPass || !omitted.isEmpty();
-                surplus = countTable(omitted);
+                // An older table also omits the topics that were created after it.
+                surplus = parsed.isOlderThan(view) ? Optional.empty() : countTable(omitted);
                 lastTableOmittedTopics = !hasEqualTopics(group, report);
             } else if (awaitsPass && view.hasOnly(broker.name(), report.table())) {
                 surplus = Optional.of(TopicSet.EMPTY);

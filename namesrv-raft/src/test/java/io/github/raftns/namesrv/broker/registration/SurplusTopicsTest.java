@@ -128,6 +128,16 @@ class SurplusTopicsTest {
     }
 
     @Test
+    void delayedTablesDoNotCountAgainstATopicThatWasCreatedAfterThem() {
+        Brokers firstChunk = NEW.versioned(3);
+        server.register(new TestPeer(2), firstChunk, firstChunk.with("created", "other"));
+
+        server.register(NEW, NEW, firstChunk);
+
+        assertThat(server.topics()).contains("created");
+    }
+
+    @Test
     void aTableFromBetweenTwoDeletionsBringsATopicBackOnlyUntilTheNextTables() {
         node.log.append(new DeleteTopic(new TopicName("gone"), null));
         node.log.append(new DeleteTopic(new TopicName("kept"), null));
