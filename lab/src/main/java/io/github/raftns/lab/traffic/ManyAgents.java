@@ -32,7 +32,7 @@ import java.util.function.Predicate;
  */
 public final class ManyAgents implements AutoCloseable {
     private static final int CHECKS_PER_POLL = 30;
-    private static final String VERSION = "0.3.0";
+    private static final String VERSION = "0.4.0";
 
     // The opaque of a request tells what its reply is for.
     private static final int WATCH = 1;
