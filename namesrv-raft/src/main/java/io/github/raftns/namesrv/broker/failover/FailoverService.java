@@ -28,6 +28,7 @@ import io.github.raftns.rpc.wire.FailoverCall;
 import io.github.raftns.rpc.wire.FailoverHeartbeat;
 import io.github.raftns.rpc.wire.FailoverReply;
 import io.github.raftns.rpc.wire.FailoverRequest;
+import io.github.raftns.rpc.wire.FailoverStatus;
 import java.time.Duration;
 import java.util.HashSet;
 import java.util.List;
@@ -121,6 +122,15 @@ public final class FailoverService implements FailoverRequests, FailoverPeers.Ha
     /** Returns whether brokers should send their requests to this node. */
     public boolean isAvailable() {
         return isLevelReached() && ports.leadership().current().hasLeader();
+    }
+
+    /** Describes all groups by what this node has heard of their replicas. */
+    public List<FailoverStatus> groups() {
+        return ports.views()
+                .view()
+                .failoverGroups()
+                .map(row -> leader.facts(row.name()).status(row))
+                .toList();
     }
 
     /** Describes the held groups, one line each. Empty unless this node leads. */
