@@ -254,7 +254,18 @@ class ArchitectureTest {
                 "rpc.model",
                 "rpc.time");
         allow(
+                "namesrv.broker.address",
+                "namesrv.replication.leadership",
+                "namesrv.request",
+                "namesrv.state.cluster",
+                "namesrv.state.command",
+                "namesrv.state.view",
+                "rpc.model",
+                "rpc.time",
+                "rpc.wire");
+        allow(
                 "namesrv.broker.failover",
+                "namesrv.broker.address",
                 "namesrv.broker.probe",
                 "namesrv.metrics",
                 "namesrv.replication.leadership",
@@ -281,6 +292,7 @@ class ArchitectureTest {
                 "store.memory");
         allow(
                 "namesrv.broker.registration",
+                "namesrv.broker.address",
                 "namesrv.broker.provisional",
                 "namesrv.broker.controller",
                 "namesrv.broker.liveness",
@@ -301,6 +313,7 @@ class ArchitectureTest {
                 "rpc.time");
         allow(
                 "namesrv.server.handler",
+                "namesrv.broker.address",
                 "namesrv.broker.provisional",
                 "namesrv.broker.controller",
                 "namesrv.broker.liveness",

@@ -1,5 +1,7 @@
 package io.github.raftns.namesrv.node;
 
+import io.github.raftns.namesrv.broker.address.AddressVerifier;
+import io.github.raftns.namesrv.broker.address.SenderTable;
 import io.github.raftns.namesrv.broker.controller.Controller;
 import io.github.raftns.namesrv.broker.controller.ControllerLimits;
 import io.github.raftns.namesrv.broker.controller.PendingTables;
@@ -43,6 +45,7 @@ import io.github.raftns.namesrv.server.handler.WorkerPool;
 import io.github.raftns.namesrv.server.watch.WatchLimits;
 import io.github.raftns.namesrv.server.watch.WatchManager;
 import io.github.raftns.namesrv.state.cluster.FeatureGate;
+import io.github.raftns.namesrv.state.cluster.Member;
 import io.github.raftns.namesrv.state.command.EventHistory;
 import io.github.raftns.namesrv.state.command.Origin;
 import io.github.raftns.namesrv.state.inspect.LostBrokers;
@@ -131,6 +134,7 @@ final class NodeAssembly {
     private final RpcClient probeClient;
     final RpcClient memberClient;
 
+    private final AddressVerifier brokerAddresses;
     final BrokerNotifier notifier;
     final AddressList addresses;
     private final BrokerProbe probe;
@@ -198,7 +202,16 @@ final class NodeAssembly {
         leaderAge = () -> replication.leaderContact().ageMillis().orElse(-1);
 
         brokerClient = new RpcClient(loops, time, BROKER_CLIENT_LIMITS, security.towardsBrokers());
-        notifier = new BrokerNotifier(leadership, brokerClient, time, metrics, NoticeLimits.DEFAULT);
+        brokerAddresses = new AddressVerifier(
+                new AddressVerifier.Ports(this::otherMembers, replication.failoverPeers(), new SenderTable(time), time),
+                ConfiguredLimits.liveness(config).timeout());
+        notifier = new BrokerNotifier(
+                leadership,
+                (name, asked) -> brokerAddresses.verify(views.view(), name, asked),
+                brokerClient,
+                time,
+                metrics,
+                NoticeLimits.DEFAULT);
         probeClient = new RpcClient(
                 loops, time, BROKER_CLIENT_LIMITS.withPendingMax(PROBES_PENDING_MAX), security.towardsBrokers());
 
@@ -235,6 +248,12 @@ final class NodeAssembly {
                 : Optional.empty();
     }
 
+    private List<Member> otherMembers() {
+        return members.joined().stream()
+                .filter(member -> !member.id().equals(config.self().id()))
+                .toList();
+    }
+
     private LivenessService newLivenessService() {
         return new LivenessService(
                 new LivenessService.Ports(
@@ -259,10 +278,11 @@ final class NodeAssembly {
         return new FailoverService(
                 new FailoverService.Ports(
                         config.self().id(),
-                        members::joined,
                         views,
                         leadership,
+                        leaderAge,
                         replication.failoverPeers(),
+                        brokerAddresses,
                         replication.proposer(),
                         replication.barrier(),
                         new BrokerProbe(probeClient, time, time, PROBE_REDIAL),
@@ -359,11 +379,9 @@ final class NodeAssembly {
     }
 
     RpcServer bindController(int port) throws IOException {
-        HostPort announced = new HostPort(config.self().remoting().host(), port);
         return RpcServer.bind(
                 new InetSocketAddress(config.bindAddress(), port),
-                HandlerWiring.createControllerRouter(
-                        dependencies(metrics, security.access), handlerLimits(), failover, announced),
+                HandlerWiring.createControllerRouter(dependencies(metrics, security.access), handlerLimits(), failover),
                 ConfiguredLimits.server(config),
                 loops,
                 security.remoting);
@@ -409,6 +427,12 @@ final class NodeAssembly {
                 workers,
                 requestMetrics,
                 provisional,
+                brokerAddresses,
+                config.failover().isOn()
+                        ? Optional.of(new HostPort(
+                                config.self().remoting().host(),
+                                config.failover().port()))
+                        : Optional.empty(),
                 failover);
     }
 
@@ -425,7 +449,6 @@ final class NodeAssembly {
             troubles.add("so many brokers would go at once that none is fenced, and leases run once more");
         }
         troubles.addAll(controller.troubles());
-        troubles.addAll(failover.troubles());
         if (config.failover().isOn() && !failover.isLevelReached()) {
             troubles.add(FailoverService.NEEDS_FINALIZE);
         }
@@ -467,6 +490,9 @@ final class NodeAssembly {
         watchdog.watch("lease owner", HealthCheck.echo(task -> livenessTime.after(Duration.ZERO, task)));
         watchdog.watch("timer", HealthCheck.echo(task -> time.after(Duration.ZERO, task)));
         watchdog.watch("controller", HealthCheck.echo(this::onControllerThread));
+        watchdog.watch("failover", HealthCheck.echo(task -> failoverTime.after(Duration.ZERO, task)));
+        watchdog.watch("watch", HealthCheck.echo(task -> watchTime.after(Duration.ZERO, task)));
+        provisional.ifPresent(routes -> watchdog.watch("provisional routes", HealthCheck.echo(routes::execute)));
         watchdog.watch("apply", HealthCheck.of(replication.work().applying()));
         watchdog.watch("log write", HealthCheck.of(replication.work().logWrites()));
         watchdog.watch("state write", HealthCheck.of(replication.work().stateWrites()));

@@ -1,5 +1,10 @@
 package io.github.raftns.namesrv.request;
 
+import io.github.raftns.rpc.message.HeartbeatRequest;
+import io.github.raftns.rpc.message.QueryDataVersionRequest;
+import io.github.raftns.rpc.message.RegisterBrokerRequest;
+import io.github.raftns.rpc.message.Request;
+import io.github.raftns.rpc.message.UnregisterBrokerRequest;
 import io.github.raftns.rpc.model.BrokerAddress;
 import io.github.raftns.rpc.model.BrokerIdentity;
 import io.github.raftns.rpc.model.BrokerName;
@@ -14,5 +19,21 @@ public record BrokerSender(BrokerName name, BrokerAddress address) {
 
     public static BrokerSender of(BrokerIdentity broker) {
         return new BrokerSender(broker.name(), broker.address());
+    }
+
+    /** Returns null unless the request is a broker's. */
+    public static BrokerSender of(Request request) {
+        if (request instanceof RegisterBrokerRequest register) {
+            return of(register.broker());
+        }
+        if (request instanceof UnregisterBrokerRequest unregister) {
+            return of(unregister.broker());
+        }
+        if (request instanceof QueryDataVersionRequest query) {
+            return of(query.broker());
+        }
+        return request instanceof HeartbeatRequest heartbeat
+                ? new BrokerSender(heartbeat.name(), heartbeat.address())
+                : null;
     }
 }

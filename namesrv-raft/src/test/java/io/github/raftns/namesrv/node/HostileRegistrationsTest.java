@@ -18,6 +18,7 @@ import io.github.raftns.namesrv.state.machine.StateRows;
 import io.github.raftns.namesrv.state.view.GroupView;
 import io.github.raftns.namesrv.state.view.RouteView;
 import io.github.raftns.namesrv.state.view.RouteViewHolder;
+import io.github.raftns.rpc.codec.MemberGroupBody;
 import io.github.raftns.rpc.model.ActingMaster;
 import io.github.raftns.rpc.model.BrokerAddress;
 import io.github.raftns.rpc.model.BrokerId;
@@ -186,7 +187,7 @@ class HostileRegistrationsTest {
         bodies.add(view.brokerCount());
         bodies.add(view.topicCount());
         for (GroupView group : view.groups()) {
-            bodies.add(view.memberGroup(group.row().cluster(), group.name()));
+            bodies.add(MemberGroupBody.encode(group.row().cluster(), group.name(), view.memberGroup(group.name())));
             bodies.add(group.topicCount());
             bodies.add(group.tombstoneCount());
         }

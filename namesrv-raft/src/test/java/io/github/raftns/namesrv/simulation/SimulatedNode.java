@@ -49,6 +49,7 @@ import io.github.raftns.namesrv.state.machine.Batch;
 import io.github.raftns.namesrv.state.machine.StateMachine;
 import io.github.raftns.namesrv.state.view.RouteViewHolder;
 import io.github.raftns.namesrv.testing.ManualTime;
+import io.github.raftns.namesrv.testing.Nodes;
 import io.github.raftns.namesrv.testing.RememberedPaths;
 import io.github.raftns.namesrv.testing.TestNode;
 import io.github.raftns.rpc.codec.BodyLimits;
@@ -366,6 +367,8 @@ final class SimulatedNode {
                         time,
                         here,
                         metrics,
+                        Optional.empty(),
+                        Nodes.verifierWithoutMembers(time),
                         Optional.empty(),
                         (request, requester) -> CompletableFuture.failedStage(new AssertionError("no failover here"))),
                 overrides.door(handlerLimits()));

@@ -1,10 +1,15 @@
 package io.github.raftns.namesrv.testing;
 
+import io.github.raftns.namesrv.broker.address.AddressVerifier;
+import io.github.raftns.namesrv.broker.address.SenderTable;
 import io.github.raftns.namesrv.replication.leadership.Leadership;
 import io.github.raftns.namesrv.state.cluster.Member;
 import io.github.raftns.namesrv.state.cluster.NodeId;
 import io.github.raftns.rpc.model.HostPort;
 import io.github.raftns.rpc.model.Term;
+import io.github.raftns.rpc.time.MonotonicClock;
+import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 
 /** Defines the three nodes that tests use, and their leadership states. */
@@ -34,5 +39,18 @@ public final class Nodes {
                 new NodeId("n" + number),
                 new HostPort("127.0.0.1", 9_876 + number),
                 new HostPort("127.0.0.1", 8_876 + number));
+    }
+
+    /** Returns the address verifier of a node that has no other member to ask. */
+    public static AddressVerifier verifierWithoutMembers(MonotonicClock clock) {
+        return new AddressVerifier(
+                new AddressVerifier.Ports(
+                        List::of,
+                        (member, call, timeout) -> {
+                            throw new AssertionError("there is no member to call");
+                        },
+                        new SenderTable(clock),
+                        clock),
+                Duration.ofSeconds(120));
     }
 }

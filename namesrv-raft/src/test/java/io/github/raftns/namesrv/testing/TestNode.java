@@ -174,6 +174,8 @@ public final class TestNode {
                 workers,
                 metrics,
                 Optional.empty(),
+                Nodes.verifierWithoutMembers(time),
+                Optional.empty(),
                 (request, requester) -> CompletableFuture.failedStage(new AssertionError("no failover here")));
         router = HandlerWiring.createRouter(dependencies, HandlerLimits.DEFAULT);
     }

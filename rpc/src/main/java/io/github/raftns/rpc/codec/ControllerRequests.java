@@ -19,7 +19,8 @@ public final class ControllerRequests {
     /** The names of thousands of groups. Event loops read the body. */
     private static final int BODY_BYTES_MAX = 256 << 10;
 
-    private static final long DEFAULT_TIMEOUT_MILLIS = 10_000;
+    /** The heartbeat timeout of a broker that announces none. */
+    public static final long DEFAULT_TIMEOUT_MILLIS = 10_000;
 
     private ControllerRequests() {}
 

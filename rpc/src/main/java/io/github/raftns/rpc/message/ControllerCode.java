@@ -36,4 +36,9 @@ public final class ControllerCode {
     public static final int BROKER_ID_INVALID = 2014;
 
     private ControllerCode() {}
+
+    /** Returns whether only a controller takes requests with this code. */
+    public static boolean isRequest(int code) {
+        return code >= ALTER_SYNC_STATE_SET && code <= APPLY_BROKER_ID;
+    }
 }

@@ -1,6 +1,5 @@
 package io.github.raftns.namesrv.broker.failover;
 
-import io.github.raftns.namesrv.broker.failover.ElectionRules.MasterProbe;
 import io.github.raftns.namesrv.broker.probe.ProbeResult;
 import io.github.raftns.rpc.model.BrokerAddress;
 import java.time.Duration;
@@ -13,7 +12,7 @@ import java.util.Set;
 import java.util.concurrent.CompletionStage;
 
 /**
- * Probes the addresses of replicas. A refusal shows a death only where this node has had an answer before, since a
+ * Probes the addresses of replicas. A failure to connect shows a death only where this node has had an answer before, since a
  * firewall refuses too. Failover thread only.
  */
 final class AddressProbes {
@@ -38,7 +37,7 @@ final class AddressProbes {
         }
     }
 
-    CompletionStage<MasterProbe> probe(BrokerAddress address) {
+    CompletionStage<MasterFailure.Probe> probe(BrokerAddress address) {
         long askedNanos = ports.clock().nanoTime();
         inFlight.add(address);
         return ports.prober()
@@ -51,14 +50,16 @@ final class AddressProbes {
                                 answeredNanos.put(address, askedNanos);
                             }
                             Long answered = answeredNanos.get(address);
-                            if (result == ProbeResult.REFUSED && answered != null) {
-                                return MasterProbe.REFUSES;
+                            boolean lagged = ports.lag().wasBehindSince(askedNanos);
+                            // A container's address vanishes with it, and a proxy without its broker closes at once.
+                            boolean gone =
+                                    result == ProbeResult.REFUSED || (result == ProbeResult.UNREACHABLE && !lagged);
+                            if (gone && answered != null) {
+                                return MasterFailure.Probe.GONE;
                             }
                             boolean answers = answered != null && askedNanos - answered < ANSWER_COUNTS_FOR.toNanos();
                             // If this node lagged, the answer may be waiting unread.
-                            return answers || ports.lag().wasBehindSince(askedNanos)
-                                    ? MasterProbe.ANSWERS
-                                    : MasterProbe.SILENT;
+                            return answers || lagged ? MasterFailure.Probe.ANSWERS : MasterFailure.Probe.SILENT;
                         },
                         ports::execute);
     }

@@ -12,59 +12,40 @@ import io.github.raftns.rpc.message.ResponseCode;
 import io.github.raftns.rpc.model.BrokerAddress;
 import io.github.raftns.rpc.model.ClusterName;
 import io.github.raftns.rpc.model.DataVersion;
-import io.github.raftns.rpc.model.ShellText;
 import io.github.raftns.rpc.wire.FailoverStatus;
 import java.util.Optional;
 import java.util.SortedSet;
 import java.util.TreeSet;
 
 /**
- * Decides when a group is held, and takes a held one over from its running brokers. A row from a backup or from another
- * controller may be out of date, and could then elect a replica that lacks messages. Stateless.
+ * Takes a held group over from its running brokers. A row from a backup or from another controller may be out of date,
+ * and could then elect a replica that lacks messages. Stateless.
  */
 final class AdoptionRules {
     private static final long START_OF_2020_MILLIS = 1_577_836_800_000L;
 
     private AdoptionRules() {}
 
-    static String whyHeld(FailoverGroup row) {
-        return row.name() + " is held and gets no election, because "
-                + row.status().reason() + "; if that lasts, run: "
-                + ShellText.command("ns failover adopt", row.name().value());
-    }
-
-    /** Returns whether a name without a group may have a master that some other controller has elected. */
+    /**
+     * Returns whether a name without a group may have a master that some other controller has elected. A broker that is
+     * itself asking for an id is none, whatever state version its files have.
+     */
     static boolean mayRunAlready(GroupFacts facts) {
         return !facts.listenedLongEnough()
-                || facts.registeredEpoch() > 0
-                || facts.heard().values().stream().anyMatch(Contact::isAlive);
+                || facts.heard().values().stream().anyMatch(Contact::isAlive)
+                || facts.registered().stream()
+                        .map(MemberRecord::address)
+                        .anyMatch(address -> !facts.starts().containsKey(address) && facts.epochShownAt(address) > 0);
     }
 
-    /** Returns the hold or the adoption that is due without an operator. */
+    /** Returns the adoption of a held group that is due without an operator. */
     static Optional<GroupChange> due(GroupFacts facts) {
-        FailoverGroup row = facts.row();
-        if (!row.isHeld()) {
-            return whyMasterIsForeign(facts)
-                    .map(why -> new GroupChange(EventKind.GROUP_HELD, row.held(why, facts.nowMillis())));
-        }
         // Without known roles there may be replicas that nobody has heard, and one of them may be the real master.
-        boolean allAgree = !row.roles().inSync().isEmpty()
-                && withHeard(facts).replicas().keySet().stream().allMatch(id -> hasRegisteredNewestEpoch(facts, id));
+        boolean allAgree = !facts.row().roles().inSync().isEmpty()
+                && withHeard(facts).replicas().keySet().stream().allMatch(id -> runsInNewestEpoch(facts, id));
         return runningMaster(facts)
                 .filter(master -> allAgree)
                 .map(master -> adoptRunning(facts, master, "all its brokers agreed on it"));
-    }
-
-    private static Optional<String> whyMasterIsForeign(GroupFacts facts) {
-        if (facts.registeredEpoch() > facts.row().roles().masterEpoch()) {
-            return Optional.of("a broker has the epoch " + facts.registeredEpoch() + " from another controller");
-        }
-        return facts.registeredMaster()
-                .filter(master -> master.dataVersion().stateVersion() == 0
-                        && !master.dataVersion().equals(DataVersion.INITIAL))
-                .map(MemberRecord::address)
-                .filter(address -> !facts.row().masterAddress().orElse(address).equals(address))
-                .map(address -> address + " runs as its master without a controller");
     }
 
     /** @param chosen the replica to elect, or {@code NO_MASTER} to keep the running master */
@@ -90,15 +71,15 @@ final class AdoptionRules {
             return refused(
                     ControllerCode.ELECT_MASTER_FAILED,
                     "no master of " + row.name()
-                            + " sends heartbeats here and has registered the newest epoch. Check its"
+                            + " sends heartbeats here and has registered in the newest epoch. Check its"
                             + " controllerAddr and wait for 30 s. If no master runs, name the replica with the newest"
-                            + " messages by --master");
+                            + " messages by --master; those that it lacks are lost");
         }
         FailoverGroup known = withHeard(facts);
         if (!known.replicas().containsKey(chosen)) {
             return refused(ControllerCode.ELECT_MASTER_FAILED, RequestRules.noSuchId(known, chosen));
         }
-        int epoch = aboveAnyEarlier(facts, Math.max(row.roles().masterEpoch(), facts.registeredEpoch()));
+        int epoch = aboveAnyEarlier(facts, Math.max(row.roles().masterEpoch(), facts.epochShown()));
         return changed(
                 facts,
                 new GroupChange(
@@ -115,7 +96,8 @@ final class AdoptionRules {
         return refused(
                 ControllerCode.ELECT_MASTER_FAILED,
                 row.name() + " is not held; use \"ns failover elect\". If all replicas in sync are lost for good,"
-                        + " remove them with \"mqadmin cleanBrokerMetadata -b\" and repeat this command");
+                        + " remove them with \"mqadmin cleanBrokerMetadata -b\" and repeat this command,"
+                        + " which loses the messages that only they had");
     }
 
     static RequestResult importGroup(GroupFacts facts, ClusterName cluster, FailoverStatus stock) {
@@ -155,13 +137,13 @@ final class AdoptionRules {
     /** Returns the id of the broker that sends heartbeats and has registered as the master of the newest known epoch. */
     private static Optional<Long> runningMaster(GroupFacts facts) {
         Roles roles = facts.row().roles();
-        long epoch = facts.registeredEpoch();
-        if (epoch < Math.max(1, roles.masterEpoch()) || epoch > Integer.MAX_VALUE) {
+        int epoch = facts.epochShown();
+        if (epoch < Math.max(1, roles.masterEpoch())) {
             return Optional.empty();
         }
         return facts.registeredMaster()
                 .flatMap(master -> withHeard(facts).replicas().keySet().stream()
-                        .filter(id -> hasRegisteredNewestEpoch(facts, id)
+                        .filter(id -> runsInNewestEpoch(facts, id)
                                 && facts.heard().get(id).address().equals(master.address()))
                         .filter(id -> epoch > roles.masterEpoch()
                                 || roles.master() == FailoverGroup.NO_MASTER
@@ -169,18 +151,20 @@ final class AdoptionRules {
                         .findFirst());
     }
 
-    private static boolean hasRegisteredNewestEpoch(GroupFacts facts, long id) {
+    /** A new history has cleared the data versions, so that restored registrations do not count. */
+    private static boolean runsInNewestEpoch(GroupFacts facts, long id) {
         Contact contact = facts.heard().get(id);
         return contact != null
-                && contact.isCurrent()
-                && contact.heartbeat().getEpoch() <= facts.registeredEpoch()
-                && facts.registered().stream()
-                        .anyMatch(member -> member.address().equals(contact.address())
-                                && member.dataVersion().stateVersion() == facts.registeredEpoch());
+                && facts.isAliveAt(id, contact.address())
+                && !facts.starts().containsKey(contact.address())
+                && facts.epochShownAt(contact.address()) == facts.epochShown()
+                && facts.registeredAt(contact.address())
+                        .filter(member -> !member.dataVersion().equals(DataVersion.INITIAL))
+                        .isPresent();
     }
 
     private static GroupChange adoptRunning(GroupFacts facts, long master, String why) {
-        return new GroupChange(EventKind.GROUP_ADOPTED, adopted(facts, master, (int) facts.registeredEpoch(), why));
+        return new GroupChange(EventKind.GROUP_ADOPTED, adopted(facts, master, facts.epochShown(), why));
     }
 
     /** Nobody knows which slaves are in sync, so the master is left to add them again. */
@@ -202,7 +186,7 @@ final class AdoptionRules {
     private static FailoverGroup withHeard(GroupFacts facts) {
         FailoverGroup row = facts.row();
         for (Contact contact : facts.heard().values()) {
-            if (contact.isCurrent()) {
+            if (facts.isAliveAt(contact.heartbeat().getId(), contact.address())) {
                 row = row.withAddress(contact.heartbeat().getId(), contact.address());
             }
         }

@@ -9,11 +9,11 @@ import io.github.raftns.namesrv.state.command.FailoverGroup.Roles;
 import io.github.raftns.rpc.message.ControllerCode;
 import io.github.raftns.rpc.wire.FailoverHeartbeat;
 import java.util.Comparator;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /** Decides when a group that is not held gets a new master, and which. Stateless. */
 final class ElectionRules {
@@ -24,100 +24,106 @@ final class ElectionRules {
             .thenComparingInt(FailoverHeartbeat::getPriority)
             .thenComparingLong(FailoverHeartbeat::getId);
 
-    /** What a probe has found at the master's address. */
-    enum MasterProbe {
-        ANSWERS,
-        /** It refuses connections, and has answered this node before. */
-        REFUSES,
-        SILENT
-    }
-
     private ElectionRules() {}
 
     /**
-     * Returns the election that is due because the master has failed. Without a successor there is none, so a master
-     * that only paused just goes on.
-     *
-     * <p>Silence counts only if the successor has been heard steadily for a part of it. Otherwise the nodes may have
-     * been paused, restarted or cut off themselves, and the successor is merely the first to get through again.
+     * Returns the election that is due without a request. A starting replica is elected only in the reply to its own
+     * request, since it could not tell a notice for this process from one for its former process.
      */
-    static Optional<GroupChange> afterFailure(GroupFacts facts, MasterProbe probe) {
-        FailoverGroup row = facts.row();
-        if (row.isHeld() || row.roles().inSync().isEmpty()) {
-            return Optional.empty();
-        }
-        Predicate<Long> isSlave = id -> id != row.roles().master();
-        return best(facts, row.roles().inSync().stream().filter(isSlave))
-                .or(() -> best(
-                        facts,
-                        row.replicas().keySet().stream().filter(id -> facts.uncleanAllowed() && isSlave.test(id))))
-                .flatMap(successor -> whyMasterFailed(facts, successor, probe)
-                        .map(why -> elect(facts, successor.heartbeat().getId(), why)));
-    }
-
-    private static Optional<String> whyMasterFailed(GroupFacts facts, Contact successor, MasterProbe probe) {
-        if (facts.row().roles().master() == FailoverGroup.NO_MASTER) {
-            return Optional.of("the former master's id was cleaned");
-        }
-        String former = "the former master " + facts.row().masterAddress().orElseThrow();
-        Optional<Contact> master = facts.contact(facts.row().roles().master());
-        if (probe == MasterProbe.REFUSES && master.filter(Contact::disconnected).isPresent()) {
-            return Optional.of(former + " closed its connection and refuses new ones");
-        }
-        long allowedMillis =
-                master.orElse(successor).heartbeat().getTimeoutMillis() * (probe == MasterProbe.ANSWERS ? 2 : 1);
-        long silentMillis = master.map(Contact::ageMillis).orElse(successor.steadyMillis());
-        // One that an operator has just chosen may not have asked for its role yet.
-        boolean justChosen = Math.abs(facts.nowMillis() - facts.row().status().sinceMillis()) < allowedMillis;
-        return !justChosen && silentMillis >= allowedMillis && successor.steadyMillis() >= allowedMillis / 2
-                ? Optional.of(former + " sent no heartbeat for " + silentMillis / 1_000 + " s")
-                : Optional.empty();
+    static Optional<GroupChange> due(GroupFacts facts, MasterFailure.Probe probe) {
+        return facts.row().isHeld() || facts.row().roles().inSync().isEmpty()
+                ? Optional.empty()
+                : election(facts, probe).filter(change -> !facts.isStarting(winner(change)));
     }
 
     /** Decides the request of a broker that has started and has no role. */
     static RequestResult askedBy(GroupFacts facts, long id) {
         FailoverGroup row = facts.row();
-        Roles roles = row.roles();
         if (!row.replicas().containsKey(id)) {
             return refused(ControllerCode.ELECT_MASTER_FAILED, RequestRules.noSuchId(row, id));
         }
-        if (roles.inSync().isEmpty()) {
+        if (row.roles().inSync().isEmpty()) {
             return changed(facts, elect(facts, id, "it was the first to ask"));
         }
-        if (roles.master() != id && roles.master() != FailoverGroup.NO_MASTER) {
-            return masterStays(facts); // even a failed one: only with a role does the broker send steady heartbeats
+        if (id != facts.master() && facts.isRunning(facts.master())) {
+            return masterStays(facts);
         }
         if (!isEligible(facts, id)) {
             return notInSync(facts, id);
         }
-        if (runsAsMaster(facts, id)) {
-            return refused(
-                    ControllerCode.ELECT_MASTER_FAILED,
-                    "replica " + id + " has its role, so this request is an old one");
-        }
-        if (roles.inSync().stream()
-                .anyMatch(other -> other != id
-                        && !facts.isCurrent(other)
-                        && (facts.isAlive(other) || !facts.listenedLongEnough()))) {
-            return refused(
-                    ControllerCode.ELECT_MASTER_FAILED,
-                    "a replica that may have more messages has yet to be heard; try again");
-        }
-        // A restarted master may have lost messages, so it is ranked like the others, and last without a heartbeat.
-        long winner = best(facts, roles.inSync().stream())
-                .map(contact -> contact.heartbeat().getId())
-                .orElse(id);
-        return changed(
-                facts, elect(facts, winner, roles.master() == id ? "the master restarted" : "there was no master"));
+        return election(facts, MasterFailure.Probe.SILENT)
+                .filter(change -> winner(change) == id || !facts.isStarting(winner(change)))
+                .map(change -> changed(facts, change))
+                .orElseGet(() -> refused(
+                        ControllerCode.ELECT_MASTER_FAILED,
+                        "a replica of " + row.name() + " that may have more messages is awaited; try again"));
     }
 
-    /** A broker without a role sends a heartbeat only with each attempt, every 5 s. */
-    private static boolean runsAsMaster(GroupFacts facts, long id) {
+    /**
+     * Returns the election after a failure of the master, once no member of the SyncStateSet is awaited. Without a
+     * successor there is none, so a master that only paused just goes on.
+     */
+    private static Optional<GroupChange> election(GroupFacts facts, MasterFailure.Probe probe) {
+        List<Long> candidates = candidates(facts);
+        long witnessMillis =
+                candidates.stream().mapToLong(facts::presentMillis).max().orElse(0);
+        return MasterFailure.of(facts, probe, witnessMillis)
+                .filter(failure -> facts.row().roles().inSync().stream()
+                        .filter(id -> (id != facts.master() || failure.restarted()) && !candidates.equals(List.of(id)))
+                        .noneMatch(id -> isAwaited(facts, id, failure, witnessMillis)))
+                .flatMap(failure -> candidates.stream()
+                        .min(Comparator.comparing(id -> lastHeartbeat(facts, id), BEST_FIRST))
+                        .filter(best -> canTakeOver(facts, best) || hasShownItsLog(facts, best, failure))
+                        .map(best -> elect(facts, best, failure.reason())));
+    }
+
+    /** A restarted master may have lost messages, so it is a candidate like the others. */
+    private static List<Long> candidates(GroupFacts facts) {
+        Predicate<Long> mayFollow = id -> id != facts.master() || facts.isStarting(id);
+        List<Long> members = facts.row().roles().inSync().stream()
+                .filter(mayFollow.and(facts::isPresent))
+                .toList();
+        return members.isEmpty() && facts.uncleanAllowed()
+                ? facts.row().replicas().keySet().stream()
+                        .filter(mayFollow.and(id -> canTakeOver(facts, id)))
+                        .toList()
+                : members;
+    }
+
+    private static boolean isAwaited(GroupFacts facts, long id, MasterFailure failure, long witnessMillis) {
+        return !hasShownItsLog(facts, id, failure)
+                && !MasterFailure.hasTimedOut(facts, id, facts.timeoutMillis(id), witnessMillis);
+    }
+
+    /** A replica may have more messages than its last heartbeat says, until one comes after the master's failure. */
+    private static boolean hasShownItsLog(GroupFacts facts, long id, MasterFailure failure) {
+        long unchangedMillis =
+                facts.start(id).map(StartingReplicas.Start::sinceMillis).orElse(failure.ageMillis());
+        return facts.isPresent(id)
+                && facts.contact(id)
+                        .filter(contact -> !contact.isDisconnected() && contact.ageMillis() <= unchangedMillis)
+                        .isPresent();
+    }
+
+    /** One that has just stopped would become the only member of the set, and the group would have to wait for it. */
+    private static boolean canTakeOver(GroupFacts facts, long id) {
+        return facts.isStarting(id)
+                || (facts.isAlive(id) && facts.contact(id).orElseThrow().isCurrent());
+    }
+
+    /** A replica that has sent only requests ranks last. */
+    private static FailoverHeartbeat lastHeartbeat(GroupFacts facts, long id) {
         return facts.contact(id)
-                .filter(contact -> contact.isCurrent() && contact.steadyMillis() > 0)
-                .flatMap(contact -> facts.registeredMaster()
-                        .filter(master -> master.address().equals(contact.address())))
-                .isPresent();
+                .filter(contact -> !contact.isDisconnected())
+                .map(Contact::heartbeat)
+                .orElseGet(() -> FailoverHeartbeat.newBuilder()
+                        .setId(id)
+                        .setEpoch(Integer.MIN_VALUE)
+                        .build());
+    }
+
+    private static long winner(GroupChange election) {
+        return election.next().roles().master();
     }
 
     static RequestResult designate(GroupFacts facts, long id) {
@@ -125,7 +131,7 @@ final class ElectionRules {
         if (!row.replicas().containsKey(id)) {
             return refused(ControllerCode.ELECT_MASTER_FAILED, RequestRules.noSuchId(row, id));
         }
-        if (!facts.isCurrent(id)) {
+        if (!facts.isPresent(id)) {
             return refused(
                     ControllerCode.ELECT_MASTER_FAILED,
                     "replica " + id + " of " + row.name() + " sends no heartbeats; start it first");
@@ -144,9 +150,14 @@ final class ElectionRules {
     private static RequestResult notInSync(GroupFacts facts, long id) {
         FailoverGroup row = facts.row();
         Set<Long> inSync = row.roles().inSync();
-        String advice = inSync.stream().anyMatch(facts::isAlive)
-                ? "wait until it is in sync"
-                : "start replica " + inSync.stream().map(String::valueOf).collect(Collectors.joining(" or "));
+        String advice;
+        if (facts.isRunning(facts.master())) {
+            advice = "wait until it is in sync";
+        } else if (inSync.stream().anyMatch(facts::isPresent)) {
+            advice = "wait until a replica that is in sync has been elected";
+        } else {
+            advice = "start replica " + inSync.stream().map(String::valueOf).collect(Collectors.joining(" or "));
+        }
         return refused(
                 ControllerCode.ELECT_MASTER_FAILED,
                 "replica " + id + " of " + row.name() + " is not in sync and may lack messages; " + advice
@@ -161,19 +172,15 @@ final class ElectionRules {
                                 + facts.row().name() + " already");
     }
 
-    private static Optional<Contact> best(GroupFacts facts, Stream<Long> ids) {
-        return ids.flatMap(id -> facts.contact(id).stream())
-                .filter(Contact::isCurrent)
-                .min(Comparator.comparing(Contact::heartbeat, BEST_FIRST));
-    }
-
-    private static GroupChange elect(GroupFacts facts, long winner, String why) {
+    /** Brokers ignore an epoch that is not above their own, so the new one is above all that they show. */
+    static GroupChange elect(GroupFacts facts, long winner, String why) {
         FailoverGroup row = facts.row();
         Roles roles = row.roles();
         boolean unclean = !roles.inSync().isEmpty() && !roles.inSync().contains(winner);
+        int epoch = Math.max(roles.masterEpoch(), facts.epochShown()) + 1;
         return new GroupChange(
                 EventKind.MASTER_ELECTED,
-                row.with(Roles.alone(winner, roles.masterEpoch() + 1, roles.inSyncEpoch() + 1))
+                row.with(Roles.alone(winner, epoch, roles.inSyncEpoch() + 1))
                         .with(new FailoverGroup.Status(
                                 false,
                                 row.status().adopted(),

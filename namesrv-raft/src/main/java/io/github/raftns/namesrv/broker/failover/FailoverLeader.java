@@ -10,8 +10,6 @@ import io.github.raftns.namesrv.state.command.FailoverGroup;
 import io.github.raftns.namesrv.state.command.Origin;
 import io.github.raftns.namesrv.state.command.Outcome;
 import io.github.raftns.namesrv.state.command.Refusal;
-import io.github.raftns.namesrv.state.view.GroupView;
-import io.github.raftns.namesrv.state.view.RouteView;
 import io.github.raftns.rpc.codec.ControllerReplies;
 import io.github.raftns.rpc.message.OutgoingRequest;
 import io.github.raftns.rpc.message.ResponseCode;
@@ -20,7 +18,6 @@ import io.github.raftns.rpc.model.BrokerName;
 import io.github.raftns.rpc.model.Printable;
 import io.github.raftns.rpc.model.Term;
 import io.github.raftns.rpc.time.Futures;
-import io.github.raftns.rpc.wire.FailoverCall;
 import io.github.raftns.rpc.wire.FailoverReply;
 import io.github.raftns.rpc.wire.FailoverRequest;
 import io.github.raftns.rpc.wire.FailoverRequest.Kind;
@@ -34,12 +31,11 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Decides requests on the leader and commits the changes. It keeps nothing between them: each decision starts from the
- * stored row, and the state machine refuses it if that row or the term has changed. Failover thread only.
+ * Decides requests on the leader and commits the changes. Each decision starts from the stored row, and the state
+ * machine refuses it if that row or the term has changed. Failover thread only.
  */
 final class FailoverLeader {
     private static final Logger LOG = LoggerFactory.getLogger(FailoverLeader.class);
-    private static final Duration QUERY_TIMEOUT = Duration.ofMillis(500);
     private static final Duration QUORUM_TIMEOUT = Duration.ofSeconds(1);
     private static final Duration FORMER_MASTER_TIMEOUT = Duration.ofSeconds(1);
     private static final Duration NOTICE_TIMEOUT = Duration.ofSeconds(3);
@@ -47,65 +43,33 @@ final class FailoverLeader {
     /** A starting broker sends its first heartbeat and its request for an election on different threads. */
     private static final Duration FIRST_HEARTBEAT_DELAY = Duration.ofMillis(300);
 
-    /** Brokers look for controllers every 3 s. */
-    private static final Duration RECONNECT_TIME = Duration.ofSeconds(5);
-
     private static final int ATTEMPTS_MAX = 3;
 
     private final FailoverService.Ports ports;
-    private final HeartbeatTable heartbeats;
+    private final GroupObserver observer;
     private final long tableBytesMax;
-    private boolean listenedLongEnough;
 
-    FailoverLeader(FailoverService.Ports ports, HeartbeatTable heartbeats, long tableBytesMax) {
+    FailoverLeader(FailoverService.Ports ports, GroupObserver observer, long tableBytesMax) {
         this.ports = ports;
-        this.heartbeats = heartbeats;
+        this.observer = observer;
         this.tableBytesMax = tableBytesMax;
-    }
-
-    void portsOpened() {
-        ports.thread().after(RECONNECT_TIME, () -> listenedLongEnough = true);
-    }
-
-    GroupFacts facts(BrokerName name) {
-        RouteView view = ports.views().view();
-        GroupView routed = view.group(name);
-        return new GroupFacts(
-                view.failoverGroup(name),
-                heartbeats.contacts(name),
-                routed == null ? List.of() : routed.members().values(),
-                view.configuration().settings().isOn(ClusterSetting.ELECT_UNCLEAN_MASTER),
-                listenedLongEnough,
-                ports.wallClock().millis());
-    }
-
-    /** Adds what the other members have heard of these names to the table. It completes on any thread. */
-    CompletionStage<Void> askMembers(List<BrokerName> names) {
-        FailoverCall query = FailoverCall.newBuilder()
-                .addAllNames(names.stream().map(BrokerName::value).toList())
-                .build();
-        return CompletableFuture.allOf(ports.members().get().stream()
-                .filter(member -> !member.id().equals(ports.self()))
-                .map(member -> ports.peers()
-                        .callFailover(member, query, QUERY_TIMEOUT)
-                        .thenAccept(answer -> answer.ifPresent(given -> heartbeats.reportedBy(member.id(), given)))
-                        .toCompletableFuture())
-                .toArray(CompletableFuture[]::new));
     }
 
     CompletionStage<FailoverReply> handle(FailoverRequest request, String requester) {
         Term term = ports.leadership().current().term();
+        observer.requested(request);
         CompletableFuture<Void> begun = new CompletableFuture<>();
         ports.thread()
                 .after(
                         request.getKind() == Kind.ASK_FOR_ELECTION ? FIRST_HEARTBEAT_DELAY : Duration.ZERO,
                         () -> begun.complete(null));
-        return begun.thenCompose(now -> askMembers(namesOf(request)))
+        return begun.thenCompose(now -> observer.askMembers(namesOf(request)))
                 .thenCompose(asked -> ports.barrier().await(new ReadPolicy.Linearizable(), QUORUM_TIMEOUT))
                 .thenComposeAsync(
                         confirmed -> isListing(request)
                                 ? CompletableFuture.completedStage(list(request))
-                                : decide(request, requester, term, 1),
+                                : decide(request, requester, term, 1)
+                                        .thenApply(reply -> observer.replied(request, reply)),
                         ports::execute);
     }
 
@@ -129,14 +93,14 @@ final class FailoverLeader {
     private FailoverReply list(FailoverRequest request) {
         return FailoverReply.newBuilder()
                 .addAllGroups(namesOf(request).stream()
-                        .map(this::facts)
+                        .map(observer::facts)
                         .map(facts -> facts.status(facts.row()))
                         .toList())
                 .build();
     }
 
     private CompletionStage<FailoverReply> decide(FailoverRequest request, String requester, Term term, int attempt) {
-        GroupFacts facts = facts(new BrokerName(request.getBroker()));
+        GroupFacts facts = observer.facts(new BrokerName(request.getBroker()));
         RequestResult result = RequestRules.decide(facts, request);
         if (result.change().isEmpty()) {
             return CompletableFuture.completedStage(result.reply());
@@ -148,10 +112,7 @@ final class FailoverLeader {
                     RequestResult.refused(ResponseCode.SYSTEM_ERROR, "the table is full; raise raft.tableBytesMax")
                             .reply());
         }
-        // A broker that has no role yet must learn it from the reply alone, since it would accept any epoch.
-        boolean starting = request.getKind() == Kind.ASK_FOR_ELECTION;
-        Predicate<Long> notified = id -> facts.isAlive(id) && !(starting && id == request.getId());
-        return commit(facts, change, requester, term, notified).thenCompose(outcome -> {
+        return commit(facts, change, requester, term, facts::isRunning).thenCompose(outcome -> {
             if (outcome instanceof Outcome.Refused refused
                     && refused.reason() == Refusal.BASE_MOVED
                     && attempt < ATTEMPTS_MAX) {
@@ -165,7 +126,7 @@ final class FailoverLeader {
         });
     }
 
-    /** @param notified the ids that are told of an election */
+    /** @param notified the ids that are told of an election. One without a role would accept any epoch, and is not */
     CompletionStage<Outcome> commit(
             GroupFacts facts, GroupChange change, String requester, Term term, Predicate<Long> notified) {
         Command command = new ChangeFailoverGroup(change.next().nextRevision(), change.event(), term);

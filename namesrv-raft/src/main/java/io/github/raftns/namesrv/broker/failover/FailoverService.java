@@ -1,11 +1,14 @@
 package io.github.raftns.namesrv.broker.failover;
 
+import io.github.raftns.namesrv.broker.address.AddressVerifier;
 import io.github.raftns.namesrv.broker.probe.Prober;
 import io.github.raftns.namesrv.metrics.NodeMetrics;
 import io.github.raftns.namesrv.replication.leadership.FailoverPeers;
+import io.github.raftns.namesrv.replication.leadership.LeaderAge;
 import io.github.raftns.namesrv.replication.leadership.LeadershipWatch;
 import io.github.raftns.namesrv.replication.leadership.ReadBarrier;
 import io.github.raftns.namesrv.replication.leadership.ReadNotPossible;
+import io.github.raftns.namesrv.request.BrokerSender;
 import io.github.raftns.namesrv.request.FailoverRequests;
 import io.github.raftns.namesrv.request.health.EventLoopLag;
 import io.github.raftns.namesrv.state.cluster.Member;
@@ -43,8 +46,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Takes the heartbeats and requests of brokers in controller mode, on every node. It answers the read of a known group
- * itself, since a running broker ignores older epochs, and passes all else to the leader. So a change of the Raft
+ * Takes the heartbeats and requests of brokers in controller mode, on every node. While it is up to date it answers
+ * the poll of a group whose master it hears, and it passes all else to the leader. So a change of the Raft
  * leader costs brokers nothing. Any thread; never blocks.
  */
 public final class FailoverService implements FailoverRequests, FailoverPeers.Handler {
@@ -59,7 +62,9 @@ public final class FailoverService implements FailoverRequests, FailoverPeers.Ha
     private static final Duration REPLY_TIMEOUT = Duration.ofMillis(2_500);
 
     private static final int REQUESTS_MAX = 512;
-    private static final int TROUBLES_MAX = 10;
+
+    /** A node that has not caught up with a leader for this long may have missed an election. */
+    private static final long STALE_AFTER_MILLIS = 2_000;
 
     /** Sends one request to a broker's listening address. */
     public interface Brokers {
@@ -73,10 +78,11 @@ public final class FailoverService implements FailoverRequests, FailoverPeers.Ha
      */
     public record Ports(
             NodeId self,
-            Supplier<List<Member>> members,
             RouteViewHolder views,
             LeadershipWatch leadership,
+            LeaderAge leaderAge,
             FailoverPeers peers,
+            AddressVerifier addresses,
             Proposer proposer,
             ReadBarrier barrier,
             Prober prober,
@@ -94,6 +100,7 @@ public final class FailoverService implements FailoverRequests, FailoverPeers.Ha
     private final Ports ports;
     private final HeartbeatTable heartbeats;
     private final AddressProbes probes;
+    private final GroupObserver observer;
     private final FailoverLeader leader;
     private final MasterWatch watch;
     private final Semaphore free = new Semaphore(REQUESTS_MAX);
@@ -103,13 +110,14 @@ public final class FailoverService implements FailoverRequests, FailoverPeers.Ha
         this.ports = ports;
         heartbeats = new HeartbeatTable(ports.self(), ports.clock());
         probes = new AddressProbes(ports);
-        leader = new FailoverLeader(ports, heartbeats, tableBytesMax);
-        watch = new MasterWatch(ports, leader, probes);
+        observer = new GroupObserver(ports, heartbeats);
+        leader = new FailoverLeader(ports, observer, tableBytesMax);
+        watch = new MasterWatch(ports, observer, leader, probes);
     }
 
     /** Starts the checks, which end with the thread. Call it when the node has opened its ports. */
     public void start() {
-        leader.portsOpened();
+        observer.portsOpened();
         ports.thread().every(CHECK_INTERVAL, watch::check);
         ports.thread().every(PROOF_INTERVAL, this::proveAddresses);
         ports.thread().every(Duration.ofMinutes(1), heartbeats::forgetOld);
@@ -121,7 +129,11 @@ public final class FailoverService implements FailoverRequests, FailoverPeers.Ha
 
     /** Returns whether brokers should send their requests to this node. */
     public boolean isAvailable() {
-        return isLevelReached() && ports.leadership().current().hasLeader();
+        long ageMillis = ports.leaderAge().millis();
+        return isLevelReached()
+                && ports.leadership().current().hasLeader()
+                && ageMillis >= 0
+                && ageMillis <= STALE_AFTER_MILLIS;
     }
 
     /** Describes all groups by what this node has heard of their replicas. */
@@ -129,26 +141,16 @@ public final class FailoverService implements FailoverRequests, FailoverPeers.Ha
         return ports.views()
                 .view()
                 .failoverGroups()
-                .map(row -> leader.facts(row.name()).status(row))
+                .map(row -> observer.facts(row.name()).status(row))
                 .toList();
-    }
-
-    /** Describes the held groups, one line each. Empty unless this node leads. */
-    public List<String> troubles() {
-        return ports.leadership().current().isLeader()
-                ? ports.views()
-                        .view()
-                        .failoverGroups()
-                        .filter(FailoverGroup::isHeld)
-                        .limit(TROUBLES_MAX)
-                        .map(AdoptionRules::whyHeld)
-                        .toList()
-                : List.of();
     }
 
     /** Ignores one that only claims the id of a replica, since it would take the place of that replica's own. */
     public void heartbeat(FailoverHeartbeat heartbeat, long connection) {
         FailoverGroup row = ports.views().view().failoverGroup(new BrokerName(heartbeat.getBroker()));
+        ports.addresses()
+                .senders()
+                .heard(new BrokerSender(row.name(), new BrokerAddress(heartbeat.getAddress())), heartbeat.getId());
         FailoverGroup.Replica stored = row.replicas().get(heartbeat.getId());
         boolean foreign = (row.exists() && !row.cluster().value().equals(heartbeat.getCluster()))
                 || (stored != null && !row.isHeld() && !stored.address().value().equals(heartbeat.getAddress()));
@@ -171,9 +173,9 @@ public final class FailoverService implements FailoverRequests, FailoverPeers.Ha
     @Override
     public CompletionStage<FailoverReply> handle(FailoverRequest request, String requester) {
         return bounded(() -> {
-            if (request.getKind() == FailoverRequest.Kind.READ) {
-                GroupFacts facts = leader.facts(new BrokerName(request.getBroker()));
-                if (facts.row().exists()) {
+            if (request.getKind() == FailoverRequest.Kind.READ && isAvailable()) {
+                GroupFacts facts = observer.facts(new BrokerName(request.getBroker()));
+                if (facts.isRunning(facts.master())) {
                     return CompletableFuture.completedStage(
                             RequestRules.decide(facts, request).reply());
                 }
@@ -192,7 +194,7 @@ public final class FailoverService implements FailoverRequests, FailoverPeers.Ha
                 ? bounded(() -> asLeader(call.getRequest(), call.getRequester()))
                         .thenApply(reply ->
                                 FailoverAnswer.newBuilder().setReply(reply).build())
-                : CompletableFuture.completedStage(heartbeats.report(call.getNamesList()));
+                : CompletableFuture.completedStage(observer.report(call));
     }
 
     private CompletionStage<FailoverReply> asLeader(FailoverRequest request, String requester) {
@@ -264,10 +266,10 @@ public final class FailoverService implements FailoverRequests, FailoverPeers.Ha
     private void proveAddresses() {
         Set<BrokerAddress> stored = new HashSet<>();
         ports.views().view().failoverGroups().forEach(row -> {
-            GroupFacts facts = leader.facts(row.name());
+            GroupFacts facts = observer.facts(row.name());
             row.replicas().forEach((id, replica) -> {
                 stored.add(replica.address());
-                if (facts.isCurrent(id)) {
+                if (facts.isAlive(id)) {
                     probes.prove(replica.address());
                 }
             });

@@ -1,17 +1,25 @@
 package io.github.raftns.namesrv.broker.failover;
 
+import io.github.raftns.namesrv.broker.address.Sender;
+import io.github.raftns.namesrv.broker.failover.StartingReplicas.Start;
 import io.github.raftns.namesrv.state.command.FailoverGroup;
 import io.github.raftns.namesrv.state.command.MemberRecord;
+import io.github.raftns.rpc.codec.ControllerRequests;
 import io.github.raftns.rpc.model.BrokerAddress;
 import io.github.raftns.rpc.wire.FailoverStatus;
 import java.util.Collection;
+import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
+import java.util.stream.LongStream;
+import java.util.stream.Stream;
 
 /**
  * Holds all that the rules know of one broker name.
  *
- * @param heard by lasting id, whether the row has that id or not
+ * @param heard the last heartbeats by lasting id, whether the row has that id or not
+ * @param starts the brokers of the name that are asking for a role
+ * @param senders who was last heard from the name's addresses, of whatever name
  * @param registered the name's brokers in the routes
  * @param uncleanAllowed whether a replica that is not in sync may be elected
  * @param listenedLongEnough whether running brokers have had the time to show themselves since the node's start
@@ -19,32 +27,114 @@ import java.util.SortedMap;
 record GroupFacts(
         FailoverGroup row,
         SortedMap<Long, Contact> heard,
+        Map<BrokerAddress, Start> starts,
+        Map<BrokerAddress, Sender> senders,
         Collection<MemberRecord> registered,
         boolean uncleanAllowed,
         boolean listenedLongEnough,
         long nowMillis) {
 
+    /** A larger number is no epoch, and would leave no room for later ones. */
+    private static final long EPOCH_MAX = Integer.MAX_VALUE / 2;
+
+    long master() {
+        return row.roles().master();
+    }
+
     /** Returns the contact of a replica, if it is from the address that the row has for it. */
     Optional<Contact> contact(long id) {
-        FailoverGroup.Replica replica = row.replicas().get(id);
-        return Optional.ofNullable(heard.get(id))
-                .filter(contact -> replica != null && contact.address().equals(replica.address()));
+        return address(id)
+                .flatMap(address -> Optional.ofNullable(heard.get(id))
+                        .filter(contact -> contact.address().equals(address)));
     }
 
-    boolean isCurrent(long id) {
-        return contact(id).filter(Contact::isCurrent).isPresent();
+    /** Returns the requests of a replica that has no role, unless its process has disconnected since. */
+    Optional<Start> start(long id) {
+        long disconnectedMillis = contact(id)
+                .map(contact -> contact.disconnectedMillis().orElse(Long.MAX_VALUE))
+                .orElse(Long.MAX_VALUE);
+        return address(id)
+                .map(starts::get)
+                .filter(start -> start.id() == id && start.ageMillis() < disconnectedMillis && !hasLostAddress(id));
     }
 
+    boolean isStarting(long id) {
+        return start(id).isPresent();
+    }
+
+    /** Returns whether another broker has been heard from the replica's address after it. */
+    boolean hasLostAddress(long id) {
+        return address(id)
+                .map(senders::get)
+                .filter(sender -> sender.isOtherThan(row.name(), id))
+                .isPresent();
+    }
+
+    /** Returns whether the replica has sent a heartbeat within its timeout, and is still at that address. */
     boolean isAlive(long id) {
-        return contact(id).filter(Contact::isAlive).isPresent();
+        return address(id).filter(address -> isAliveAt(id, address)).isPresent();
     }
 
-    /** Returns the highest master epoch that a broker has registered as its state version. */
-    long registeredEpoch() {
-        return registered.stream()
-                .mapToLong(member -> member.dataVersion().stateVersion())
+    /** Returns whether the replica is alive and has a role. Only then are brokers pointed at it, and is it sent notices. */
+    boolean isRunning(long id) {
+        return isAlive(id) && !isStarting(id);
+    }
+
+    /** Returns whether the replica is alive or asks for a role. */
+    boolean isPresent(long id) {
+        return isAlive(id) || isStarting(id);
+    }
+
+    /** Returns for how long a replica has been heard without a break, by heartbeats or by requests. */
+    long presentMillis(long id) {
+        return Math.max(
+                contact(id).filter(Contact::isAlive).map(Contact::steadyMillis).orElse(0L),
+                start(id).map(start -> start.sinceMillis() - start.ageMillis()).orElse(0L));
+    }
+
+    /** Returns the timeout that a replica has announced, or else the longest one in its group. */
+    long timeoutMillis(long id) {
+        return contact(id)
+                .map(Contact::timeoutMillis)
+                .or(() -> heard.values().stream().map(Contact::timeoutMillis).max(Long::compare))
+                .orElse(ControllerRequests.DEFAULT_TIMEOUT_MILLIS);
+    }
+
+    /** Returns whether the elected master is not heard, although this node has had the time to hear it. */
+    boolean isMasterMissing() {
+        return !isPresent(master()) && (listenedLongEnough || contact(master()).isPresent());
+    }
+
+    /**
+     * Returns the highest epoch that a broker shows, in a heartbeat or as its registered state version. Each can be lower
+     * than the broker's real one: a slave's log lags, and some settings make the state version 0.
+     */
+    int epochShownAt(BrokerAddress address) {
+        LongStream ofLogs = heard.values().stream()
+                .filter(contact -> contact.isAlive() && contact.address().equals(address))
+                .mapToLong(contact -> contact.heartbeat().getEpoch());
+        LongStream ofRegistrations = registeredAt(address).stream()
+                .mapToLong(member -> member.dataVersion().stateVersion());
+        return (int) LongStream.concat(ofLogs, ofRegistrations)
+                .filter(epoch -> epoch > 0 && epoch <= EPOCH_MAX)
                 .max()
                 .orElse(0);
+    }
+
+    /** Returns the highest epoch that any broker of the name shows. */
+    int epochShown() {
+        return Stream.concat(
+                        heard.values().stream().map(Contact::address),
+                        registered.stream().map(MemberRecord::address))
+                .mapToInt(this::epochShownAt)
+                .max()
+                .orElse(0);
+    }
+
+    Optional<MemberRecord> registeredAt(BrokerAddress address) {
+        return registered.stream()
+                .filter(member -> member.address().equals(address))
+                .findFirst();
     }
 
     /** Returns the broker that has registered as id 0 and is not fenced. */
@@ -56,26 +146,49 @@ record GroupFacts(
 
     /** Describes the row, or a later revision of it. */
     FailoverStatus status(FailoverGroup group) {
+        long master = group.roles().master();
         FailoverStatus.Builder status = FailoverStatus.newBuilder()
                 .setName(group.name().value())
                 .setCluster(group.cluster().value())
                 .setHeld(group.isHeld())
-                .setMasterId(group.roles().master())
+                .setMasterId(master)
                 .setMasterAddress(
                         group.masterAddress().map(BrokerAddress::value).orElse(""))
                 .setMasterEpoch(group.roles().masterEpoch())
                 .setSyncStateSetEpoch(group.roles().inSyncEpoch())
                 .setNextId(group.nextId())
-                .setReason(group.status().reason())
-                .setSinceMillis(group.status().sinceMillis());
-        group.replicas()
-                .forEach((id, replica) -> status.addReplicasBuilder()
-                        .setId(id)
-                        .setAddress(replica.address().value())
-                        .setInSync(group.roles().inSync().contains(id))
-                        .setAlive(heard.containsKey(id)
-                                && heard.get(id).isAlive()
-                                && heard.get(id).address().equals(replica.address())));
+                .setReason(group.followsRegistrations() ? "" : group.status().reason())
+                .setSinceMillis(group.status().sinceMillis())
+                .setLacksMaster(!group.isHeld() && master == master() && (isMasterMissing() || isStarting(master)));
+        group.replicas().forEach((id, replica) -> {
+            FailoverStatus.Replica.Builder described = status.addReplicasBuilder()
+                    .setId(id)
+                    .setAddress(replica.address().value())
+                    .setInSync(group.roles().inSync().contains(id))
+                    .setAlive(isAliveAt(id, replica.address()))
+                    .setStarting(isStarting(id));
+            if (isAlive(id) && isAlive(master)) {
+                described.setLagBytes(Math.max(0, offset(master) - offset(id)));
+            }
+        });
         return status.build();
+    }
+
+    /** A later revision may have a replica, or an address for it, that the row lacks. */
+    boolean isAliveAt(long id, BrokerAddress address) {
+        Contact contact = heard.get(id);
+        Sender sender = senders.get(address);
+        return contact != null
+                && contact.isAlive()
+                && contact.address().equals(address)
+                && (sender == null || !sender.isOtherThan(row.name(), id));
+    }
+
+    private long offset(long id) {
+        return heard.get(id).heartbeat().getMaxOffset();
+    }
+
+    private Optional<BrokerAddress> address(long id) {
+        return Optional.ofNullable(row.replicas().get(id)).map(FailoverGroup.Replica::address);
     }
 }

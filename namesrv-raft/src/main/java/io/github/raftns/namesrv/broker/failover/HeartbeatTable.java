@@ -6,12 +6,15 @@ import io.github.raftns.rpc.time.MonotonicClock;
 import io.github.raftns.rpc.wire.FailoverAnswer;
 import io.github.raftns.rpc.wire.FailoverHeartbeat;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.OptionalLong;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.LongStream;
 
 /**
  * Keeps the latest heartbeat of each replica at this node, and on the leader also what the other nodes have told it.
@@ -31,7 +34,7 @@ final class HeartbeatTable {
     private record Source(NodeId node, long id) {}
 
     private record Seen(
-            FailoverHeartbeat heartbeat, long atNanos, long steadyMillis, long connection, boolean disconnected) {}
+            FailoverHeartbeat heartbeat, long atNanos, long steadyMillis, long connection, OptionalLong closedNanos) {}
 
     private final NodeId self;
     private final MonotonicClock clock;
@@ -56,44 +59,50 @@ final class HeartbeatTable {
                 && (group.isEmpty() ? names.size() >= NAMES_MAX : group.size() >= RequestRules.REPLICAS_MAX)) {
             return;
         }
-        long steadyMillis =
-                last == null || ageMillis(last) > Contact.GAP_MILLIS ? 0 : last.steadyMillis() + ageMillis(last);
-        put(self, new Seen(heartbeat, clock.nanoTime(), steadyMillis, connection, false));
+        boolean goesOn = last != null && ageMillis(last) < last.heartbeat().getTimeoutMillis();
+        long steadyMillis = goesOn ? last.steadyMillis() + ageMillis(last) : 0;
+        put(self, new Seen(heartbeat, clock.nanoTime(), steadyMillis, connection, OptionalLong.empty()));
     }
 
     synchronized void disconnected(long connection) {
+        OptionalLong now = OptionalLong.of(clock.nanoTime());
         names.values()
                 .forEach(group -> group.replaceAll((source, seen) -> seen.connection() == connection
-                        ? new Seen(seen.heartbeat(), seen.atNanos(), seen.steadyMillis(), connection, true)
+                        ? new Seen(seen.heartbeat(), seen.atNanos(), seen.steadyMillis(), connection, now)
                         : seen));
     }
 
     /** Returns what this node itself has heard of these names. */
-    synchronized FailoverAnswer report(List<String> asked) {
-        FailoverAnswer.Builder answer = FailoverAnswer.newBuilder();
+    synchronized List<FailoverAnswer.Heard> report(List<String> asked) {
+        List<FailoverAnswer.Heard> known = new ArrayList<>();
         asked.forEach(name -> names.getOrDefault(name, Map.of()).forEach((source, seen) -> {
             if (source.node().equals(self)) {
-                answer.addHeardBuilder()
-                        .setHeartbeat(seen.heartbeat())
-                        .setAgeMillis(ageMillis(seen))
-                        .setSteadyMillis(seen.steadyMillis())
-                        .setDisconnected(seen.disconnected());
+                Contact contact = contact(seen);
+                FailoverAnswer.Heard.Builder heard = FailoverAnswer.Heard.newBuilder()
+                        .setHeartbeat(contact.heartbeat())
+                        .setAgeMillis(contact.ageMillis())
+                        .setSteadyMillis(contact.steadyMillis())
+                        .setDisconnected(contact.isDisconnected());
+                contact.disconnectedMillis().ifPresent(heard::setDisconnectedMillis);
+                known.add(heard.build());
             }
         }));
-        return answer.build();
+        return known;
     }
 
-    synchronized void reportedBy(NodeId node, FailoverAnswer answer) {
-        for (FailoverAnswer.Heard heard : answer.getHeardList()) {
-            long atNanos = clock.nanoTime() - TimeUnit.MILLISECONDS.toNanos(heard.getAgeMillis());
+    synchronized void reportedBy(NodeId node, List<FailoverAnswer.Heard> reports) {
+        for (FailoverAnswer.Heard heard : reports) {
+            long closedMillis = heard.hasDisconnectedMillis() ? heard.getDisconnectedMillis() : heard.getAgeMillis();
             put(
                     node,
                     new Seen(
                             heard.getHeartbeat(),
-                            atNanos,
+                            nanosBefore(heard.getAgeMillis()),
                             heard.getSteadyMillis(),
                             NO_CONNECTION,
-                            heard.getDisconnected()));
+                            heard.getDisconnected()
+                                    ? OptionalLong.of(nanosBefore(closedMillis))
+                                    : OptionalLong.empty()));
         }
     }
 
@@ -101,10 +110,7 @@ final class HeartbeatTable {
     synchronized SortedMap<Long, Contact> contacts(BrokerName name) {
         SortedMap<Long, Contact> contacts = new TreeMap<>();
         names.getOrDefault(name.value(), Map.of())
-                .forEach((source, seen) -> contacts.merge(
-                        source.id(),
-                        new Contact(seen.heartbeat(), ageMillis(seen), seen.steadyMillis(), seen.disconnected()),
-                        HeartbeatTable::later));
+                .forEach((source, seen) -> contacts.merge(source.id(), contact(seen), HeartbeatTable::later));
         return contacts;
     }
 
@@ -116,7 +122,8 @@ final class HeartbeatTable {
                         later.heartbeat(),
                         later.ageMillis(),
                         Math.max(one.steadyMillis(), other.steadyMillis()),
-                        one.disconnected() || other.disconnected());
+                        LongStream.concat(one.disconnectedMillis().stream(), other.disconnectedMillis().stream())
+                                .min());
     }
 
     synchronized void forgetOld() {
@@ -129,7 +136,23 @@ final class HeartbeatTable {
                 .put(new Source(node, seen.heartbeat().getId()), seen);
     }
 
+    private Contact contact(Seen seen) {
+        return new Contact(
+                seen.heartbeat(),
+                ageMillis(seen),
+                seen.steadyMillis(),
+                seen.closedNanos().stream().map(this::millisSince).findFirst());
+    }
+
     private long ageMillis(Seen seen) {
-        return TimeUnit.NANOSECONDS.toMillis(clock.nanoTime() - seen.atNanos());
+        return millisSince(seen.atNanos());
+    }
+
+    private long millisSince(long nanos) {
+        return TimeUnit.NANOSECONDS.toMillis(clock.nanoTime() - nanos);
+    }
+
+    private long nanosBefore(long millis) {
+        return clock.nanoTime() - TimeUnit.MILLISECONDS.toNanos(millis);
     }
 }

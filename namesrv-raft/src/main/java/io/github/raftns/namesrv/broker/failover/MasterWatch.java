@@ -1,6 +1,6 @@
 package io.github.raftns.namesrv.broker.failover;
 
-import io.github.raftns.namesrv.broker.failover.ElectionRules.MasterProbe;
+import io.github.raftns.namesrv.broker.failover.MasterFailure.Probe;
 import io.github.raftns.namesrv.replication.leadership.Leadership;
 import io.github.raftns.namesrv.state.command.FailoverGroup;
 import io.github.raftns.rpc.model.BrokerName;
@@ -22,17 +22,16 @@ import org.slf4j.LoggerFactory;
 final class MasterWatch {
     private static final Logger LOG = LoggerFactory.getLogger(MasterWatch.class);
 
-    /** After this much silence of a master, the other members are asked for its heartbeats. */
-    private static final long SUSPECT_AFTER_MILLIS = 1_500;
-
     private final FailoverService.Ports ports;
+    private final GroupObserver observer;
     private final FailoverLeader leader;
     private final AddressProbes probes;
     private final Set<BrokerName> changing = new HashSet<>();
     private boolean asking;
 
-    MasterWatch(FailoverService.Ports ports, FailoverLeader leader, AddressProbes probes) {
+    MasterWatch(FailoverService.Ports ports, GroupObserver observer, FailoverLeader leader, AddressProbes probes) {
         this.ports = ports;
+        this.observer = observer;
         this.leader = leader;
         this.probes = probes;
     }
@@ -45,7 +44,7 @@ final class MasterWatch {
         List<GroupFacts> groups = ports.views()
                 .view()
                 .failoverGroups()
-                .map(row -> leader.facts(row.name()))
+                .map(row -> observer.facts(row.name()))
                 .toList();
         List<BrokerName> suspects = groups.stream()
                 .filter(MasterWatch::isSuspect)
@@ -53,11 +52,11 @@ final class MasterWatch {
                 .toList();
         if (!asking && !suspects.isEmpty()) {
             asking = true;
-            leader.askMembers(suspects).whenCompleteAsync((asked, fault) -> asking = false, ports::execute);
+            observer.askMembers(suspects).whenCompleteAsync((asked, fault) -> asking = false, ports::execute);
         }
         for (GroupFacts facts : groups) {
             BrokerName name = facts.row().name();
-            if (due(facts, MasterProbe.REFUSES).isPresent() && changing.add(name)) {
+            if (due(facts, Probe.GONE).isPresent() && changing.add(name)) {
                 confirm(facts.row())
                         .thenComposeAsync(probe -> commitIfDue(facts.row(), probe, leadership.term()), ports::execute)
                         .whenCompleteAsync(
@@ -75,41 +74,62 @@ final class MasterWatch {
         }
     }
 
+    /** The other members may hear a master that this node does not, or its successors. */
     private static boolean isSuspect(GroupFacts facts) {
         return facts.row().isHeld()
-                || facts.contact(facts.row().roles().master())
-                        .filter(master -> !master.disconnected() && master.ageMillis() < SUSPECT_AFTER_MILLIS)
-                        .isEmpty();
+                || facts.isStarting(facts.master())
+                || facts.contact(facts.master()).filter(Contact::isCurrent).isEmpty();
     }
 
-    private static Optional<GroupChange> due(GroupFacts facts, MasterProbe probe) {
-        return AdoptionRules.due(facts).or(() -> ElectionRules.afterFailure(facts, probe));
+    private static Optional<GroupChange> due(GroupFacts facts, Probe probe) {
+        return facts.row().isHeld()
+                ? AdoptionRules.due(facts).or(() -> HoldRules.release(facts))
+                : HoldRules.hold(facts)
+                        .or(() -> ElectionRules.due(facts, probe))
+                        .or(() -> HoldRules.routing(facts));
     }
 
-    /** Probes the master and asks the members. A master that has provably ended need not wait for a silent member. */
-    private CompletionStage<MasterProbe> confirm(FailoverGroup row) {
-        CompletionStage<Void> asked = leader.askMembers(List.of(row.name()));
-        return row.routedMaster()
-                .map(master -> probes.probe(master.address()))
-                .orElseGet(() -> CompletableFuture.completedStage(MasterProbe.SILENT))
-                .thenCompose(probe -> probe == MasterProbe.REFUSES
+    /**
+     * Probes the master and asks the members. If the master of a pair has provably ended, no member can know of a better
+     * successor, so a silent one delays nothing.
+     */
+    private CompletionStage<Probe> confirm(FailoverGroup row) {
+        CompletionStage<Void> asked = observer.askMembers(List.of(row.name()));
+        return row.masterAddress()
+                .filter(address -> !row.isHeld())
+                .map(probes::probe)
+                .orElseGet(() -> CompletableFuture.completedStage(Probe.SILENT))
+                .thenCompose(probe -> probe == Probe.GONE && row.replicas().size() <= 2
                         ? CompletableFuture.completedStage(probe)
                         : asked.thenApply(all -> probe));
     }
 
-    private CompletionStage<Void> commitIfDue(FailoverGroup probed, MasterProbe probe, Term term) {
-        GroupFacts facts = leader.facts(probed.name());
+    private CompletionStage<Void> commitIfDue(FailoverGroup probed, Probe probe, Term term) {
+        GroupFacts facts = observer.facts(probed.name());
         Optional<GroupChange> change = due(facts, probe);
         if (change.isEmpty() || facts.row().revision() != probed.revision()) {
             return CompletableFuture.completedStage(null);
         }
         Predicate<Long> notified =
-                id -> id == probed.roles().master() ? probe == MasterProbe.ANSWERS : facts.isAlive(id);
+                id -> id == facts.master() ? probe == Probe.ANSWERS && isStillAtItsAddress(facts) : facts.isRunning(id);
         return leader.commit(facts, change.get(), "node " + ports.self(), term, notified)
                 .thenAccept(outcome -> {
                     if (!outcome.isSuccess()) {
                         LOG.info("a change of the failover group {} is tried again: {}", probed.name(), outcome);
                     }
                 });
+    }
+
+    /** A master that has timed out at the controller port is known to be there until its lease ends. */
+    private boolean isStillAtItsAddress(GroupFacts facts) {
+        long master = facts.master();
+        return !facts.isStarting(master)
+                && !facts.hasLostAddress(master)
+                && facts.contact(master).filter(Contact::isDisconnected).isEmpty()
+                && ports.addresses()
+                        .isVerified(
+                                ports.views().view(),
+                                facts.row().name(),
+                                facts.row().masterAddress().orElseThrow());
     }
 }

@@ -34,7 +34,7 @@ final class RequestRules {
             case REGISTER -> register(facts, request);
             default ->
                 facts.row().isHeld()
-                        ? refused(ControllerCode.NOT_LEADER, AdoptionRules.whyHeld(facts.row()))
+                        ? refused(ControllerCode.NOT_LEADER, HoldRules.whyHeld(facts.row()))
                         : decideUnlessHeld(facts, request);
         };
     }
@@ -44,7 +44,7 @@ final class RequestRules {
         return switch (request.getKind()) {
             case NEXT_ID -> unchanged(facts);
             case CLAIM_ID -> claimId(facts, request);
-            case READ -> exists ? unchanged(facts) : unknown(ControllerCode.BROKER_METADATA_NOT_EXIST, facts);
+            case READ -> exists ? read(facts) : unknown(ControllerCode.BROKER_METADATA_NOT_EXIST, facts);
             case ASK_FOR_ELECTION ->
                 exists
                         ? ElectionRules.askedBy(facts, request.getId())
@@ -57,6 +57,25 @@ final class RequestRules {
                 exists ? changeSet(facts, request) : unknown(ControllerCode.ALTER_SYNC_STATE_SET_FAILED, facts);
             default -> refused(ControllerCode.INVALID_REQUEST, "this release does not know the request");
         };
+    }
+
+    /**
+     * A poll does not say who sent it. A slave must not be pointed at a master that is not heard, but a deposed master
+     * acknowledges messages until it is told of one. Told of no master in a later epoch, a broker asks for an election.
+     */
+    private static RequestResult read(GroupFacts facts) {
+        boolean mayBeDeposedMaster = facts.row().replicas().keySet().stream()
+                .anyMatch(id -> id != facts.master() && mayRunAsMaster(facts, id));
+        return facts.isRunning(facts.master()) || (mayBeDeposedMaster && !facts.hasLostAddress(facts.master()))
+                ? unchanged(facts)
+                : unchanged(facts).namingNoMaster();
+    }
+
+    private static boolean mayRunAsMaster(GroupFacts facts, long id) {
+        return facts.contact(id).filter(Contact::isDisconnected).isEmpty()
+                && facts.registeredAt(facts.row().replicas().get(id).address())
+                        .filter(member -> !member.key().id().isMaster())
+                        .isEmpty();
     }
 
     static RequestResult unknown(int code, GroupFacts facts) {
@@ -134,12 +153,10 @@ final class RequestRules {
                         EventKind.GROUP_HELD,
                         next.held("its brokers have ids that this cluster does not know", facts.nowMillis()));
         RequestResult result = changed(facts, change);
-        if (change.next().isHeld()) {
-            return result.withCode(ControllerCode.NOT_LEADER, AdoptionRules.whyHeld(change.next()));
-        }
         // A master registers after a restart. Given its old epoch, it would make its slaves delete that epoch's
-        // messages. Told of no master, it asks for an election.
-        return id == row.roles().master() ? result.namingNoMaster() : result;
+        // messages. Told of no master, a broker sends a heartbeat and asks for an election, until it has a role.
+        boolean namesMaster = !change.next().isHeld() && id != facts.master() && facts.isRunning(facts.master());
+        return namesMaster ? result : result.namingNoMaster();
     }
 
     private static RequestResult changeSet(GroupFacts facts, FailoverRequest request) {
@@ -181,7 +198,7 @@ final class RequestRules {
             return unknown(ControllerCode.INVALID_CLEAN_BROKER_METADATA, facts);
         }
         Set<Long> ids = request.getIdsCount() == 0 ? row.replicas().keySet() : new TreeSet<>(request.getIdsList());
-        List<Long> alive = ids.stream().filter(facts::isAlive).toList();
+        List<Long> alive = ids.stream().filter(facts::isPresent).toList();
         if (!alive.isEmpty() && !request.getEvenIfAlive()) {
             return refused(
                     ControllerCode.INVALID_CLEAN_BROKER_METADATA,

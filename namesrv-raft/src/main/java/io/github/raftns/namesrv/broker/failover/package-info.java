@@ -1,9 +1,11 @@
 /**
- * Elects the masters of brokers in controller mode. {@code FailoverService} runs on every node: it keeps the heartbeats
- * and passes requests to the leader. There {@code FailoverLeader} gathers the {@code GroupFacts} and stores what the
- * rules decide, and {@code MasterWatch} starts the changes that nobody asks for. {@code RequestRules}, {@code
- * ElectionRules} and {@code AdoptionRules} are pure functions of those facts.
+ * Elects the masters of brokers in controller mode. {@code FailoverService} runs on every node: it takes the heartbeats
+ * and passes requests to the leader. There {@code GroupObserver} gathers the {@code GroupFacts}, {@code FailoverLeader}
+ * stores what the rules decide, and {@code MasterWatch} starts the changes that nobody asks for. {@code RequestRules},
+ * {@code ElectionRules}, {@code MasterFailure}, {@code HoldRules} and {@code AdoptionRules} are pure functions of those
+ * facts.
  *
- * <p>The failover thread owns all state but the {@code HeartbeatTable}, which has a lock.
+ * <p>The failover thread owns all state but the {@code HeartbeatTable} and the {@code StartingReplicas}, which have
+ * locks.
  */
 package io.github.raftns.namesrv.broker.failover;

@@ -9,11 +9,14 @@ import io.github.raftns.rpc.client.RpcClient;
 import io.github.raftns.rpc.message.IncomingResponse;
 import io.github.raftns.rpc.message.OutgoingRequest;
 import io.github.raftns.rpc.model.BrokerAddress;
+import io.github.raftns.rpc.model.BrokerName;
 import io.github.raftns.rpc.model.HostPort;
 import io.github.raftns.rpc.time.DaemonThreads;
 import io.github.raftns.rpc.time.MonotonicClock;
 import java.time.Duration;
+import java.util.Collection;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -21,6 +24,7 @@ import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -36,7 +40,13 @@ import org.slf4j.LoggerFactory;
 public final class BrokerNotifier implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(BrokerNotifier.class);
 
+    /** Returns those of a name's addresses at which its brokers are known to be, and never fails. */
+    public interface Addresses {
+        CompletionStage<Set<BrokerAddress>> verify(BrokerName name, Collection<BrokerAddress> addresses);
+    }
+
     private final LeadershipWatch leadership;
+    private final Addresses addresses;
     private final RpcClient client;
     private final MonotonicClock clock;
     private final NodeMetrics metrics;
@@ -48,11 +58,13 @@ public final class BrokerNotifier implements AutoCloseable {
     /** @param client is closed by its owner */
     public BrokerNotifier(
             LeadershipWatch leadership,
+            Addresses addresses,
             RpcClient client,
             MonotonicClock clock,
             NodeMetrics metrics,
             NoticeLimits limits) {
         this.leadership = leadership;
+        this.addresses = addresses;
         this.client = client;
         this.clock = clock;
         this.metrics = metrics;
@@ -92,24 +104,37 @@ public final class BrokerNotifier implements AutoCloseable {
     }
 
     private boolean handedOver(MinimumIdChange change, long deadline) {
+        // Begun here, so that the notices of many groups wait for a silent member together, and still go in order.
+        CompletableFuture<Set<BrokerAddress>> verified = addresses
+                .verify(
+                        change.broker(),
+                        Stream.concat(Stream.of(change.address()), change.recipients().stream())
+                                .toList())
+                .toCompletableFuture();
         try {
-            thread.execute(() -> send(change, deadline));
+            thread.execute(() -> send(change, verified.join(), deadline));
             return true;
         } catch (RejectedExecutionException fullOrClosed) {
             return false;
         }
     }
 
-    /** On the thread of its own. */
-    private void send(MinimumIdChange change, long deadline) {
+    /** On the thread of its own. A notice names no group, so any broker at the address would obey it. */
+    private void send(MinimumIdChange change, Set<BrokerAddress> verified, long deadline) {
+        List<BrokerAddress> recipients = change.recipients().stream()
+                .filter(recipient -> verified.contains(recipient) && verified.contains(change.address()))
+                .toList();
+        int dropped = change.recipients().size() - recipients.size();
+        unsent.addAndGet(-dropped);
+        metrics.notices(NoticeResult.DROPPED, dropped);
         LOG.info(
                 "event=min-broker-id-changed broker={} id={} address={} offline={} told={}",
                 change.broker(),
                 change.minimum(),
                 change.address(),
                 change.offline() == null ? "none" : change.offline(),
-                change.recipients());
-        for (BrokerAddress recipient : change.recipients()) {
+                recipients);
+        for (BrokerAddress recipient : recipients) {
             connections.send(recipient, change.request(), deadline).whenComplete((result, fault) -> {
                 unsent.decrementAndGet();
                 metrics.notices(fault == null ? result : NoticeResult.FAILED, 1);

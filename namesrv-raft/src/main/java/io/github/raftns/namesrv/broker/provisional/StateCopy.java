@@ -2,7 +2,10 @@ package io.github.raftns.namesrv.broker.provisional;
 
 import io.github.raftns.namesrv.state.command.AppliedPoint;
 import io.github.raftns.namesrv.state.command.BrokerProcess;
+import io.github.raftns.namesrv.state.command.ChangeFailoverGroup;
 import io.github.raftns.namesrv.state.command.Command;
+import io.github.raftns.namesrv.state.command.EventKind;
+import io.github.raftns.namesrv.state.command.FailoverGroup;
 import io.github.raftns.namesrv.state.command.FenceCause;
 import io.github.raftns.namesrv.state.command.MemberRecord;
 import io.github.raftns.namesrv.state.command.Outcome;
@@ -54,8 +57,15 @@ final class StateCopy {
         return heard.view();
     }
 
-    /** Any deletion is older than its hold by now, so the broker is the authority. */
+    /** Any deletion is older than its hold by now, and an election may have been missed, so the broker is the authority. */
     Outcome register(Registration registration, long nowMillis) {
+        FailoverGroup group = view().failoverGroup(registration.broker().name());
+        if (group.routedMaster().isPresent()) {
+            apply(new ChangeFailoverGroup(
+                    group.followingRegistrations().nextRevision(),
+                    EventKind.REPLICAS_CHANGED,
+                    machine.applied().term()));
+        }
         return apply(new RegisterBroker(registration, null, true, nowMillis, BrokerProcess.SAME, copiedAt));
     }
 

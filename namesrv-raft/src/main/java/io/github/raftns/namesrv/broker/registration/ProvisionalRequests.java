@@ -1,5 +1,6 @@
 package io.github.raftns.namesrv.broker.registration;
 
+import io.github.raftns.namesrv.broker.address.AddressVerifier;
 import io.github.raftns.namesrv.broker.provisional.ProvisionalRoutes;
 import io.github.raftns.namesrv.request.BrokerConnection;
 import io.github.raftns.namesrv.request.BrokerSender;
@@ -14,7 +15,6 @@ import io.github.raftns.rpc.codec.RegistrationBody;
 import io.github.raftns.rpc.codec.RegistrationBodyDecoder;
 import io.github.raftns.rpc.message.ClusterInfoRequest;
 import io.github.raftns.rpc.message.ClusterTopicsRequest;
-import io.github.raftns.rpc.message.HeartbeatRequest;
 import io.github.raftns.rpc.message.LookupRouteRequest;
 import io.github.raftns.rpc.message.MemberGroupRequest;
 import io.github.raftns.rpc.message.QueryDataVersionRequest;
@@ -36,6 +36,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -50,12 +51,17 @@ public final class ProvisionalRequests {
     private final ProvisionalRoutes routes;
     private final AdmissionController admission;
     private final RegistrationBodyDecoder decoder;
+    private final AddressVerifier addresses;
 
     public ProvisionalRequests(
-            ProvisionalRoutes routes, AdmissionController admission, RegistrationBodyDecoder decoder) {
+            ProvisionalRoutes routes,
+            AdmissionController admission,
+            RegistrationBodyDecoder decoder,
+            AddressVerifier addresses) {
         this.routes = routes;
         this.admission = admission;
         this.decoder = decoder;
+        this.addresses = addresses;
     }
 
     /** Returns where a stock client's read of routes finds its view, or empty if a request reads the committed state. */
@@ -80,11 +86,7 @@ public final class ProvisionalRequests {
     }
 
     /** Notes a broker's request, and answers it if it is not to go to a leader. Returns whether it did. */
-    public boolean answer(RequestContext context, Request request) {
-        BrokerSender sender = senderOf(request);
-        if (sender == null) {
-            return false;
-        }
+    public boolean answer(RequestContext context, Request request, BrokerSender sender) {
         boolean stock = !context.connection().isNative();
         if (request instanceof UnregisterBrokerRequest) {
             routes.presence().unregistered(sender, context.peer().connectionId());
@@ -126,8 +128,9 @@ public final class ProvisionalRequests {
         // Copy the body: the receive buffer is reused once this method returns.
         ByteBuffer body =
                 ByteBuffer.allocate(bytes).put(request.body().duplicate()).flip();
-        CompletionStage<Response> answer =
-                CompletableFuture.supplyAsync(() -> register(context, request, body, permit.get()), routes::execute);
+        CompletionStage<Response> answer = CompletableFuture.supplyAsync(
+                        () -> register(context, request, body, permit.get()), routes::execute)
+                .thenCompose(Function.identity());
         answer.whenComplete((response, fault) -> {
             permit.get().close();
             if (fault != null) {
@@ -137,7 +140,7 @@ public final class ProvisionalRequests {
         });
     }
 
-    private Response register(
+    private CompletionStage<Response> register(
             RequestContext context, RegisterBrokerRequest request, ByteBuffer bytes, GrowingPermit permit) {
         BrokerIdentity broker = request.broker();
         try {
@@ -146,30 +149,14 @@ public final class ProvisionalRequests {
             Outcome outcome = routes.register(ParsedRegistration.registrationOf(request, body, routes.view()));
             RouteView view = routes.viewThat(any -> true);
             return outcome.isSuccess()
-                    ? Response.ok(
-                            RegistrationReplies.masterFields(view, broker),
-                            RegistrationReplies.orderConfiguration(view))
-                    : context.failure(outcome);
+                    ? RegistrationReplies.masterFields(view, broker, addresses)
+                            .thenApply(fields -> Response.ok(fields, RegistrationReplies.orderConfiguration(view)))
+                    : CompletableFuture.completedStage(context.failure(outcome));
         } catch (BodyException unreadable) {
-            return unreadable.kind() == BodyException.Kind.NO_MEMORY && !permit.isTooLarge()
-                    ? OutcomeReply.overloaded()
-                    : RegistrationReplies.unreadable(unreadable);
+            return CompletableFuture.completedStage(
+                    unreadable.kind() == BodyException.Kind.NO_MEMORY && !permit.isTooLarge()
+                            ? OutcomeReply.overloaded()
+                            : RegistrationReplies.unreadable(unreadable));
         }
-    }
-
-    /** Returns null unless the request is a broker's. */
-    private static BrokerSender senderOf(Request request) {
-        if (request instanceof RegisterBrokerRequest register) {
-            return BrokerSender.of(register.broker());
-        }
-        if (request instanceof UnregisterBrokerRequest unregister) {
-            return BrokerSender.of(unregister.broker());
-        }
-        if (request instanceof QueryDataVersionRequest query) {
-            return BrokerSender.of(query.broker());
-        }
-        return request instanceof HeartbeatRequest heartbeat
-                ? new BrokerSender(heartbeat.name(), heartbeat.address())
-                : null;
     }
 }

@@ -1,5 +1,6 @@
 package io.github.raftns.namesrv.broker.registration;
 
+import io.github.raftns.namesrv.broker.address.AddressVerifier;
 import io.github.raftns.namesrv.broker.liveness.BrokerActivity;
 import io.github.raftns.namesrv.metrics.NodeMetrics;
 import io.github.raftns.namesrv.metrics.RegistrationResult;
@@ -10,7 +11,6 @@ import io.github.raftns.namesrv.state.command.MemberRecord;
 import io.github.raftns.namesrv.state.command.Outcome;
 import io.github.raftns.namesrv.state.command.Refusal;
 import io.github.raftns.namesrv.state.view.Configuration;
-import io.github.raftns.namesrv.state.view.GroupView;
 import io.github.raftns.namesrv.state.view.RouteView;
 import io.github.raftns.rpc.codec.BodyException;
 import io.github.raftns.rpc.message.Marker;
@@ -25,6 +25,7 @@ import io.github.raftns.rpc.model.LogIndex;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.concurrent.CompletionStage;
 
 /**
  * Builds and sends the replies to {@code REGISTER_BROKER} (code 103), and counts each result in the metrics. A success
@@ -34,11 +35,14 @@ public final class RegistrationReplies {
     private final BrokerActivity liveness;
     private final NodeMetrics metrics;
     private final LeaseRenewals renewals;
+    private final AddressVerifier addresses;
 
-    public RegistrationReplies(BrokerActivity liveness, NodeMetrics metrics, LeaseRenewals renewals) {
+    public RegistrationReplies(
+            BrokerActivity liveness, NodeMetrics metrics, LeaseRenewals renewals, AddressVerifier addresses) {
         this.liveness = liveness;
         this.metrics = metrics;
         this.renewals = renewals;
+        this.addresses = addresses;
     }
 
     /** Acknowledges a repeat that was recognised by its fingerprint, without parsing. Runs on the event loop. */
@@ -118,17 +122,21 @@ public final class RegistrationReplies {
                 .filter(member -> !member.epoch().beganAfter(index));
         Optional<Epoch> epoch = registered.map(MemberRecord::epoch);
         epoch.ifPresent(found -> liveness.recordHeartbeatAt(broker.key(), found, context.receivedNanos()));
-        SortedMap<String, String> fields = masterFields(context.view(), broker);
+        SortedMap<String, String> fields = new TreeMap<>();
         if (context.header().marked()) {
             registered.ifPresent(member -> {
                 fields.put(Marker.EPOCH, member.epoch().toString());
                 NativeHeartbeats.suggestInterval(context.view(), member.heartbeatTimeoutMillis(), fields);
             });
         }
-        Response response = Response.ok(fields, orderConfiguration(context.view()));
+        EncodedBody ordered = orderConfiguration(context.view());
+        CompletionStage<SortedMap<String, String>> master = masterFields(context.view(), broker, addresses);
         context.peer().execute(() -> {
             epoch.ifPresent(found -> renewals.acknowledgeRegistration(context.peer(), broker, found));
-            context.reply(response);
+            master.thenAccept(found -> {
+                fields.putAll(found);
+                context.reply(Response.ok(fields, ordered));
+            });
         });
     }
 
@@ -142,21 +150,18 @@ public final class RegistrationReplies {
         return table == null ? EncodedBody.EMPTY : table;
     }
 
-    /** Returns the master's addresses for a slave, if the master is registered in the same cluster and not fenced. */
-    static SortedMap<String, String> masterFields(RouteView view, BrokerIdentity broker) {
-        SortedMap<String, String> fields = new TreeMap<>();
-        if (!broker.id().isMaster()) {
-            GroupView group = view.group(broker.name());
-            MemberRecord master = group == null ? null : group.routedMaster();
-            if (master != null
-                    && !master.address().equals(broker.address())
-                    && master.cluster().equals(broker.cluster())) {
+    /** Returns the fields that tell a slave where its master is. */
+    static CompletionStage<SortedMap<String, String>> masterFields(
+            RouteView view, BrokerIdentity broker, AddressVerifier addresses) {
+        return addresses.masterOf(view, broker).thenApply(found -> {
+            SortedMap<String, String> fields = new TreeMap<>();
+            found.ifPresent(master -> {
                 fields.put("masterAddr", master.address().value());
                 if (master.haServerAddress() != null) {
                     fields.put("haServerAddr", master.haServerAddress());
                 }
-            }
-        }
-        return fields;
+            });
+            return fields;
+        });
     }
 }

@@ -78,7 +78,7 @@ final class ControllerRouter implements RequestHandler {
                     ControllerRequests.decode(sent)
                             .ifPresentOrElse(
                                     request -> submit(call, request),
-                                    () -> call.reply(RequestRouter.notSupported(sent.code())));
+                                    () -> call.reply(UnsupportedHandler.notSupported(sent.code())));
             }
         } catch (IllegalArgumentException | BodyException unreadable) {
             int code = sent.code() == ControllerCode.CLEAN_BROKER_DATA

@@ -1,5 +1,6 @@
 package io.github.raftns.namesrv.server.handler;
 
+import io.github.raftns.namesrv.broker.address.AddressVerifier;
 import io.github.raftns.namesrv.broker.controller.PendingTables;
 import io.github.raftns.namesrv.broker.liveness.BrokerActivity;
 import io.github.raftns.namesrv.broker.provisional.ProvisionalRoutes;
@@ -24,6 +25,7 @@ import io.github.raftns.namesrv.state.command.EventHistory;
 import io.github.raftns.namesrv.state.inspect.RefusedReports;
 import io.github.raftns.namesrv.state.view.RouteViewHolder;
 import io.github.raftns.rpc.codec.RegistrationBodyDecoder;
+import io.github.raftns.rpc.model.HostPort;
 import io.github.raftns.rpc.time.MonotonicClock;
 import io.github.raftns.rpc.time.Timers;
 import java.util.Optional;
@@ -35,6 +37,7 @@ import java.util.function.Supplier;
  *
  * @param condition supplies this node's health; must be cheap and callable from any thread
  * @param events opens the history of events, which the caller closes
+ * @param controllerAddress where brokers dial this node's controller port, if it has one
  */
 public record HandlerDependencies(
         NodeInfo nodeInfo,
@@ -64,4 +67,6 @@ public record HandlerDependencies(
         Executor workers,
         NodeMetrics metrics,
         Optional<ProvisionalRoutes> provisional,
+        AddressVerifier addresses,
+        Optional<HostPort> controllerAddress,
         FailoverRequests failover) {}

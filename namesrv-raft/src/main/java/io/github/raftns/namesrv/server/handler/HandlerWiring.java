@@ -19,7 +19,6 @@ import io.github.raftns.namesrv.broker.registration.TopicRemover;
 import io.github.raftns.namesrv.broker.registration.UnregisterBrokerHandler;
 import io.github.raftns.namesrv.request.HandlerLimits;
 import io.github.raftns.namesrv.request.RequestContextFactory;
-import io.github.raftns.rpc.model.HostPort;
 import io.github.raftns.rpc.server.RequestHandler;
 
 /**
@@ -68,13 +67,13 @@ public final class HandlerWiring {
         return new HandlerWiring(dependencies, limits).router();
     }
 
-    /** Returns the handler of the controller port, which brokers dial at this address. */
+    /** Returns the handler of the controller port. */
     public static RequestHandler createControllerRouter(
-            HandlerDependencies node, HandlerLimits limits, FailoverService failover, HostPort address) {
+            HandlerDependencies node, HandlerLimits limits, FailoverService failover) {
         HandlerWiring wiring = new HandlerWiring(node, limits);
         return new ControllerRouter(
                 node.nodeInfo().self().id().value(),
-                address,
+                node.controllerAddress().orElseThrow(),
                 node.access(),
                 wiring.contexts,
                 failover,
@@ -89,18 +88,24 @@ public final class HandlerWiring {
                 connectionTracker(),
                 clients,
                 new FreshReads(node.readBarrier(), node.admission()),
-                node.provisional().map(routes -> new ProvisionalRequests(routes, node.admission(), node.decoder())),
+                node.provisional()
+                        .map(routes ->
+                                new ProvisionalRequests(routes, node.admission(), node.decoder(), node.addresses())),
+                node.addresses().senders(),
                 handlers());
     }
 
     private RequestRouter.Handlers handlers() {
+        MemberGroupHandler memberGroups = new MemberGroupHandler(node.addresses());
         return new RequestRouter.Handlers(
                 registerBrokerHandler(),
                 new UnregisterBrokerHandler(
                         node.submitter(), node.admission(), node.clock(), brokerQueues, node.liveness(), staleRequests),
                 new QueryDataVersionHandler(node.liveness(), renewals, node.deletions()),
                 new HeartbeatHandler(node.liveness(), renewals),
-                new LookupRouteHandler(this::ageOfStockRoutes, node.admission(), node.timers(), node.metrics(), limits),
+                new LookupRouteHandler(
+                        this::ageOfStockRoutes, node.admission(), node.timers(), node.metrics(), limits, memberGroups),
+                memberGroups,
                 new NativeLookups(
                         node.isolation(),
                         node.eventLoopLag(),
@@ -113,11 +118,13 @@ public final class HandlerWiring {
                 new KvHandler(adminWrites),
                 new PermissionHandler(adminWrites),
                 new TopicHandler(adminWrites, new SingleTopicReports(brokerQueues)),
-                new ConfigHandler(node.configuration(), adminWrites));
+                new ConfigHandler(node.configuration(), adminWrites),
+                new UnsupportedHandler(node.controllerAddress()));
     }
 
     private RegisterBrokerHandler registerBrokerHandler() {
-        RegistrationReplies replies = new RegistrationReplies(node.liveness(), node.metrics(), renewals);
+        RegistrationReplies replies =
+                new RegistrationReplies(node.liveness(), node.metrics(), renewals, node.addresses());
         RegistrationProcessor processor = new RegistrationProcessor(
                 node.views(),
                 node.workers(),

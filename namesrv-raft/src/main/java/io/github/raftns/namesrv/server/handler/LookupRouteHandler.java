@@ -7,6 +7,7 @@ import io.github.raftns.namesrv.request.HandlerLimits;
 import io.github.raftns.namesrv.request.RequestContext;
 import io.github.raftns.namesrv.request.admission.AdmissionController;
 import io.github.raftns.namesrv.request.admission.Permit;
+import io.github.raftns.namesrv.state.view.Configuration;
 import io.github.raftns.namesrv.state.view.RouteView;
 import io.github.raftns.rpc.message.FrameworkReplies;
 import io.github.raftns.rpc.message.LookupRouteRequest;
@@ -30,18 +31,21 @@ final class LookupRouteHandler {
     private final Timers timers;
     private final NodeMetrics metrics;
     private final HandlerLimits limits;
+    private final MemberGroupHandler memberGroups;
 
     LookupRouteHandler(
             LeaderAge leaderAge,
             AdmissionController admission,
             Timers timers,
             NodeMetrics metrics,
-            HandlerLimits limits) {
+            HandlerLimits limits,
+            MemberGroupHandler memberGroups) {
         this.leaderAge = leaderAge;
         this.admission = admission;
         this.timers = timers;
         this.metrics = metrics;
         this.limits = limits;
+        this.memberGroups = memberGroups;
     }
 
     void handle(RequestContext context, LookupRouteRequest request) {
@@ -79,7 +83,11 @@ final class LookupRouteHandler {
         }
         if (route.isPresent()) {
             metrics.lookup(LookupResult.FOUND);
-            context.reply(Response.ok(route.get()));
+            if (Configuration.isMemberGroupTopic(request.topic())) {
+                memberGroups.handle(context, request);
+            } else {
+                context.reply(Response.ok(route.get()));
+            }
         } else {
             metrics.lookup(LookupResult.UNKNOWN_TOPIC);
             context.reply(FrameworkReplies.unknownTopic(request.topic().value()));

@@ -167,7 +167,7 @@ final class NativeHandler {
             }
             default -> {
                 permit.close();
-                context.reply(RequestRouter.notSupported(request.code()));
+                context.reply(UnsupportedHandler.notSupported(request.code()));
             }
         }
     }

@@ -1,10 +1,12 @@
 package io.github.raftns.namesrv.server.handler;
 
+import io.github.raftns.namesrv.broker.address.SenderTable;
 import io.github.raftns.namesrv.broker.registration.HeartbeatHandler;
 import io.github.raftns.namesrv.broker.registration.ProvisionalRequests;
 import io.github.raftns.namesrv.broker.registration.QueryDataVersionHandler;
 import io.github.raftns.namesrv.broker.registration.RegisterBrokerHandler;
 import io.github.raftns.namesrv.broker.registration.UnregisterBrokerHandler;
+import io.github.raftns.namesrv.request.BrokerSender;
 import io.github.raftns.namesrv.request.RequestContext;
 import io.github.raftns.namesrv.request.RequestContextFactory;
 import io.github.raftns.namesrv.request.access.AccessControl;
@@ -82,13 +84,15 @@ public final class RequestRouter implements RequestHandler {
             QueryDataVersionHandler queryDataVersion,
             HeartbeatHandler heartbeat,
             LookupRouteHandler lookupRoute,
+            MemberGroupHandler memberGroups,
             NativeLookups nativeLookups,
             ListingHandler listings,
             NativeHandler nativeCodes,
             KvHandler kv,
             PermissionHandler permissions,
             TopicHandler topics,
-            ConfigHandler config) {}
+            ConfigHandler config,
+            UnsupportedHandler unsupported) {}
 
     private final String clusterId;
     private final AccessControl access;
@@ -98,6 +102,7 @@ public final class RequestRouter implements RequestHandler {
     private final ConnectedClients clients;
     private final FreshReads reads;
     private final Optional<ProvisionalRequests> provisional;
+    private final SenderTable senders;
     private final Handlers handlers;
 
     RequestRouter(
@@ -108,6 +113,7 @@ public final class RequestRouter implements RequestHandler {
             ConnectedClients clients,
             FreshReads reads,
             Optional<ProvisionalRequests> provisional,
+            SenderTable senders,
             Handlers handlers) {
         this.provisional = provisional;
         this.clusterId = clusterId;
@@ -116,6 +122,7 @@ public final class RequestRouter implements RequestHandler {
         this.connections = connections;
         this.clients = clients;
         this.reads = reads;
+        this.senders = senders;
         this.handlers = handlers;
     }
 
@@ -133,7 +140,11 @@ public final class RequestRouter implements RequestHandler {
             return;
         }
         RequestContext context = contextsFor(call).create(call, decision);
-        if (provisional.isEmpty() || !provisional.get().answer(context, call.request())) {
+        BrokerSender broker = BrokerSender.of(call.request());
+        if (broker != null) {
+            senders.heard(broker);
+        }
+        if (broker == null || provisional.isEmpty() || !provisional.get().answer(context, call.request(), broker)) {
             call.request().accept(new Dispatch(context));
         }
         // Only after the dispatch: a handler needs to see how long the broker was silent before this request.
@@ -182,11 +193,6 @@ public final class RequestRouter implements RequestHandler {
         clients.closed(peer);
         connections.closed(peer, ending);
         provisional.ifPresent(requests -> requests.closed(peer, ending));
-    }
-
-    /** Returns the reply to an unknown request code, with stock RocketMQ's text. */
-    static Response notSupported(int code) {
-        return Response.error(ResponseCode.REQUEST_CODE_NOT_SUPPORTED, " request type " + code + " not supported");
     }
 
     /** Has one method for each kind of request, which calls its handler. */
@@ -245,9 +251,7 @@ public final class RequestRouter implements RequestHandler {
 
         @Override
         public Void on(MemberGroupRequest request) {
-            reads.whenFresh(
-                    context,
-                    () -> context.reply(Response.ok(context.view().memberGroup(request.cluster(), request.name()))));
+            reads.whenFresh(context, () -> handlers.memberGroups().handle(context, request));
             return null;
         }
 
@@ -365,7 +369,7 @@ public final class RequestRouter implements RequestHandler {
 
         @Override
         public Void on(UnsupportedRequest request) {
-            context.reply(notSupported(request.code()));
+            handlers.unsupported().handle(context, request);
             return null;
         }
     }

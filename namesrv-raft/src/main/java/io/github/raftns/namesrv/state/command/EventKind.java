@@ -28,7 +28,7 @@ public enum EventKind {
     MEMBERSHIP_CHANGED(17),
     MASTER_ELECTED(18),
     IN_SYNC_CHANGED(19),
-    /** A failover group gained or lost an id, or one has another address. */
+    /** A failover group gained or lost an id, one has another address, or routes start or stop showing its election. */
     REPLICAS_CHANGED(20),
     GROUP_HELD(21),
     GROUP_ADOPTED(22);

@@ -30,11 +30,25 @@ public record FailoverGroup(
     public static final int FEATURE_LEVEL = 2;
     public static final long NO_MASTER = 0;
 
+    /**
+     * The reason of the one hold that only keeps the election out of the routes. Release 0.3.0 knows no other mark for
+     * that, and gives it the same routes.
+     */
+    private static final String MASTER_SILENT = "its elected master sends no heartbeats";
+
+    /** Release 0.3.0 stored this after an address, for the same purpose. */
+    private static final String WITHOUT_CONTROLLER = " runs as its master without a controller";
+
     /** @param checkCode what the broker sent when it claimed its id; empty if another controller gave that id */
     public record Replica(BrokerAddress address, String checkCode) {}
 
     /** Names the elected replica. */
-    public record Master(long id, BrokerAddress address) {
+    public record Master(long id, BrokerAddress address, int epoch) {
+        /** Returns whether the member shows a later election than this one. */
+        public boolean isOlderThan(MemberRecord member) {
+            return member.dataVersion().stateVersion() > epoch;
+        }
+
         /** The address alone does not tell: a broker that has lost its disk returns there with a new id. */
         public boolean isRegisteredAs(MemberRecord member) {
             return member.address().equals(address)
@@ -60,7 +74,7 @@ public record FailoverGroup(
     /**
      * Says whether the roles can be trusted, and why the group was last elected, held or adopted.
      *
-     * @param held the roles may be out of date, so nothing is elected
+     * @param held routes do not show the election; see {@link #isHeld} and {@link #followsRegistrations}
      * @param adopted it was once taken from its running brokers, and so may lack ids
      * @param sinceMillis 0 if unknown
      */
@@ -92,8 +106,15 @@ public record FailoverGroup(
         return !replicas.isEmpty();
     }
 
+    /** Returns whether the roles may be out of date, so that nothing is elected. */
     public boolean isHeld() {
-        return status.held();
+        return status.held() && !followsRegistrations();
+    }
+
+    /** Returns whether routes say what brokers register, because the elected master is silent. Elections go on. */
+    public boolean followsRegistrations() {
+        return status.held()
+                && (status.reason().equals(MASTER_SILENT) || status.reason().endsWith(WITHOUT_CONTROLLER));
     }
 
     public Optional<BrokerAddress> masterAddress() {
@@ -102,7 +123,9 @@ public record FailoverGroup(
 
     /** Returns the replica that routes are to show as the master, even before it has registered as such. */
     public Optional<Master> routedMaster() {
-        return isHeld() ? Optional.empty() : masterAddress().map(address -> new Master(roles.master(), address));
+        return status.held()
+                ? Optional.empty()
+                : masterAddress().map(address -> new Master(roles.master(), address, roles.masterEpoch()));
     }
 
     /** Returns whether it has slaves, and none of them is in sync. */
@@ -155,6 +178,15 @@ public record FailoverGroup(
     /** A group without replicas has nothing to hold. */
     public FailoverGroup held(String reason, long nowMillis) {
         return with(new Status(exists(), status.adopted(), reason, nowMillis));
+    }
+
+    public FailoverGroup followingRegistrations() {
+        return held(MASTER_SILENT, status.sinceMillis());
+    }
+
+    /** Ends a hold of either kind, with the roles as they are. */
+    public FailoverGroup released(String reason) {
+        return with(new Status(false, status.adopted(), reason, status.sinceMillis()));
     }
 
     public FailoverGroup nextRevision() {

@@ -24,9 +24,6 @@ import java.util.function.Consumer;
  * {@link ConfigurationEdit} gives its successor.
  */
 public final class Configuration {
-    /** Topics by which brokers ask for their own group: they must see its real ids (stock). */
-    private static final String MEMBERS_OF_GROUP = "rmq_sys_SYNC_BROKER_MEMBER_";
-
     static final Configuration EMPTY =
             new Configuration(Collections.emptySortedMap(), ClusterSettings.DEFAULT, Membership.NONE, 0);
 
@@ -83,9 +80,13 @@ public final class Configuration {
             SortedMap<String, KvValue> items = items(KvNamespace.ORDER_TOPIC_CONFIG);
             order = items == null ? null : items.get(topic.value());
         }
-        boolean actingMaster = settings.isOn(ClusterSetting.SUPPORT_ACTING_MASTER)
-                && !topic.value().startsWith(MEMBERS_OF_GROUP);
+        boolean actingMaster = settings.isOn(ClusterSetting.SUPPORT_ACTING_MASTER) && !isMemberGroupTopic(topic);
         return new RouteOptions(order, actingMaster);
+    }
+
+    /** Returns whether brokers look this topic up to find their own group. They must see its real ids, as in stock. */
+    public static boolean isMemberGroupTopic(TopicName topic) {
+        return topic.value().startsWith("rmq_sys_SYNC_BROKER_MEMBER_");
     }
 
     /** Whether every topic has the same {@link #routeOptions} there. */

@@ -138,14 +138,15 @@ final class GroupEdit {
         if (live.isEmpty()) {
             return null;
         }
-        elected.ifPresent(master -> showAsMaster(master, live));
+        elected.filter(master -> live.values().stream().noneMatch(master::isOlderThan))
+                .ifPresent(master -> showAsMaster(master, live));
         BrokerGroupSummary fresh = BrokerGroupSummary.of(row, live);
         return before != null && fresh.equals(before.summary()) ? before.summary() : fresh;
     }
 
     /**
-     * Routes follow an election without waiting for the brokers to register their new ids. Another broker that still
-     * claims id 0 is hidden. If it is the only one, it shows as a slave, so that its topics keep a route.
+     * Routes follow the latest election without waiting for the brokers to register their new ids. Another broker that
+     * still claims id 0 is hidden. If it is the only one, it shows as a slave, so that its topics keep a route.
      */
     private static void showAsMaster(FailoverGroup.Master elected, SortedMap<BrokerId, MemberRecord> live) {
         Optional<MemberRecord> master =

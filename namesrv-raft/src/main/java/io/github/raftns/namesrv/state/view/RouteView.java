@@ -8,7 +8,6 @@ import io.github.raftns.namesrv.state.command.SessionRecord;
 import io.github.raftns.namesrv.state.command.Tombstone;
 import io.github.raftns.namesrv.state.command.UnregisterRecord;
 import io.github.raftns.rpc.codec.BodyDialect;
-import io.github.raftns.rpc.codec.MemberGroupBody;
 import io.github.raftns.rpc.message.TopicRoute;
 import io.github.raftns.rpc.message.UnitTopicsRequest;
 import io.github.raftns.rpc.model.BrokerAddress;
@@ -189,12 +188,10 @@ public final class RouteView {
         return topicList.isEncoded();
     }
 
-    /** The body of a reply to {@code MEMBER_GROUP} (code 901); without addresses when the broker name is unknown. */
-    public EncodedBody memberGroup(ClusterName requested, BrokerName name) {
+    /** Returns the addresses that routes show for a broker name, by id; none if the name is unknown. */
+    public SortedMap<BrokerId, BrokerAddress> memberGroup(BrokerName name) {
         BrokerGroupSummary summary = summary(name);
-        SortedMap<BrokerId, BrokerAddress> addresses =
-                summary == null ? Collections.emptySortedMap() : summary.group().addresses();
-        return MemberGroupBody.encode(requested, name, addresses);
+        return summary == null ? Collections.emptySortedMap() : summary.group().addresses();
     }
 
     /** Whether {@link #route} finds one. */

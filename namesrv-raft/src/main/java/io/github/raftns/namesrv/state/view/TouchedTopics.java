@@ -81,9 +81,18 @@ public final class TouchedTopics implements RouteChange.Visitor {
     }
 
     private void touch(BrokerKey key, MemberRecord member) {
-        if (!showsAlike(before.member(key), member)) {
+        MemberRecord former = before.member(key);
+        if (!showsAlike(former, member) || showsLaterElection(former) != showsLaterElection(member)) {
             groups.add(key.name());
         }
+    }
+
+    private boolean showsLaterElection(MemberRecord member) {
+        return member != null
+                && before.failoverGroup(member.key().name())
+                        .routedMaster()
+                        .filter(master -> master.isOlderThan(member))
+                        .isPresent();
     }
 
     /** Whether the routes of the group are the same with either, as far as {@link BrokerGroupSummary} shows members. */

@@ -19,6 +19,8 @@ import io.github.raftns.namesrv.testing.ListeningBroker;
 import io.github.raftns.namesrv.testing.Nodes;
 import io.github.raftns.rpc.client.ClientLimits;
 import io.github.raftns.rpc.client.RpcClient;
+import io.github.raftns.rpc.model.BrokerAddress;
+import io.github.raftns.rpc.model.BrokerName;
 import io.github.raftns.rpc.model.LogIndex;
 import io.github.raftns.rpc.model.Term;
 import io.github.raftns.rpc.time.SystemTime;
@@ -28,8 +30,14 @@ import io.github.raftns.testkit.FreePorts;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.Collection;
+import java.util.HashSet;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.stream.Collectors;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -50,6 +58,7 @@ class BrokerNotifierIT {
     private final EventLoops loops = EventLoops.start("notify-test", 1);
     private final RpcClient client = new RpcClient(loops, time, ClientLimits.defaults());
     private BrokerNotifier notifier;
+    private final Set<String> unverified = new HashSet<>();
     private double told;
 
     @BeforeEach
@@ -113,6 +122,19 @@ class BrokerNotifierIT {
     }
 
     @Test
+    void noNoticeGoesToAnUnverifiedAddressOrNamesOne() throws IOException {
+        try (ListeningBroker broker = new ListeningBroker()) {
+            come(9, broker.address());
+            unverified.add("127.0.0.1:1");
+            come(8, "127.0.0.1:1");
+            come(7, "127.0.0.1:2");
+
+            assertThat(broker.next()).contains("\"minBrokerId\":\"7\"");
+            assertThat(count("dropped")).isEqualTo(2);
+        }
+    }
+
+    @Test
     void whoDoesNotLeadTellsNobody() {
         come(9, "127.0.0.1:1");
         leadership.publish(Nodes.follows(Nodes.N2, 2));
@@ -149,7 +171,13 @@ class BrokerNotifierIT {
     }
 
     private BrokerNotifier notifier(NoticeLimits limits) {
-        return new BrokerNotifier(leadership, client, time, new NodeMetrics(registry), limits);
+        return new BrokerNotifier(leadership, this::verify, client, time, new NodeMetrics(registry), limits);
+    }
+
+    private CompletionStage<Set<BrokerAddress>> verify(BrokerName name, Collection<BrokerAddress> addresses) {
+        return CompletableFuture.completedStage(addresses.stream()
+                .filter(address -> !unverified.contains(address.value()))
+                .collect(Collectors.toSet()));
     }
 
     private void settled() {

@@ -291,7 +291,7 @@ class NativeHandlerTest {
     @Test
     void aNativeCodeOfALaterReleaseIsNotSupported() {
         assertThat(node.ask(new NativeRequest(29_099, EncodedBody.EMPTY)).answer())
-                .isEqualTo(RequestRouter.notSupported(29_099));
+                .isEqualTo(UnsupportedHandler.notSupported(29_099));
     }
 
     @Test

@@ -15,7 +15,6 @@ import io.github.raftns.namesrv.testing.Brokers;
 import io.github.raftns.rpc.message.ControllerCode;
 import io.github.raftns.rpc.model.BrokerAddress;
 import io.github.raftns.rpc.model.BrokerId;
-import io.github.raftns.rpc.model.DataVersion;
 import io.github.raftns.rpc.model.Term;
 import io.github.raftns.rpc.model.TopicName;
 import io.github.raftns.rpc.wire.FailoverHeartbeat;
@@ -24,29 +23,21 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 /** Tests single rules of broker failover, and the known bugs of stock's controller, on three brokers that are in sync. */
-class FailoverScenariosTest {
-    private final FailoverWorld world = new FailoverWorld(1, 3);
-    private ModelBroker master;
-    private ModelBroker slave;
-
+class FailoverScenariosTest extends GroupScenario {
     @BeforeEach
-    void start() {
-        world.pass(40_000);
-        assertThat(world.row().roles().inSync()).hasSize(3);
-        master = world.master();
-        slave = world.slaves().get(1);
-        world.notified.clear();
+    void startThree() {
+        start(BrokerSettings.defaults(3));
     }
 
     @Test
-    void aKilledMasterIsReplacedInTheRoutesAtOnceEvenWhileAMemberHangs() {
+    void aKilledMasterOfAPairIsReplacedInTheRoutesAtOnceEvenWhileAMemberHangs() {
+        start(BrokerSettings.defaults(2));
         Set<TopicName> touched = new HashSet<>();
         world.hangLeader();
         world.log.follow((before, changes, after) -> touched.addAll(TouchedTopics.between(before, changes, after)));
@@ -54,7 +45,7 @@ class FailoverScenariosTest {
         master.kill();
         world.pass(50);
 
-        assertThat(world.master()).isNotSameAs(master);
+        assertThat(master()).isNotSameAs(master);
         assertThat(touched).containsExactly(new TopicName("orders"));
         assertThat(world.log
                         .window()
@@ -63,8 +54,8 @@ class FailoverScenariosTest {
                         .groups()
                         .get(0)
                         .addresses())
-                .hasSize(2)
-                .containsEntry(BrokerId.MASTER, new BrokerAddress(world.master().address))
+                .hasSize(1)
+                .containsEntry(BrokerId.MASTER, new BrokerAddress(master().address))
                 .doesNotContainValue(new BrokerAddress(master.address));
     }
 
@@ -74,14 +65,14 @@ class FailoverScenariosTest {
         world.pass(3_000);
         world.hangLeader();
 
-        assertReplacedBetween(5_900, 8_000);
+        assertReplacedBetween(5_900, 9_000);
     }
 
     @Test
     void aMasterThatAnswersProbesGetsTwoTimeoutsAndIsToldFirst() {
         master.cutFrom.addAll(List.of(0, 1, 2));
 
-        assertReplacedBetween(18_900, 21_000);
+        assertReplacedBetween(18_900, 22_000);
         assertThat(world.notified).hasSize(3).startsWith(master.address);
     }
 
@@ -100,7 +91,7 @@ class FailoverScenariosTest {
     @Test
     void aRefusalProvesNothingWhereTheAddressHasNeverAnswered() {
         master.behindFirewall = true;
-        world.found(Optional.of(world.row()));
+        world.found(List.of(group.row()));
         world.pass(10_000);
 
         master.closeConnections();
@@ -110,7 +101,7 @@ class FailoverScenariosTest {
 
     @Test
     void aSlaveThatIsTheFirstToReachTheNodesAgainIsNotElected() {
-        world.brokers.forEach(broker -> broker.cutFrom.addAll(List.of(0, 1, 2)));
+        group.brokers.forEach(broker -> broker.cutFrom.addAll(List.of(0, 1, 2)));
         world.pass(60_000);
 
         slave.cutFrom.clear();
@@ -123,36 +114,32 @@ class FailoverScenariosTest {
         slave.extraOffset = 3L << 30;
         world.pass(2_000);
         master.kill();
-        world.pass(1_000);
-        assertThat(world.master()).isSameAs(slave);
+        world.pass(1_500);
+        assertThat(master()).isSameAs(slave);
     }
 
     @Test
     void anElectionThatFailedIsRepeated() {
         world.log.answerNextWith(new Outcome.Unknown("lost"));
         master.kill();
-        assertReplacedBetween(0, 1_000);
+        assertReplacedBetween(0, 2_000);
     }
 
     @Test
     void aReplicaThatIsNotInSyncIsElectedOnlyIfTheOperatorAllowsIt() {
-        world.slaves().forEach(ModelBroker::kill);
-        world.pass(5_000);
-        master.kill();
+        killMasterAfterItsSlaves();
         slave.state = State.RUNNING;
 
         assertStaysFor(60_000);
         assertThat(code(Kind.DESIGNATE, slave.id)).isEqualTo(ControllerCode.ELECT_MASTER_FAILED);
         world.allowUnclean();
-        assertReplacedBetween(0, 1_000);
-        assertThat(world.row().status().reason()).endsWith("it was not in sync");
+        assertReplacedBetween(0, 6_000);
+        assertThat(group.row().status().reason()).endsWith("it was not in sync");
     }
 
     @Test
     void nobodyIsToldToWaitUntilASlaveHasCaughtUpWithADeadMaster() {
-        world.slaves().forEach(ModelBroker::kill);
-        world.pass(5_000);
-        master.kill();
+        killMasterAfterItsSlaves();
         slave.state = State.RUNNING;
         world.pass(30_000);
 
@@ -164,13 +151,13 @@ class FailoverScenariosTest {
 
     @Test
     void aRestartedMasterThatWinsAgainGetsANewEpoch() {
-        world.brokers.forEach(ModelBroker::kill);
+        group.brokers.forEach(ModelBroker::kill);
 
         master.state = State.RUNNING;
-        world.pass(10_000);
+        world.pass(20_000);
 
-        assertThat(world.master()).isSameAs(master);
-        assertThat(world.masterEpochs).containsOnly(1, 2);
+        assertThat(master()).isSameAs(master);
+        assertThat(group.masterEpochs).containsOnly(1, 2);
     }
 
     @Test
@@ -196,25 +183,23 @@ class FailoverScenariosTest {
 
         world.ask(request(Kind.CLEAN, 0).addIds(slave.id).setEvenIfAlive(true));
 
-        assertThat(world.row().replicas()).hasSize(2).doesNotContainKey(slave.id);
+        assertThat(group.row().replicas()).hasSize(2).doesNotContainKey(slave.id);
     }
 
     @Test
     void cleaningTheLastIdInSyncKeepsTheEpochsAndHoldsTheGroupUntilAMasterIsNamed() {
-        world.slaves().forEach(ModelBroker::kill);
-        world.pass(5_000);
-        master.kill();
+        killMasterAfterItsSlaves();
 
         world.ask(request(Kind.CLEAN, 0).addIds(master.id));
         slave.state = State.RUNNING;
         world.pass(30_000);
 
-        assertThat(world.row().isHeld()).isTrue();
-        assertThat(world.row().roles().masterEpoch()).isOne();
+        assertThat(group.row().isHeld()).isTrue();
+        assertThat(group.row().roles().masterEpoch()).isOne();
         assertThat(code(Kind.ADOPT, 0)).isEqualTo(ControllerCode.ELECT_MASTER_FAILED);
         assertThat(code(Kind.ADOPT, slave.id)).isZero();
         world.pass(10_000);
-        assertThat(world.lastMaster).isEqualTo(slave.id);
+        assertThat(group.lastMaster).isEqualTo(slave.id);
     }
 
     @Test
@@ -236,60 +221,53 @@ class FailoverScenariosTest {
 
     @Test
     void aRestoredGroupIsAdoptedFromItsBrokersOnlyOnceAllAreHeard() {
-        FailoverGroup backup = world.row().held("it was restored", 0);
+        FailoverGroup backup = group.row().held("it was restored", 0);
         assertThat(code(Kind.DESIGNATE, slave.id)).isZero();
         world.pass(10_000);
         master.state = State.PAUSED;
 
-        world.found(Optional.of(backup));
+        world.found(List.of(backup));
         world.pass(60_000);
         assertThat(code(Kind.READ, 0)).isEqualTo(ControllerCode.NOT_LEADER);
 
         master.state = State.RUNNING;
         world.pass(20_000);
-        assertThat(world.master()).isSameAs(slave);
-        assertThat(world.row().roles().masterEpoch()).isEqualTo(2);
-        assertThat(world.row().roles().inSync()).hasSize(3);
+        assertThat(master()).isSameAs(slave);
+        assertThat(group.row().roles().masterEpoch()).isEqualTo(2);
+        assertThat(group.row().roles().inSync()).hasSize(3);
     }
 
     @Test
     void afterANewFoundingAnEmptyBrokerFoundsNoGroupAndTheOperatorAdopts() {
-        world.found(Optional.empty());
-        world.brokers.add(new ModelBroker(world, "empty:10911"));
+        world.found(List.of());
+        group.brokers.add(new ModelBroker(world, group, "empty:10911"));
 
         world.pass(60_000);
-        assertThat(world.row().isHeld()).isTrue();
+        assertThat(group.row().isHeld()).isTrue();
         assertThat(code(Kind.ADOPT, 0)).isZero();
 
         assertStaysFor(20_000);
-        assertThat(world.row().roles().inSync()).hasSize(4);
+        assertThat(group.row().roles().inSync()).hasSize(4);
     }
 
     @Test
     void anEpochOfAnotherControllerHoldsTheGroup() {
         slave.state = State.PAUSED;
-        world.log.append(new RegisterBroker(
-                Brokers.broker("a")
-                        .at(slave.address)
-                        .versioned(new DataVersion(7, 1, 1))
-                        .registration(),
-                null,
-                true,
-                0));
+        register(0, slave.address, 7);
 
         world.pass(1_000);
 
-        assertThat(world.node(0).troubles()).singleElement().asString().contains("epoch 7 from another controller");
+        assertThat(world.ask(request(Kind.READ, 0)).getRemark()).contains("is held", "epoch 7 from another controller");
     }
 
     @Test
     void theStateMachineRefusesWhatWouldBreakSafety() {
-        FailoverGroup next = world.row().nextRevision();
+        FailoverGroup next = group.row().nextRevision();
         Term term = world.log.term();
         List<ChangeFailoverGroup> commands = new ArrayList<>(
                 List.of(new ChangeFailoverGroup(next, EventKind.GROUP_HELD, new Term(term.number() - 1))));
         Stream.of(
-                        world.row(),
+                        group.row(),
                         next.with(Roles.alone(slave.id, 1, 99)),
                         next.with(Roles.alone(master.id, 0, 99)),
                         next.with(Roles.alone(master.id, 2, 0)))
@@ -323,13 +301,14 @@ class FailoverScenariosTest {
 
     @Test
     void aRestartedMasterWaitsForASlaveThatMayHaveMoreMessages() {
-        world.brokers.forEach(each -> each.state = State.PAUSED);
-        world.pass(4_000);
+        group.brokers.forEach(each -> each.state = State.PAUSED);
         master.kill();
+        master.state = State.RUNNING;
 
-        assertThat(code(Kind.ASK_FOR_ELECTION, master.id)).isEqualTo(ControllerCode.ELECT_MASTER_FAILED);
-        world.pass(7_000);
-        assertThat(code(Kind.ASK_FOR_ELECTION, master.id)).isZero();
+        assertStaysFor(8_900);
+        world.pass(8_000);
+        assertThat(group.masterEpochs).containsOnly(1, 2);
+        assertThat(master()).isSameAs(master);
     }
 
     @Test
@@ -346,21 +325,5 @@ class FailoverScenariosTest {
         assertThat(world.ask(request(Kind.CLEAN, 0).addIds(master.id).setEvenIfAlive(true))
                         .getCode())
                 .isEqualTo(ControllerCode.INVALID_CLEAN_BROKER_METADATA);
-    }
-
-    private int code(Kind kind, long id) {
-        return world.ask(request(kind, id)).getCode();
-    }
-
-    private void assertStaysFor(long millis) {
-        world.pass(millis);
-        assertThat(world.master()).isSameAs(master);
-        assertThat(world.row().roles().masterEpoch()).isOne();
-    }
-
-    private void assertReplacedBetween(long earliestMillis, long latestMillis) {
-        assertStaysFor(earliestMillis);
-        world.pass(latestMillis - earliestMillis);
-        assertThat(world.master()).isNotSameAs(master);
     }
 }

@@ -1,10 +1,13 @@
 package io.github.raftns.namesrv.simulation.failover;
 
+import io.github.raftns.namesrv.broker.address.AddressVerifier;
+import io.github.raftns.namesrv.broker.address.SenderTable;
 import io.github.raftns.namesrv.broker.failover.FailoverService;
 import io.github.raftns.namesrv.broker.probe.ProbeResult;
 import io.github.raftns.namesrv.broker.probe.Prober;
 import io.github.raftns.namesrv.metrics.NodeMetrics;
 import io.github.raftns.namesrv.replication.leadership.LeadershipWatch;
+import io.github.raftns.namesrv.request.BrokerSender;
 import io.github.raftns.namesrv.state.cluster.Member;
 import io.github.raftns.namesrv.state.cluster.Membership;
 import io.github.raftns.namesrv.state.command.ChangeFailoverGroup;
@@ -13,6 +16,9 @@ import io.github.raftns.namesrv.state.command.ChangeSettings;
 import io.github.raftns.namesrv.state.command.ClusterSetting;
 import io.github.raftns.namesrv.state.command.EventKind;
 import io.github.raftns.namesrv.state.command.FailoverGroup;
+import io.github.raftns.namesrv.state.command.RegisterBroker;
+import io.github.raftns.namesrv.state.command.UnregisterBroker;
+import io.github.raftns.namesrv.state.view.RouteView;
 import io.github.raftns.namesrv.testing.InMemoryLog;
 import io.github.raftns.namesrv.testing.ManualTime;
 import io.github.raftns.namesrv.testing.Memberships;
@@ -24,6 +30,7 @@ import io.github.raftns.rpc.message.OutgoingRequest;
 import io.github.raftns.rpc.model.BrokerAddress;
 import io.github.raftns.rpc.model.BrokerName;
 import io.github.raftns.rpc.model.EncodedBody;
+import io.github.raftns.rpc.model.Registration;
 import io.github.raftns.rpc.wire.FailoverAnswer;
 import io.github.raftns.rpc.wire.FailoverCall;
 import io.github.raftns.rpc.wire.FailoverReply;
@@ -31,7 +38,7 @@ import io.github.raftns.rpc.wire.FailoverRequest;
 import io.github.raftns.rpc.wire.FailoverRequest.Kind;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.BitSet;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -43,64 +50,96 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.BiFunction;
 import java.util.function.Supplier;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /**
- * Runs the real failover service of three nodes on one state machine, with the modelled brokers of one name. The
- * brokers check the invariants whenever they take a role. For one thread.
+ * Runs the real failover service and address verifier of three nodes on one state machine, with modelled brokers. For
+ * one thread.
  */
 final class FailoverWorld {
     static final BrokerName NAME = new BrokerName("a");
     static final List<Member> MEMBERS = List.of(Nodes.N1, Nodes.N2, Nodes.N3);
     static final int NO_LEADER = -1;
 
+    /** Stands for the liveness service, which after a restart of all nodes takes this long to hide a dead broker. */
+    private static final long ROW_STAYS_MILLIS = 40_000;
+
+    record Node(FailoverService failover, AddressVerifier addresses, LeadershipWatch leadership) {}
+
     final ManualTime time = new ManualTime();
-    final List<ModelBroker> brokers = new ArrayList<>();
-    final BitSet acknowledged = new BitSet();
-    final Set<Integer> masterEpochs = new HashSet<>();
+    final List<ModelGroup> groups = new ArrayList<>();
     final List<String> violations = new ArrayList<>();
     final List<String> notified = new ArrayList<>();
     final Random random;
     InMemoryLog log;
-    long lastMaster;
+
+    /** How long ago the followers were last known to be up to date. */
+    long followerAgeMillis;
 
     /** Lets a test plant a fault in what brokers are told. */
     BiFunction<FailoverRequest, FailoverReply, FailoverReply> replies = (request, reply) -> reply;
 
-    private final List<FailoverService> nodes = new ArrayList<>();
-    private final List<LeadershipWatch> leaderships = new ArrayList<>();
+    private final List<Node> nodes = new ArrayList<>();
     private final Set<Member> hung = new HashSet<>();
+    private final Map<BrokerSender, Long> registeredMillis = new HashMap<>();
     private int leader;
+    private int messages;
 
-    FailoverWorld(long seed, int size) {
-        random = new Random(seed);
-        found(Optional.empty());
-        for (int number = 1; number <= size; number++) {
-            brokers.add(new ModelBroker(this, "host-" + number + ":10911"));
-        }
+    FailoverWorld(Random random) {
+        this.random = random;
+        found(List.of());
+        time.every(Duration.ofSeconds(5), this::removeRowsOfDeadBrokers);
     }
 
-    /** Starts a new history, which has this row or none. */
-    void found(Optional<FailoverGroup> row) {
-        leaderships.forEach(former -> former.publish(Nodes.noLeader(log.term().number())));
-        leaderships.clear();
-        nodes.clear();
+    ModelGroup add(String name, BrokerSettings settings) {
+        ModelGroup group = new ModelGroup(this, name, settings);
+        groups.add(group);
+        return group;
+    }
+
+    /** Starts a new history with these rows. */
+    void found(List<FailoverGroup> rows) {
         log = new InMemoryLog();
         log.append(new ChangeMembership(
                 new Membership(1, FailoverGroup.FEATURE_LEVEL, true, Memberships.VARIED.members())));
-        row.ifPresent(old -> log.append(new ChangeFailoverGroup(
-                new FailoverGroup(NAME, old.cluster(), 1, old.nextId(), old.replicas(), old.roles(), old.status()),
+        rows.forEach(old -> log.append(new ChangeFailoverGroup(
+                new FailoverGroup(
+                        old.name(), old.cluster(), 1, old.nextId(), old.replicas(), old.roles(), old.status()),
                 EventKind.GROUP_HELD,
                 log.term())));
+        log.follow((before, changes, after) -> groups.stream()
+                .filter(group -> after.failoverGroup(group.name).roles().masterEpoch()
+                        > before.failoverGroup(group.name).roles().masterEpoch())
+                .forEach(group -> group.masterReplaced(before.failoverGroup(group.name))));
+        restartNodes();
+    }
+
+    /** The nodes keep their state, and forget all that they have heard. */
+    void restartNodes() {
+        nodes.forEach(former -> former.leadership().publish(Nodes.noLeader(Integer.MAX_VALUE)));
+        nodes.clear();
         MEMBERS.forEach(this::startNode);
+        registeredMillis.replaceAll((broker, millis) -> time.millis());
         lead(0);
     }
 
     private void startNode(Member member) {
         LeadershipWatch leadership = new LeadershipWatch();
+        AddressVerifier addresses = new AddressVerifier(
+                new AddressVerifier.Ports(
+                        () -> MEMBERS.stream()
+                                .filter(other -> !other.equals(member))
+                                .toList(),
+                        this::call,
+                        new SenderTable(time),
+                        time),
+                Duration.ofSeconds(120));
         Prober prober = new Prober() {
             @Override
             public CompletionStage<ProbeResult> ask(BrokerAddress address, Duration timeout) {
-                return soon(() -> at(address).probed());
+                return soon(() ->
+                        listeningAt(address.value()).map(ModelBroker::probed).orElse(ProbeResult.REFUSED));
             }
 
             @Override
@@ -109,10 +148,11 @@ final class FailoverWorld {
         FailoverService service = new FailoverService(
                 new FailoverService.Ports(
                         member.id(),
-                        () -> MEMBERS,
                         log.window(),
                         leadership,
+                        () -> leadership.current().isLeader() ? 0 : followerAgeMillis,
                         this::call,
+                        addresses,
                         log,
                         new ScriptedBarrier(),
                         prober,
@@ -124,8 +164,7 @@ final class FailoverWorld {
                         NodeMetrics.discarding()),
                 Long.MAX_VALUE);
         service.start();
-        leaderships.add(leadership);
-        nodes.add(service);
+        nodes.add(new Node(service, addresses, leadership));
     }
 
     private CompletionStage<Optional<FailoverAnswer>> call(Member to, FailoverCall call, Duration timeout) {
@@ -138,12 +177,12 @@ final class FailoverWorld {
     private CompletionStage<IncomingResponse> notice(BrokerAddress address, OutgoingRequest notice, Duration timeout) {
         return soon(() -> {
             notified.add(address.value());
-            at(address).notified(notice.extFields());
+            listeningAt(address.value()).ifPresent(broker -> broker.notified(notice.extFields()));
             return new IncomingResponse(0, null, new TreeMap<>(), EncodedBody.EMPTY);
         });
     }
 
-    <T> CompletionStage<T> soon(Supplier<T> result) {
+    private <T> CompletionStage<T> soon(Supplier<T> result) {
         return after(Duration.ofMillis(1 + random.nextInt(20)), result);
     }
 
@@ -161,10 +200,10 @@ final class FailoverWorld {
         long term = log.term().number();
         for (int each = 0; each < MEMBERS.size(); each++) {
             if (node == NO_LEADER) {
-                leaderships.get(each).publish(Nodes.noLeader(term));
+                nodes.get(each).leadership().publish(Nodes.noLeader(term));
             } else {
-                leaderships
-                        .get(each)
+                nodes.get(each)
+                        .leadership()
                         .publish(
                                 each == node
                                         ? Nodes.leads(MEMBERS.get(node), term)
@@ -180,8 +219,49 @@ final class FailoverWorld {
         hung.add(MEMBERS.get(former));
     }
 
-    boolean isHung(int node) {
-        return hung.contains(MEMBERS.get(node));
+    List<Node> reachableFrom(ModelBroker broker) {
+        return IntStream.range(0, MEMBERS.size())
+                .filter(node -> !broker.cutFrom.contains(node) && !hung.contains(MEMBERS.get(node)))
+                .mapToObj(nodes::get)
+                .toList();
+    }
+
+    /** Registers a broker with all nodes that it reaches, and returns the master's address from one of the replies. */
+    CompletionStage<Optional<String>> register(ModelBroker broker, Registration registration) {
+        List<Node> reached = reachableFrom(broker);
+        BrokerSender sender = BrokerSender.of(registration.broker());
+        reached.forEach(node -> node.addresses().senders().heard(sender));
+        if (!hasLeader() || reached.isEmpty()) {
+            return CompletableFuture.completedStage(Optional.empty());
+        }
+        registeredMillis.put(sender, time.millis());
+        log.append(new RegisterBroker(registration, null, true, 0));
+        return reached.get(random.nextInt(reached.size()))
+                .addresses()
+                .masterOf(view(), registration.broker())
+                .thenApply(master -> master.map(found -> found.address().value()));
+    }
+
+    CompletionStage<Optional<String>> masterInMemberGroup(ModelBroker broker) {
+        List<Node> reached = reachableFrom(broker);
+        Optional<String> routed = broker.group.routedMaster();
+        return reached.isEmpty() || routed.isEmpty()
+                ? CompletableFuture.completedStage(Optional.empty())
+                : reached.get(0)
+                        .addresses()
+                        .verify(view(), broker.group.name, List.of(new BrokerAddress(routed.get())))
+                        .thenApply(verified -> routed.filter(any -> !verified.isEmpty()));
+    }
+
+    private void removeRowsOfDeadBrokers() {
+        view().groups().stream()
+                .flatMap(group -> group.members().values().stream())
+                .filter(member -> hasLeader()
+                        && time.millis()
+                                        - registeredMillis.getOrDefault(
+                                                BrokerSender.of(member.identity()), time.millis())
+                                > ROW_STAYS_MILLIS)
+                .forEach(member -> log.append(new UnregisterBroker(member.identity(), member.epoch())));
     }
 
     boolean hasLeader() {
@@ -189,7 +269,7 @@ final class FailoverWorld {
     }
 
     FailoverService node(int node) {
-        return nodes.get(node);
+        return nodes.get(node).failover();
     }
 
     /** Sends a request through a follower, and waits for the reply. */
@@ -215,26 +295,25 @@ final class FailoverWorld {
         time.advance(Duration.ofMillis(millis));
     }
 
-    FailoverGroup row() {
-        return log.window().view().failoverGroup(NAME);
+    RouteView view() {
+        return log.window().view();
     }
 
-    ModelBroker master() {
-        return at(row().masterAddress().orElseThrow());
+    int nextMessage() {
+        return messages++;
     }
 
-    List<ModelBroker> slaves() {
-        return brokers.stream().filter(broker -> broker != master()).toList();
+    Stream<ModelBroker> allBrokers() {
+        return groups.stream().flatMap(group -> group.brokers.stream());
     }
 
     void allowUnclean() {
         log.append(new ChangeSettings(new TreeMap<>(Map.of(ClusterSetting.ELECT_UNCLEAN_MASTER, true)), false));
     }
 
-    private ModelBroker at(BrokerAddress address) {
-        return brokers.stream()
-                .filter(broker -> broker.address.equals(address.value()))
-                .findFirst()
-                .orElseThrow();
+    Optional<ModelBroker> listeningAt(String address) {
+        return allBrokers()
+                .filter(broker -> broker.listens() && broker.address.equals(address))
+                .findFirst();
     }
 }

@@ -2,35 +2,36 @@ package io.github.raftns.namesrv.simulation.failover;
 
 import static io.github.raftns.namesrv.simulation.failover.FailoverWorld.request;
 
-import io.github.raftns.namesrv.broker.failover.FailoverService;
 import io.github.raftns.namesrv.broker.probe.ProbeResult;
-import io.github.raftns.namesrv.state.command.RegisterBroker;
+import io.github.raftns.namesrv.simulation.failover.BrokerSettings.StateVersion;
 import io.github.raftns.namesrv.testing.Brokers;
 import io.github.raftns.rpc.message.ControllerCode;
 import io.github.raftns.rpc.model.DataVersion;
+import io.github.raftns.rpc.model.Registration;
 import io.github.raftns.rpc.wire.FailoverHeartbeat;
 import io.github.raftns.rpc.wire.FailoverReply;
 import io.github.raftns.rpc.wire.FailoverRequest;
 import io.github.raftns.rpc.wire.FailoverRequest.Kind;
 import io.github.raftns.rpc.wire.FailoverStatus;
 import java.time.Duration;
-import java.util.BitSet;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
-import java.util.stream.IntStream;
 
 /**
- * Models a broker of 5.3.3 with {@code allAckInSyncStateSet}. As a master it takes a message each second, and
- * acknowledges it once every replica that the controller may count as in sync has it.
+ * Models a broker of 5.3.3 in controller mode. As a master it takes a message each second. As a slave it copies from
+ * whatever broker is at the address that it was given, and it obeys any notice with a higher epoch.
  */
 final class ModelBroker {
-    static final String ONE_PROCESS_PER_EPOCH = "an epoch has one master process";
-    static final String NOTHING_LOST = "a master has every acknowledged message";
+    private static final int RETRY_AND_POLL_SECONDS = 5;
+    private static final int REGISTRATION_SECONDS = 10;
+    private static final int MAY_LAG_SECONDS = 15;
 
     enum State {
         RUNNING,
@@ -38,34 +39,44 @@ final class ModelBroker {
         KILLED
     }
 
-    final String address;
-
     /** The nodes that its requests and heartbeats do not reach. */
     final Set<Integer> cutFrom = new HashSet<>();
 
+    final ModelGroup group;
+    String address;
     State state = State.RUNNING;
     boolean behindFirewall;
+    boolean copiesNothing;
     long extraOffset;
 
     // On its disk.
     long id;
-    private BitSet messages = new BitSet();
-    private int logEpoch = -1;
+    final ModelLog log = new ModelLog();
+    private long stateVersion;
 
     // Of its process.
     private final FailoverWorld world;
+    private final BrokerSettings settings;
     private long connection;
+    private boolean listens;
+    private boolean hasRegistered;
     private long master;
     private int epoch;
     private int inSyncEpoch;
     private Set<Long> inSync = new TreeSet<>();
     private final Set<Long> proposed = new TreeSet<>();
+    private String copiesFrom;
+    private final Map<ModelBroker, Integer> caughtUpAtSecond = new LinkedHashMap<>();
     private int seconds;
+    private long heardEverywhereMillis;
 
-    ModelBroker(FailoverWorld world, String address) {
+    ModelBroker(FailoverWorld world, ModelGroup group, String address) {
         this.world = world;
+        this.group = group;
+        this.settings = group.settings;
         this.address = address;
         this.connection = world.random.nextInt(Integer.MAX_VALUE);
+        this.seconds = world.random.nextInt(60);
         world.time.after(
                 Duration.ofMillis(world.random.nextInt(1_000)),
                 () -> world.time.every(Duration.ofSeconds(1), this::everySecond));
@@ -73,19 +84,35 @@ final class ModelBroker {
 
     void kill() {
         closeConnections();
+        endReplication();
         state = State.KILLED;
+        listens = false;
+        hasRegistered = false;
         master = 0;
         epoch = 0;
         inSyncEpoch = 0;
     }
 
     void closeConnections() {
-        reachable().forEach(node -> node.disconnected(connection));
+        world.reachableFrom(this).forEach(node -> node.failover().disconnected(connection));
         connection++;
     }
 
+    boolean listens() {
+        return listens;
+    }
+
+    boolean isElectedMaster() {
+        return isMaster() && epoch == group.row().roles().masterEpoch();
+    }
+
+    /** Returns whether a heartbeat has reached all nodes within its timeout. */
+    boolean isHeardEverywhere() {
+        return world.time.millis() - heardEverywhereMillis < settings.timeoutSeconds() * 1_000L;
+    }
+
     ProbeResult probed() {
-        if (behindFirewall || master == 0) {
+        if (behindFirewall) {
             return ProbeResult.REFUSED;
         }
         return state == State.RUNNING ? ProbeResult.ANSWERED : ProbeResult.SILENT;
@@ -93,7 +120,7 @@ final class ModelBroker {
 
     void notified(Map<String, String> fields) {
         long elected = Long.parseLong(fields.get("masterBrokerId"));
-        if (state == State.RUNNING) {
+        if (state == State.RUNNING && settings.takesNotices()) {
             take(FailoverStatus.newBuilder()
                     .setMasterId(elected)
                     .setMasterEpoch(Integer.parseInt(fields.get("masterEpoch")))
@@ -104,46 +131,57 @@ final class ModelBroker {
         }
     }
 
+    private boolean isMaster() {
+        return master != 0 && master == id;
+    }
+
     private void everySecond() {
         if (state != State.RUNNING) {
             return;
         }
-        boolean polls = ++seconds % 5 == 0;
-        if (master == 0) {
-            if (polls) {
+        seconds++;
+        if (seconds % RETRY_AND_POLL_SECONDS == 0) {
+            listens = true;
+            if (master == 0) {
                 join();
+            } else {
+                poll();
             }
-            return;
         }
-        heartbeat();
-        if (master == id) {
-            replicate();
+        if (master != 0 || (settings.skipsPreOnline() && listens)) {
+            if (seconds % settings.heartbeatSeconds() == 0 && id != 0) {
+                heartbeat();
+            }
+            if (seconds % REGISTRATION_SECONDS == 0) {
+                stateVersion = settings.stateVersion() == StateVersion.EPOCH ? stateVersion : 0;
+                registerRoute();
+            }
         }
-        if (polls) {
-            send(request(Kind.READ, id), reply -> {
-                if (reply.getCode() == ControllerCode.BROKER_METADATA_NOT_EXIST) {
-                    send(request(Kind.REGISTER, id), this::take);
-                }
-                take(reply);
-            });
-            registerRoute();
+        if (isMaster()) {
+            takeMessage();
+        } else if (master != 0) {
+            followMaster();
         }
     }
 
+    /** It registers once, and then asks for an election until it has a role. */
     private void join() {
         if (id == 0) {
-            send(request(Kind.NEXT_ID, 0), next -> next.getGroupsList().forEach(group -> claim(group.getNextId())));
-            return;
-        }
-        send(request(Kind.REGISTER, id), reply -> {
-            take(reply);
-            if (reply.getCode() == 0) {
-                heartbeat();
-                if (master == 0) {
-                    send(request(Kind.ASK_FOR_ELECTION, id), this::take);
-                }
+            send(request(Kind.NEXT_ID, 0), next -> next.getGroupsList().forEach(row -> claim(row.getNextId())));
+        } else if (hasRegistered) {
+            heartbeat();
+            if (master == 0) {
+                send(request(Kind.ASK_FOR_ELECTION, id), this::take);
             }
-        });
+        } else {
+            send(request(Kind.REGISTER, id), reply -> {
+                take(reply);
+                if (reply.getCode() == 0) {
+                    hasRegistered = true;
+                    join();
+                }
+            });
+        }
     }
 
     private void claim(long next) {
@@ -155,50 +193,96 @@ final class ModelBroker {
         });
     }
 
+    private void poll() {
+        send(request(Kind.READ, id), reply -> {
+            if (reply.getCode() == ControllerCode.BROKER_METADATA_NOT_EXIST) {
+                send(request(Kind.REGISTER, id), this::take);
+            } else if (reply.getCode() == 0
+                    && reply.getGroups(0).getMasterId() == 0
+                    && reply.getGroups(0).getMasterEpoch() > epoch) {
+                send(request(Kind.ASK_FOR_ELECTION, id), this::take);
+            }
+            take(reply);
+        });
+    }
+
     private void heartbeat() {
         FailoverHeartbeat heartbeat = FailoverHeartbeat.newBuilder()
-                .setBroker(FailoverWorld.NAME.value())
+                .setBroker(group.name.value())
                 .setCluster("c1")
                 .setId(id)
                 .setAddress(address)
-                .setEpoch(logEpoch)
-                .setMaxOffset(messages.cardinality() + extraOffset)
-                .setTimeoutMillis(10_000)
+                .setEpoch(log.lastEpoch())
+                .setMaxOffset(log.size() + extraOffset)
+                .setTimeoutMillis(settings.timeoutSeconds() * 1_000L)
                 .build();
-        reachable().forEach(node -> node.heartbeat(heartbeat, connection));
+        world.reachableFrom(this).forEach(node -> node.failover().heartbeat(heartbeat, connection));
+        if (cutFrom.isEmpty()) {
+            heardEverywhereMillis = world.time.millis();
+        }
     }
 
     private void registerRoute() {
-        if (world.hasLeader() && !reachable().isEmpty()) {
-            Brokers broker = Brokers.broker(FailoverWorld.NAME.value(), master == id ? 0 : id)
-                    .at(address)
-                    .versioned(new DataVersion(epoch, 1, seconds))
-                    .with("orders");
-            world.log.append(new RegisterBroker(broker.registration(), null, true, 0));
-        }
+        long version = settings.stateVersion() == StateVersion.ZERO ? 0 : stateVersion;
+        Registration registration = Brokers.broker(group.name.value(), master == 0 || isMaster() ? 0 : id)
+                .at(address)
+                .versioned(new DataVersion(version, 1, seconds))
+                .with("orders")
+                .registration();
+        long sentOn = connection;
+        world.register(this, registration).thenAccept(named -> {
+            if (connection == sentOn && master != 0 && !isMaster()) {
+                named.ifPresent(found -> copiesFrom = found);
+            }
+        });
     }
 
-    private void replicate() {
-        int message = world.acknowledged.length();
-        Set<Long> following = new TreeSet<>();
-        List<ModelBroker> replicas = world.brokers.stream()
-                .filter(broker -> broker.state == State.RUNNING && broker.master == id && broker.epoch == epoch)
-                .toList();
-        replicas.forEach(replica -> following.add(replica.id));
-        if (following.containsAll(inSync) && following.containsAll(proposed)) {
-            checkMessages();
-            messages.set(message);
-            world.acknowledged.set(message);
+    private void followMaster() {
+        if (settings.actsAsMaster() && copiesFrom == null) {
+            long sentOn = connection;
+            world.masterInMemberGroup(this).thenAccept(named -> {
+                if (connection == sentOn && copiesFrom == null && !isMaster()) {
+                    copiesFrom = named.filter(found -> !found.equals(address)).orElse(null);
+                }
+            });
         }
-        for (ModelBroker replica : replicas) {
-            replica.messages = (BitSet) messages.clone();
-            replica.logEpoch = epoch;
+        Optional.ofNullable(copiesFrom)
+                .flatMap(world::listeningAt)
+                .filter(source -> source.state == State.RUNNING && !source.caughtUpAtSecond.containsKey(this))
+                .filter(source -> log.truncateFor(source.log))
+                .ifPresent(source -> {
+                    source.caughtUpAtSecond.put(this, source.seconds - MAY_LAG_SECONDS);
+                    stateVersion = source.stateVersion; // with its topics
+                });
+    }
+
+    private void takeMessage() {
+        int message = world.nextMessage();
+        log.append(message);
+        Set<Long> having = new TreeSet<>(Set.of(id));
+        Set<Long> keepingUp = new TreeSet<>(having);
+        caughtUpAtSecond.replaceAll((slave, second) -> {
+            if (slave.state != State.RUNNING || slave.copiesNothing) {
+                if (seconds - second < MAY_LAG_SECONDS && inSync.contains(slave.id)) {
+                    keepingUp.add(slave.id);
+                }
+                return second;
+            }
+            slave.log.catchUpWith(log);
+            having.add(slave.id);
+            return seconds;
+        });
+        keepingUp.addAll(having);
+        if (settings.twoOfThreeAcknowledge()
+                ? having.stream().filter(inSync::contains).count() >= 2
+                : having.containsAll(inSync) && having.containsAll(proposed)) {
+            group.acknowledged(message, this);
         }
-        if (!following.equals(inSync)) {
-            proposed.addAll(following);
+        if (!keepingUp.equals(inSync)) {
+            proposed.addAll(keepingUp);
             send(
                     request(Kind.CHANGE_SET, id)
-                            .addAllIds(following)
+                            .addAllIds(keepingUp)
                             .setMasterEpoch(epoch)
                             .setSyncStateSetEpoch(inSyncEpoch),
                     this::take);
@@ -211,21 +295,23 @@ final class ModelBroker {
         }
     }
 
-    private void take(FailoverStatus group) {
-        if (group.getMasterId() != 0 && group.getMasterEpoch() > epoch) {
-            master = group.getMasterId();
-            epoch = group.getMasterEpoch();
-            if (master == id) {
-                world.lastMaster = id;
-                if (!world.masterEpochs.add(epoch)) {
-                    world.violations.add(ONE_PROCESS_PER_EPOCH);
-                }
-                checkMessages();
+    private void take(FailoverStatus row) {
+        if (row.getMasterId() != 0 && row.getMasterEpoch() > epoch) {
+            if (row.getMasterId() != master) {
+                endReplication();
             }
+            master = row.getMasterId();
+            epoch = row.getMasterEpoch();
+            stateVersion = epoch;
+            if (isMaster()) {
+                log.beginEpoch(epoch);
+                group.becameMaster(this, epoch);
+            }
+            registerRoute();
         }
-        if (master == id && group.getMasterEpoch() == epoch && group.getSyncStateSetEpoch() > inSyncEpoch) {
-            inSyncEpoch = group.getSyncStateSetEpoch();
-            inSync = group.getReplicasList().stream()
+        if (isMaster() && row.getMasterEpoch() == epoch && row.getSyncStateSetEpoch() > inSyncEpoch) {
+            inSyncEpoch = row.getSyncStateSetEpoch();
+            inSync = row.getReplicasList().stream()
                     .filter(FailoverStatus.Replica::getInSync)
                     .map(FailoverStatus.Replica::getId)
                     .collect(Collectors.toSet());
@@ -233,32 +319,27 @@ final class ModelBroker {
         }
     }
 
-    private void checkMessages() {
-        if (!world.acknowledged.stream().allMatch(messages::get)) {
-            world.violations.add(NOTHING_LOST);
-        }
+    private void endReplication() {
+        copiesFrom = null;
+        caughtUpAtSecond.clear();
+        world.allBrokers().forEach(source -> source.caughtUpAtSecond.remove(this));
     }
 
     private void send(FailoverRequest.Builder builder, Consumer<FailoverReply> next) {
-        List<FailoverService> nodes = reachable();
+        List<FailoverWorld.Node> nodes = world.reachableFrom(this);
         if (nodes.isEmpty()) {
             return;
         }
         long sentOn = connection;
-        FailoverRequest request = builder.setAddress(address).build();
+        FailoverRequest request =
+                builder.setBroker(group.name.value()).setAddress(address).build();
         nodes.get(world.random.nextInt(nodes.size()))
+                .failover()
                 .handle(request, address)
                 .thenAccept(reply -> world.time.after(Duration.ofMillis(world.random.nextInt(20)), () -> {
                     if (state == State.RUNNING && connection == sentOn) {
                         next.accept(world.replies.apply(request, reply));
                     }
                 }));
-    }
-
-    private List<FailoverService> reachable() {
-        return IntStream.range(0, FailoverWorld.MEMBERS.size())
-                .filter(node -> !cutFrom.contains(node) && !world.isHung(node))
-                .mapToObj(world::node)
-                .toList();
     }
 }

@@ -9,6 +9,7 @@ import io.github.raftns.namesrv.state.command.MemberRecord;
 import io.github.raftns.namesrv.state.command.RouteChange;
 import io.github.raftns.namesrv.state.command.SessionRecord;
 import io.github.raftns.namesrv.state.command.Tombstone;
+import io.github.raftns.rpc.codec.MemberGroupBody;
 import io.github.raftns.rpc.message.UnitTopicsRequest;
 import io.github.raftns.rpc.model.ActingMaster;
 import io.github.raftns.rpc.model.BrokerKey;
@@ -124,7 +125,9 @@ final class RouteHistory {
             case "system" -> Optional.of(view.systemTopics());
             case "cluster" -> Optional.of(view.topicsOfCluster(new ClusterName(words[1])));
             case "unit" -> Optional.of(view.unitTopics(UnitTopicsRequest.Kind.valueOf(words[1])));
-            case "members" -> Optional.of(view.memberGroup(new ClusterName("CL"), new BrokerName(words[1])));
+            case "members" ->
+                Optional.of(MemberGroupBody.encode(
+                        new ClusterName("CL"), new BrokerName(words[1]), view.memberGroup(new BrokerName(words[1]))));
             case "tag" -> Optional.of(EncodedBody.utf8(view.routeTag(new TopicName(words[1]))));
             case "route" ->
                 view.route(new TopicName(words[1]), words[2].equals("standard"), words.length > 3 ? words[3] : null);

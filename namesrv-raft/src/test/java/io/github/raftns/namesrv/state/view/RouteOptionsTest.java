@@ -11,6 +11,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.github.raftns.namesrv.state.command.ClusterSetting;
 import io.github.raftns.namesrv.state.command.RouteChange;
+import io.github.raftns.rpc.codec.MemberGroupBody;
 import io.github.raftns.rpc.model.ActingMaster;
 import io.github.raftns.rpc.model.BrokerName;
 import io.github.raftns.rpc.model.ClusterName;
@@ -116,7 +117,10 @@ class RouteOptionsTest {
 
         assertThat(route(SYNC_TOPIC, false, null)).contains("{1:\"h:2\",2:\"h:3\"}", "\"perm\":4");
         assertThat(text(views.view().clusterInfo())).contains("{1:\"h:2\",2:\"h:3\"}");
-        assertThat(text(views.view().memberGroup(new ClusterName("CL"), new BrokerName("b1"))))
+        assertThat(text(MemberGroupBody.encode(
+                        new ClusterName("CL"),
+                        new BrokerName("b1"),
+                        views.view().memberGroup(new BrokerName("b1")))))
                 .contains("{1:\"h:2\",2:\"h:3\"}");
     }
 

@@ -12,6 +12,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.github.raftns.namesrv.state.command.RouteChange;
+import io.github.raftns.rpc.codec.MemberGroupBody;
 import io.github.raftns.rpc.model.ActingMaster;
 import io.github.raftns.rpc.model.BrokerAddress;
 import io.github.raftns.rpc.model.BrokerId;
@@ -221,10 +222,12 @@ class RouteViewTest {
     void memberGroupEchoesTheClusterAskedFor() {
         publish(group("b1"), member("b1", 0, "ip:1").put());
 
-        assertThat(text(view().memberGroup(new ClusterName("other"), new BrokerName("b1"))))
+        assertThat(text(MemberGroupBody.encode(
+                        new ClusterName("other"), new BrokerName("b1"), view().memberGroup(new BrokerName("b1")))))
                 .isEqualTo(
                         "{\"brokerMemberGroup\":{\"brokerAddrs\":{0:\"ip:1\"},\"brokerName\":\"b1\",\"cluster\":\"other\"}}");
-        assertThat(text(view().memberGroup(new ClusterName("other"), new BrokerName("b9"))))
+        assertThat(text(MemberGroupBody.encode(
+                        new ClusterName("other"), new BrokerName("b9"), view().memberGroup(new BrokerName("b9")))))
                 .isEqualTo("{\"brokerMemberGroup\":{\"brokerAddrs\":{},\"brokerName\":\"b9\",\"cluster\":\"other\"}}");
     }
 

@@ -1,0 +1,140 @@
+package io.github.raftns.namesrv.broker.address;
+
+import io.github.raftns.namesrv.replication.leadership.FailoverPeers;
+import io.github.raftns.namesrv.state.cluster.Member;
+import io.github.raftns.namesrv.state.cluster.NodeId;
+import io.github.raftns.namesrv.state.command.FailoverGroup;
+import io.github.raftns.namesrv.state.command.MemberRecord;
+import io.github.raftns.namesrv.state.view.GroupView;
+import io.github.raftns.namesrv.state.view.RouteView;
+import io.github.raftns.rpc.model.BrokerAddress;
+import io.github.raftns.rpc.model.BrokerIdentity;
+import io.github.raftns.rpc.model.BrokerName;
+import io.github.raftns.rpc.time.MonotonicClock;
+import io.github.raftns.rpc.wire.FailoverAnswer;
+import io.github.raftns.rpc.wire.FailoverCall;
+import java.time.Duration;
+import java.util.Collection;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.Semaphore;
+import java.util.function.BiConsumer;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Verifies that brokers are still at the addresses in their rows: each was heard from there within its lease, and no
+ * other broker since. A broker may talk to only some nodes, so the members are asked about what this node has not
+ * heard. Any thread; never blocks.
+ */
+public final class AddressVerifier {
+    private static final Logger LOG = LoggerFactory.getLogger(AddressVerifier.class);
+    private static final Duration QUERY_TIMEOUT = Duration.ofMillis(500);
+
+    /** Beyond this many, a question is answered by what this node knows. */
+    private static final int QUERIES_MAX = 256;
+
+    /** The dependencies of the verifier. */
+    public record Ports(
+            Supplier<List<Member>> otherMembers, FailoverPeers peers, SenderTable senders, MonotonicClock clock) {}
+
+    private final Ports ports;
+    private final Duration defaultLease;
+    private final Semaphore free = new Semaphore(QUERIES_MAX);
+
+    public AddressVerifier(Ports ports, Duration defaultLease) {
+        this.ports = ports;
+        this.defaultLease = defaultLease;
+    }
+
+    public SenderTable senders() {
+        return ports.senders();
+    }
+
+    /**
+     * Returns the master that a slave may copy from: it is routed, of the same cluster, and verified. A slave cuts its
+     * log back to what it shares with any broker that it finds at the address.
+     */
+    public CompletionStage<Optional<MemberRecord>> masterOf(RouteView view, BrokerIdentity slave) {
+        GroupView group = slave.id().isMaster() ? null : view.group(slave.name());
+        MemberRecord master = group == null ? null : group.routedMaster();
+        if (master == null
+                || master.address().equals(slave.address())
+                || !master.cluster().equals(slave.cluster())) {
+            return CompletableFuture.completedStage(Optional.empty());
+        }
+        return verify(view, slave.name(), List.of(master.address()))
+                .thenApply(verified -> verified.isEmpty() ? Optional.empty() : Optional.of(master));
+    }
+
+    /** Returns those of a name's addresses that are verified. It is complete at once if this node can verify all. */
+    public CompletionStage<Set<BrokerAddress>> verify(
+            RouteView view, BrokerName name, Collection<BrokerAddress> addresses) {
+        Supplier<Set<BrokerAddress>> verified = () -> addresses.stream()
+                .filter(address -> isVerified(view, name, address))
+                .collect(Collectors.toSet());
+        Set<BrokerAddress> known = verified.get();
+        boolean membersKnowTheCall =
+                view.configuration().membership().featureLevelOrFirst() >= FailoverGroup.FEATURE_LEVEL;
+        if (known.containsAll(addresses) || !membersKnowTheCall || !free.tryAcquire()) {
+            return CompletableFuture.completedStage(known);
+        }
+        CompletableFuture<Void> enough = new CompletableFuture<>();
+        FailoverCall query = FailoverCall.newBuilder()
+                .addAllAddresses(addresses.stream().map(BrokerAddress::value).toList())
+                .build();
+        askMembers(query, (member, answer) -> {
+                    if (verified.get().containsAll(addresses)) {
+                        enough.complete(null); // a member that hangs then delays nothing
+                    }
+                })
+                .whenComplete((all, fault) -> {
+                    free.release();
+                    if (fault != null) {
+                        LOG.warn("the members could not be asked about the addresses of {}", name, fault);
+                    }
+                    enough.complete(null);
+                });
+        return enough.thenApply(asked -> verified.get());
+    }
+
+    /** Goes by what this node knows now. */
+    public boolean isVerified(RouteView view, BrokerName name, BrokerAddress address) {
+        MemberRecord member = view.memberByAddress(name, address);
+        long leaseMillis = member != null && member.heartbeatTimeoutMillis() > 0
+                ? member.heartbeatTimeoutMillis()
+                : defaultLease.toMillis();
+        Optional<FailoverGroup.Master> elected = view.failoverGroup(name)
+                .routedMaster()
+                .filter(master -> master.address().equals(address));
+        return ports.senders()
+                .at(address)
+                .filter(sender -> sender.name().equals(name) && sender.ageMillis() < leaseMillis)
+                .filter(sender -> elected.isEmpty()
+                        || !sender.isOtherThan(name, elected.get().id()))
+                .isPresent();
+    }
+
+    /**
+     * Sends a question to all other members, and records the senders that they report.
+     *
+     * @param answered is given each answer after that, on any thread
+     */
+    public CompletionStage<Void> askMembers(FailoverCall query, BiConsumer<NodeId, FailoverAnswer> answered) {
+        long askedNanos = ports.clock().nanoTime();
+        return CompletableFuture.allOf(ports.otherMembers().get().stream()
+                .map(member -> ports.peers()
+                        .callFailover(member, query, QUERY_TIMEOUT)
+                        .thenAccept(answer -> answer.ifPresent(given -> {
+                            ports.senders().reported(given.getSendersList(), askedNanos);
+                            answered.accept(member.id(), given);
+                        }))
+                        .toCompletableFuture())
+                .toArray(CompletableFuture[]::new));
+    }
+}

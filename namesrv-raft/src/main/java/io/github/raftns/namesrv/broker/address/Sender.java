@@ -1,0 +1,18 @@
+package io.github.raftns.namesrv.broker.address;
+
+import io.github.raftns.rpc.model.BrokerName;
+
+/**
+ * Describes the broker that last named an address as its own.
+ *
+ * @param replicaId the lasting id that a broker of this name last gave with the address, or {@link #NO_ID}
+ */
+public record Sender(BrokerName name, long replicaId, long ageMillis) {
+    /** Only requests at the controller port have a lasting id. */
+    public static final long NO_ID = 0;
+
+    /** Returns whether the sender is certainly not this replica. */
+    public boolean isOtherThan(BrokerName group, long id) {
+        return !name.equals(group) || (replicaId != NO_ID && replicaId != id);
+    }
+}

@@ -1,0 +1,141 @@
+package io.github.raftns.namesrv.broker.failover;
+
+import io.github.raftns.namesrv.broker.address.Sender;
+import io.github.raftns.namesrv.broker.address.SenderTable;
+import io.github.raftns.namesrv.request.BrokerSender;
+import io.github.raftns.namesrv.state.command.ClusterSetting;
+import io.github.raftns.namesrv.state.command.FailoverGroup;
+import io.github.raftns.namesrv.state.command.MemberRecord;
+import io.github.raftns.namesrv.state.view.GroupView;
+import io.github.raftns.namesrv.state.view.RouteView;
+import io.github.raftns.rpc.model.BrokerAddress;
+import io.github.raftns.rpc.model.BrokerName;
+import io.github.raftns.rpc.wire.FailoverAnswer;
+import io.github.raftns.rpc.wire.FailoverCall;
+import io.github.raftns.rpc.wire.FailoverReply;
+import io.github.raftns.rpc.wire.FailoverRequest;
+import io.github.raftns.rpc.wire.FailoverRequest.Kind;
+import java.time.Duration;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.concurrent.CompletionStage;
+import java.util.stream.Stream;
+
+/** Gathers the {@link GroupFacts} from the state, from what this node has heard, and from the members. Thread-safe. */
+final class GroupObserver {
+    /** Brokers look for controllers every 3 s. */
+    private static final Duration RECONNECT_TIME = Duration.ofSeconds(5);
+
+    private final FailoverService.Ports ports;
+    private final HeartbeatTable heartbeats;
+    private final SenderTable senders;
+    private final StartingReplicas starting;
+    private volatile boolean listenedLongEnough;
+
+    GroupObserver(FailoverService.Ports ports, HeartbeatTable heartbeats) {
+        this.ports = ports;
+        this.heartbeats = heartbeats;
+        this.senders = ports.addresses().senders();
+        this.starting = new StartingReplicas(ports.clock());
+    }
+
+    void portsOpened() {
+        ports.thread().after(RECONNECT_TIME, () -> listenedLongEnough = true);
+    }
+
+    GroupFacts facts(BrokerName name) {
+        RouteView view = ports.views().view();
+        FailoverGroup row = view.failoverGroup(name);
+        SortedMap<Long, Contact> heard = heartbeats.contacts(name);
+        Map<BrokerAddress, StartingReplicas.Start> starts = new HashMap<>();
+        Map<BrokerAddress, Sender> heardFrom = new HashMap<>();
+        Stream.concat(addressesOf(view, name), heard.values().stream().map(Contact::address))
+                .distinct()
+                .forEach(address -> {
+                    starting.of(new BrokerSender(name, address)).ifPresent(start -> starts.put(address, start));
+                    senders.at(address).ifPresent(sender -> heardFrom.put(address, sender));
+                });
+        return new GroupFacts(
+                row,
+                heard,
+                starts,
+                heardFrom,
+                registered(view, name),
+                view.configuration().settings().isOn(ClusterSetting.ELECT_UNCLEAN_MASTER),
+                listenedLongEnough,
+                ports.wallClock().millis());
+    }
+
+    /** Takes a request for an id or a role as a sign of life. Only the leader gets all of those. */
+    void requested(FailoverRequest request) {
+        startingSender(request).ifPresent(broker -> {
+            starting.asked(broker, request.getId());
+            if (request.getKind() != Kind.ASK_FOR_ELECTION) { // which names no address
+                senders.heard(broker, request.getId());
+            }
+        });
+    }
+
+    /** Notes that a reply gives its broker a role, and returns it. */
+    FailoverReply replied(FailoverRequest request, FailoverReply reply) {
+        if (request.getKind() != Kind.CLAIM_ID
+                && reply.getGroupsList().stream().anyMatch(group -> group.getMasterId() != FailoverGroup.NO_MASTER)) {
+            startingSender(request).ifPresent(starting::gotRole);
+        }
+        return reply;
+    }
+
+    /** Adds what the other members have heard of these names and at their addresses. It completes on any thread. */
+    CompletionStage<Void> askMembers(List<BrokerName> names) {
+        RouteView view = ports.views().view();
+        FailoverCall query = FailoverCall.newBuilder()
+                .addAllNames(names.stream().map(BrokerName::value).toList())
+                .addAllAddresses(names.stream()
+                        .flatMap(name -> addressesOf(view, name))
+                        .map(BrokerAddress::value)
+                        .distinct()
+                        .toList())
+                .build();
+        return ports.addresses()
+                .askMembers(query, (member, answer) -> heartbeats.reportedBy(member, answer.getHeardList()));
+    }
+
+    /** Answers another member's question. */
+    FailoverAnswer report(FailoverCall query) {
+        return FailoverAnswer.newBuilder()
+                .addAllHeard(heartbeats.report(query.getNamesList()))
+                .addAllSenders(senders.report(query.getAddressesList()))
+                .build();
+    }
+
+    private Optional<BrokerSender> startingSender(FailoverRequest request) {
+        Optional<BrokerAddress> address =
+                switch (request.getKind()) {
+                    case CLAIM_ID, REGISTER -> Optional.of(new BrokerAddress(request.getAddress()));
+                    case ASK_FOR_ELECTION ->
+                        Optional.ofNullable(ports.views()
+                                        .view()
+                                        .failoverGroup(new BrokerName(request.getBroker()))
+                                        .replicas()
+                                        .get(request.getId()))
+                                .map(FailoverGroup.Replica::address);
+                    default -> Optional.empty();
+                };
+        return address.map(found -> new BrokerSender(new BrokerName(request.getBroker()), found));
+    }
+
+    private static Stream<BrokerAddress> addressesOf(RouteView view, BrokerName name) {
+        return Stream.concat(
+                view.failoverGroup(name).replicas().values().stream().map(FailoverGroup.Replica::address),
+                registered(view, name).stream().map(MemberRecord::address));
+    }
+
+    private static Collection<MemberRecord> registered(RouteView view, BrokerName name) {
+        GroupView group = view.group(name);
+        return group == null ? List.of() : group.members().values();
+    }
+}

@@ -1,0 +1,92 @@
+package io.github.raftns.namesrv.broker.failover;
+
+import io.github.raftns.namesrv.state.command.EventKind;
+import io.github.raftns.namesrv.state.command.FailoverGroup;
+import io.github.raftns.namesrv.state.command.MemberRecord;
+import io.github.raftns.rpc.model.ShellText;
+import java.util.Optional;
+import java.util.regex.Pattern;
+
+/**
+ * Decides when the stored election gives way to what the brokers show, and when it counts again. Each rule compares the
+ * present facts with the row, so a wrong conclusion ends by itself. Stateless.
+ */
+final class HoldRules {
+    /** The reason of the only hold that ends without an adoption. Release 0.3.0 stored the same words. */
+    private static final Pattern OTHER_EPOCH = Pattern.compile("a broker has the epoch \\d+ from another controller");
+
+    private HoldRules() {}
+
+    static String whyHeld(FailoverGroup row) {
+        return row.name() + " is held and gets no election, because "
+                + row.status().reason() + "; if that lasts, run: "
+                + ShellText.command("ns failover adopt", row.name().value());
+    }
+
+    /** Holds a group whose master another controller has elected. */
+    static Optional<GroupChange> hold(GroupFacts facts) {
+        return epochOfOtherMaster(facts)
+                .map(epoch -> new GroupChange(
+                        EventKind.GROUP_HELD,
+                        facts.row()
+                                .held(
+                                        "a broker has the epoch " + epoch + " from another controller",
+                                        facts.nowMillis())));
+    }
+
+    /** A higher epoch alone shows no master: a slave takes it over from any broker that it copies topics from. */
+    private static Optional<Integer> epochOfOtherMaster(GroupFacts facts) {
+        return facts.registeredMaster()
+                .map(MemberRecord::address)
+                .filter(address -> !facts.starts().containsKey(address)
+                        && Optional.ofNullable(facts.senders().get(address))
+                                .filter(sender ->
+                                        sender.name().equals(facts.row().name()))
+                                .isPresent())
+                .map(facts::epochShownAt)
+                .filter(epoch -> epoch > facts.row().roles().masterEpoch());
+    }
+
+    /** Ends that hold if every replica is heard, and no log has a later epoch: no other master has then run. */
+    static Optional<GroupChange> release(GroupFacts facts) {
+        FailoverGroup row = facts.row();
+        int epoch = row.roles().masterEpoch();
+        boolean needless = OTHER_EPOCH.matcher(row.status().reason()).matches()
+                && epochOfOtherMaster(facts).isEmpty()
+                && row.replicas().keySet().stream()
+                        .allMatch(id -> facts.isAlive(id)
+                                && facts.contact(id).orElseThrow().heartbeat().getEpoch() <= epoch);
+        if (!needless) {
+            return Optional.empty();
+        }
+        // A broker that has obeyed a notice for another group follows nobody until it gets a still higher epoch.
+        return Optional.of(
+                facts.epochShown() > epoch && facts.isRunning(facts.master())
+                        ? ElectionRules.elect(facts, facts.master(), "its brokers had the epoch of another group")
+                        : new GroupChange(EventKind.GROUP_ADOPTED, row.released("no other master has run")));
+    }
+
+    /**
+     * Lets routes show the election only while its winner sends heartbeats. The row changes only if the brokers have
+     * registered something else, since the routes are otherwise the same.
+     */
+    static Optional<GroupChange> routing(GroupFacts facts) {
+        FailoverGroup row = facts.row();
+        if (row.followsRegistrations()) {
+            return facts.isRunning(facts.master())
+                    ? Optional.of(
+                            new GroupChange(EventKind.REPLICAS_CHANGED, row.released("it sends heartbeats again")))
+                    : Optional.empty();
+        }
+        return row.routedMaster()
+                .filter(master ->
+                        facts.isMasterMissing() && !routedAs(facts, master).equals(facts.registeredMaster()))
+                .map(master -> new GroupChange(EventKind.REPLICAS_CHANGED, row.followingRegistrations()));
+    }
+
+    private static Optional<MemberRecord> routedAs(GroupFacts facts, FailoverGroup.Master master) {
+        return facts.registered().stream()
+                .filter(member -> !member.isFenced() && master.isRegisteredAs(member))
+                .findFirst();
+    }
+}

@@ -1,0 +1,68 @@
+package io.github.raftns.namesrv.broker.failover;
+
+import io.github.raftns.namesrv.request.BrokerSender;
+import io.github.raftns.rpc.time.MonotonicClock;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.TimeUnit;
+
+/**
+ * Keeps the brokers that are asking the leader for an id or a role. Only such requests show that a broker has no role,
+ * since some send heartbeats and register without one. They ask until they get it, so a new leader soon knows them too.
+ * Thread-safe.
+ */
+final class StartingReplicas {
+    /** A broker waits 3 s for a reply and asks again after 5 s. No setting changes that. */
+    private static final long ASKS_WITHIN_MILLIS = 10_000;
+
+    /** The limit on requests in flight does not bound the names that callers make up. */
+    private static final int BROKERS_MAX = 4_096;
+
+    /**
+     * Describes the requests of one starting broker.
+     *
+     * @param sinceMillis the age of the first
+     * @param ageMillis the age of the last
+     * @param repeated whether there were several. A single one may be a delayed one, of a broker that has its role by now
+     */
+    record Start(long id, long sinceMillis, long ageMillis, boolean repeated) {}
+
+    private record Asked(long id, long firstNanos, long lastNanos, boolean repeated) {}
+
+    private final MonotonicClock clock;
+    private final Map<BrokerSender, Asked> brokers = new LinkedHashMap<>(); // guarded by this; the latest last
+
+    StartingReplicas(MonotonicClock clock) {
+        this.clock = clock;
+    }
+
+    synchronized void asked(BrokerSender broker, long id) {
+        long now = clock.nanoTime();
+        Asked last = brokers.remove(broker);
+        boolean repeated = last != null && last.id() == id && isRecent(last);
+        brokers.put(broker, new Asked(id, repeated ? last.firstNanos() : now, now, repeated));
+        if (brokers.size() > BROKERS_MAX) {
+            brokers.remove(brokers.keySet().iterator().next());
+        }
+    }
+
+    synchronized void gotRole(BrokerSender broker) {
+        brokers.remove(broker);
+    }
+
+    synchronized Optional<Start> of(BrokerSender broker) {
+        return Optional.ofNullable(brokers.get(broker))
+                .filter(this::isRecent)
+                .map(asked -> new Start(
+                        asked.id(), ageMillis(asked.firstNanos()), ageMillis(asked.lastNanos()), asked.repeated()));
+    }
+
+    private boolean isRecent(Asked asked) {
+        return ageMillis(asked.lastNanos()) < ASKS_WITHIN_MILLIS;
+    }
+
+    private long ageMillis(long atNanos) {
+        return TimeUnit.NANOSECONDS.toMillis(clock.nanoTime() - atNanos);
+    }
+}

@@ -1,0 +1,33 @@
+package io.github.raftns.namesrv.server.handler;
+
+import io.github.raftns.namesrv.request.RequestContext;
+import io.github.raftns.rpc.message.ControllerCode;
+import io.github.raftns.rpc.message.Response;
+import io.github.raftns.rpc.message.ResponseCode;
+import io.github.raftns.rpc.message.UnsupportedRequest;
+import io.github.raftns.rpc.model.HostPort;
+import java.util.Optional;
+
+/** Answers the requests that the remoting port does not know, and says where those for a controller belong. */
+final class UnsupportedHandler {
+    private final String controllerHint;
+
+    UnsupportedHandler(Optional<HostPort> controllerAddress) {
+        controllerHint = controllerAddress
+                .map(address -> "; this is the NameServer port, so put " + address + " into controllerAddr")
+                .orElse("; this is the NameServer port, and broker failover is off at this node");
+    }
+
+    void handle(RequestContext context, UnsupportedRequest request) {
+        Response refusal = notSupported(request.code());
+        context.reply(
+                ControllerCode.isRequest(request.code())
+                        ? Response.error(refusal.code(), refusal.remark() + controllerHint)
+                        : refusal);
+    }
+
+    /** Returns the reply to an unknown request code, with stock RocketMQ's text. */
+    static Response notSupported(int code) {
+        return Response.error(ResponseCode.REQUEST_CODE_NOT_SUPPORTED, " request type " + code + " not supported");
+    }
+}

@@ -1,0 +1,100 @@
+package io.github.raftns.namesrv.simulation.failover;
+
+import io.github.raftns.namesrv.state.command.FailoverGroup;
+import io.github.raftns.namesrv.state.view.GroupView;
+import io.github.raftns.rpc.model.BrokerName;
+import java.util.ArrayList;
+import java.util.BitSet;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+
+/** Holds the modelled brokers of one name and the messages that they have acknowledged, and checks the invariants. */
+final class ModelGroup {
+    static final String ONE_PROCESS_PER_EPOCH = "an epoch has one master process";
+    static final String NOTHING_LOST = "no message of the SyncStateSet is lost";
+    static final String GETS_A_MASTER = "a group that can have a master gets one";
+
+    final BrokerName name;
+    final BrokerSettings settings;
+    final List<ModelBroker> brokers = new ArrayList<>();
+    final Set<Integer> masterEpochs = new HashSet<>();
+    long lastMaster;
+
+    private final FailoverWorld world;
+    private final BitSet acknowledged = new BitSet();
+
+    ModelGroup(FailoverWorld world, String name, BrokerSettings settings) {
+        this.world = world;
+        this.name = new BrokerName(name);
+        this.settings = settings;
+        for (int number = 1; number <= settings.replicas(); number++) {
+            brokers.add(new ModelBroker(world, this, name + "-" + number + ":10911"));
+        }
+    }
+
+    FailoverGroup row() {
+        return world.view().failoverGroup(name);
+    }
+
+    /** Returns the address that routes show as the master's. */
+    Optional<String> routedMaster() {
+        return Optional.ofNullable(world.view().group(name))
+                .map(GroupView::routedMaster)
+                .map(member -> member.address().value());
+    }
+
+    /**
+     * If two of three acknowledge, a master that the nodes cannot hear still finds a slave for that after its election.
+     * No controller can protect those messages.
+     */
+    void acknowledged(int message, ModelBroker master) {
+        if (!settings.twoOfThreeAcknowledge() || (master.isElectedMaster() && master.isHeardEverywhere())) {
+            acknowledged.set(message);
+        }
+    }
+
+    /** If two of three acknowledge, what only the failed master and members beyond their timeout have may be lost. */
+    void masterReplaced(FailoverGroup before) {
+        if (settings.twoOfThreeAcknowledge()) {
+            BitSet within = new BitSet();
+            brokers.stream()
+                    .filter(broker -> before.roles().inSync().contains(broker.id))
+                    .filter(broker -> broker.id != before.roles().master() && broker.isHeardEverywhere())
+                    .forEach(broker -> within.or(broker.log.messages()));
+            acknowledged.and(within);
+        }
+    }
+
+    void becameMaster(ModelBroker master, int epoch) {
+        lastMaster = master.id;
+        if (!masterEpochs.add(epoch)) {
+            world.violations.add(ONE_PROCESS_PER_EPOCH);
+        }
+        checkMessagesOf(master);
+    }
+
+    void checkMessagesOf(ModelBroker broker) {
+        BitSet lacking = (BitSet) acknowledged.clone();
+        lacking.andNot(broker.log.messages());
+        if (!lacking.isEmpty()) {
+            world.violations.add(NOTHING_LOST);
+        }
+    }
+
+    /** Call it after a long time without a fault, and with a leader. */
+    void checkMaster() {
+        boolean canHaveOne = brokers.stream()
+                .anyMatch(broker -> row().roles().inSync().contains(broker.id)
+                        && broker.state == ModelBroker.State.RUNNING
+                        && broker.cutFrom.isEmpty());
+        boolean hasOne = brokers.stream()
+                .anyMatch(broker -> broker.state == ModelBroker.State.RUNNING
+                        && broker.isElectedMaster()
+                        && routedMaster().equals(Optional.of(broker.address)));
+        if (canHaveOne && !hasOne) {
+            world.violations.add(GETS_A_MASTER);
+        }
+    }
+}
