@@ -106,16 +106,16 @@ final class NodeAssembly {
     /** Separate, so that the watchdog runs whatever else is stuck. */
     final SystemTime watchdogTime;
     /** Separate, so that thousands of watchers delay nothing else. */
-    private final SystemTime watchTime;
+    final SystemTime watchTime;
 
     /** Separate, so that no write waits for the workers to parse. On a follower it only runs retries. */
     final SystemTime controllerTime;
 
     /** Separate, because it parses tables and copies the state. It gets a thread only if it is used. */
-    private final SystemTime provisionalTime = new SystemTime("raftns-provisional");
+    final SystemTime provisionalTime = new SystemTime("raftns-provisional");
 
     /** Separate, so that no election waits for registrations. */
-    private final SystemTime failoverTime = new SystemTime("raftns-failover");
+    final SystemTime failoverTime = new SystemTime("raftns-failover");
 
     final EventLoops loops;
     final WorkerPool workers;

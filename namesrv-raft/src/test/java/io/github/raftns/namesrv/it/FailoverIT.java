@@ -23,6 +23,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Checks the controller port and {@code ns failover} of real nodes. */
 @Timeout(180)
@@ -87,6 +88,53 @@ class FailoverIT {
         }
     }
 
+    @Test
+    void aNodeThatHasMissedAnElectionRoutesAsBrokersRegisterAndNamesNoController() throws IOException {
+        try (Cluster cluster = prepare(3, Map.of("raft.withoutQuorum", "follow-brokers", "raft.maxStaleness", "2s"));
+                ListeningBroker first = new ListeningBroker();
+                ListeningBroker second = new ListeningBroker()) {
+            cluster.numbers().forEach(cluster::start);
+            cluster.stabilise();
+            try (StockConnection controller = connect(1)) {
+                Cluster.await(Cluster.PATIENCE)
+                        .until(() -> ask(controller, ControllerCode.APPLY_BROKER_ID, 1, first.address())
+                                .isSuccess());
+                ask(controller, RequestCode.HEARTBEAT, 1, first.address());
+                assertThat(ask(controller, ControllerCode.ELECT_MASTER, 1, "").code())
+                        .isZero();
+                Broker former = cluster.broker("a").at(first.address()).holds("orders");
+                former.register(1);
+                cluster.others(1).forEach(cluster::kill);
+                Cluster.await(Cluster.PATIENCE).until(() -> cluster.counter(1, "raftns_routes_provisional") == 1);
+
+                cluster.broker("a").at(second.address()).holds("orders").register(1);
+
+                assertThat(former.withId(1).register(1).extFields()).containsEntry("masterAddr", second.address());
+                assertThat(ask(controller, ControllerCode.GET_METADATA_INFO, 0, "")
+                                .extFields())
+                        .doesNotContainKey("controllerLeaderAddress");
+                assertThat(ask(controller, ControllerCode.GET_REPLICA_INFO, 0, "")
+                                .code())
+                        .isEqualTo(ControllerCode.NOT_LEADER);
+            }
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void aControllerRequestAtTheRemotingPortIsToldWhereItBelongs(boolean on) throws IOException {
+        try (Cluster cluster = on ? prepare(1, Map.of()) : Cluster.prepare(directory, 1, Map.of())) {
+            cluster.start(1);
+            cluster.awaitReady(1);
+            try (StockConnection nameServer =
+                    new StockConnection(cluster.member(1).remoting())) {
+                assertThat(ask(nameServer, ControllerCode.GET_METADATA_INFO, 0, "")
+                                .remark())
+                        .contains(on ? "put 127.0.0.1:" + ports.get(0) + " into controllerAddr" : "failover is off");
+            }
+        }
+    }
+
     private static void recoverAtNodeOne(Cluster cluster, Operator operator) {
         String history = cluster.history(1);
         cluster.others(1).forEach(cluster::kill);
@@ -113,9 +161,10 @@ class FailoverIT {
 
                 operator.run("upgrade", "finalize");
 
-                assertThat(ask(controller, ControllerCode.GET_METADATA_INFO, 0, "")
-                                .extFields())
-                        .containsEntry("controllerLeaderAddress", "127.0.0.1:" + ports.get(0));
+                Cluster.await(Cluster.PATIENCE)
+                        .untilAsserted(() -> assertThat(ask(controller, ControllerCode.GET_METADATA_INFO, 0, "")
+                                        .extFields())
+                                .containsEntry("controllerLeaderAddress", "127.0.0.1:" + ports.get(0)));
                 Cluster.await(Cluster.PATIENCE).until(() -> cluster.shows(1, "enableElectUncleanMaster=true"));
             }
         }

@@ -16,6 +16,7 @@ import io.github.raftns.namesrv.testing.DatagramReceiver;
 import io.github.raftns.rpc.model.KvKey;
 import io.github.raftns.rpc.model.KvNamespace;
 import io.github.raftns.rpc.model.KvValue;
+import io.github.raftns.rpc.time.Timers;
 import io.github.raftns.store.rocksdb.RocksSettings;
 import io.github.raftns.store.rocksdb.RocksStore;
 import io.github.raftns.testkit.FreePorts;
@@ -36,6 +37,8 @@ import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Checks what the HTTP port and systemd see of a node that hangs or is short of disk space. */
 @Timeout(120)
@@ -76,13 +79,22 @@ class WatchdogOfNodeIT {
         }
     }
 
-    @Test
-    void aControllerThreadThatHangsShowsInLivezUntilItGoesOn() throws Exception {
-        try (NameServerNode node = start("")) {
+    @ParameterizedTest
+    @ValueSource(strings = {"controller", "failover", "watch", "provisional routes"})
+    void aThreadThatHangsShowsInLivezUntilItGoesOn(String part) throws Exception {
+        try (NameServerNode node = start("raft.withoutQuorum=follow-brokers\n")) {
+            NodeAssembly parts = node.replica().orElseThrow().parts();
+            Timers thread =
+                    switch (part) {
+                        case "controller" -> parts.controllerTime;
+                        case "failover" -> parts.failoverTime;
+                        case "watch" -> parts.watchTime;
+                        default -> parts.provisionalTime;
+                    };
             CompletableFuture<Void> released = new CompletableFuture<>();
-            node.replica().orElseThrow().parts().controllerTime.after(Duration.ZERO, released::join);
+            thread.after(Duration.ZERO, released::join);
             try {
-                await().atMost(TIMEOUT).until(() -> get("/livez").body().contains("\"part\":\"controller\""));
+                await().atMost(TIMEOUT).until(() -> get("/livez").body().contains("\"part\":\"" + part + '"'));
                 assertThat(get("/livez").statusCode()).isEqualTo(503);
             } finally {
                 released.complete(null);

@@ -51,6 +51,6 @@ public final class Nodes {
                         },
                         new SenderTable(clock),
                         clock),
-                Duration.ofSeconds(120));
+                Duration.ofMinutes(2));
     }
 }

@@ -22,7 +22,7 @@ import java.util.stream.Stream;
  * @param senders who was last heard from the name's addresses, of whatever name
  * @param registered the name's brokers in the routes
  * @param uncleanAllowed whether a replica that is not in sync may be elected
- * @param listenedLongEnough whether running brokers have had the time to show themselves since the node's start
+ * @param listenedMillis how long this node's ports have been open
  */
 record GroupFacts(
         FailoverGroup row,
@@ -31,11 +31,19 @@ record GroupFacts(
         Map<BrokerAddress, Sender> senders,
         Collection<MemberRecord> registered,
         boolean uncleanAllowed,
-        boolean listenedLongEnough,
+        long listenedMillis,
         long nowMillis) {
 
     /** A larger number is no epoch, and would leave no room for later ones. */
     private static final long EPOCH_MAX = Integer.MAX_VALUE / 2;
+
+    /** Brokers look for controllers every 3 s. */
+    private static final long RECONNECT_MILLIS = 5_000;
+
+    /** Returns whether running brokers have had the time to find this node since its start. */
+    boolean listenedLongEnough() {
+        return listenedMillis >= RECONNECT_MILLIS;
+    }
 
     long master() {
         return row.roles().master();
@@ -102,7 +110,7 @@ record GroupFacts(
 
     /** Returns whether the elected master is not heard, although this node has had the time to hear it. */
     boolean isMasterMissing() {
-        return !isPresent(master()) && (listenedLongEnough || contact(master()).isPresent());
+        return !isPresent(master()) && (contact(master()).isPresent() || listenedMillis >= timeoutMillis(master()));
     }
 
     /**

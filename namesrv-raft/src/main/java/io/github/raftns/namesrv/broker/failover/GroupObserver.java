@@ -15,7 +15,6 @@ import io.github.raftns.rpc.wire.FailoverCall;
 import io.github.raftns.rpc.wire.FailoverReply;
 import io.github.raftns.rpc.wire.FailoverRequest;
 import io.github.raftns.rpc.wire.FailoverRequest.Kind;
-import java.time.Duration;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
@@ -23,18 +22,16 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 
 /** Gathers the {@link GroupFacts} from the state, from what this node has heard, and from the members. Thread-safe. */
 final class GroupObserver {
-    /** Brokers look for controllers every 3 s. */
-    private static final Duration RECONNECT_TIME = Duration.ofSeconds(5);
-
     private final FailoverService.Ports ports;
     private final HeartbeatTable heartbeats;
     private final SenderTable senders;
     private final StartingReplicas starting;
-    private volatile boolean listenedLongEnough;
+    private volatile Long portsOpenedNanos; // null before that
 
     GroupObserver(FailoverService.Ports ports, HeartbeatTable heartbeats) {
         this.ports = ports;
@@ -44,7 +41,7 @@ final class GroupObserver {
     }
 
     void portsOpened() {
-        ports.thread().after(RECONNECT_TIME, () -> listenedLongEnough = true);
+        portsOpenedNanos = ports.clock().nanoTime();
     }
 
     GroupFacts facts(BrokerName name) {
@@ -66,7 +63,9 @@ final class GroupObserver {
                 heardFrom,
                 registered(view, name),
                 view.configuration().settings().isOn(ClusterSetting.ELECT_UNCLEAN_MASTER),
-                listenedLongEnough,
+                portsOpenedNanos == null
+                        ? 0
+                        : TimeUnit.NANOSECONDS.toMillis(ports.clock().nanoTime() - portsOpenedNanos),
                 ports.wallClock().millis());
     }
 

@@ -134,7 +134,7 @@ final class FailoverWorld {
                         this::call,
                         new SenderTable(time),
                         time),
-                Duration.ofSeconds(120));
+                Duration.ofMinutes(2));
         Prober prober = new Prober() {
             @Override
             public CompletionStage<ProbeResult> ask(BrokerAddress address, Duration timeout) {
