@@ -1,5 +1,11 @@
 package io.github.raftns.namesrv.testing;
 
+import java.nio.ByteBuffer;
+import io.github.raftns.namesrv.state.command.ChangeFailoverGroup;
+import io.github.raftns.namesrv.state.command.CommandCodec;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
 import io.github.raftns.namesrv.state.command.Command;
 import io.github.raftns.namesrv.state.command.CommandEntry;
 import io.github.raftns.namesrv.state.command.EventHistory;
@@ -79,6 +85,11 @@ public final class InMemoryLog implements Proposer {
     }
 
     public Outcome append(CommandEntry entry) {
+        if (entry.command() instanceof ChangeFailoverGroup) { // the whole row is the command, so nothing may get lost
+            assertThat(CommandCodec.decode(ByteBuffer.wrap(CommandCodec.encode(entry.command())))
+                            .command())
+                    .isEqualTo(entry.command());
+        }
         LogIndex index = new LogIndex(machine.applied().index().value() + 1);
         Batch batch = machine.begin();
         Outcome outcome = batch.apply(index, term, entry);

@@ -22,7 +22,7 @@ public final class FailoverGroupCodec {
                 .setMasterEpoch(group.roles().masterEpoch())
                 .addAllInSync(group.roles().inSync())
                 .setInSyncEpoch(group.roles().inSyncEpoch())
-                .setHeld(group.isHeld())
+                .setHeld(group.status().held())
                 .setAdopted(group.status().adopted())
                 .setReason(group.status().reason())
                 .setSinceMillis(group.status().sinceMillis());
