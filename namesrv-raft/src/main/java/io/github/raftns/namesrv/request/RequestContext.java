@@ -1,5 +1,10 @@
 package io.github.raftns.namesrv.request;
 
+import java.util.concurrent.CompletionStage;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import io.github.raftns.rpc.message.ResponseCode;
+
 import io.github.raftns.namesrv.request.access.Decision;
 import io.github.raftns.namesrv.state.command.MemberRecord;
 import io.github.raftns.namesrv.state.command.Outcome;
@@ -24,6 +29,8 @@ import java.util.concurrent.ThreadLocalRandom;
  * <p>Used by one thread at a time. A handler that continues on another thread hands the context over.
  */
 public final class RequestContext {
+    private static final Logger LOG = LoggerFactory.getLogger(RequestContext.class);
+
     /** Stands in for a flag, which would make every context eight bytes larger. */
     private static final long NOT_TIMED = Long.MIN_VALUE;
 
@@ -156,6 +163,16 @@ public final class RequestContext {
                 header().marked() ? response.stamped(node.stamp(view == null ? refreshView() : view)) : response;
         releaseView();
         call.reply(stamped);
+    }
+
+    /** Replies once the response is there, on whichever thread, or with an error if it fails. */
+    public void replyLater(CompletionStage<Response> response) {
+        response.whenComplete((given, fault) -> {
+            if (fault != null) {
+                LOG.error("event=request-failed code={}", header().code(), fault);
+            }
+            reply(fault == null ? given : Response.error(ResponseCode.SYSTEM_ERROR, "fault: " + fault));
+        });
     }
 
     public void closeInstead() {

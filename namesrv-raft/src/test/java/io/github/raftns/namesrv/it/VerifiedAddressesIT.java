@@ -1,5 +1,8 @@
 package io.github.raftns.namesrv.it;
 
+import io.github.raftns.rpc.message.HeaderForm;
+import io.github.raftns.namesrv.testing.ListeningBroker;
+
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.github.raftns.rpc.message.IncomingResponse;
@@ -23,28 +26,32 @@ import org.junit.jupiter.api.io.TempDir;
 class VerifiedAddressesIT {
     private static final String GROUP_TOPIC = "rmq_sys_SYNC_BROKER_MEMBER_a";
 
-    private final String masterAddress = "127.0.0.1:" + FreePorts.one();
     private final String slaveAddress = "127.0.0.1:" + FreePorts.one();
+    private ListeningBroker listening;
+    private String masterAddress;
     private Cluster cluster;
     private Broker master;
     private Broker slave;
 
     @BeforeEach
     void start(@TempDir Path directory) throws IOException {
-        cluster = Cluster.start(directory, Map.of());
-        master = cluster.broker("a").at(masterAddress).holds(GROUP_TOPIC);
+        listening = new ListeningBroker();
+        masterAddress = listening.address();
+        cluster = Cluster.start(directory, Map.of("raft.fenceAfter", "0s"));
+        master = cluster.broker("a").at(masterAddress).holds(GROUP_TOPIC, "orders");
         slave = cluster.broker("a").at(slaveAddress).withId(1);
         assertThat(master.register(1).code()).isZero();
     }
 
     @AfterEach
-    void close() {
+    void close() throws IOException {
         cluster.close();
+        listening.close();
     }
 
     @Test
     void aRowThatSurvivedARestartNamesNoMasterUntilSomeNodeHearsIt() throws IOException {
-        assertThat(toldToSlave()).allMatch(reply -> reply.contains(masterAddress));
+        awaitMasterNamed();
 
         cluster.numbers().forEach(cluster::kill);
         cluster.numbers().forEach(cluster::start);
@@ -52,19 +59,24 @@ class VerifiedAddressesIT {
         master.close();
         slave.close();
 
-        assertThat(new Operator(cluster).run("brokers")).contains(masterAddress);
         assertThat(toldToSlave()).noneMatch(reply -> reply.contains(masterAddress));
+        assertThat(text(cluster.lookup(2, "orders", HeaderForm.JSON).join())).contains(masterAddress);
         master.heartbeat(1);
-        assertThat(toldToSlave()).allMatch(reply -> reply.contains(masterAddress));
+        awaitMasterNamed();
     }
 
     @Test
     void noMasterIsNamedOnceAnotherBrokerWasHeardFromItsAddress() throws IOException {
-        assertThat(toldToSlave()).allMatch(reply -> reply.contains(masterAddress));
+        awaitMasterNamed();
 
         cluster.broker("b").at(masterAddress).heartbeat(2);
 
         assertThat(toldToSlave()).noneMatch(reply -> reply.contains(masterAddress));
+    }
+
+    private void awaitMasterNamed() {
+        Cluster.await(Cluster.PATIENCE)
+                .untilAsserted(() -> assertThat(toldToSlave()).allMatch(reply -> reply.contains(masterAddress)));
     }
 
     /** Returns the three replies from which a slave learns its master, at a node that the master does not use. */

@@ -1,5 +1,7 @@
 package io.github.raftns.namesrv.broker.address;
 
+import java.util.concurrent.atomic.AtomicBoolean;
+
 import io.github.raftns.namesrv.replication.leadership.FailoverPeers;
 import io.github.raftns.namesrv.state.cluster.Member;
 import io.github.raftns.namesrv.state.cluster.NodeId;
@@ -30,7 +32,8 @@ import org.slf4j.LoggerFactory;
 /**
  * Verifies that brokers are still at the addresses in their rows: each was heard from there within its lease, and no
  * other broker since. A broker may talk to only some nodes, so the members are asked about what this node has not
- * heard. Any thread; never blocks.
+ * heard. Members of an earlier release cannot tell. Until they are upgraded, a row counts as it does for them, unless
+ * another broker was heard from its address. Any thread; never blocks.
  */
 public final class AddressVerifier {
     private static final Logger LOG = LoggerFactory.getLogger(AddressVerifier.class);
@@ -75,13 +78,15 @@ public final class AddressVerifier {
     /** Returns those of a name's addresses that are verified. It is complete at once if this node can verify all. */
     public CompletionStage<Set<BrokerAddress>> verify(
             RouteView view, BrokerName name, Collection<BrokerAddress> addresses) {
+        AtomicBoolean membersCannotTell = new AtomicBoolean(
+                view.configuration().membership().featureLevelOrFirst() < FailoverGroup.FEATURE_LEVEL
+                        && !ports.otherMembers().get().isEmpty());
         Supplier<Set<BrokerAddress>> verified = () -> addresses.stream()
-                .filter(address -> isVerified(view, name, address))
+                .filter(address ->
+                        membersCannotTell.get() ? !isTaken(view, name, address) : isVerified(view, name, address))
                 .collect(Collectors.toSet());
         Set<BrokerAddress> known = verified.get();
-        boolean membersKnowTheCall =
-                view.configuration().membership().featureLevelOrFirst() >= FailoverGroup.FEATURE_LEVEL;
-        if (known.containsAll(addresses) || !membersKnowTheCall || !free.tryAcquire()) {
+        if (known.containsAll(addresses) || membersCannotTell.get() || !free.tryAcquire()) {
             return CompletableFuture.completedStage(known);
         }
         CompletableFuture<Void> enough = new CompletableFuture<>();
@@ -89,6 +94,7 @@ public final class AddressVerifier {
                 .addAllAddresses(addresses.stream().map(BrokerAddress::value).toList())
                 .build();
         askMembers(query, (member, answer) -> {
+                    membersCannotTell.compareAndSet(false, !answer.getKnowsSenders());
                     if (verified.get().containsAll(addresses)) {
                         enough.complete(null); // a member that hangs then delays nothing
                     }
@@ -109,14 +115,22 @@ public final class AddressVerifier {
         long leaseMillis = member != null && member.heartbeatTimeoutMillis() > 0
                 ? member.heartbeatTimeoutMillis()
                 : defaultLease.toMillis();
+        return !isTaken(view, name, address)
+                && ports.senders()
+                        .at(address)
+                        .filter(sender -> sender.ageMillis().orElse(Long.MAX_VALUE) < leaseMillis)
+                        .isPresent();
+    }
+
+    /** Another replica of the same name can be told from an elected master by its lasting id. */
+    private boolean isTaken(RouteView view, BrokerName name, BrokerAddress address) {
         Optional<FailoverGroup.Master> elected = view.failoverGroup(name)
                 .routedMaster()
                 .filter(master -> master.address().equals(address));
         return ports.senders()
                 .at(address)
-                .filter(sender -> sender.name().equals(name) && sender.ageMillis() < leaseMillis)
-                .filter(sender -> elected.isEmpty()
-                        || !sender.isOtherThan(name, elected.get().id()))
+                .filter(sender -> elected.map(master -> sender.isOtherThan(name, master.id()))
+                        .orElse(!sender.name().equals(name)))
                 .isPresent();
     }
 

@@ -1,13 +1,17 @@
 package io.github.raftns.namesrv.broker.address;
 
+import java.util.OptionalLong;
+
 import io.github.raftns.rpc.model.BrokerName;
 
 /**
  * Describes the broker that last named an address as its own.
  *
  * @param replicaId the lasting id that a broker of this name last gave with the address, or {@link #NO_ID}
+ * @param ageMillis of its last request at the remoting port. Only that port is told a broker's replication address, so
+ *     only such a request shows that a row is of the present process
  */
-public record Sender(BrokerName name, long replicaId, long ageMillis) {
+public record Sender(BrokerName name, long replicaId, OptionalLong ageMillis) {
     /** Only requests at the controller port have a lasting id. */
     public static final long NO_ID = 0;
 

@@ -1,5 +1,7 @@
 package io.github.raftns.namesrv.broker.address;
 
+import java.util.OptionalLong;
+
 import io.github.raftns.namesrv.request.BrokerSender;
 import io.github.raftns.rpc.model.BrokerAddress;
 import io.github.raftns.rpc.model.BrokerName;
@@ -20,17 +22,26 @@ public final class SenderTable {
     /** Beyond this, the address that was used least recently is forgotten, and is then not verified. */
     private static final int ADDRESSES_MAX = 50_000;
 
-    private record Seen(BrokerName name, long atNanos, long id, long idAtNanos) {
-        /** A request without an id says nothing about an earlier one of the same name. */
+    /** Holds the times of one name's last requests at the remoting port and at the controller port. It has at least one. */
+    private record Seen(BrokerName name, OptionalLong remotingNanos, long id, OptionalLong controllerNanos) {
         Seen merge(Seen other) {
-            Seen later = other.atNanos - atNanos >= 0 ? other : this;
             if (!name.equals(other.name)) {
-                return later;
+                return isBefore(other.lastNanos(), lastNanos()) ? this : other;
             }
-            boolean otherIdIsLater =
-                    id == Sender.NO_ID || (other.id != Sender.NO_ID && other.idAtNanos - idAtNanos >= 0);
-            Seen withId = otherIdIsLater ? other : this;
-            return new Seen(name, later.atNanos, withId.id, withId.idAtNanos);
+            Seen withId = isBefore(other.controllerNanos, controllerNanos) ? this : other;
+            return new Seen(name, later(remotingNanos, other.remotingNanos), withId.id, withId.controllerNanos);
+        }
+
+        private OptionalLong lastNanos() {
+            return later(remotingNanos, controllerNanos);
+        }
+
+        private static OptionalLong later(OptionalLong one, OptionalLong other) {
+            return isBefore(one, other) ? other : one;
+        }
+
+        private static boolean isBefore(OptionalLong one, OptionalLong other) {
+            return other.isPresent() && (one.isEmpty() || one.getAsLong() - other.getAsLong() < 0);
         }
     }
 
@@ -43,18 +54,17 @@ public final class SenderTable {
 
     /** Records a broker's request at the remoting port. */
     public void heard(BrokerSender broker) {
-        heard(broker, Sender.NO_ID);
+        put(broker.address(), new Seen(broker.name(), OptionalLong.of(clock.nanoTime()), Sender.NO_ID, OptionalLong.empty()));
     }
 
     /** Records a replica's request at the controller port. */
     public void heard(BrokerSender broker, long replicaId) {
-        long now = clock.nanoTime();
-        put(broker.address(), new Seen(broker.name(), now, replicaId, now));
+        put(broker.address(), new Seen(broker.name(), OptionalLong.empty(), replicaId, OptionalLong.of(clock.nanoTime())));
     }
 
     public synchronized Optional<Sender> at(BrokerAddress address) {
         return Optional.ofNullable(addresses.get(address))
-                .map(seen -> new Sender(seen.name(), seen.id(), ageMillis(seen.atNanos())));
+                .map(seen -> new Sender(seen.name(), seen.id(), ageMillis(seen.remotingNanos())));
     }
 
     /** Returns what is known of these addresses, for another member. */
@@ -63,13 +73,13 @@ public final class SenderTable {
         for (String address : asked) {
             Seen seen = addresses.get(new BrokerAddress(address));
             if (seen != null) {
-                known.add(FailoverAnswer.Sender.newBuilder()
+                FailoverAnswer.Sender.Builder sender = FailoverAnswer.Sender.newBuilder()
                         .setAddress(address)
                         .setBroker(seen.name().value())
-                        .setAgeMillis(ageMillis(seen.atNanos()))
-                        .setId(seen.id())
-                        .setIdAgeMillis(ageMillis(seen.idAtNanos()))
-                        .build());
+                        .setId(seen.id());
+                ageMillis(seen.remotingNanos()).ifPresent(sender::setAgeMillis);
+                ageMillis(seen.controllerNanos()).ifPresent(sender::setIdAgeMillis);
+                known.add(sender.build());
             }
         }
         return known;
@@ -86,9 +96,9 @@ public final class SenderTable {
                     new BrokerAddress(sender.getAddress()),
                     new Seen(
                             new BrokerName(sender.getBroker()),
-                            askedNanos - TimeUnit.MILLISECONDS.toNanos(sender.getAgeMillis() + 1),
+                            sender.hasAgeMillis() ? before(askedNanos, sender.getAgeMillis()) : OptionalLong.empty(),
                             sender.getId(),
-                            askedNanos - TimeUnit.MILLISECONDS.toNanos(sender.getIdAgeMillis() + 1)));
+                            sender.hasIdAgeMillis() ? before(askedNanos, sender.getIdAgeMillis()) : OptionalLong.empty()));
         }
     }
 
@@ -99,7 +109,14 @@ public final class SenderTable {
         }
     }
 
-    private long ageMillis(long atNanos) {
-        return TimeUnit.NANOSECONDS.toMillis(clock.nanoTime() - atNanos);
+    private OptionalLong ageMillis(OptionalLong atNanos) {
+        return atNanos.isEmpty()
+                ? atNanos
+                : OptionalLong.of(TimeUnit.NANOSECONDS.toMillis(clock.nanoTime() - atNanos.getAsLong()));
+    }
+
+    /** The age was rounded down. */
+    private static OptionalLong before(long nanos, long ageMillis) {
+        return OptionalLong.of(nanos - TimeUnit.MILLISECONDS.toNanos(ageMillis + 1));
     }
 }

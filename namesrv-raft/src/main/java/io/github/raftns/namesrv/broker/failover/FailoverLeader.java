@@ -156,6 +156,9 @@ final class FailoverLeader {
      * late one could reach a restarted broker. Brokers also poll their group.
      */
     private void sendNotices(GroupFacts facts, FailoverGroup next, Predicate<Long> notified) {
+        if (!facts.isPresent(next.roles().master())) {
+            return; // an operator has chosen one that is down, and nobody knows who is at its address
+        }
         OutgoingRequest notice = ControllerReplies.roleNotice(facts.status(next));
         long former = facts.row().roles().master();
         CompletionStage<Void> formerKnows = next.replicas().containsKey(former) && notified.test(former)

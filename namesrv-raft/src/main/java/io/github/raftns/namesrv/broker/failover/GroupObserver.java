@@ -107,6 +107,7 @@ final class GroupObserver {
     FailoverAnswer report(FailoverCall query) {
         return FailoverAnswer.newBuilder()
                 .addAllHeard(heartbeats.report(query.getNamesList()))
+                .setKnowsSenders(true)
                 .addAllSenders(senders.report(query.getAddressesList()))
                 .build();
     }

@@ -72,7 +72,7 @@ final class RequestRules {
     }
 
     private static boolean mayRunAsMaster(GroupFacts facts, long id) {
-        return facts.contact(id).filter(Contact::isDisconnected).isEmpty()
+        return facts.contact(id).filter(contact -> !contact.isDisconnected()).isPresent()
                 && facts.registeredAt(facts.row().replicas().get(id).address())
                         .filter(member -> !member.key().id().isMaster())
                         .isEmpty();

@@ -133,10 +133,10 @@ public final class RegistrationReplies {
         CompletionStage<SortedMap<String, String>> master = masterFields(context.view(), broker, addresses);
         context.peer().execute(() -> {
             epoch.ifPresent(found -> renewals.acknowledgeRegistration(context.peer(), broker, found));
-            master.thenAccept(found -> {
+            context.replyLater(master.thenApply(found -> {
                 fields.putAll(found);
-                context.reply(Response.ok(fields, ordered));
-            });
+                return Response.ok(fields, ordered);
+            }));
         });
     }
 

@@ -34,9 +34,8 @@ final class MemberGroupHandler {
     }
 
     void handle(RequestContext context, MemberGroupRequest request) {
-        verified(context.view(), request.name(), context.view().memberGroup(request.name()))
-                .thenAccept(members ->
-                        context.reply(Response.ok(MemberGroupBody.encode(request.cluster(), request.name(), members))));
+        context.replyLater(verified(context.view(), request.name(), context.view().memberGroup(request.name()))
+                .thenApply(members -> Response.ok(MemberGroupBody.encode(request.cluster(), request.name(), members))));
     }
 
     /** Answers the lookup of a group's topic that has a route. */
@@ -56,7 +55,7 @@ final class MemberGroupHandler {
                                             group.zone())))
                             .toList());
         }
-        groups.thenAccept(shown -> context.reply(Response.ok(RouteBody.encode(
+        context.replyLater(groups.thenApply(shown -> Response.ok(RouteBody.encode(
                 new TopicRoute(
                         shown, route.queues(), route.filterServers(), route.mappings(), route.orderConfiguration()),
                 BodyDialect.of(request.standardJson())))));

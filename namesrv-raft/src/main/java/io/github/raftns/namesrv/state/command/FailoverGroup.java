@@ -32,7 +32,7 @@ public record FailoverGroup(
 
     /**
      * The reason of the one hold that only keeps the election out of the routes. Release 0.3.0 knows no other mark for
-     * that, and gives it the same routes.
+     * that. It gives the same routes, but takes it for a hold like any other.
      */
     private static final String MASTER_SILENT = "its elected master sends no heartbeats";
 

@@ -1,5 +1,7 @@
 package io.github.raftns.namesrv.simulation.failover;
 
+import java.util.function.UnaryOperator;
+
 import io.github.raftns.namesrv.broker.address.AddressVerifier;
 import io.github.raftns.namesrv.broker.address.SenderTable;
 import io.github.raftns.namesrv.broker.failover.FailoverService;
@@ -79,6 +81,9 @@ final class FailoverWorld {
 
     /** Lets a test plant a fault in what brokers are told. */
     BiFunction<FailoverRequest, FailoverReply, FailoverReply> replies = (request, reply) -> reply;
+
+    /** Lets a test change what the nodes tell each other. */
+    UnaryOperator<FailoverAnswer> answers = answer -> answer;
 
     private final List<Node> nodes = new ArrayList<>();
     private final Set<Member> hung = new HashSet<>();
@@ -171,7 +176,7 @@ final class FailoverWorld {
         FailoverService callee = node(MEMBERS.indexOf(to));
         return hung.contains(to)
                 ? after(timeout, Optional::empty)
-                : soon(() -> call).thenCompose(callee::answer).thenApply(Optional::of);
+                : soon(() -> call).thenCompose(callee::answer).thenApply(answers).thenApply(Optional::of);
     }
 
     private CompletionStage<IncomingResponse> notice(BrokerAddress address, OutgoingRequest notice, Duration timeout) {

@@ -1,5 +1,7 @@
 package io.github.raftns.namesrv.simulation.failover;
 
+import io.github.raftns.rpc.wire.FailoverHeartbeat;
+
 import static io.github.raftns.namesrv.simulation.failover.FailoverWorld.request;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -123,9 +125,45 @@ class MovingAddressesTest extends GroupScenario {
         world.restartNodes();
         assertThat(masterToldTo(slave)).isEmpty();
 
-        world.pass(1_000);
+        world.pass(10_000);
 
         assertThat(masterToldTo(slave)).contains(master.address);
+    }
+
+    @Test
+    void aHeartbeatAtTheControllerPortDoesNotShowThatAStoredReplicationAddressStillHolds() {
+        start(BrokerSettings.defaults(2));
+        master.state = State.PAUSED;
+        world.restartNodes();
+
+        world.node(0).heartbeat(
+                FailoverHeartbeat.newBuilder().setBroker("a").setCluster("c1").setId(master.id).setAddress(master.address).setTimeoutMillis(10_000).build(), -2);
+
+        assertThat(masterToldTo(slave)).isEmpty();
+    }
+
+    @Test
+    void besideAMemberOfTheFormerReleaseASlaveLearnsOfAMasterThatOnlyThatMemberHears() {
+        start(BrokerSettings.defaults(2));
+        master.state = State.PAUSED;
+        world.restartNodes();
+
+        world.answers = answer -> answer.toBuilder().clearSenders().clearKnowsSenders().build();
+
+        assertThat(masterToldTo(slave)).contains(master.address);
+    }
+
+    @Test
+    void nobodyIsNotifiedOfAMasterThatAnOperatorChoseWhileItIsDown() {
+        start(BrokerSettings.defaults(2));
+        world.found(List.of(group.row().held("it was restored", 0)));
+        master.kill();
+        world.pass(5_000);
+
+        assertThat(code(Kind.ADOPT, master.id)).isZero();
+        world.pass(2_000);
+
+        assertThat(world.notified).isEmpty();
     }
 
     private long polledMaster() {
