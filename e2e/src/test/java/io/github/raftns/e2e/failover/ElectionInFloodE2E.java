@@ -13,7 +13,6 @@ import io.github.raftns.bench.load.Load;
 import io.github.raftns.bench.load.RequestSource;
 import io.github.raftns.lab.node.RaftnsCluster;
 import io.github.raftns.lab.node.RaftnsNode;
-import io.github.raftns.lab.node.ReadyzLeaderLookup;
 import io.github.raftns.lab.process.Lab;
 import io.github.raftns.lab.rocketmq.OtherRelease;
 import io.github.raftns.lab.rocketmq.StockBroker;
@@ -48,9 +47,7 @@ final class ElectionInFloodE2E {
         try (Lab lab = Lab.open("election-in-flood", Duration.ofMinutes(10));
                 BrokerPorts ports = new BrokerPorts()) {
             List<RequestSource> registrations = registrations(ports);
-            RaftnsCluster cluster = RaftnsCluster.start(
-                    lab, NODES, new ReadyzLeaderLookup(), RaftnsNode.WITH_CONTROLLER, List.of("-Xms2g", "-Xmx4g"));
-            cluster.awaitReady(PATIENCE);
+            RaftnsCluster cluster = GroupTraffic.startNodes(lab, NODES, "-Xms2g", "-Xmx4g");
             GroupTraffic traffic = GroupTraffic.start(lab, cluster, OtherRelease.V5_5_1, 2, cluster.controllers());
             List<StockBroker> pair = traffic.group().brokers();
             StockBroker master = traffic.group().masterIn(traffic.group().awaitInSync());

@@ -19,8 +19,9 @@ import java.util.List;
 
 /** Sends messages to a group of brokers through the agent, and checks that none that was acknowledged is lost. */
 record GroupTraffic(Lab lab, RaftnsCluster cluster, ControlledGroup group, StockApplication producer) {
-    static RaftnsCluster startNodes(Lab lab, int size) throws InterruptedException {
-        RaftnsCluster cluster = RaftnsCluster.start(lab, size, new ReadyzLeaderLookup(), RaftnsNode.WITH_CONTROLLER);
+    static RaftnsCluster startNodes(Lab lab, int size, String... jvmFlags) throws InterruptedException {
+        RaftnsCluster cluster =
+                RaftnsCluster.start(lab, size, new ReadyzLeaderLookup(), RaftnsNode.WITH_CONTROLLER, List.of(jvmFlags));
         cluster.awaitReady(PATIENCE);
         return cluster;
     }
