@@ -57,12 +57,19 @@ public record ControlledGroup(String name, List<StockBroker> brokers, List<HostP
 
     /** Waits until all brokers are alive and in sync. */
     public FailoverStatus awaitInSync() {
-        return awaitStatus(
-                "all in sync",
-                status -> status.getReplicasList().stream()
-                                .filter(replica -> replica.getAlive() && replica.getInSync())
-                                .count()
-                        == brokers.size());
+        return awaitStatus("all in sync", this::listsAllInSync);
+    }
+
+    /** Asks the controllers once whether all brokers are alive and in sync. */
+    public boolean isInSync() throws IOException {
+        return status().filter(this::listsAllInSync).isPresent();
+    }
+
+    private boolean listsAllInSync(FailoverStatus status) {
+        return status.getReplicasList().stream()
+                        .filter(replica -> replica.getAlive() && replica.getInSync())
+                        .count()
+                == brokers.size();
     }
 
     public FailoverStatus awaitStatus(String what, Predicate<FailoverStatus> condition) {

@@ -41,9 +41,10 @@ public final class StockBroker {
     private static final Pattern TOPIC_NAME = Pattern.compile("\"topicName\":\"([^\"]+)\"");
 
     private final BrokerSpec spec;
-    private final HostPort address;
     private final Path home;
     private final RestartableProcess process;
+
+    private HostPort address;
 
     private StockBroker(BrokerSpec spec, HostPort address, Path home, RestartableProcess process) {
         this.spec = spec;
@@ -179,6 +180,12 @@ public final class StockBroker {
     /** Writes its configuration file as specified but for this key, which holds from its next start on. */
     public void configure(String key, String value) {
         PropertiesFile.write(home.resolve(CONFIG), properties(spec.with(key, value), address, home));
+    }
+
+    /** Gives the stopped broker another address, at which it next starts with the same files. */
+    public void moveTo(HostPort other) {
+        address = other;
+        PropertiesFile.write(home.resolve(CONFIG), properties(spec, address, home));
     }
 
     /** Waits until a broker of 5.x has logged such a text since it was first started. */

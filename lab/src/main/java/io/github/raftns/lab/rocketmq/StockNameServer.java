@@ -49,7 +49,7 @@ public final class StockNameServer {
     /** The same with more keys in its file. */
     public static StockNameServer start(
             Lab lab,
-            RocketmqVersion version,
+            StockRelease version,
             List<String> moreFlags,
             String classPath,
             List<String> wrapper,

@@ -1,0 +1,156 @@
+package io.github.raftns.lab.rocketmq;
+
+import io.github.raftns.lab.traffic.RawClient;
+import io.github.raftns.lab.traffic.RawResponse;
+import io.github.raftns.rpc.auth.RequestSigner;
+import io.github.raftns.rpc.message.OutgoingRequest;
+import io.github.raftns.rpc.model.EncodedBody;
+import io.github.raftns.rpc.model.HostPort;
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.net.Socket;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.regex.Pattern;
+
+/**
+ * Sends and pulls numbered messages on a topic with one queue, without the JVM that a stock client would need. It keeps
+ * one connection to each address, and closes it when a request fails. Used by one thread at a time.
+ */
+public final class RawMessageClient implements AutoCloseable {
+    private static final int SEND_MESSAGE = 10;
+    private static final int PULL_MESSAGE = 11;
+    private static final int UPDATE_AND_CREATE_TOPIC = 17;
+    private static final int GET_ROUTEINFO_BY_TOPIC = 105;
+    private static final int SUCCESS = 0;
+    private static final int PULL_NOT_FOUND = 19;
+
+    /** As a stock client's. */
+    private static final int TIMEOUT_MILLIS = (int) Duration.ofSeconds(3).toMillis();
+
+    private static final Pattern BROKER_DATA = Pattern.compile("\\{[^{}]*\"brokerAddrs\":\\{[^{}]*}[^{}]*}");
+    private static final Pattern MASTER = Pattern.compile("[{,]\"?0\"?:\"([^\"]+)\"");
+    private static final Pattern NEXT_OFFSET = Pattern.compile("\"nextBeginOffset\":\"(\\d+)\"");
+    private static final Pattern NUMBER = Pattern.compile("<message (\\d+)>");
+
+    private final String topic;
+    private final RequestSigner signer;
+    private final Map<HostPort, Socket> connections = new HashMap<>();
+
+    public RawMessageClient(String topic, RequestSigner signer) {
+        this.topic = topic;
+        this.signer = signer;
+    }
+
+    /** Returns whether the broker has created the topic. */
+    public boolean createTopic(HostPort broker) throws IOException {
+        Map<String, String> fields = Map.of(
+                "defaultTopic", "TBW102",
+                "readQueueNums", "1",
+                "writeQueueNums", "1",
+                "perm", "6",
+                "topicFilterType", "SINGLE_TAG",
+                "topicSysFlag", "0",
+                "order", "false");
+        return ask(broker, UPDATE_AND_CREATE_TOPIC, fields, "").code() == SUCCESS;
+    }
+
+    /** Returns the address that the topic's route has under id 0 of this broker name. */
+    public Optional<HostPort> routedMaster(HostPort nameServer, String brokerName) throws IOException {
+        return BROKER_DATA
+                .matcher(ask(nameServer, GET_ROUTEINFO_BY_TOPIC, Map.of(), "").body())
+                .results()
+                .filter(data -> data.group().contains("\"brokerName\":\"" + brokerName + "\""))
+                .flatMap(data -> MASTER.matcher(data.group()).results())
+                .map(master -> HostPort.parse(master.group(1)))
+                .findFirst();
+    }
+
+    /** Returns whether the broker has acknowledged the message, which a stock client reports as {@code SEND_OK}. */
+    public boolean send(HostPort broker, long number, int paddingBytes) throws IOException {
+        Map<String, String> fields = Map.of(
+                "producerGroup", "raw",
+                "defaultTopic", "TBW102",
+                "defaultTopicQueueNums", "1",
+                "queueId", "0",
+                "sysFlag", "0",
+                "bornTimestamp", Long.toString(System.currentTimeMillis()),
+                "flag", "0",
+                "properties", "",
+                "reconsumeTimes", "0");
+        String body = "<message " + number + ">" + ".".repeat(paddingBytes);
+        return ask(broker, SEND_MESSAGE, fields, body).code() == SUCCESS;
+    }
+
+    /**
+     * Returns the numbers of all messages that a consumer can pull from the broker.
+     *
+     * @throws IOException also when the broker refuses a pull
+     */
+    public Set<Long> pullAll(HostPort broker) throws IOException {
+        Set<Long> numbers = new HashSet<>();
+        RawResponse reply = pull(broker, 0);
+        for (long offset = 0; reply.code() != PULL_NOT_FOUND; reply = pull(broker, offset)) {
+            NUMBER.matcher(reply.body()).results().forEach(found -> numbers.add(Long.parseLong(found.group(1))));
+            long next = NEXT_OFFSET
+                    .matcher(reply.header())
+                    .results()
+                    .mapToLong(found -> Long.parseLong(found.group(1)))
+                    .findFirst()
+                    .orElse(offset);
+            if (next <= offset) {
+                throw new IOException(broker + " refuses a pull from offset " + offset + ": " + reply.header());
+            }
+            offset = next;
+        }
+        return numbers;
+    }
+
+    private RawResponse pull(HostPort broker, long offset) throws IOException {
+        Map<String, String> fields = Map.of(
+                "consumerGroup", "TOOLS_CONSUMER",
+                "queueId", "0",
+                "queueOffset", Long.toString(offset),
+                "maxMsgNums", "32",
+                "sysFlag", "4", // the request carries its subscription
+                "commitOffset", "0",
+                "suspendTimeoutMillis", "0",
+                "subscription", "*",
+                "subVersion", "0",
+                "expressionType", "TAG");
+        return ask(broker, PULL_MESSAGE, fields, "");
+    }
+
+    private RawResponse ask(HostPort server, int code, Map<String, String> fields, String body) throws IOException {
+        TreeMap<String, String> all = new TreeMap<>(fields);
+        all.put("topic", topic);
+        OutgoingRequest request = signer.sign(OutgoingRequest.of(code, all, EncodedBody.utf8(body)));
+        Socket socket = connections.computeIfAbsent(server, any -> new Socket());
+        try {
+            if (!socket.isConnected()) {
+                socket.connect(new InetSocketAddress(server.host(), server.port()), TIMEOUT_MILLIS);
+                socket.setSoTimeout(TIMEOUT_MILLIS);
+            }
+            socket.getOutputStream()
+                    .write(RawClient.frame(
+                            code, request.extFields(), request.body().toByteArray()));
+            return RawClient.read(socket);
+        } catch (IOException failure) {
+            connections.remove(server);
+            socket.close();
+            throw failure;
+        }
+    }
+
+    @Override
+    public void close() throws IOException {
+        for (Socket socket : connections.values()) {
+            socket.close();
+        }
+    }
+}
