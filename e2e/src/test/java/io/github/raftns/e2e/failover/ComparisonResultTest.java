@@ -1,0 +1,86 @@
+package io.github.raftns.e2e.failover;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.github.raftns.e2e.failover.ComparisonResult.Status;
+import io.github.raftns.e2e.failover.Outcome.Cause;
+import io.github.raftns.e2e.failover.Outcome.Wait;
+import io.github.raftns.lab.rocketmq.OtherRelease;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+final class ComparisonResultTest {
+    private static final Schedule SCHEDULE = Schedule.of(OtherRelease.V5_5_1, 1);
+    private static final List<Wait> IN_TIME = List.of(new Wait(1, Optional.of(Duration.ofSeconds(5))));
+    private static final Outcome HEALTHY = new Outcome(500, 500, Map.of(), IN_TIME);
+    private static final Outcome NO_MASTER = new Outcome(500, 500, Map.of(), List.of(new Wait(1, Optional.empty())));
+
+    @Test
+    void aLossThatOnlyRaftnsHasFailsAndIsPrintedWithTheSchedule() {
+        ComparisonResult result = result(HEALTHY, losing(2, true), HEALTHY);
+
+        assertThat(result.status()).isEqualTo(Status.FAILED);
+        assertThat(result.toString())
+                .startsWith("5.5.1 seed 1 FAILED")
+                .contains("lost 0", "lost 7 {sent before step 2=7}", SCHEDULE.toString());
+    }
+
+    @Test
+    void aLossPassesIfStockHasItInTheSameRunOrInAReplay() {
+        assertThat(result(losing(2, false), losing(2, false)).status()).isEqualTo(Status.PASSED);
+        assertThat(result(HEALTHY, losing(2, false), HEALTHY, losing(2, false)).status())
+                .isEqualTo(Status.PASSED);
+    }
+
+    @Test
+    void aLossOfStockByAnotherCauseExcusesNothing() {
+        assertThat(result(losing(1, true), losing(2, true), losing(2, false)).status())
+                .isEqualTo(Status.FAILED);
+    }
+
+    @Test
+    void aMissingMasterFailsOnlyIfStockHasOne() {
+        assertThat(result(HEALTHY, NO_MASTER).status()).isEqualTo(Status.FAILED);
+        assertThat(result(NO_MASTER, HEALTHY).status()).isEqualTo(Status.PASSED);
+        assertThat(result(NO_MASTER, NO_MASTER).status()).isEqualTo(Status.ERROR);
+    }
+
+    @Test
+    void aRunWithHardlyAnyAcknowledgedMessageIsAnError() {
+        Outcome few = new Outcome(ComparisonResult.ACKNOWLEDGED_MIN - 1, 500, Map.of(), IN_TIME);
+
+        assertThat(result(HEALTHY, few).status()).isEqualTo(Status.ERROR);
+        assertThat(result(few, HEALTHY).status()).isEqualTo(Status.ERROR);
+    }
+
+    @Test
+    void aRunThatCannotReadItsMessagesBeforeAnyFaultIsAnError() {
+        assertThat(result(losing(0, false), losing(0, false)).status()).isEqualTo(Status.ERROR);
+    }
+
+    @Test
+    void aResumedBatchSkipsAFailedSeedButRepeatsAnError(@TempDir Path directory) throws IOException {
+        ResultsFile results = new ResultsFile(directory.resolve("results.txt"));
+        results.add(result(NO_MASTER, NO_MASTER).toString());
+        assertThat(results.finished(SCHEDULE)).isEmpty();
+
+        results.add(result(HEALTHY, NO_MASTER).toString());
+        assertThat(results.finished(SCHEDULE))
+                .contains(result(HEALTHY, NO_MASTER).toString());
+        assertThat(results.finished(Schedule.of(OtherRelease.V5_3_3, 1))).isEmpty();
+    }
+
+    private static Outcome losing(int step, boolean sentBefore) {
+        return new Outcome(500, 500, Map.of(new Cause(step, sentBefore), 7), IN_TIME);
+    }
+
+    private static ComparisonResult result(Outcome stock, Outcome raftns, Outcome... replays) {
+        return new ComparisonResult(SCHEDULE, stock, raftns, List.of(replays));
+    }
+}

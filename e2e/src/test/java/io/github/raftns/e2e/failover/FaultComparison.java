@@ -1,0 +1,44 @@
+package io.github.raftns.e2e.failover;
+
+import io.github.raftns.e2e.failover.Outcome.Cause;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+
+/**
+ * Plays one schedule under stock's controller and under raftns. Some losses depend on timing, such as those of a deposed
+ * master that still acknowledges. So if only raftns loses messages, the schedule is replayed under stock's controller.
+ */
+final class FaultComparison {
+    private static final int REPLAYS_MAX = 2;
+
+    private FaultComparison() {}
+
+    static ComparisonResult run(Schedule schedule) throws IOException, InterruptedException {
+        List<Outcome> outcomes;
+        try (Side stock = new Side(Servers.Kind.STOCK, schedule);
+                Side raftns = new Side(Servers.Kind.RAFTNS, schedule)) {
+            outcomes = ScheduleRun.play(schedule, List.of(stock, raftns));
+        }
+        List<Outcome> replays = new ArrayList<>();
+        while (true) {
+            ComparisonResult result =
+                    new ComparisonResult(schedule, outcomes.get(0), outcomes.get(1), List.copyOf(replays));
+            boolean failsAnyway = result.missedWait(true).isPresent();
+            if (result.causesOnlyOfRaftns().isEmpty() || failsAnyway || replays.size() == REPLAYS_MAX) {
+                return result;
+            }
+            int lastStep = result.causesOnlyOfRaftns().stream()
+                    .mapToInt(Cause::step)
+                    .max()
+                    .orElseThrow();
+            replays.add(replayUnderStock(schedule.through(lastStep)));
+        }
+    }
+
+    private static Outcome replayUnderStock(Schedule schedule) throws IOException, InterruptedException {
+        try (Side stock = new Side(Servers.Kind.STOCK, schedule)) {
+            return ScheduleRun.play(schedule, List.of(stock)).get(0);
+        }
+    }
+}

@@ -1,0 +1,26 @@
+package io.github.raftns.e2e.failover;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.github.raftns.lab.process.TestJvm;
+import io.github.raftns.lab.rocketmq.OtherRelease;
+import io.github.raftns.testkit.Group;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** Compares raftns with stock's controller under the faults of three seeds. {@code bin/compare-failover} runs more. */
+@Tag(Group.FAULTS)
+@Timeout(1800)
+final class FaultComparisonE2E {
+    @ParameterizedTest
+    @CsvSource({"V5_5_1, 1", "V5_3_3, 2", "V5_3_3, 3"})
+    void raftnsLosesNoMessageThatStockKeepsAndHasAMasterSoonAfterIt(OtherRelease release, int seed) throws Exception {
+        ComparisonResult result = FaultComparison.run(Schedule.of(release, seed));
+
+        assertThat(result.status())
+                .as("%s; the logs are in %s", result, TestJvm.buildDirectory().resolve("lab"))
+                .isEqualTo(ComparisonResult.Status.PASSED);
+    }
+}

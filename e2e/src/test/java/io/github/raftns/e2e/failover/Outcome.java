@@ -1,0 +1,52 @@
+package io.github.raftns.e2e.failover;
+
+import java.time.Duration;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+
+/**
+ * Holds what one side did in one run of a schedule.
+ *
+ * @param acknowledged how many messages the group with replicas has acknowledged
+ * @param acknowledgedByOther the same for the other group
+ * @param losses how many acknowledged messages each cause has lost
+ * @param waits for a writable master. All sides of a run have the same waits in the same order.
+ */
+record Outcome(long acknowledged, long acknowledgedByOther, Map<Cause, Integer> losses, List<Wait> waits) {
+    /**
+     * Says which step, counted from 1, lost messages; 0 is the start. A loss of messages that were sent before that step began has
+     * another cause than a loss of those that were sent during its fault.
+     */
+    record Cause(int step, boolean sentBefore) {
+        @Override
+        public String toString() {
+            return "sent " + (sentBefore ? "before" : "in") + " step " + step;
+        }
+    }
+
+    /** @param time until all groups that were awaited had a writable master; empty if one got none in time */
+    record Wait(int step, Optional<Duration> time) {}
+
+    long lost() {
+        return losses.values().stream().mapToLong(Integer::longValue).sum();
+    }
+
+    @Override
+    public String toString() {
+        Map<Integer, String> byStep = waits.stream()
+                .collect(Collectors.groupingBy(
+                        Wait::step, TreeMap::new, Collectors.mapping(Outcome::seconds, Collectors.joining("+"))));
+        return "acknowledged " + acknowledged + "+" + acknowledgedByOther + ", lost " + lost()
+                + (losses.isEmpty() ? "" : " " + losses) + ", seconds without a master by step " + byStep;
+    }
+
+    private static String seconds(Wait wait) {
+        return wait.time()
+                .map(time -> String.format(Locale.ROOT, "%.1f", time.toMillis() / 1000.0))
+                .orElse("never");
+    }
+}

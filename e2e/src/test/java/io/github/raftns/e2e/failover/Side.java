@@ -1,0 +1,286 @@
+package io.github.raftns.e2e.failover;
+
+import static io.github.raftns.e2e.Lifecycle.PATIENCE;
+import static org.awaitility.Awaitility.await;
+
+import io.github.raftns.e2e.failover.GroupProducer.Acknowledgement;
+import io.github.raftns.e2e.failover.Step.Part;
+import io.github.raftns.lab.process.Lab;
+import io.github.raftns.lab.process.RestartableProcess;
+import io.github.raftns.lab.rocketmq.BrokerSpec;
+import io.github.raftns.lab.rocketmq.ControlledGroup;
+import io.github.raftns.lab.rocketmq.OtherRelease;
+import io.github.raftns.lab.rocketmq.QuickStart;
+import io.github.raftns.lab.rocketmq.RawMessageClient;
+import io.github.raftns.lab.rocketmq.StockBroker;
+import io.github.raftns.lab.rocketmq.StockCredentials;
+import io.github.raftns.rpc.auth.RequestSigner;
+import io.github.raftns.rpc.model.HostPort;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.stream.Stream;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Runs one side of a comparison: its servers, a group with replicas, another group of one broker, and a producer for
+ * each group. Both groups have the same topic. Owned by the thread that plays the schedule; the producers only
+ * record acknowledgements.
+ */
+final class Side implements AutoCloseable {
+    static final String GROUP = "broker-a";
+    static final String OTHER_GROUP = "broker-b";
+
+    private static final Logger LOG = LoggerFactory.getLogger(Side.class);
+
+    private final Servers.Kind kind;
+    private final Schedule schedule;
+    private final Lab lab;
+    private final Map<String, GroupProducer> producers = new TreeMap<>();
+    private final AtomicLong numbers = new AtomicLong();
+
+    /** How many messages each group has acknowledged. */
+    private final Map<String, Long> acknowledged = new ConcurrentHashMap<>();
+
+    /** When each acknowledged message was sent, by its number. A loss leaves this map once it is counted. */
+    private final Map<Long, Long> expected = new ConcurrentHashMap<>();
+
+    private final Map<HostPort, StockBroker> brokerAt = new ConcurrentHashMap<>();
+
+    /** By the group of the broker that gave it. */
+    private final Map<String, Acknowledgement> latest = new ConcurrentHashMap<>();
+
+    private Servers servers;
+    private ControlledGroup group;
+    private StockBroker other;
+
+    /** The broker that was the master when the present step began. */
+    private StockBroker master;
+
+    Side(Servers.Kind kind, Schedule schedule) {
+        this.kind = kind;
+        this.schedule = schedule;
+        this.lab = Lab.open("comparison-" + schedule.name().replace(' ', '-') + "-" + kind, Duration.ofMinutes(30));
+    }
+
+    void startServers() throws InterruptedException {
+        servers = Servers.start(lab, kind, schedule);
+    }
+
+    void startBrokers() throws InterruptedException {
+        List<StockBroker> replicas = new ArrayList<>();
+        for (int i = 0; i < schedule.replicas(); i++) {
+            replicas.add(StockBroker.start(lab, spec(GROUP, schedule.replicas())));
+        }
+        group = new ControlledGroup(GROUP, replicas, servers.controllers());
+        other = StockBroker.start(lab, spec(OTHER_GROUP, 1));
+        brokers().forEach(broker -> brokerAt.put(broker.address(), broker));
+    }
+
+    /** The topic is created by a request, because that makes a broker with the RocksDB store reset its state version. */
+    void startProducers() throws InterruptedException {
+        group.awaitStatus("a master", status -> !status.getMasterAddress().isEmpty());
+        for (StockBroker broker : brokers()) {
+            broker.awaitReady();
+            await("the topic on " + broker.address())
+                    .atMost(PATIENCE)
+                    .pollInSameThread()
+                    .ignoreExceptionsInstanceOf(IOException.class)
+                    .until(() -> {
+                        try (RawMessageClient client = newClient()) {
+                            return client.createTopic(broker.address());
+                        }
+                    });
+        }
+        // The other group's log stays shorter, so a slave that copied it would truncate its own.
+        startProducer(GROUP, Duration.ofMillis(125));
+        startProducer(OTHER_GROUP, Duration.ofMillis(750));
+    }
+
+    private void startProducer(String name, Duration interval) {
+        producers.put(
+                name,
+                new GroupProducer(
+                        name, interval, servers.nameServers(), newClient(), numbers, sent -> record(name, sent)));
+    }
+
+    private BrokerSpec spec(String name, int replicas) throws InterruptedException {
+        Map<String, String> properties = new TreeMap<>(Map.of(
+                "bindAddress", "127.0.0.1",
+                "enableControllerMode", "true",
+                "controllerAddr", ControlledGroup.joined(servers.controllers()),
+                "allAckInSyncStateSet", "true",
+                "totalReplicas", Integer.toString(replicas),
+                "registerNameServerPeriod", "10000",
+                "slaveReadEnable", "true"));
+        // These only lower the CPU time of an idle broker. A broker of 5.3.3 spins for its first flush interval.
+        properties.put("brokerFastFailureEnable", "false");
+        properties.put("messageDelayLevel", "1s");
+        properties.put("reviveQueueNum", "1");
+        properties.put("transactionMetricFlushInterval", schedule.release() == OtherRelease.V5_3_3 ? "500" : "60000");
+        schedule.settings().forEach(setting -> properties.putAll(setting.brokerProperties(replicas)));
+        BrokerSpec spec = new BrokerSpec(
+                schedule.release(),
+                "LabCluster",
+                name,
+                -1,
+                ControlledGroup.joined(servers.nameServers()),
+                properties,
+                Map.of(),
+                QuickStart.flags(schedule.release()));
+        return hasAccessControl() ? spec.withLocalUsers() : spec;
+    }
+
+    private RawMessageClient newClient() {
+        return new RawMessageClient(
+                "orders", hasAccessControl() ? RequestSigner.stock(StockCredentials.SAMPLE) : RequestSigner.NONE);
+    }
+
+    private boolean hasAccessControl() {
+        return schedule.settings().contains(Setting.ACCESS_CONTROL);
+    }
+
+    /** A route may name the address of another group's broker, whose acknowledgement shows no master of this group. */
+    private void record(String routedGroup, Acknowledgement acknowledgement) {
+        String actualGroup = brokerAt.get(acknowledgement.broker()).spec().name();
+        acknowledged.merge(actualGroup, 1L, Long::sum);
+        expected.put(acknowledgement.number(), acknowledgement.sentNanos());
+        if (actualGroup.equals(routedGroup)) {
+            latest.put(routedGroup, acknowledgement);
+        }
+    }
+
+    /** Returns whether the routed master of the group has acknowledged a message that was sent after that time. */
+    boolean hasMasterSince(String name, long nanos) {
+        Acknowledgement last = latest.get(name);
+        return last != null && last.sentNanos() - nanos > 0;
+    }
+
+    String lastFailure(String name) {
+        return producers.get(name).lastFailure();
+    }
+
+    void awaitInSync() {
+        group.awaitInSync();
+    }
+
+    boolean isInSync() {
+        try {
+            return group.isInSync();
+        } catch (IOException failure) {
+            LOG.info("{}: the controllers of {} do not answer: {}", schedule.name(), kind, failure.toString());
+            return false;
+        }
+    }
+
+    /** Takes the broker that last acknowledged a message as the master, until the next call. */
+    void beginStep() {
+        master = brokerAt.get(latest.get(GROUP).broker());
+    }
+
+    List<StockBroker> brokersOf(Part part) {
+        return switch (part) {
+            case SERVERS -> List.of();
+            case MASTER -> List.of(master);
+            case SLAVES ->
+                group.brokers().stream().filter(broker -> broker != master).toList();
+            case OTHER_GROUP -> List.of(other);
+        };
+    }
+
+    List<RestartableProcess> processesOf(Part part) {
+        return part == Part.SERVERS
+                ? servers.processes()
+                : brokersOf(part).stream().map(StockBroker::process).toList();
+    }
+
+    List<StockBroker> brokers() {
+        return Stream.concat(group.brokers().stream(), Stream.of(other)).toList();
+    }
+
+    /** Gives the stopped master and the stopped broker of the other group each other's address. */
+    void exchangeAddresses() {
+        HostPort ofMaster = master.address();
+        master.moveTo(other.address());
+        other.moveTo(ofMaster);
+        brokers().forEach(broker -> brokerAt.put(broker.address(), broker));
+    }
+
+    /** Sends large messages to the master until so many are acknowledged, or one is not. */
+    void sendLarge(int count, int bytes) {
+        try (RawMessageClient client = newClient()) {
+            for (int i = 0; i < count; i++) {
+                Acknowledgement next =
+                        new Acknowledgement(numbers.incrementAndGet(), master.address(), System.nanoTime());
+                if (!client.send(master.address(), next.number(), bytes)) {
+                    return;
+                }
+                record(GROUP, next);
+            }
+        } catch (IOException failure) {
+            LOG.info("{}: a large message under {} failed: {}", schedule.name(), kind, failure.toString());
+        }
+    }
+
+    /** Returns when each acknowledged message was sent that is not yet counted as lost, by its number. */
+    Map<Long, Long> expectedMessages() {
+        return new HashMap<>(expected);
+    }
+
+    /**
+     * Removes those numbers from the set that a consumer can pull. It reads a group's master if that has acknowledged
+     * since the given time, and otherwise all its replicas.
+     */
+    void removeStored(Set<Long> missing, long sinceNanos) {
+        for (StockBroker broker : brokers()) {
+            String name = broker.spec().name();
+            if (!hasMasterSince(name, sinceNanos) || latest.get(name).broker().equals(broker.address())) {
+                try (RawMessageClient client = newClient()) {
+                    missing.removeAll(client.pullAll(broker.address()));
+                } catch (IOException failure) {
+                    LOG.info("{}: a pull under {} failed: {}", schedule.name(), kind, failure.toString());
+                }
+            }
+        }
+    }
+
+    void forget(Set<Long> lost) {
+        expected.keySet().removeAll(lost);
+    }
+
+    long acknowledgedBy(String name) {
+        return acknowledged.getOrDefault(name, 0L);
+    }
+
+    Servers servers() {
+        return servers;
+    }
+
+    Servers.Kind kind() {
+        return kind;
+    }
+
+    Path logs() {
+        return lab.directory("");
+    }
+
+    @Override
+    public void close() throws IOException {
+        GroupProducer first = producers.get(GROUP);
+        GroupProducer second = producers.get(OTHER_GROUP);
+        try (lab;
+                first;
+                second) {
+            LOG.info("{}: the logs of {} are in {}", schedule.name(), kind, logs());
+        }
+    }
+}

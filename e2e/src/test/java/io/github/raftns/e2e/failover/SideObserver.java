@@ -1,0 +1,164 @@
+package io.github.raftns.e2e.failover;
+
+import static org.awaitility.Awaitility.await;
+
+import io.github.raftns.e2e.failover.Outcome.Cause;
+import io.github.raftns.e2e.failover.Outcome.Wait;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Predicate;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Waits for all sides of a run together, and records their waits and losses. A side's time counts from the moment at which
+ * the first side got there, so a busy machine delays the deadline too. Owned by the thread that plays the schedule.
+ */
+final class SideObserver {
+    /** How long after another side a side may get a writable master. */
+    static final Duration LAG_MAX = Duration.ofSeconds(30);
+
+    /** How long to wait if no side gets there. */
+    private static final Duration TIMEOUT = Duration.ofSeconds(75);
+
+    /** A consumer gets a message only when it is dispatched, and all replicas in sync have it. */
+    private static final Duration READ_TIMEOUT = Duration.ofSeconds(15);
+
+    private static final int MESSAGES_BEFORE_A_STEP = 20;
+
+    private static final Logger LOG = LoggerFactory.getLogger(SideObserver.class);
+
+    private final String name;
+    private final List<Side> sides;
+    private final Map<Side, List<Wait>> waits = new HashMap<>();
+    private final Map<Side, Map<Cause, Integer>> losses = new HashMap<>();
+
+    private int step;
+    private long stepBeganNanos;
+
+    SideObserver(String name, List<Side> sides) {
+        this.name = name;
+        this.sides = sides;
+        for (Side side : sides) {
+            waits.put(side, new ArrayList<>());
+            losses.put(side, new LinkedHashMap<>());
+        }
+    }
+
+    void beginStep() {
+        step++;
+        stepBeganNanos = System.nanoTime();
+    }
+
+    /** Waits until these groups have acknowledged a new message on every side, and records how long each side took. */
+    void awaitMasters(List<String> groups) {
+        long began = System.nanoTime();
+        Map<Side, Duration> times =
+                awaitAll(side -> groups.stream().allMatch(group -> side.hasMasterSince(group, began)));
+        for (Side side : sides) {
+            waits.get(side).add(new Wait(step, Optional.ofNullable(times.get(side))));
+            groups.stream()
+                    .filter(group -> !side.hasMasterSince(group, began))
+                    .forEach(group -> LOG.warn(
+                            "{}: {} has no master under {}: {}", name, group, side.kind(), side.lastFailure(group)));
+        }
+    }
+
+    /** A side that does not get in sync fails nothing by that. The next fault shows whether it matters. */
+    void awaitInSync() {
+        Set<Side> inSync = awaitAll(Side::isInSync).keySet();
+        sides.stream()
+                .filter(side -> !inSync.contains(side))
+                .forEach(side -> LOG.warn("{}: the replicas under {} are not all in sync", name, side.kind()));
+    }
+
+    /** Waits until the group with replicas has acknowledged enough new messages for a fault to lose. */
+    void awaitNewMessages() {
+        Map<Side, Long> before = new HashMap<>();
+        sides.forEach(side -> before.put(side, side.acknowledgedBy(Side.GROUP)));
+        awaitAll(side -> side.acknowledgedBy(Side.GROUP) - before.get(side) >= MESSAGES_BEFORE_A_STEP);
+    }
+
+    /** Returns how long each side took that has met the condition in time. */
+    private Map<Side, Duration> awaitAll(Predicate<Side> condition) {
+        long began = System.nanoTime();
+        Map<Side, Duration> times = new HashMap<>();
+        await().forever()
+                .pollInSameThread()
+                .pollInterval(Duration.ofMillis(200))
+                .until(() -> {
+                    Duration now = since(began);
+                    sides.stream()
+                            .filter(side -> !times.containsKey(side) && condition.test(side))
+                            .forEach(side -> times.put(side, now));
+                    return times.size() == sides.size() || now.compareTo(deadline(times.values())) > 0;
+                });
+        return times;
+    }
+
+    private static Duration deadline(Collection<Duration> timesOfOthers) {
+        return timesOfOthers.isEmpty()
+                ? TIMEOUT
+                : Collections.min(timesOfOthers).plus(LAG_MAX);
+    }
+
+    /** Reads all messages, and counts the acknowledged ones that are missing as losses of the present step. */
+    void countLosses() {
+        long began = System.nanoTime();
+        for (Side side : sides) {
+            Map<Long, Long> sentNanos = side.expectedMessages();
+            long readBegan = System.nanoTime();
+            Set<Long> missing = new HashSet<>(sentNanos.keySet());
+            await().forever()
+                    .pollInSameThread()
+                    .pollDelay(Duration.ofMillis(250))
+                    .pollInterval(Duration.ofSeconds(1))
+                    .until(() -> {
+                        boolean last = since(readBegan).compareTo(READ_TIMEOUT) > 0;
+                        if (last
+                                || List.of(Side.GROUP, Side.OTHER_GROUP).stream()
+                                        .allMatch(group -> side.hasMasterSince(group, began))) {
+                            side.removeStored(missing, began);
+                        }
+                        return missing.isEmpty() || last;
+                    });
+            for (long number : missing) {
+                losses.get(side).merge(new Cause(step, sentNanos.get(number) - stepBeganNanos < 0), 1, Integer::sum);
+            }
+            if (!missing.isEmpty()) {
+                LOG.warn(
+                        "{}: {} has lost the messages {}",
+                        name,
+                        side.kind(),
+                        missing.stream().sorted().toList());
+            }
+            side.forget(missing);
+        }
+    }
+
+    /** Returns whether a wait of this side for a master has been in vain. */
+    boolean hasMissedAMaster(Side side) {
+        return waits.get(side).stream().anyMatch(wait -> wait.time().isEmpty());
+    }
+
+    Outcome outcome(Side side) {
+        return new Outcome(
+                side.acknowledgedBy(Side.GROUP),
+                side.acknowledgedBy(Side.OTHER_GROUP),
+                losses.get(side),
+                waits.get(side));
+    }
+
+    private static Duration since(long nanos) {
+        return Duration.ofNanos(System.nanoTime() - nanos);
+    }
+}
