@@ -6,7 +6,6 @@ import io.github.raftns.namesrv.replication.disk.DirectoryRefused;
 import io.github.raftns.rpc.model.Printable;
 import java.security.Security;
 import java.time.Duration;
-import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
 import org.slf4j.Logger;
@@ -34,10 +33,9 @@ final class NodeProcess {
     /** Returns after a clean stop. */
     static void run(NodeConfig config) throws StartRefused {
         cacheNamesBriefly();
-        List<String> mistyped = config.errors().mistypedKeys();
-        if (!mistyped.isEmpty() && !DataDirectory.holdsData(config.dataDirectory())) {
-            throw new StartRefused(
-                    mistyped.get(0) + ". A first start must not miss that setting, so correct or remove the name");
+        Optional<String> unfitForFirstStart = config.errors().firstStartRefusal();
+        if (unfitForFirstStart.isPresent() && !DataDirectory.holdsData(config.dataDirectory())) {
+            throw new StartRefused(unfitForFirstStart.get());
         }
         Optional<String> dataLeftBehind = FormerDataDirectory.refusal(config);
         if (dataLeftBehind.isPresent()) {

@@ -11,6 +11,7 @@ import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
@@ -25,7 +26,7 @@ class StockStartIT {
     @TempDir
     private Path home;
 
-    private final int port = FreePorts.clusterBase(2);
+    private final int port = FreePorts.clusterBase(7);
     private final List<Process> started = new ArrayList<>();
     private String jvmFlag = "-Xshare:auto";
 
@@ -66,6 +67,64 @@ class StockStartIT {
         CommandLine.Result status = ns(port, "status");
         assertThat(status.code()).isOne();
         assertThat(status.output()).contains("raft.accessPolicy");
+    }
+
+    @Test
+    void severalStockControllersWithoutPeersFailTheStatusOfANodeWithData() throws Exception {
+        serve(port);
+        stopAll();
+
+        String output = serve(
+                port,
+                "-DenableControllerInNamesrv=true",
+                "-Draft.controllerPort=" + (port + 1),
+                "-DcontrollerDLegerSelfId=n0",
+                "-DcontrollerDLegerPeers=n0-127.0.0.1:9878;n1-127.0.0.2:9878;n2-127.0.0.3:9878");
+
+        assertThat(output).containsPattern("ERROR.*lists 3 controllers");
+        CommandLine.Result status = ns(port, "status");
+        assertThat(status.code()).isOne();
+        assertThat(status.output()).contains("lists 3 controllers", "raft.peers=n0=");
+    }
+
+    /** The NameServers' ports are in another order than the controllers', so each node guesses some wrongly. */
+    @Test
+    void threeStockControllersAreRefusedWithTheLinesThatMakeThemOneCluster() throws Exception {
+        List<Integer> raftPorts = FreePorts.take(3);
+        int first = FreePorts.clusterBase(3);
+        List<Integer> controllerPorts = List.of(first, first + 1, first + 2);
+        List<Integer> listenPorts = List.of(port + 4, port + 2, port + 3);
+        for (int node = 0; node < 3; node++) {
+            int listenPort = listenPorts.get(node);
+            List<String> options = new ArrayList<>(List.of(
+                    "-DenableControllerInNamesrv=true",
+                    "-DcontrollerType=jRaft",
+                    "-DjRaftServerId=127.0.0.1:" + raftPorts.get(node),
+                    "-DjRaftInitConf=" + onLoopback(raftPorts),
+                    "-DjRaftControllerRPCAddr=" + onLoopback(controllerPorts)));
+            Process refused = start(listenPort, options.toArray(String[]::new));
+            Cluster.await(Cluster.PATIENCE).until(() -> !refused.isAlive());
+            assertThat(refused.exitValue()).isEqualTo(255);
+
+            output(listenPort)
+                    .lines()
+                    .filter(line -> line.startsWith("raft."))
+                    .forEach(line -> options.add("-D" + line));
+            start(listenPort, options.toArray(String[]::new));
+        }
+
+        Cluster.await(Cluster.PATIENCE.multipliedBy(3)).untilAsserted(() -> {
+            CommandLine.Result status = ns(listenPorts.get(0), "status");
+            assertThat(status.code()).as(status.output()).isZero();
+            assertThat(status.output().lines())
+                    .filteredOn(line -> line.contains(" FOLLOWER "))
+                    .hasSize(2);
+            listenPorts.forEach(listenPort -> assertThat(status.output()).contains("127.0.0.1:" + listenPort));
+        });
+    }
+
+    private static String onLoopback(List<Integer> ports) {
+        return ports.stream().map(each -> "127.0.0.1:" + each).collect(Collectors.joining(","));
     }
 
     @Test

@@ -22,6 +22,7 @@ final class ConfigValues {
     private final List<UnknownName> unknown;
     private final List<String> ignoredDemands = new ArrayList<>();
     private final List<String> warnings = new ArrayList<>();
+    private Optional<MissingPeers> missingPeers = Optional.empty();
 
     ConfigValues(Overrides overrides, ValueText valueText) {
         this.valueText = valueText;
@@ -138,12 +139,17 @@ final class ConfigValues {
         ignoredDemands.add(error);
     }
 
+    void report(MissingPeers error) {
+        missingPeers = Optional.of(error);
+    }
+
     ConfigErrors errors() {
         return new ConfigErrors(
                 unknown.stream()
                         .filter(UnknownName::isCritical)
                         .map(UnknownName::message)
                         .toList(),
+                missingPeers,
                 ignoredDemands);
     }
 

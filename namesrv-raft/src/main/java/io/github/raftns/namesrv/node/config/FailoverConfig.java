@@ -1,10 +1,8 @@
 package io.github.raftns.namesrv.node.config;
 
 import io.github.raftns.namesrv.state.cluster.Member;
-import io.github.raftns.rpc.model.ListText;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Stream;
 
 /**
  * Says whether this node serves RocketMQ's controller protocol. Stock's flag alone does not turn that on, because a
@@ -49,13 +47,16 @@ public record FailoverConfig(int port, Optional<String> whyMissing) {
             }
             return new FailoverConfig(0, Optional.empty());
         }
+        StockControllers stock = StockControllers.read(values);
+        Optional<MissingPeers> missingPeers = MissingPeers.find(values, stock);
+        missingPeers.ifPresent(values::report);
         if (port == 0) {
             return new FailoverConfig(
                     0,
                     Optional.of(
-                            "enableControllerInNamesrv=true, but this node runs no controller, so brokers that rely on it get"
-                                    + " no new master when theirs fails; add raft.controllerPort="
-                                    + stockPort(values).orElse("PORT")
+                            "enableControllerInNamesrv=true, but this node runs no controller, so brokers that rely on it"
+                                    + " get no new master when theirs fails; add "
+                                    + whatToAdd(values, stock, missingPeers.isPresent())
                                     + " as described in docs/operations/failover.md, or run RocketMQ's mqcontroller and remove"
                                     + " the key"));
         }
@@ -64,7 +65,8 @@ public record FailoverConfig(int port, Optional<String> whyMissing) {
                     "raft.controllerPort is " + port + ", which is another port of this node already",
                     Settings.CONTROLLER_PORT);
         }
-        if (values.explicit(Settings.PEERS).isEmpty()
+        if (missingPeers.isEmpty()
+                && values.explicit(Settings.PEERS).isEmpty()
                 && !values.value(Settings.BIND_ADDRESS).equals(self.remoting().host())) {
             values.warn(values.located(
                     "brokers are told that their controller is at "
@@ -75,26 +77,16 @@ public record FailoverConfig(int port, Optional<String> whyMissing) {
         return new FailoverConfig(port, Optional.empty());
     }
 
-    /** Returns the port at which stock's controller would listen with this configuration. */
-    private static Optional<String> stockPort(ConfigValues values) throws ConfigFault {
-        Stream<String> own;
-        if (text(values, "controllerType").equals("jRaft")) {
-            int position = ListText.items(text(values, "jRaftInitConf")).indexOf(text(values, "jRaftServerId"));
-            own = position < 0
-                    ? Stream.empty()
-                    : ListText.items(text(values, "jRaftControllerRPCAddr")).stream()
-                            .skip(position);
-        } else {
-            String prefix = text(values, "controllerDLegerSelfId") + "-";
-            own = ListText.items(text(values, "controllerDLegerPeers")).stream()
-                    .filter(peer -> peer.startsWith(prefix));
+    /** The port alone would make each of several NameServers a controller of its own. */
+    private static String whatToAdd(ConfigValues values, StockControllers stock, boolean lacksPeers)
+            throws ConfigFault {
+        String port =
+                "raft.controllerPort=" + stock.ownPort().map(Object::toString).orElse("PORT");
+        if (lacksPeers) {
+            return "raft.clusterId, raft.nodeId, raft.peers and " + port;
         }
-        return own.findFirst()
-                .map(address -> address.substring(address.lastIndexOf(':') + 1))
-                .filter(port -> port.matches("\\d{1,5}"));
-    }
-
-    private static String text(ConfigValues values, String key) throws ConfigFault {
-        return values.optional(Settings.all().get(key)).map(Object::toString).orElse("");
+        return values.explicit(Settings.PEERS).isPresent()
+                ? port
+                : port + " and, unless this is the only NameServer, raft.peers";
     }
 }
