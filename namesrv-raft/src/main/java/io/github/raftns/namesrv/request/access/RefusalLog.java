@@ -61,12 +61,13 @@ public final class RefusalLog {
         Kind kind = new Kind(result, caller, request, reason);
         synchronized (this) {
             counts.merge(result, 1L, Long::sum);
-            if (present.size() >= LINES_MAX
-                    || present.stream().filter(kind::equalsApartFromReason).count() >= REASONS_MAX
-                    || !present.add(kind)) {
+            if (present.contains(kind)
+                    || present.size() >= LINES_MAX
+                    || present.stream().filter(kind::equalsApartFromReason).count() >= REASONS_MAX) {
                 unlogged++;
                 return;
             }
+            present.add(kind);
         }
         LOG.warn(
                 "event={} caller={} request={} reason={}",
