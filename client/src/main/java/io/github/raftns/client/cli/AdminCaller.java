@@ -18,7 +18,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.StringJoiner;
 import java.util.stream.Collectors;
 
 /**
@@ -129,7 +128,7 @@ final class AdminCaller implements AutoCloseable {
                     return new Outcome(found.get(), remotingAddresses.get(0), true);
                 }
                 state = round.failure();
-                if (!reached || round.unauthorized == round.failures) {
+                if (!reached || round.unauthorized == round.failures.size()) {
                     throw new CliFailure(state + (repeated ? advice(request) : ""));
                 }
             }
@@ -216,12 +215,10 @@ final class AdminCaller implements AutoCloseable {
 
     /** Tries each address once, until a node accepts the request. */
     private final class Round {
-        private final Map<String, StringJoiner> addressesByProblem = new LinkedHashMap<>();
-        private int failures;
+        private final List<NodeFailure> failures = new ArrayList<>();
         private int unauthorized;
         private boolean connected;
         private boolean lost;
-        private boolean answeredWithError;
 
         /** Both are null while no node has accepted the request. */
         private AdminReply reply;
@@ -239,31 +236,26 @@ final class AdminCaller implements AutoCloseable {
                         return;
                     }
                     unauthorized++;
-                    note(address, security.identifies() ? answer.getMessage() : "not authorized");
+                    String problem = security.identifies() ? answer.getMessage() : "not authorized";
+                    failures.add(new NodeFailure(address.toString(), CallFailed.Kind.NOT_PERMITTED, problem));
                 } catch (CallFailed failed) {
                     connected |= failed.kind() != CallFailed.Kind.UNREACHABLE;
                     lost |= failed.kind() == CallFailed.Kind.NO_ANSWER;
-                    answeredWithError |= failed.kind() == CallFailed.Kind.BAD_ANSWER
-                            || failed.kind() == CallFailed.Kind.NOT_PERMITTED;
-                    note(address, failed.getMessage());
+                    failures.add(new NodeFailure(address.toString(), failed.kind(), failed.getMessage()));
                 }
                 askLast(address);
             }
         }
 
-        private void note(HostPort address, String problem) {
-            failures++;
-            addressesByProblem
-                    .computeIfAbsent(problem, first -> new StringJoiner(", "))
-                    .add(address.toString());
-        }
-
         String failure() {
+            Map<String, String> addressesByProblem = new LinkedHashMap<>();
+            failures.forEach(failure -> addressesByProblem.merge(
+                    failure.problem(), failure.address(), (earlier, next) -> earlier + ", " + next));
             String reasons = addressesByProblem.entrySet().stream()
                     .map(problem -> problem.getValue() + ": " + problem.getKey())
                     .collect(Collectors.joining("; "));
             if (unauthorized == 0) {
-                return (answeredWithError ? "no node can serve this: " : "no node answers: ") + reasons;
+                return NodeFailure.describe(failures, reasons);
             }
             return "no node accepts the command: " + reasons + "; "
                     + (token.isEmpty() ? "" : "each node has its own token, so ")

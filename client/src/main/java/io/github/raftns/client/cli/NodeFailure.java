@@ -23,16 +23,28 @@ record NodeFailure(String address, CallFailed.Kind kind, String problem) {
     }
 
     private static CliFailure ofAll(List<NodeFailure> failures, String ifExecuted) {
-        List<NodeFailure> sent = failures.stream()
-                .filter(failure -> failure.kind() != CallFailed.Kind.UNREACHABLE)
-                .toList();
+        String reasons = failures.stream().map(NodeFailure::toString).collect(Collectors.joining("; "));
+        return new CliFailure(describe(failures, reasons + (sent(failures).isEmpty() ? "" : ifExecuted)));
+    }
+
+    /**
+     * Says why no node has served a request.
+     *
+     * @param details left out if the access policy of every node that was reached has refused it
+     */
+    static String describe(List<NodeFailure> failures, String details) {
+        List<NodeFailure> sent = sent(failures);
         if (!sent.isEmpty() && sent.stream().allMatch(NodeFailure::refused)) {
-            return new CliFailure(sent.get(0).asRefusal());
+            return sent.get(0).asRefusal();
         }
         boolean someAnswered = sent.stream().anyMatch(failure -> failure.kind() != CallFailed.Kind.NO_ANSWER);
-        return new CliFailure((someAnswered ? "no node can serve this: " : "no node answers: ")
-                + failures.stream().map(NodeFailure::toString).collect(Collectors.joining("; "))
-                + (sent.isEmpty() ? "" : ifExecuted));
+        return (someAnswered ? "no node can serve this: " : "no node answers: ") + details;
+    }
+
+    private static List<NodeFailure> sent(List<NodeFailure> failures) {
+        return failures.stream()
+                .filter(failure -> failure.kind() != CallFailed.Kind.UNREACHABLE)
+                .toList();
     }
 
     /** Returns whether the node's access policy has refused the request. */

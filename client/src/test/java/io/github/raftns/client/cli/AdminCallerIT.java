@@ -51,6 +51,16 @@ class AdminCallerIT {
     }
 
     @Test
+    void aCallerThatTheAccessPolicyRefusesIsToldHowToIdentifyItself() {
+        cluster.node(1).close();
+        cluster.all().forEach(node -> node.refusing = true);
+
+        assertThat(Ns.ask(cluster.all(), "upgrade", "status").err())
+                .hasLineCount(1)
+                .contains("the access policy does not allow this", NodeFailure.HOW_TO_IDENTIFY);
+    }
+
+    @Test
     void aReasonThatAllNodesShareIsGivenOnce() {
         cluster.all().forEach(node -> node.replies(reply(AdminResult.NOT_AUTHORIZED, "no")));
 

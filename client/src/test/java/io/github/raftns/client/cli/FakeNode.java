@@ -110,6 +110,8 @@ final class FakeNode implements RequestHandler, AutoCloseable {
 
     volatile boolean silent;
     volatile boolean broken;
+    /** Its access policy refuses every request. */
+    volatile boolean refusing;
 
     private volatile CompletableFuture<Void> exiting = CompletableFuture.completedFuture(null);
 
@@ -181,6 +183,10 @@ final class FakeNode implements RequestHandler, AutoCloseable {
     @Override
     public void handle(Call call) {
         if (silent) {
+            return;
+        }
+        if (refusing) {
+            call.reply(Response.error(ResponseCode.NO_PERMISSION, "the signature is wrong"));
             return;
         }
         Response response =
