@@ -3,34 +3,48 @@ package io.github.raftns.namesrv.it;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.github.raftns.namesrv.state.cluster.Membership;
+import io.github.raftns.namesrv.state.command.FailoverGroup;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
+import java.util.function.ObjIntConsumer;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedClass;
+import org.junit.jupiter.params.provider.CsvSource;
 
-/** Starts nodes on the data directories and the backup in {@code release-0.2.0}. */
+/** Starts nodes on the data directories and the backups that former releases wrote. */
 @Timeout(180)
+@ParameterizedClass(name = "{0}")
+@CsvSource({"0.2.0, f2000000-0000-4000-8000-000000000003, 1", "0.3.0, f3000000-0000-4000-8000-000000000003, 2"})
 class ReleasedDataIT {
-    private static final String CLUSTER_ID = "f2000000-0000-4000-8000-000000000003";
-
     /** The nodes pose as a release that could choose a higher level than that of the data. */
     private static final int SUPPORTED_LEVEL = Membership.NEWEST_FEATURE_LEVEL + 1;
 
     @TempDir
     Path directory;
 
+    private final String resources;
+    private final String clusterId;
+    private final int featureLevel;
+
+    ReleasedDataIT(String release, String clusterId, int featureLevel) {
+        this.resources = "release-" + release;
+        this.clusterId = clusterId;
+        this.featureLevel = featureLevel;
+    }
+
     @Test
     void aClusterGoesOnInItsDirectoriesAndTheNodeThatLagsCatchesUp() throws IOException {
-        try (Cluster cluster = Cluster.prepare(directory, 3, Map.of("raft.clusterId", CLUSTER_ID))) {
+        try (Cluster cluster = Cluster.prepare(directory, 3, Map.of("raft.clusterId", clusterId))) {
             for (int node : cluster.numbers()) {
-                cluster.disk(node).unpack("release-0.2.0/cluster-node-" + node);
+                cluster.disk(node).unpack(resources + "/cluster-node-" + node);
             }
 
-            assertStartsWhole(cluster);
+            assertStartsWhole(cluster, RecordedGroups::assertOpened);
         }
     }
 
@@ -38,24 +52,28 @@ class ReleasedDataIT {
     void aSingleNodeGoesOnInItsDirectory() throws IOException {
         try (Cluster cluster = Cluster.prepare(directory, 1, Map.of())) {
             cluster.files().unset(1, "raft.clusterId");
-            cluster.disk(1).unpack("release-0.2.0/single-node");
+            cluster.disk(1).unpack(resources + "/single-node");
 
-            assertStartsWhole(cluster);
+            assertStartsWhole(cluster, RecordedGroups::assertOpened);
         }
     }
 
     @Test
     void aBackupIsRestored() throws IOException {
         Path backup = directory.resolve("backup");
-        try (InputStream recorded = getClass().getResourceAsStream("/release-0.2.0/cluster.backup")) {
+        try (InputStream recorded = getClass().getResourceAsStream("/" + resources + "/cluster.backup")) {
             Files.copy(recorded, backup);
         }
         try (Cluster cluster = Cluster.prepare(directory, 1, Map.of("raft.restoreFrom", backup.toString()))) {
-            assertStartsWhole(cluster);
+            assertStartsWhole(cluster, RecordedGroups::assertRestored);
         }
     }
 
-    private static void assertStartsWhole(Cluster cluster) throws IOException {
+    private void assertStartsWhole(Cluster cluster, ObjIntConsumer<Cluster> assertGroups) throws IOException {
+        boolean hasFailover = featureLevel >= FailoverGroup.FEATURE_LEVEL;
+        if (hasFailover) {
+            cluster.numbers().forEach(node -> RecordedGroups.enableFailover(cluster, node));
+        }
         cluster.numbers().forEach(node -> cluster.start(node, SUPPORTED_LEVEL));
         Items items = new Items(cluster, "later");
         items.put(1, "new");
@@ -64,9 +82,12 @@ class ReleasedDataIT {
         for (int node : cluster.numbers()) {
             RecordedState.assertServed(cluster, node);
             assertThat(cluster.disk(node).setAside()).isEmpty();
+            if (hasFailover) {
+                assertGroups.accept(cluster, node);
+            }
         }
         Operator operator = new Operator(cluster);
         assertThat(operator.run("events")).contains("broker-a", "broker-b", "broker-c");
-        assertThat(operator.members().getFeatureLevel()).isEqualTo(1);
+        assertThat(operator.members().getFeatureLevel()).isEqualTo(featureLevel);
     }
 }

@@ -1,6 +1,7 @@
 package io.github.raftns.namesrv.replication.peer;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import com.alipay.remoting.exception.CodecException;
 import io.github.raftns.namesrv.state.cluster.FeatureGated;
@@ -10,29 +11,43 @@ import io.github.raftns.namesrv.wire.PeerMessages;
 import io.github.raftns.namesrv.wire.PeerMessages.LifecycleCall;
 import io.github.raftns.rpc.wire.AdminReply;
 import io.github.raftns.rpc.wire.AdminRequest;
+import io.github.raftns.rpc.wire.FailoverAnswer;
+import io.github.raftns.rpc.wire.FailoverCall;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.ByteBuffer;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.Map;
 import java.util.Properties;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedClass;
+import org.junit.jupiter.params.provider.CsvSource;
 
-/** Compares the messages between nodes with those that release 0.2.0 wrote, which include the class names of the envelopes. */
+/**
+ * Compares the messages between nodes with those that former releases wrote, which include the class names of the
+ * envelopes.
+ */
+@ParameterizedClass(name = "{0}")
+@CsvSource({"0.2.0, false", "0.3.0, true"})
 class ReleasedMessagesTest {
     private final Properties released = new Properties();
+    private final boolean hasFailover;
 
-    @BeforeEach
-    void load() throws IOException {
-        try (InputStream file = getClass().getResourceAsStream("/release-0.2.0/messages.properties")) {
+    ReleasedMessagesTest(String release, boolean hasFailover) throws IOException {
+        this.hasFailover = hasFailover;
+        try (InputStream file =
+                ReleasedMessagesTest.class.getResourceAsStream("/release-" + release + "/messages.properties")) {
             released.load(file);
         }
     }
 
     @Test
     void everyMessageIsWrittenAsTheReleaseWroteIt() throws CodecException {
-        assertThat(released).containsExactlyInAnyOrderEntriesOf(SampleMessages.serialized());
+        Map<String, String> written = SampleMessages.serialized();
+        written.keySet().removeIf(name -> !hasFailover && name.startsWith("failover-"));
+
+        assertThat(released).containsExactlyInAnyOrderEntriesOf(written);
     }
 
     @Test
@@ -65,7 +80,19 @@ class ReleasedMessagesTest {
     }
 
     @Test
-    void itsMessagesNeedOnlyLevelOne() {
+    void itsFailoverCallsAreRead() throws CodecException, IOException {
+        assumeTrue(hasFailover);
+
+        assertThat(FailoverCall.parseFrom(content("failover-request"))).isEqualTo(SampleMessages.FAILOVER_REQUEST);
+        assertThat(FailoverAnswer.parseFrom(content("failover-reply"))).isEqualTo(SampleMessages.FAILOVER_REPLY);
+        assertThat(FailoverCall.parseFrom(content("failover-query"))).isEqualTo(SampleMessages.FAILOVER_QUERY);
+        assertThat(FailoverAnswer.parseFrom(content("failover-query-reply")))
+                .isEqualTo(SampleMessages.FAILOVER_QUERY_REPLY);
+        assertThat(((FeatureGated) read("failover-request")).requiredLevel()).isEqualTo(2);
+    }
+
+    @Test
+    void itsOtherMessagesNeedOnlyLevelOne() {
         List<FeatureGated> messages = List.of(
                 SampleMessages.WRITE,
                 SampleMessages.OUTCOME,

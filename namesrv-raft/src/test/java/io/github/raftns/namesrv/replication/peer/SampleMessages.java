@@ -38,6 +38,12 @@ import io.github.raftns.rpc.wire.AdminReply;
 import io.github.raftns.rpc.wire.AdminRequest;
 import io.github.raftns.rpc.wire.AdminResult;
 import io.github.raftns.rpc.wire.ClusterSummary;
+import io.github.raftns.rpc.wire.FailoverAnswer;
+import io.github.raftns.rpc.wire.FailoverCall;
+import io.github.raftns.rpc.wire.FailoverHeartbeat;
+import io.github.raftns.rpc.wire.FailoverReply;
+import io.github.raftns.rpc.wire.FailoverRequest;
+import io.github.raftns.rpc.wire.FailoverStatus;
 import io.github.raftns.rpc.wire.ListMembers;
 import java.util.HexFormat;
 import java.util.List;
@@ -47,7 +53,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.UUID;
 
-/** Builds messages for all eight envelopes. Its main method prints them as the file that {@link ReleasedMessagesTest} reads. */
+/** Builds messages for all envelopes. Its main method prints them as the file that {@link ReleasedMessagesTest} reads. */
 final class SampleMessages {
     static final String HISTORY = new UUID(1, 2).toString();
 
@@ -83,6 +89,66 @@ final class SampleMessages {
     static final AdminReply ADMIN_REPLY = AdminReply.newBuilder()
             .setResult(AdminResult.DONE)
             .setCluster(ClusterSummary.newBuilder().setLeaderId("1").setFeatureLevel(1))
+            .build();
+
+    private static final FailoverStatus GROUP = FailoverStatus.newBuilder()
+            .setName("broker-a")
+            .setCluster("C1")
+            .setHeld(true)
+            .setMasterId(1)
+            .setMasterAddress("127.0.0.1:10911")
+            .setMasterEpoch(2)
+            .setSyncStateSetEpoch(3)
+            .setNextId(4)
+            .addReplicas(FailoverStatus.Replica.newBuilder()
+                    .setId(1)
+                    .setAddress("127.0.0.1:10911")
+                    .setInSync(true)
+                    .setAlive(true))
+            .setReason("a reason")
+            .setSinceMillis(5)
+            .build();
+
+    /** Has the fields of all kinds of request. */
+    static final FailoverCall FAILOVER_REQUEST = FailoverCall.newBuilder()
+            .setRequest(FailoverRequest.newBuilder()
+                    .setKind(FailoverRequest.Kind.IMPORT)
+                    .setBroker("broker-a")
+                    .setCluster("C1")
+                    .setId(1)
+                    .setAddress("127.0.0.1:10911")
+                    .setCheckCode("a code")
+                    .setMasterEpoch(2)
+                    .setSyncStateSetEpoch(3)
+                    .addIds(4)
+                    .addNames("broker-b")
+                    .setEvenIfAlive(true)
+                    .setImported(GROUP))
+            .setRequester("127.0.0.1:51234")
+            .build();
+
+    static final FailoverAnswer FAILOVER_REPLY = FailoverAnswer.newBuilder()
+            .setReply(FailoverReply.newBuilder()
+                    .setCode(2011)
+                    .setRemark("a remark")
+                    .addGroups(GROUP))
+            .build();
+    static final FailoverCall FAILOVER_QUERY =
+            FailoverCall.newBuilder().addNames("broker-a").build();
+    static final FailoverAnswer FAILOVER_QUERY_REPLY = FailoverAnswer.newBuilder()
+            .addHeard(FailoverAnswer.Heard.newBuilder()
+                    .setHeartbeat(FailoverHeartbeat.newBuilder()
+                            .setBroker("broker-a")
+                            .setCluster("C1")
+                            .setId(1)
+                            .setAddress("127.0.0.1:10911")
+                            .setEpoch(2)
+                            .setMaxOffset(3)
+                            .setPriority(4)
+                            .setTimeoutMillis(10_000))
+                    .setAgeMillis(40)
+                    .setSteadyMillis(90)
+                    .setDisconnected(true))
             .build();
 
     private SampleMessages() {}
@@ -126,6 +192,10 @@ final class SampleMessages {
                 new LifecycleReply("", HelloCodec.toWire(HELLO_REPLY).toByteArray()));
         all.put("admin-request", request(LifecycleCall.newBuilder().setAdminRequest(ADMIN_REQUEST.toByteString())));
         all.put("admin-reply", new LifecycleReply("", ADMIN_REPLY.toByteArray()));
+        all.put("failover-request", new FailoverCallRequest(HISTORY, FAILOVER_REQUEST.toByteArray()));
+        all.put("failover-reply", new FailoverCallReply("", FAILOVER_REPLY.toByteArray()));
+        all.put("failover-query", new FailoverCallRequest(HISTORY, FAILOVER_QUERY.toByteArray()));
+        all.put("failover-query-reply", new FailoverCallReply("", FAILOVER_QUERY_REPLY.toByteArray()));
         return all;
     }
 

@@ -2,11 +2,14 @@ package io.github.raftns.namesrv.state.machine;
 
 import io.github.raftns.namesrv.state.cluster.Membership;
 import io.github.raftns.namesrv.state.command.BrokerProcess;
+import io.github.raftns.namesrv.state.command.ChangeFailoverGroup;
 import io.github.raftns.namesrv.state.command.ChangeMembership;
 import io.github.raftns.namesrv.state.command.Command;
 import io.github.raftns.namesrv.state.command.CommandCodec;
 import io.github.raftns.namesrv.state.command.DropTopics;
+import io.github.raftns.namesrv.state.command.EventKind;
 import io.github.raftns.namesrv.state.command.ExpireBroker;
+import io.github.raftns.namesrv.state.command.FailoverGroup;
 import io.github.raftns.namesrv.state.command.FenceBroker;
 import io.github.raftns.namesrv.state.command.FenceCause;
 import io.github.raftns.namesrv.state.command.MemberRecord;
@@ -16,18 +19,22 @@ import io.github.raftns.namesrv.state.command.OriginCodec;
 import io.github.raftns.namesrv.state.command.Outcome;
 import io.github.raftns.namesrv.state.command.OutcomeCodec;
 import io.github.raftns.namesrv.state.command.PutKv;
+import io.github.raftns.namesrv.state.command.PutTopic;
 import io.github.raftns.namesrv.state.command.RegisterBroker;
 import io.github.raftns.namesrv.state.command.SentAfter;
 import io.github.raftns.namesrv.state.command.SessionRecord;
 import io.github.raftns.namesrv.state.command.StateDigest;
 import io.github.raftns.namesrv.state.command.UnregisterBroker;
 import io.github.raftns.namesrv.testing.Memberships;
+import io.github.raftns.rpc.model.BrokerAddress;
 import io.github.raftns.rpc.model.BrokerKey;
+import io.github.raftns.rpc.model.BrokerName;
 import io.github.raftns.rpc.model.DataVersion;
 import io.github.raftns.rpc.model.KvKey;
 import io.github.raftns.rpc.model.KvNamespace;
 import io.github.raftns.rpc.model.KvValue;
 import io.github.raftns.rpc.model.LogIndex;
+import io.github.raftns.rpc.model.Term;
 import io.github.raftns.store.memory.MemoryStore;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -39,6 +46,8 @@ import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Random;
+import java.util.TreeSet;
+import java.util.stream.Stream;
 import java.util.zip.GZIPOutputStream;
 import net.jqwik.api.RandomGenerator;
 import net.jqwik.api.sessions.JqwikSession;
@@ -48,9 +57,11 @@ import net.jqwik.api.sessions.JqwikSession;
  * its argument.
  */
 final class LogRecorder {
-    private static final int LOGS = 40;
+    private static final int LOGS = 12;
     private static final int ENTRIES = 150;
     private static final List<BrokerProcess> PROCESSES = List.of(BrokerProcess.values());
+    private static final List<EventKind> FAILOVER_EVENTS =
+            Stream.of(EventKind.values()).filter(EventKind::isOfFailover).toList();
 
     private final Random random = new Random(1);
 
@@ -83,9 +94,42 @@ final class LogRecorder {
             if (random.nextInt(20) == 0) {
                 node.nextTerm();
             }
-            Command command = moves.next(random).value().against(node);
+            Command command = random.nextInt(8) == 0
+                    ? changeOfFailoverGroup()
+                    : moves.next(random).value().against(node);
             append(random.nextBoolean() ? command : withOptionalFields(command));
         }
+    }
+
+    /** Some of these changes have a wrong term or revision, or lower an epoch, and are refused. */
+    private Command changeOfFailoverGroup() {
+        BrokerName name = SmallWorld.name(random.nextBoolean() ? "a" : "b");
+        byte[] key = RowKeys.failoverGroup(name);
+        byte[] value = node.store().get(key);
+        FailoverGroup stored = value == null ? FailoverGroup.absent(name) : RowValues.failoverGroup(key, value);
+        long id = 1L + random.nextInt(3);
+        FailoverGroup next =
+                stored.with(id, new FailoverGroup.Replica(new BrokerAddress("h" + random.nextInt(5)), "code"));
+        FailoverGroup.Roles roles = stored.roles();
+        EventKind kind = FAILOVER_EVENTS.get(random.nextInt(FAILOVER_EVENTS.size()));
+        next = switch (kind) {
+            case MASTER_ELECTED ->
+                next.with(FailoverGroup.Roles.alone(
+                        id, roles.masterEpoch() + random.nextInt(2), roles.inSyncEpoch() + 1));
+            case IN_SYNC_CHANGED ->
+                next.with(new FailoverGroup.Roles(
+                        roles.master(),
+                        roles.masterEpoch(),
+                        new TreeSet<>(next.replicas().keySet()),
+                        roles.inSyncEpoch() + 1));
+            case GROUP_HELD -> next.held("a reason", 7);
+            case GROUP_ADOPTED -> next.with(new FailoverGroup.Status(false, true, "another reason", 8));
+            default -> random.nextBoolean() ? next : next.without(List.of(id));
+        };
+        return new ChangeFailoverGroup(
+                random.nextInt(10) == 0 ? next : next.nextRevision(),
+                kind,
+                random.nextInt(10) == 0 ? new Term(node.term().number() + 1) : node.term());
     }
 
     /** Sets the fields that {@link SmallWorld} leaves out. */
@@ -103,6 +147,9 @@ final class LogRecorder {
         if (command instanceof UnregisterBroker unregister) {
             return new UnregisterBroker(
                     unregister.broker(), unregister.epoch(), true, random.nextBoolean() ? 5L : null);
+        }
+        if (command instanceof PutTopic put) {
+            return new PutTopic(put.topic(), put.queues(), true);
         }
         if (command instanceof DropTopics drop) {
             return new DropTopics(drop.broker(), drop.base(), drop.topics(), true);

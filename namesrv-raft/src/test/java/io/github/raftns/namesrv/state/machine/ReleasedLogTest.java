@@ -19,15 +19,27 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.zip.GZIPInputStream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedClass;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /**
- * Replays logs that release 0.2.0 wrote and applied. A failure means that this code and that release would diverge in one
- * cluster: express the new rule as a new command or field of a higher feature level, and leave the file as it is.
+ * Replays logs that former releases wrote and applied. A failure means that this code and that release would diverge in
+ * one cluster: express the new rule as a new command or field of a higher feature level, and leave the file as it is.
  */
+@ParameterizedClass(name = "{0}")
+@CsvSource({"0.2.0, 1, 18", "0.3.0, 2, 19"})
 class ReleasedLogTest {
     private static final HexFormat HEX = HexFormat.of();
 
-    private static final List<Recorded> ENTRIES = read();
+    private final List<Recorded> entries;
+    private final int featureLevel;
+    private final int commands;
+
+    ReleasedLogTest(String release, int featureLevel, int commands) {
+        this.entries = read(release);
+        this.featureLevel = featureLevel;
+        this.commands = commands;
+    }
 
     private record Recorded(LogIndex index, Term term, String hex, Outcome outcome, String digest) {
         static Recorded parse(String line) {
@@ -48,7 +60,7 @@ class ReleasedLogTest {
     @Test
     void everyEntryGivesTheOutcomeAndTheDigestOfTheRelease() {
         StateMachine machine = null;
-        for (Recorded entry : ENTRIES) {
+        for (Recorded entry : entries) {
             if (entry.index().value() == 1) {
                 machine = new StateMachine(new MemoryStore());
             }
@@ -65,11 +77,11 @@ class ReleasedLogTest {
     }
 
     @Test
-    void everyEntryNeedsLevelOneAndIsStillWrittenAsTheReleaseWroteIt() {
-        for (Recorded entry : ENTRIES) {
+    void everyEntryNeedsAtMostTheLevelOfTheReleaseAndIsStillWrittenAsTheReleaseWroteIt() {
+        for (Recorded entry : entries) {
             CommandEntry content = entry.content();
 
-            assertThat(content.command().requiredLevel()).as("%s", content).isEqualTo(1);
+            assertThat(content.command().requiredLevel()).as("%s", content).isBetween(1, featureLevel);
             assertThat(HEX.formatHex(OriginCodec.append(CommandCodec.encode(content.command()), content.origin())))
                     .as("%s", content)
                     .isEqualTo(entry.hex());
@@ -78,12 +90,12 @@ class ReleasedLogTest {
 
     @Test
     void theLogsApplyEveryCommandOfTheReleaseAndHaveEveryRefusalOfItsStateMachine() {
-        assertThat(ENTRIES.stream()
+        assertThat(entries.stream()
                         .filter(entry -> entry.outcome().isSuccess())
                         .map(entry -> entry.content().command().getClass().getSimpleName())
                         .distinct())
-                .hasSize(18);
-        assertThat(ENTRIES.stream()
+                .hasSize(commands);
+        assertThat(entries.stream()
                         .map(Recorded::outcome)
                         .filter(Outcome.Refused.class::isInstance)
                         .map(outcome -> ((Outcome.Refused) outcome).reason().number())
@@ -91,9 +103,9 @@ class ReleasedLogTest {
                 .containsExactlyInAnyOrder(1, 2, 3, 4, 5, 7, 8, 9, 11);
     }
 
-    private static List<Recorded> read() {
+    private static List<Recorded> read(String release) {
         try (InputStream file =
-                new GZIPInputStream(ReleasedLogTest.class.getResourceAsStream("/release-0.2.0/log.txt.gz"))) {
+                new GZIPInputStream(ReleasedLogTest.class.getResourceAsStream("/release-" + release + "/log.txt.gz"))) {
             return new String(file.readAllBytes(), StandardCharsets.US_ASCII)
                     .lines()
                     .map(Recorded::parse)
