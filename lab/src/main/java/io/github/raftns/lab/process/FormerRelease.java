@@ -14,7 +14,8 @@ import java.util.Optional;
 public enum FormerRelease {
     /** The last release that wrote data directories of format 1. */
     V0_1_0("0.1.0-SNAPSHOT", "3d828f69686d548b3731ebca03b3e1d7d2ed5353"),
-    V0_2_0("0.2.0", "f6944b29fc7c64b3bdc31032a5b7219c6223f3e7");
+    V0_2_0("0.2.0", "f6944b29fc7c64b3bdc31032a5b7219c6223f3e7"),
+    V0_3_0("0.3.0", "0a4c84c78d84b7a35f60453ab254ee72245ee3f6");
 
     private static final Duration BUILD_TIMEOUT = Duration.ofMinutes(10);
 
