@@ -33,7 +33,7 @@ import org.junit.jupiter.api.Timeout;
 
 /**
  * Sends the same random requests to a stock controller and to a node, and compares codes, fields and bodies. It leaves
- * out the requests that docs/operations/failover.md lists as answered differently.
+ * out the requests that docs/reference/wire-protocol.md lists as answered differently.
  */
 @Tag(Group.COMPAT)
 @Timeout(600)
@@ -99,10 +99,14 @@ final class ControllerSideBySideE2E {
             both(ControllerCode.APPLY_BROKER_ID, claim(id, 0), "");
             both(ControllerCode.REGISTER_BROKER, Map.of("brokerId", id, "brokerAddress", address(id)), "");
         }
-        both(ControllerCode.ELECT_MASTER, Map.of("brokerId", 1 + random.nextInt(LIVE)), "");
+        sendHeartbeats();
+        int first = random.nextInt(LIVE);
+        for (int asked = 0; asked < LIVE; asked++) { // as real brokers, all ask until they have a role
+            both(ControllerCode.ELECT_MASTER, Map.of("brokerId", 1 + (first + asked) % LIVE), "");
+        }
     }
 
-    private void sendAny() throws IOException {
+    private void sendHeartbeats() throws IOException {
         for (int live = 1; live <= LIVE; live++) {
             both(
                     RequestCode.HEARTBEAT,
@@ -119,6 +123,10 @@ final class ControllerSideBySideE2E {
                             600_000),
                     "");
         }
+    }
+
+    private void sendAny() throws IOException {
+        sendHeartbeats();
         int id = 1 + random.nextInt(LIVE + 2);
         int slave = id == number("masterBrokerId") ? LIVE + 1 : id;
         switch (random.nextInt(14)) {
