@@ -107,7 +107,18 @@ class LaunchScriptsIT {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"mqnamesrv", "ns", "cluster", "record-classes", "bench", "prove", "sim", "fuzz", "compare-failover"})
+    @ValueSource(
+            strings = {
+                "mqnamesrv",
+                "ns",
+                "cluster",
+                "record-classes",
+                "bench",
+                "prove",
+                "sim",
+                "fuzz",
+                "compare-failover"
+            })
     void everyScriptRunsUnderShInItsOwnDirectory(String script) throws IOException, InterruptedException {
         create("lib/raftns-namesrv-1.2.jar");
 

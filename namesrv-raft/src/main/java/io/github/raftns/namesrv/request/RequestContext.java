@@ -1,22 +1,21 @@
 package io.github.raftns.namesrv.request;
 
-import java.util.concurrent.CompletionStage;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
-import io.github.raftns.rpc.message.ResponseCode;
-
 import io.github.raftns.namesrv.request.access.Decision;
 import io.github.raftns.namesrv.state.command.MemberRecord;
 import io.github.raftns.namesrv.state.command.Outcome;
 import io.github.raftns.namesrv.state.view.RouteView;
 import io.github.raftns.rpc.message.RequestHeader;
 import io.github.raftns.rpc.message.Response;
+import io.github.raftns.rpc.message.ResponseCode;
 import io.github.raftns.rpc.model.Epoch;
 import io.github.raftns.rpc.model.WriteNumber;
 import io.github.raftns.rpc.server.Call;
 import io.github.raftns.rpc.server.Peer;
 import java.util.Optional;
+import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ThreadLocalRandom;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Holds one request and the route view from which it is answered, sends the reply, and reports the time that

@@ -1,10 +1,9 @@
 package io.github.raftns.namesrv.it;
 
-import io.github.raftns.rpc.message.HeaderForm;
-import io.github.raftns.namesrv.testing.ListeningBroker;
-
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.github.raftns.namesrv.testing.ListeningBroker;
+import io.github.raftns.rpc.message.HeaderForm;
 import io.github.raftns.rpc.message.IncomingResponse;
 import io.github.raftns.rpc.message.RequestCode;
 import io.github.raftns.testkit.FreePorts;

@@ -1,12 +1,10 @@
 package io.github.raftns.namesrv.testing;
 
-import java.nio.ByteBuffer;
-import io.github.raftns.namesrv.state.command.ChangeFailoverGroup;
-import io.github.raftns.namesrv.state.command.CommandCodec;
-
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.github.raftns.namesrv.state.command.ChangeFailoverGroup;
 import io.github.raftns.namesrv.state.command.Command;
+import io.github.raftns.namesrv.state.command.CommandCodec;
 import io.github.raftns.namesrv.state.command.CommandEntry;
 import io.github.raftns.namesrv.state.command.EventHistory;
 import io.github.raftns.namesrv.state.command.Origin;
@@ -23,6 +21,7 @@ import io.github.raftns.namesrv.state.view.RouteViewHolder;
 import io.github.raftns.rpc.model.LogIndex;
 import io.github.raftns.rpc.model.Term;
 import io.github.raftns.store.memory.MemoryStore;
+import java.nio.ByteBuffer;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;

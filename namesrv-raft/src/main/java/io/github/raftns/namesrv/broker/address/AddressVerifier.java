@@ -1,7 +1,5 @@
 package io.github.raftns.namesrv.broker.address;
 
-import java.util.concurrent.atomic.AtomicBoolean;
-
 import io.github.raftns.namesrv.replication.leadership.FailoverPeers;
 import io.github.raftns.namesrv.state.cluster.Member;
 import io.github.raftns.namesrv.state.cluster.NodeId;
@@ -23,6 +21,7 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Semaphore;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BiConsumer;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
@@ -78,8 +77,8 @@ public final class AddressVerifier {
     /** Returns those of a name's addresses that are verified. It is complete at once if this node can verify all. */
     public CompletionStage<Set<BrokerAddress>> verify(
             RouteView view, BrokerName name, Collection<BrokerAddress> addresses) {
-        AtomicBoolean membersCannotTell = new AtomicBoolean(
-                view.configuration().membership().featureLevelOrFirst() < FailoverGroup.FEATURE_LEVEL
+        AtomicBoolean membersCannotTell =
+                new AtomicBoolean(view.configuration().membership().featureLevelOrFirst() < FailoverGroup.FEATURE_LEVEL
                         && !ports.otherMembers().get().isEmpty());
         Supplier<Set<BrokerAddress>> verified = () -> addresses.stream()
                 .filter(address ->

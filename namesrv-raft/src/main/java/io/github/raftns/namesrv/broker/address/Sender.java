@@ -1,8 +1,7 @@
 package io.github.raftns.namesrv.broker.address;
 
-import java.util.OptionalLong;
-
 import io.github.raftns.rpc.model.BrokerName;
+import java.util.OptionalLong;
 
 /**
  * Describes the broker that last named an address as its own.

@@ -1,7 +1,5 @@
 package io.github.raftns.namesrv.broker.address;
 
-import java.util.OptionalLong;
-
 import io.github.raftns.namesrv.request.BrokerSender;
 import io.github.raftns.rpc.model.BrokerAddress;
 import io.github.raftns.rpc.model.BrokerName;
@@ -12,6 +10,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.concurrent.TimeUnit;
 
 /**
@@ -54,12 +53,16 @@ public final class SenderTable {
 
     /** Records a broker's request at the remoting port. */
     public void heard(BrokerSender broker) {
-        put(broker.address(), new Seen(broker.name(), OptionalLong.of(clock.nanoTime()), Sender.NO_ID, OptionalLong.empty()));
+        put(
+                broker.address(),
+                new Seen(broker.name(), OptionalLong.of(clock.nanoTime()), Sender.NO_ID, OptionalLong.empty()));
     }
 
     /** Records a replica's request at the controller port. */
     public void heard(BrokerSender broker, long replicaId) {
-        put(broker.address(), new Seen(broker.name(), OptionalLong.empty(), replicaId, OptionalLong.of(clock.nanoTime())));
+        put(
+                broker.address(),
+                new Seen(broker.name(), OptionalLong.empty(), replicaId, OptionalLong.of(clock.nanoTime())));
     }
 
     public synchronized Optional<Sender> at(BrokerAddress address) {
@@ -98,7 +101,9 @@ public final class SenderTable {
                             new BrokerName(sender.getBroker()),
                             sender.hasAgeMillis() ? before(askedNanos, sender.getAgeMillis()) : OptionalLong.empty(),
                             sender.getId(),
-                            sender.hasIdAgeMillis() ? before(askedNanos, sender.getIdAgeMillis()) : OptionalLong.empty()));
+                            sender.hasIdAgeMillis()
+                                    ? before(askedNanos, sender.getIdAgeMillis())
+                                    : OptionalLong.empty()));
         }
     }
 

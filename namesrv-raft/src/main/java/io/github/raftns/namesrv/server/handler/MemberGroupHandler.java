@@ -34,7 +34,8 @@ final class MemberGroupHandler {
     }
 
     void handle(RequestContext context, MemberGroupRequest request) {
-        context.replyLater(verified(context.view(), request.name(), context.view().memberGroup(request.name()))
+        context.replyLater(verified(
+                        context.view(), request.name(), context.view().memberGroup(request.name()))
                 .thenApply(members -> Response.ok(MemberGroupBody.encode(request.cluster(), request.name(), members))));
     }
 

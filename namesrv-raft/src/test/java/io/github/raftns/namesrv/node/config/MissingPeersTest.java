@@ -41,9 +41,7 @@ class MissingPeersTest {
                 jRaftControllerRPCAddr=c:9772,a:9770,b:9771
                 """;
 
-        assertThat(refusal(file))
-                .contains("jRaftInitConf lists 3 controllers")
-                .endsWith("""
+        assertThat(refusal(file)).contains("jRaftInitConf lists 3 controllers").endsWith("""
 
                         raft.nodeId=n1
                         raft.peers=n0=a:9876:9880,n1=b:9876:9880,n2=c:9876:9880

@@ -1,7 +1,5 @@
 package io.github.raftns.namesrv.simulation.failover;
 
-import java.util.function.UnaryOperator;
-
 import io.github.raftns.namesrv.broker.address.AddressVerifier;
 import io.github.raftns.namesrv.broker.address.SenderTable;
 import io.github.raftns.namesrv.broker.failover.FailoverService;
@@ -52,6 +50,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.BiFunction;
 import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -176,7 +175,10 @@ final class FailoverWorld {
         FailoverService callee = node(MEMBERS.indexOf(to));
         return hung.contains(to)
                 ? after(timeout, Optional::empty)
-                : soon(() -> call).thenCompose(callee::answer).thenApply(answers).thenApply(Optional::of);
+                : soon(() -> call)
+                        .thenCompose(callee::answer)
+                        .thenApply(answers)
+                        .thenApply(Optional::of);
     }
 
     private CompletionStage<IncomingResponse> notice(BrokerAddress address, OutgoingRequest notice, Duration timeout) {

@@ -1,13 +1,12 @@
 package io.github.raftns.namesrv.simulation.failover;
 
-import io.github.raftns.rpc.wire.FailoverHeartbeat;
-
 import static io.github.raftns.namesrv.simulation.failover.FailoverWorld.request;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.github.raftns.namesrv.simulation.failover.ModelBroker.State;
 import io.github.raftns.namesrv.testing.Brokers;
 import io.github.raftns.rpc.message.ControllerCode;
+import io.github.raftns.rpc.wire.FailoverHeartbeat;
 import io.github.raftns.rpc.wire.FailoverRequest.Kind;
 import java.util.List;
 import java.util.Optional;
@@ -136,8 +135,16 @@ class MovingAddressesTest extends GroupScenario {
         master.state = State.PAUSED;
         world.restartNodes();
 
-        world.node(0).heartbeat(
-                FailoverHeartbeat.newBuilder().setBroker("a").setCluster("c1").setId(master.id).setAddress(master.address).setTimeoutMillis(10_000).build(), -2);
+        world.node(0)
+                .heartbeat(
+                        FailoverHeartbeat.newBuilder()
+                                .setBroker("a")
+                                .setCluster("c1")
+                                .setId(master.id)
+                                .setAddress(master.address)
+                                .setTimeoutMillis(10_000)
+                                .build(),
+                        -2);
 
         assertThat(masterToldTo(slave)).isEmpty();
     }
@@ -148,7 +155,8 @@ class MovingAddressesTest extends GroupScenario {
         master.state = State.PAUSED;
         world.restartNodes();
 
-        world.answers = answer -> answer.toBuilder().clearSenders().clearKnowsSenders().build();
+        world.answers =
+                answer -> answer.toBuilder().clearSenders().clearKnowsSenders().build();
 
         assertThat(masterToldTo(slave)).contains(master.address);
     }
