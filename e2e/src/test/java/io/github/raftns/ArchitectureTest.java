@@ -54,7 +54,7 @@ class ArchitectureTest {
         allow("rpc.model");
         allow("rpc.time");
         allow("rpc.wire");
-        allow("rpc.inspect", "rpc.wire");
+        allow("rpc.inspect", "rpc.model", "rpc.wire");
         allow("rpc.message", "rpc.model");
         allow("rpc.codec", "rpc.message", "rpc.model", "rpc.wire");
         allow("rpc.transport", "rpc.codec", "rpc.message");

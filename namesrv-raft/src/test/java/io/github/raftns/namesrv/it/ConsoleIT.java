@@ -106,7 +106,7 @@ class ConsoleIT {
             value = {
                 "/api/topics?limit=0 | limit must be a number from 1 to 1000, not \"0\"",
                 "/api/events?limit=many | limit must be a number from 1 to 1000, not \"many\"",
-                "/api/brokers?state=dead | state must be among [live, suspect, fenced, drained, wiped, absent, no-master]",
+                "/api/brokers?state=dead | state must be among [live, suspect, fenced, drained, wiped, absent, no-master, down, starting]",
                 "/api/explain?topic=+ | topic is missing or blank"
             })
     void aWrongParameterIsNamed(String path, String message) {

@@ -12,6 +12,7 @@ import java.util.List;
 /**
  * Writes the reply to a native request as JSON, so that {@code ns} and the HTTP port show it in one form. Fields have
  * their protobuf names in camel case, and all of them are written. Unlike in protobuf's own JSON, numbers are numbers.
+ * An {@code optional} field that is absent is null.
  */
 public final class MessageJson {
     private static final JsonFactory JSON = new JsonFactory();
@@ -40,7 +41,11 @@ public final class MessageJson {
     public static void writeFields(JsonGenerator json, Message message) throws IOException {
         for (FieldDescriptor field : message.getDescriptorForType().getFields()) {
             json.writeFieldName(field.getJsonName());
-            writeValue(json, message.getField(field));
+            if (field.toProto().getProto3Optional() && !message.hasField(field)) {
+                json.writeNull();
+            } else {
+                writeValue(json, message.getField(field));
+            }
         }
     }
 

@@ -18,7 +18,11 @@ public enum BrokerState {
     /** A broker name that has a write mask but no registered broker. */
     ABSENT,
     /** A slave in the routes whose master is not. {@link #of} cannot tell that from one broker. */
-    NO_MASTER;
+    NO_MASTER,
+    /** A replica of a failover group that is not registered and sends no heartbeats. */
+    DOWN,
+    /** A replica of a failover group that runs, but is not registered. */
+    STARTING;
 
     /** @param broker empty for a name that has only its mask */
     public static Set<BrokerState> of(Optional<BrokerRow> broker, Optional<WriteMask> mask) {

@@ -1,0 +1,188 @@
+package io.github.raftns.rpc.inspect;
+
+import io.github.raftns.rpc.model.ShellText;
+import io.github.raftns.rpc.wire.BrokerRow;
+import io.github.raftns.rpc.wire.BrokerTable;
+import io.github.raftns.rpc.wire.FailoverStatus;
+import io.github.raftns.rpc.wire.FailoverStatus.Replica;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Collectors;
+
+/**
+ * Finds what is wrong with one failover group, and words the advice that {@code ns} and the console give. The advice
+ * never says to start a replica that runs, and says so where following it would lose messages.
+ *
+ * @param routed the addresses that routes show for the group's name, by broker id
+ */
+public record GroupHealth(FailoverStatus group, Map<Long, String> routed) {
+    private static final long MASTER_IN_ROUTES = 0;
+
+    public GroupHealth {
+        routed = Map.copyOf(routed);
+    }
+
+    /** Compares the groups with the registered brokers of the table. */
+    public static List<GroupHealth> of(List<FailoverStatus> groups, BrokerTable table) {
+        Map<String, Map<Long, String>> routed = new HashMap<>();
+        for (BrokerRow row : table.getBrokersList()) {
+            if (!row.getFenced()) {
+                routed.computeIfAbsent(row.getName(), name -> new HashMap<>()).put(row.getId(), row.getAddress());
+            }
+        }
+        return groups.stream()
+                .map(group -> new GroupHealth(group, routed.getOrDefault(group.getName(), Map.of())))
+                .toList();
+    }
+
+    /** The stored roles of a held group may be out of date, so its routes and heartbeats tell whether a master runs. */
+    public boolean lacksMaster() {
+        if (!group.getHeld()) {
+            return group.getLacksMaster();
+        }
+        if (routed.containsKey(MASTER_IN_ROUTES)) {
+            return replicaRoutedAsMaster().filter(Replica::getStarting).isPresent();
+        }
+        // One that has a role and is not in the routes may yet register as the master.
+        return group.getReplicasList().stream()
+                .noneMatch(replica ->
+                        replica.getAlive() && !replica.getStarting() && !routed.containsValue(replica.getAddress()));
+    }
+
+    /** Returns whether the master is alive, and no other member of the SyncStateSet is. */
+    public boolean lacksSuccessor() {
+        return !group.getHeld()
+                && !group.getLacksMaster()
+                && isMasterAlive()
+                && slaves().stream().noneMatch(slave -> slave.getInSync() && slave.getAlive());
+    }
+
+    public boolean isMasterAlive() {
+        return group.getReplicasList().stream()
+                .anyMatch(replica -> replica.getId() == group.getMasterId() && replica.getAlive());
+    }
+
+    public Optional<GroupFinding> finding() {
+        if (group.getHeld()) {
+            return Optional.of(held());
+        }
+        if (lacksMaster()) {
+            return Optional.of(noMaster());
+        }
+        return lacksSuccessor() ? Optional.of(noSuccessor()) : Optional.empty();
+    }
+
+    private GroupFinding held() {
+        String detail = group.getName() + " is held and gets no election, because " + group.getReason() + ".";
+        if (lacksMaster()) {
+            return new GroupFinding(
+                    GroupFinding.Kind.HELD,
+                    detail + " It has no live master.",
+                    "Choose the replica that was the master last, because the messages that it lacks are lost, and"
+                            + " run: " + ShellText.command("ns failover adopt --master REPLICA", group.getName()));
+        }
+        return new GroupFinding(
+                GroupFinding.Kind.HELD,
+                detail,
+                unheardMaster()
+                        .map(this::aboutUnheardMaster)
+                        .orElse("If that lasts, make sure that no newer master is down, because its messages would be"
+                                + " lost, and run: " + ShellText.command("ns failover adopt", group.getName())));
+    }
+
+    private GroupFinding noMaster() {
+        return new GroupFinding(
+                GroupFinding.Kind.NO_MASTER,
+                group.getName() + " has no live master.",
+                unheardMaster().map(this::aboutUnheardMaster).orElseGet(this::howToGetAMaster));
+    }
+
+    /** Returns the address of a master that routes show although the controller does not hear it. */
+    private Optional<String> unheardMaster() {
+        // A held group may have replicas that it does not list.
+        boolean heard = replicaRoutedAsMaster().map(GroupReplica::runs).orElse(group.getHeld());
+        return Optional.ofNullable(routed.get(MASTER_IN_ROUTES)).filter(address -> !heard);
+    }
+
+    private Optional<Replica> replicaRoutedAsMaster() {
+        return Optional.ofNullable(routed.get(MASTER_IN_ROUTES)).flatMap(address -> GroupReplica.at(group, address));
+    }
+
+    private String aboutUnheardMaster(String address) {
+        return "Routes show " + address + " as the master, but it sends no controller heartbeats. If it runs in"
+                + " controller mode, check its controllerAddr. If the brokers have gone back to fixed roles, run:"
+                + " mqadmin cleanBrokerMetadata -a CONTROLLER_ADDRESS -c " + ShellText.quoted(group.getCluster())
+                + " -bn " + ShellText.quoted(group.getName());
+    }
+
+    private String howToGetAMaster() {
+        List<Replica> all = group.getReplicasList();
+        // The SyncStateSet is empty before the first election, which any replica may win.
+        boolean anyMayWin = all.stream().noneMatch(Replica::getInSync);
+        List<Replica> candidates =
+                all.stream().filter(replica -> anyMayWin || replica.getInSync()).toList();
+        List<Replica> running = running(candidates);
+        if (!running.isEmpty()) {
+            return "An election is due, because " + named(running, " and ") + " can be elected. If none comes, see"
+                    + " the leader's log.";
+        }
+        List<String> sentences = howToBringBack(candidates);
+        List<Replica> others = running(all);
+        if (!others.isEmpty()) {
+            sentences.add("Electing " + named(others, " or ")
+                    + " from outside the SyncStateSet would lose the messages that it lacks.");
+        }
+        sentences.add("If the SyncStateSet is lost for good, see docs/operations/failover.md.");
+        return String.join(" ", sentences);
+    }
+
+    private GroupFinding noSuccessor() {
+        List<String> sentences = howToBringBack(slaves());
+        List<Replica> running = running(slaves());
+        if (!running.isEmpty()) {
+            sentences.add("Wait for " + named(running, " or ") + " to catch up with the master.");
+        }
+        return new GroupFinding(
+                GroupFinding.Kind.NO_SUCCESSOR,
+                group.getName() + " has no live slave in its SyncStateSet, so its master cannot be replaced.",
+                sentences.isEmpty() ? "Add a slave." : String.join(" ", sentences));
+    }
+
+    /** Returns sentences about those that are not heard, except for one whose address a later replica has taken. */
+    private List<String> howToBringBack(List<Replica> replicas) {
+        Map<Boolean, List<Replica>> isRouted = replicas.stream()
+                .filter(replica -> !GroupReplica.runs(replica))
+                .filter(replica -> GroupReplica.at(group, replica.getAddress()).equals(Optional.of(replica)))
+                .collect(Collectors.partitioningBy(replica -> routed.containsValue(replica.getAddress())));
+        List<String> sentences = new ArrayList<>();
+        if (!isRouted.get(false).isEmpty()) {
+            sentences.add("Start " + named(isRouted.get(false), " and ") + ".");
+        }
+        for (Replica replica : isRouted.get(true)) {
+            sentences.add("Routes show " + named(replica)
+                    + ", but it sends no controller heartbeats. If it runs, check its controllerAddr.");
+        }
+        return sentences;
+    }
+
+    private List<Replica> slaves() {
+        return group.getReplicasList().stream()
+                .filter(replica -> replica.getId() != group.getMasterId())
+                .toList();
+    }
+
+    private static List<Replica> running(List<Replica> replicas) {
+        return replicas.stream().filter(GroupReplica::runs).toList();
+    }
+
+    private static String named(List<Replica> replicas, String conjunction) {
+        return replicas.stream().map(GroupHealth::named).collect(Collectors.joining(conjunction));
+    }
+
+    private static String named(Replica replica) {
+        return "replica " + replica.getId() + " at " + replica.getAddress();
+    }
+}
