@@ -467,6 +467,18 @@ tests:
         exp_samples:
           - {labels: '{alertname="RaftnsRoutesProvisional",cluster="a"}', value: 1}
 
+  - name: a failover group stays without a master
+    interval: 1m
+    input_series:
+      - {series: 'raftns_failover_groups_without_master{cluster="a",instance="n1"}', values: '1+0x30'}
+      - {series: 'raftns_failover_groups_without_master{cluster="a",instance="n2"}', values: '0+0x30'}
+      - {series: 'raftns_failover_groups_without_master{cluster="b",instance="n1"}', values: '0 0 1 0+0x27'}
+    promql_expr_test:
+      - expr: *firing
+        eval_time: 2m
+        exp_samples:
+          - {labels: '{alertname="RaftnsFailoverGroupWithoutMaster",cluster="a"}', value: 1}
+
   - name: a failover group stays held
     interval: 1m
     input_series:

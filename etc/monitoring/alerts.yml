@@ -339,7 +339,8 @@ groups:
         annotations:
           summary: "{{ $value }} broker names of {{ $labels.job }} have no master."
           description: >-
-            They take no messages. The console's overview names them. Bring the master back, or make a slave the master.
+            They take no messages. The console's overview names them. Bring the master back. A slave that is made the
+            master may lack the latest messages, which are then lost.
 
       - alert: RaftnsOldWipe
         expr: max by (cluster, namespace, job) (raftns_old_wipes) > 0
@@ -363,6 +364,15 @@ groups:
             It has no leader and follows the brokers that reach it, so nodes may give different routes. `ns status`
             names it. See "A lost majority" in the recovery guide.
 
+      - alert: RaftnsFailoverGroupWithoutMaster
+        expr: max by (cluster, namespace, job) (raftns_failover_groups_without_master) > 0
+        for: 1m
+        labels:
+          severity: critical
+        annotations:
+          summary: "{{ $value }} broker groups of {{ $labels.job }} have no live master."
+          description: No replica could be elected. `ns failover status` names the groups, and says what to do.
+
       - alert: RaftnsFailoverGroupHeld
         expr: max by (cluster, namespace, job) (raftns_failover_groups_held) > 0
         for: 5m
@@ -378,8 +388,8 @@ groups:
         labels:
           severity: warning
         annotations:
-          summary: "{{ $value }} broker groups of {{ $labels.job }} have no slave in sync."
-          description: Their masters cannot be replaced. Start the slaves that `ns failover status` shows.
+          summary: "{{ $value }} broker groups of {{ $labels.job }} have no live slave in their SyncStateSet."
+          description: Their masters cannot be replaced. `ns failover status` says what to do.
 
       - alert: RaftnsMasterElected
         expr: sum by (cluster, namespace, job) (increase(raftns_failover_elections_total[15m])) > 0

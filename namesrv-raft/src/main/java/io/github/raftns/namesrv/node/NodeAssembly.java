@@ -433,6 +433,7 @@ final class NodeAssembly {
                                 config.self().remoting().host(),
                                 config.failover().port()))
                         : Optional.empty(),
+                failover::groups,
                 failover);
     }
 

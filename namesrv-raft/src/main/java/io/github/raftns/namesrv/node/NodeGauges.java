@@ -11,9 +11,11 @@ import io.github.raftns.namesrv.request.access.RefusalLog;
 import io.github.raftns.namesrv.server.http.Readiness;
 import io.github.raftns.namesrv.state.command.FailoverGroup;
 import io.github.raftns.namesrv.state.command.MemberRecord;
+import io.github.raftns.namesrv.state.inspect.GroupReport;
 import io.github.raftns.namesrv.state.view.GroupView;
 import io.github.raftns.namesrv.state.view.RouteViewHolder;
 import java.time.Instant;
+import java.util.List;
 import java.util.function.Supplier;
 
 /**
@@ -35,6 +37,7 @@ final class NodeGauges {
         registerMembership(parts.metrics, parts);
         registerState(parts.metrics, parts.views, parts.config);
         registerBrokerTrouble(parts.metrics, parts);
+        registerFailover(parts.metrics, parts);
         registerHealth(parts.metrics, parts, readiness);
         registerSecurity(parts.metrics, parts.registry, parts.security);
         registerLoad(parts.metrics, parts);
@@ -155,26 +158,6 @@ final class NodeGauges {
                         .filter(GroupView::lacksMaster)
                         .count());
         metrics.gauge(
-                "raftns.failover.groups",
-                "broker names whose master is elected",
-                () -> parts.views.view().failoverGroups().count());
-        metrics.gauge(
-                "raftns.failover.groups.held",
-                "those that get no election until they are adopted",
-                () -> parts.views
-                        .view()
-                        .failoverGroups()
-                        .filter(FailoverGroup::isHeld)
-                        .count());
-        metrics.gauge(
-                "raftns.failover.groups.without.successor",
-                "those that have slaves, of which none is in sync",
-                () -> parts.views
-                        .view()
-                        .failoverGroups()
-                        .filter(FailoverGroup::lacksSuccessor)
-                        .count());
-        metrics.gauge(
                 "raftns.routes.provisional",
                 "1 while this node routes by what brokers have told it without a quorum",
                 () -> parts.hasProvisionalRoutes() ? 1 : 0);
@@ -184,6 +167,32 @@ final class NodeGauges {
                 () -> parts.views.view().groups().stream()
                         .filter(group -> group.hasOldWipe(parts.time.millis()))
                         .count());
+    }
+
+    private static void registerFailover(NodeMetrics metrics, NodeAssembly parts) {
+        metrics.gauge(
+                "raftns.failover.groups",
+                "Broker names whose master is elected",
+                () -> parts.views.view().failoverGroups().count());
+        metrics.gauge(
+                "raftns.failover.groups.held",
+                "Failover groups that get no election until they are adopted",
+                () -> parts.views
+                        .view()
+                        .failoverGroups()
+                        .filter(FailoverGroup::isHeld)
+                        .count());
+        // A follower may not hear every broker.
+        Supplier<GroupReport> ofLeader = () -> new GroupReport(
+                parts.leadership.current().isLeader() ? parts.failover.groups() : List.of(), parts.views.view());
+        metrics.gauge(
+                "raftns.failover.groups.without.master",
+                "Failover groups without a live master; 0 unless this node leads",
+                () -> ofLeader.get().countWithoutMaster());
+        metrics.gauge(
+                "raftns.failover.groups.without.successor",
+                "Failover groups with slaves, of which none is alive and in the SyncStateSet; 0 unless this node leads",
+                () -> ofLeader.get().countWithoutSuccessor());
     }
 
     private static void registerHealth(NodeMetrics metrics, NodeAssembly parts, Supplier<Readiness> readiness) {

@@ -370,6 +370,7 @@ final class SimulatedNode {
                         Optional.empty(),
                         Nodes.verifierWithoutMembers(time),
                         Optional.empty(),
+                        List::of,
                         (request, requester) -> CompletableFuture.failedStage(new AssertionError("no failover here"))),
                 overrides.door(handlerLimits()));
         liveness.start();

@@ -38,6 +38,7 @@ import io.github.raftns.rpc.message.RegisterBrokerRequest;
 import io.github.raftns.rpc.message.Request;
 import io.github.raftns.rpc.message.RequestHeader;
 import io.github.raftns.rpc.transport.HostShares;
+import io.github.raftns.rpc.wire.FailoverStatus;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.time.Duration;
 import java.util.List;
@@ -81,6 +82,7 @@ public final class TestNode {
     public ClusterAdministration admin = (request, sender) -> {
         throw new AssertionError("no cluster command is expected");
     };
+    public List<FailoverStatus> failoverGroups = List.of();
     public NodeCondition condition = new NodeCondition(true, false, List.of(), List.of(), NodeCondition.Security.NONE);
     public RuntimeException leaderAgeFault; // thrown once
     public Runnable beforeLeaderAge = () -> {}; // run once
@@ -176,6 +178,7 @@ public final class TestNode {
                 Optional.empty(),
                 Nodes.verifierWithoutMembers(time),
                 Optional.empty(),
+                () -> failoverGroups,
                 (request, requester) -> CompletableFuture.failedStage(new AssertionError("no failover here")));
         router = HandlerWiring.createRouter(dependencies, HandlerLimits.DEFAULT);
     }

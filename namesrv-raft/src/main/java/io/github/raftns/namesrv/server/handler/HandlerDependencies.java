@@ -28,6 +28,8 @@ import io.github.raftns.rpc.codec.RegistrationBodyDecoder;
 import io.github.raftns.rpc.model.HostPort;
 import io.github.raftns.rpc.time.MonotonicClock;
 import io.github.raftns.rpc.time.Timers;
+import io.github.raftns.rpc.wire.FailoverStatus;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Executor;
 import java.util.function.Supplier;
@@ -38,6 +40,7 @@ import java.util.function.Supplier;
  * @param condition supplies this node's health; must be cheap and callable from any thread
  * @param events opens the history of events, which the caller closes
  * @param controllerAddress where brokers dial this node's controller port, if it has one
+ * @param failoverGroups describes them by what this node has heard; callable from any thread
  */
 public record HandlerDependencies(
         NodeInfo nodeInfo,
@@ -69,4 +72,5 @@ public record HandlerDependencies(
         Optional<ProvisionalRoutes> provisional,
         AddressVerifier addresses,
         Optional<HostPort> controllerAddress,
+        Supplier<List<FailoverStatus>> failoverGroups,
         FailoverRequests failover) {}

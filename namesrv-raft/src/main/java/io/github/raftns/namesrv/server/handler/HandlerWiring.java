@@ -19,6 +19,7 @@ import io.github.raftns.namesrv.broker.registration.TopicRemover;
 import io.github.raftns.namesrv.broker.registration.UnregisterBrokerHandler;
 import io.github.raftns.namesrv.request.HandlerLimits;
 import io.github.raftns.namesrv.request.RequestContextFactory;
+import io.github.raftns.rpc.model.HostPort;
 import io.github.raftns.rpc.server.RequestHandler;
 
 /**
@@ -166,7 +167,9 @@ public final class HandlerWiring {
                 node.condition(),
                 node.liveness(),
                 skippedTopics,
-                node.audit());
+                node.audit(),
+                node.controllerAddress().map(HostPort::port).orElse(0),
+                node.failoverGroups());
         return new NativeHandler(
                 node.admin(),
                 node.leadership(),
@@ -180,6 +183,7 @@ public final class HandlerWiring {
                 new InspectionHandler(
                         node.events(),
                         node.refusedReports(),
+                        node.failoverGroups(),
                         skippedTopics,
                         node.leadership(),
                         clients,

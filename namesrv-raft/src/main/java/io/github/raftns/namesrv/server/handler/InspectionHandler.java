@@ -20,6 +20,8 @@ import io.github.raftns.rpc.model.TopicName;
 import io.github.raftns.rpc.wire.ClientQuery;
 import io.github.raftns.rpc.wire.EventQuery;
 import io.github.raftns.rpc.wire.ExplainRequest;
+import io.github.raftns.rpc.wire.FailoverStatus;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -31,6 +33,7 @@ import java.util.function.Supplier;
 final class InspectionHandler {
     private final Supplier<EventHistory> events;
     private final RefusedReports refusedReports;
+    private final Supplier<List<FailoverStatus>> failoverGroups;
     private final SkippedTopics skippedTopics;
     private final LeadershipWatch leadership;
     private final ConnectedClients clients;
@@ -40,6 +43,7 @@ final class InspectionHandler {
     InspectionHandler(
             Supplier<EventHistory> events,
             RefusedReports refusedReports,
+            Supplier<List<FailoverStatus>> failoverGroups,
             SkippedTopics skippedTopics,
             LeadershipWatch leadership,
             ConnectedClients clients,
@@ -48,6 +52,7 @@ final class InspectionHandler {
         this.provisional = provisional;
         this.events = events;
         this.refusedReports = refusedReports;
+        this.failoverGroups = failoverGroups;
         this.skippedTopics = skippedTopics;
         this.leadership = leadership;
         this.clients = clients;
@@ -63,7 +68,13 @@ final class InspectionHandler {
                     .filter(ProvisionalRoutes::isInUse)
                     .map(routes -> routes.viewThat(view -> view.hasRoute(topic)));
             TopicFacts facts = new TopicFacts(
-                    copy.orElse(context.view()), history, topic, zone, refusedReports, skippedTopics::of);
+                    copy.orElse(context.view()),
+                    history,
+                    topic,
+                    zone,
+                    refusedReports,
+                    skippedTopics::of,
+                    failoverGroups.get());
             return (copy.isPresent()
                             ? TopicExplainer.explainProvisional(facts, context.view())
                             : TopicExplainer.explain(facts))

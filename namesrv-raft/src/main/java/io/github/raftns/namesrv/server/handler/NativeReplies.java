@@ -16,6 +16,7 @@ import io.github.raftns.namesrv.state.cluster.MemberRole;
 import io.github.raftns.namesrv.state.cluster.Membership;
 import io.github.raftns.namesrv.state.command.GroupRecord;
 import io.github.raftns.namesrv.state.command.MemberRecord;
+import io.github.raftns.namesrv.state.inspect.GroupReport;
 import io.github.raftns.namesrv.state.view.GroupView;
 import io.github.raftns.namesrv.state.view.RouteView;
 import io.github.raftns.rpc.model.ActingMaster;
@@ -23,6 +24,7 @@ import io.github.raftns.rpc.wire.BrokerRow;
 import io.github.raftns.rpc.wire.BrokerTable;
 import io.github.raftns.rpc.wire.BucketReply;
 import io.github.raftns.rpc.wire.DigestReply;
+import io.github.raftns.rpc.wire.FailoverStatus;
 import io.github.raftns.rpc.wire.KvNamespaces;
 import io.github.raftns.rpc.wire.NodeMember;
 import io.github.raftns.rpc.wire.NodeStatus;
@@ -45,7 +47,10 @@ final class NativeReplies {
     private final BrokerActivity liveness;
     private final SkippedTopics skippedTopics;
     private final StateAudit audit;
+    private final int controllerPort;
+    private final Supplier<List<FailoverStatus>> failoverGroups;
 
+    /** @param controllerPort 0 if failover is off at this node */
     NativeReplies(
             NodeInfo nodeInfo,
             LeadershipWatch leadership,
@@ -53,7 +58,9 @@ final class NativeReplies {
             Supplier<NodeCondition> condition,
             BrokerActivity liveness,
             SkippedTopics skippedTopics,
-            StateAudit audit) {
+            StateAudit audit,
+            int controllerPort,
+            Supplier<List<FailoverStatus>> failoverGroups) {
         this.nodeInfo = nodeInfo;
         this.leadership = leadership;
         this.leaderAge = leaderAge;
@@ -61,6 +68,8 @@ final class NativeReplies {
         this.liveness = liveness;
         this.skippedTopics = skippedTopics;
         this.audit = audit;
+        this.controllerPort = controllerPort;
+        this.failoverGroups = failoverGroups;
     }
 
     NodeStatus status(RouteView view, boolean forOperator) {
@@ -92,7 +101,12 @@ final class NativeReplies {
                 .addAllWarnings(health.warnings())
                 .setAccessMode(health.security().accessMode())
                 .setAccessPolicyDigest(health.security().accessPolicyDigest())
-                .setRaftTlsMode(health.security().raftTlsMode());
+                .setRaftTlsMode(health.security().raftTlsMode())
+                .setControllerPort(controllerPort);
+        if (raft.isLeader()) { // a follower may not hear every broker
+            GroupReport groups = new GroupReport(failoverGroups.get(), view);
+            status.addAllGroupProblems(groups.problems()).addAllGroupWarnings(groups.warnings());
+        }
         List<String> restricted = health.security().operatorWarnings();
         if (forOperator) {
             status.addAllWarnings(restricted);
@@ -145,7 +159,7 @@ final class NativeReplies {
                         .setDrained(group.row().mask().drained()));
             }
         }
-        return table.build();
+        return table.addAllGroups(failoverGroups.get()).build();
     }
 
     KvNamespaces kvNamespaces(RouteView view) {

@@ -8,6 +8,7 @@ import io.github.raftns.namesrv.state.command.MemberRecord;
 import io.github.raftns.namesrv.state.command.Origin;
 import io.github.raftns.namesrv.state.view.GroupView;
 import io.github.raftns.rpc.codec.SkippedTopic;
+import io.github.raftns.rpc.inspect.GroupFinding;
 import io.github.raftns.rpc.model.BrokerIdentity;
 import io.github.raftns.rpc.model.BrokerName;
 import io.github.raftns.rpc.model.ClusterName;
@@ -53,15 +54,17 @@ final class Findings {
         return some == 0 ? "none" : Long.toString(some);
     }
 
-    Finding held(FailoverGroup group) {
+    /** Words that a failover group is held or has no master. */
+    Finding ofGroup(BrokerName name, GroupFinding problem) {
+        long sinceMillis = problem.kind() == GroupFinding.Kind.HELD
+                ? facts.view.failoverGroup(name).status().sinceMillis()
+                : 0;
         return finding(
-                "held",
-                List.of(group.name()),
-                new Origin(group.status().sinceMillis(), "", ""),
-                group.name() + " gets no new master if its own fails, because "
-                        + group.status().reason() + ".",
-                "If that lasts, run: "
-                        + ShellText.command("ns failover adopt", group.name().value()));
+                problem.kind().toString(),
+                List.of(name),
+                new Origin(sinceMillis, "", ""),
+                problem.detail(),
+                problem.advice());
     }
 
     Finding elected(FailoverGroup group) {
@@ -125,6 +128,8 @@ final class Findings {
         String advice;
         if (back) {
             advice = "If the topic belongs there, run: " + createTopic();
+        } else if (facts.failover.problemOf(name).isPresent()) {
+            advice = "To see which of its replicas run, run: ns failover status";
         } else if (expired) {
             advice = "Check that the broker runs and reaches the nodes. Its next registration brings the topic back.";
         } else {
@@ -180,7 +185,19 @@ final class Findings {
                 List.of(name),
                 origin,
                 "Broker name " + name + " has only slaves, which take no messages." + why,
-                "Bring the master back, or make a slave the master.");
+                howToGetAMaster(name));
+    }
+
+    private String howToGetAMaster(BrokerName name) {
+        if (!facts.view.failoverGroup(name).exists()) {
+            return "Bring the master back. A slave that is made the master may lack the latest messages, which are"
+                    + " then lost.";
+        }
+        return facts.failover
+                .problemOf(name)
+                .filter(problem -> problem.kind() == GroupFinding.Kind.NO_MASTER)
+                .map(GroupFinding::advice)
+                .orElse("Its master is elected. To see its replicas, run: ns failover status");
     }
 
     private Origin fenceOrigin(MemberRecord member) {

@@ -5,6 +5,7 @@ import io.github.raftns.namesrv.state.command.MemberRecord;
 import io.github.raftns.namesrv.state.command.Tombstone;
 import io.github.raftns.namesrv.state.view.GroupView;
 import io.github.raftns.namesrv.state.view.RouteView;
+import io.github.raftns.rpc.inspect.GroupFinding;
 import io.github.raftns.rpc.message.RouteGroup;
 import io.github.raftns.rpc.message.RouteQueues;
 import io.github.raftns.rpc.message.TopicRoute;
@@ -139,9 +140,10 @@ public final class TopicExplainer {
         } else if (group.lacksMaster()) {
             findings.add(words.noMaster(group.name(), master != null && master.isFenced() ? master : null));
         }
-        if (view.failoverGroup(group.name()).isHeld()) {
-            findings.add(words.held(view.failoverGroup(group.name())));
-        }
+        facts.failover
+                .problemOf(group.name())
+                .filter(problem -> !group.lacksMaster() || problem.kind() != GroupFinding.Kind.NO_MASTER)
+                .ifPresent(problem -> findings.add(words.ofGroup(group.name(), problem)));
         if (group.hasLiveMember() && !routed) {
             findings.add(words.zoneFiltered(group));
         }
@@ -183,6 +185,10 @@ public final class TopicExplainer {
         facts.losses.forEach((name, event) -> byEvent.computeIfAbsent(event.sequence(), sequence -> new ArrayList<>())
                 .add(name));
         byEvent.values().forEach(names -> findings.add(words.topicRemoved(facts.losses.get(names.get(0)), names)));
+        facts.losses.forEach((name, event) -> facts.failover
+                .problemOf(name)
+                .filter(problem -> !event.kind().isAboutTopicsOnly())
+                .ifPresent(problem -> findings.add(words.ofGroup(name, problem))));
     }
 
     private void examineOther(GroupView group) {

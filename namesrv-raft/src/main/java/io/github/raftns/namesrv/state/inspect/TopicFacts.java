@@ -11,6 +11,7 @@ import io.github.raftns.rpc.model.BrokerIdentity;
 import io.github.raftns.rpc.model.BrokerName;
 import io.github.raftns.rpc.model.LogIndex;
 import io.github.raftns.rpc.model.TopicName;
+import io.github.raftns.rpc.wire.FailoverStatus;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -32,6 +33,7 @@ public final class TopicFacts {
 
     final List<BrokerIdentity> refused;
     final Function<MemberRecord, List<SkippedTopic>> skippedTopics;
+    final GroupReport failover;
 
     /** For each broker name that had the topic and lacks it now, the event in which it lost it. */
     final SortedMap<BrokerName, Event> losses = new TreeMap<>();
@@ -51,12 +53,14 @@ public final class TopicFacts {
             TopicName topic,
             String zone,
             RefusedReports refusedReports,
-            Function<MemberRecord, List<SkippedTopic>> skippedTopics) {
+            Function<MemberRecord, List<SkippedTopic>> skippedTopics,
+            List<FailoverStatus> failoverGroups) {
         this.view = view;
         this.topic = topic;
         this.zone = zone;
         this.refused = refusedReports.of(topic);
         this.skippedTopics = skippedTopics;
+        this.failover = new GroupReport(failoverGroups, view);
         this.historyIsPartial = history.oldest() > 1;
         history.newestFirst(view.at().index()).forEach(this::note);
     }

@@ -20,6 +20,7 @@ import io.github.raftns.rpc.model.ReportedTopic;
 import io.github.raftns.rpc.model.TopicConfig;
 import io.github.raftns.rpc.model.TopicName;
 import io.github.raftns.rpc.wire.DrainReply;
+import io.github.raftns.rpc.wire.FailoverStatus;
 import io.github.raftns.rpc.wire.Finding;
 import io.github.raftns.rpc.wire.TopicExplanation;
 import java.util.List;
@@ -168,6 +169,36 @@ class TopicExplainerTest {
         assertThat(only("Orders", "no-master").getDetail()).contains(A.address() + " unregistered");
         assertThat(cluster.explain("Orders").getWritable()).isFalse();
         assertThat(cluster.explain("Orders").getReadable()).isTrue();
+    }
+
+    @Test
+    void theAdviceForFixedRolesNamesTheLossOfPromotingASlave() {
+        cluster.register(A);
+        cluster.register(broker("broker-a", 1));
+        cluster.unregister(A);
+        assertThat(only("Orders", "no-master").getAdvice()).contains("may lack the latest messages");
+    }
+
+    @Test
+    void aFailoverGroupWithoutAMasterGetsItsAdviceAlsoWhenNoneOfItIsRegistered() {
+        cluster.register(A);
+        cluster.node.failoverGroups = List.of(FailoverStatus.newBuilder()
+                .setName("broker-a")
+                .setLacksMaster(true)
+                .addReplicas(FailoverStatus.Replica.newBuilder()
+                        .setId(1)
+                        .setAddress(A.address().toString())
+                        .setInSync(true))
+                .build());
+        assertThat(only("Orders", "no-master").getAdvice()).contains("mqadmin cleanBrokerMetadata");
+
+        cluster.unregister(A);
+
+        assertThat(cluster.explain("Orders").getFindingsList())
+                .extracting(Finding::getAdvice)
+                .satisfiesExactly(
+                        departure -> assertThat(departure).doesNotContain("Start"),
+                        group -> assertThat(group).startsWith("Start replica 1 at " + A.address()));
     }
 
     @Test
