@@ -3,6 +3,7 @@ package io.github.raftns.client.cli;
 import com.fasterxml.jackson.core.JsonGenerator;
 import io.github.raftns.rpc.codec.MessageJson;
 import io.github.raftns.rpc.inspect.BrokerState;
+import io.github.raftns.rpc.inspect.GroupReplica;
 import io.github.raftns.rpc.model.BrokerId;
 import io.github.raftns.rpc.wire.BrokerRow;
 import io.github.raftns.rpc.wire.BrokerTable;
@@ -18,7 +19,7 @@ import java.util.Set;
 /**
  * Holds and prints what {@code ns brokers NAME} shows of one broker name.
  *
- * @param table only the members and the mask of this name
+ * @param table only the members, the mask and the failover group of this name
  * @param events its latest, oldest first
  */
 record BrokerDetails(String name, BrokerTable table, List<Event> events) {
@@ -30,11 +31,14 @@ record BrokerDetails(String name, BrokerTable table, List<Event> events) {
         all.getMasksList().stream()
                 .filter(mask -> mask.getBrokerName().equals(name))
                 .forEach(own::addMasks);
+        all.getGroupsList().stream()
+                .filter(group -> group.getName().equals(name))
+                .forEach(own::addGroups);
         return new BrokerDetails(name, own.build(), events);
     }
 
     boolean exists() {
-        return table.getBrokersCount() > 0 || table.getMasksCount() > 0;
+        return table.getBrokersCount() > 0 || table.getMasksCount() > 0 || table.getGroupsCount() > 0;
     }
 
     void print(NsMain ns, long now) {
@@ -44,7 +48,7 @@ record BrokerDetails(String name, BrokerTable table, List<Event> events) {
         ns.print("write mask: "
                 + mask().map(mask -> Masks.text(mask, now) + "; to end it, run: " + Masks.undrainCommand(name))
                         .orElse("none"));
-        if (table.getBrokersCount() > 0) {
+        if (table.getBrokersCount() > 0 || table.getGroupsCount() > 0) {
             ns.print("");
             BrokerRows.print(ns, table, now);
         }
@@ -61,9 +65,7 @@ record BrokerDetails(String name, BrokerTable table, List<Event> events) {
         json.writeNumberField("topics", topics());
         BrokerRows.writeMask(json, mask().orElse(WriteMask.getDefaultInstance()), now);
         json.writeArrayFieldStart("members");
-        for (BrokerRow row : table.getBrokersList()) {
-            BrokerRows.write(json, row, table, now);
-        }
+        BrokerRows.writeMembers(json, table, now);
         json.writeEndArray();
         json.writeArrayFieldStart("events");
         for (Event event : events) {
@@ -95,6 +97,10 @@ record BrokerDetails(String name, BrokerTable table, List<Event> events) {
                 && !new BrokerId(member.get().getId()).isMaster()) {
             words.add("no-master");
             states.remove(BrokerState.LIVE);
+        }
+        if (member.isEmpty() && table.getGroupsCount() > 0) {
+            states.remove(BrokerState.ABSENT);
+            GroupReplica.of(table).forEach(replica -> states.add(replica.state()));
         }
         states.forEach(state -> words.add(state.toString()));
         return words;

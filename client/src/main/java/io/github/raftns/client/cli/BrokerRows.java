@@ -1,22 +1,30 @@
 package io.github.raftns.client.cli;
 
 import com.fasterxml.jackson.core.JsonGenerator;
+import io.github.raftns.rpc.inspect.GroupReplica;
 import io.github.raftns.rpc.wire.BrokerRow;
 import io.github.raftns.rpc.wire.BrokerTable;
 import io.github.raftns.rpc.wire.WriteMask;
 import java.io.IOException;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 
 /** Prints the rows of a broker table, as text or JSON. */
 final class BrokerRows {
     private BrokerRows() {}
 
     static void print(NsMain ns, BrokerTable brokers, long now) {
-        Table table = new Table(
+        List<String> headers = new ArrayList<>(List.of(
                 "CLUSTER",
                 "BROKER",
                 "ID",
+                "REPLICA",
                 "ADDRESS",
-                "EPOCH",
+                "INDEX",
                 "TOPICS",
                 "LEASE LEFT",
                 "HEARD",
@@ -24,28 +32,58 @@ final class BrokerRows {
                 "PATH",
                 "FENCE",
                 "WRITE MASK",
-                "WHY");
+                "WHY"));
+        Map<BrokerRow, Long> replicaIds = GroupReplica.ids(brokers);
+        List<Map<String, Object>> rows = new ArrayList<>();
         for (BrokerRow row : brokers.getBrokersList()) {
-            table.row(
-                    row.getCluster(),
-                    row.getName(),
-                    row.getId(),
-                    row.getAddress(),
-                    row.getEpoch(),
-                    row.getTopics(),
-                    row.getLeaseLeftMillis() < 0 ? "" : Ages.text(row.getLeaseLeftMillis()),
-                    Ages.text(row.getHeardAgeMillis()),
-                    row.getHeardBy(),
-                    path(row),
-                    fence(row, now),
-                    Masks.text(Masks.of(row, brokers), now),
-                    why(row));
+            Map<String, Object> cells = cells(row, brokers, now);
+            cells.put("REPLICA", Objects.toString(replicaIds.get(row), ""));
+            rows.add(cells);
         }
+        GroupReplica.unregistered(brokers).forEach(replica -> rows.add(cells(replica)));
+        // The sort is stable, so a name's replicas that are not registered follow its brokers.
+        rows.sort(Comparator.comparing(cells -> cells.get("BROKER").toString()));
         for (WriteMask mask : Masks.withoutBroker(brokers)) {
-            table.row("", mask.getBrokerName(), "", "", "", "", "", "", "", "", "", Masks.text(mask, now), "");
+            rows.add(Map.of("BROKER", mask.getBrokerName(), "WRITE MASK", Masks.text(mask, now)));
+        }
+        if (brokers.getGroupsCount() == 0) {
+            headers.remove("REPLICA");
+        }
+        Table table = new Table(headers);
+        for (Map<String, Object> cells : rows) {
+            table.row(headers.stream()
+                    .map(header -> cells.getOrDefault(header, ""))
+                    .toList());
         }
         table.printTo(ns.out());
         BrokerSkippedTopics.print(ns, brokers);
+    }
+
+    private static Map<String, Object> cells(BrokerRow row, BrokerTable brokers, long now) {
+        Map<String, Object> cells = new HashMap<>();
+        cells.put("CLUSTER", row.getCluster());
+        cells.put("BROKER", row.getName());
+        cells.put("ID", row.getId());
+        cells.put("ADDRESS", row.getAddress());
+        cells.put("INDEX", row.getEpoch());
+        cells.put("TOPICS", row.getTopics());
+        cells.put("LEASE LEFT", row.getLeaseLeftMillis() < 0 ? "" : Ages.text(row.getLeaseLeftMillis()));
+        cells.put("HEARD", Ages.text(row.getHeardAgeMillis()));
+        cells.put("BY", row.getHeardBy());
+        cells.put("PATH", path(row));
+        cells.put("FENCE", fence(row, now));
+        cells.put("WRITE MASK", Masks.text(Masks.of(row, brokers), now));
+        cells.put("WHY", why(row));
+        return cells;
+    }
+
+    private static Map<String, Object> cells(GroupReplica unregistered) {
+        return Map.of(
+                "CLUSTER", unregistered.group().getCluster(),
+                "BROKER", unregistered.group().getName(),
+                "REPLICA", unregistered.replica().getId(),
+                "ADDRESS", unregistered.replica().getAddress(),
+                "WHY", unregistered.state() + ", not registered");
     }
 
     /** What the leader suspects, and then why it could not fence the broker. */
@@ -72,9 +110,7 @@ final class BrokerRows {
 
     static void write(JsonGenerator json, BrokerTable brokers, long now) throws IOException {
         json.writeStartArray();
-        for (BrokerRow row : brokers.getBrokersList()) {
-            write(json, row, brokers, now);
-        }
+        writeMembers(json, brokers, now);
         for (WriteMask mask : Masks.withoutBroker(brokers)) {
             json.writeStartObject();
             json.writeStringField("name", mask.getBrokerName());
@@ -84,8 +120,30 @@ final class BrokerRows {
         json.writeEndArray();
     }
 
-    static void write(JsonGenerator json, BrokerRow row, BrokerTable brokers, long now) throws IOException {
-        json.writeStartObject();
+    /** Writes an object for each registered broker, and then for each replica that is not registered. */
+    static void writeMembers(JsonGenerator json, BrokerTable brokers, long now) throws IOException {
+        Map<BrokerRow, Long> replicaIds = GroupReplica.ids(brokers);
+        for (BrokerRow row : brokers.getBrokersList()) {
+            json.writeStartObject();
+            writeFields(json, row, brokers, now);
+            if (replicaIds.containsKey(row)) {
+                json.writeNumberField("replica", replicaIds.get(row));
+            }
+            json.writeEndObject();
+        }
+        for (GroupReplica unregistered : GroupReplica.unregistered(brokers)) {
+            json.writeStartObject();
+            json.writeStringField("cluster", unregistered.group().getCluster());
+            json.writeStringField("name", unregistered.group().getName());
+            json.writeStringField("address", unregistered.replica().getAddress());
+            json.writeNumberField("replica", unregistered.replica().getId());
+            json.writeStringField("state", unregistered.state().toString());
+            json.writeEndObject();
+        }
+    }
+
+    private static void writeFields(JsonGenerator json, BrokerRow row, BrokerTable brokers, long now)
+            throws IOException {
         json.writeStringField("cluster", row.getCluster());
         json.writeStringField("name", row.getName());
         json.writeNumberField("id", row.getId());
@@ -115,7 +173,6 @@ final class BrokerRows {
         }
         json.writeStringField("noFenceReason", row.getNoFenceReason());
         writeMask(json, Masks.of(row, brokers), now);
-        json.writeEndObject();
     }
 
     static void writeMask(JsonGenerator json, WriteMask mask, long now) throws IOException {

@@ -20,7 +20,8 @@ import picocli.CommandLine.ParentCommand;
 @Command(
         name = "brokers",
         description = {
-            "Lists every broker with its epoch, lease, fence and write mask, as the leader knows them.",
+            "Lists every broker with its lease, fence and write mask, as the leader knows them, and the replicas of"
+                    + " failover groups that are not registered.",
             "With a name, shows that broker name with its latest events, and exits with 1 when there is none."
         },
         footer = {"  ns brokers", "  ns brokers broker-a"})
@@ -88,6 +89,7 @@ final class BrokersCommand implements Callable<Integer> {
             SortedSet<String> known = new TreeSet<>();
             brokers.getBrokersList().forEach(row -> known.add(row.getName()));
             brokers.getMasksList().forEach(mask -> known.add(mask.getBrokerName()));
+            brokers.getGroupsList().forEach(group -> known.add(group.getName()));
             throw new CliFailure("there is no broker name '" + name + "'" + Suggestions.question(name.value(), known));
         }
     }

@@ -17,15 +17,22 @@ import java.util.function.Function;
 final class FailoverCaller {
     private final NsMain ns;
     private final Nodes nodes;
+    private final Survey survey;
     private final List<HostPort> leaderFirst;
     private final List<FailoverStatus> groups = new ArrayList<>();
     private final List<String> problems = new ArrayList<>();
+    private final List<String> warnings = new ArrayList<>();
     private String ifEmpty = "no broker in controller mode has joined";
 
     FailoverCaller(NsMain ns, Nodes nodes) throws CliFailure {
         this.ns = ns;
         this.nodes = nodes;
-        this.leaderFirst = Survey.take(nodes, ns.addresses()).leaderFirst();
+        this.survey = Survey.take(nodes, ns.addresses());
+        this.leaderFirst = survey.leaderFirst();
+    }
+
+    Survey survey() {
+        return survey;
     }
 
     Nodes nodes() {
@@ -47,7 +54,7 @@ final class FailoverCaller {
     }
 
     /** A refusal does not keep the command from going on with other groups. */
-    void change(FailoverRequest.Builder request) throws CliFailure {
+    FailoverReply change(FailoverRequest.Builder request) throws CliFailure {
         FailoverReply reply = FirstAnswer.toChange(ns, nodes, leaderFirst, node -> node.failover(request.build()))
                 .value();
         groups.addAll(reply.getGroupsList());
@@ -56,6 +63,7 @@ final class FailoverCaller {
         } else if (!reply.getRemark().isEmpty()) {
             ns.note(reply.getRemark());
         }
+        return reply;
     }
 
     void show(FailoverStatus group) {
@@ -64,6 +72,14 @@ final class FailoverCaller {
 
     void fail(String problem) {
         problems.add(problem);
+    }
+
+    void warn(String warning) {
+        warnings.add(warning);
+    }
+
+    void note(String line) {
+        ns.note(line);
     }
 
     void sayIfEmpty(String text) {
@@ -81,6 +97,7 @@ final class FailoverCaller {
                 }
                 json.writeEndArray();
                 Json.texts(json, "problems", problems);
+                Json.texts(json, "warnings", warnings);
                 json.writeEndObject();
             });
         } else if (!groups.isEmpty()) {
@@ -89,14 +106,16 @@ final class FailoverCaller {
             ns.print(ifEmpty);
         }
         problems.forEach(ns::note);
+        warnings.forEach(warning -> ns.note("warning: " + warning));
         return problems.isEmpty() ? 0 : 1;
     }
 
     private void printTable() {
-        Table table = new Table("CLUSTER", "BROKER", "STATE", "EPOCH", "ID", "ADDRESS", "ROLE", "ALIVE");
+        Table table = new Table(
+                "CLUSTER", "BROKER", "STATE", "EPOCH", "REPLICA", "ADDRESS", "ROLE", "SYNCSTATESET", "ALIVE", "LAG");
         for (FailoverStatus group : groups) {
             for (FailoverStatus.Replica replica : group.getReplicasList()) {
-                String asSlave = replica.getInSync() ? "in-sync" : "not-in-sync";
+                boolean master = replica.getId() == group.getMasterId();
                 table.row(
                         group.getCluster(),
                         group.getName(),
@@ -104,8 +123,10 @@ final class FailoverCaller {
                         group.getMasterEpoch(),
                         replica.getId(),
                         replica.getAddress(),
-                        replica.getId() == group.getMasterId() ? "master" : asSlave,
-                        replica.getAlive() ? "yes" : "no");
+                        master ? "master" : "slave",
+                        yesOrNo(replica.getInSync()),
+                        replica.getStarting() ? "starting" : yesOrNo(replica.getAlive()),
+                        replica.hasLagBytes() && !master ? replica.getLagBytes() + " B" : "");
             }
         }
         table.printTo(ns.out());
@@ -113,5 +134,9 @@ final class FailoverCaller {
                 .filter(group -> !group.getReason().isEmpty())
                 .forEach(group -> ns.print(group.getName() + (group.getHeld() ? " is held" : " got its master")
                         + " because " + group.getReason()));
+    }
+
+    private static String yesOrNo(boolean fact) {
+        return fact ? "yes" : "no";
     }
 }

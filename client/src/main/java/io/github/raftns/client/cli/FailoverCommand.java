@@ -1,19 +1,27 @@
 package io.github.raftns.client.cli;
 
+import io.github.raftns.client.node.NodeConnection;
+import io.github.raftns.rpc.inspect.GroupFinding;
+import io.github.raftns.rpc.inspect.GroupHealth;
 import io.github.raftns.rpc.model.BrokerName;
-import io.github.raftns.rpc.model.ShellText;
+import io.github.raftns.rpc.wire.FailoverReply;
 import io.github.raftns.rpc.wire.FailoverRequest;
 import io.github.raftns.rpc.wire.FailoverRequest.Kind;
 import io.github.raftns.rpc.wire.FailoverStatus;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.Callable;
+import java.util.stream.Collectors;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.ParentCommand;
 import picocli.CommandLine.Spec;
+import picocli.CommandLine.TypeConversionException;
 
 /** Implements the commands under {@code ns failover}, which each print the groups that they are about. */
 @Command(
@@ -51,35 +59,73 @@ final class FailoverCommand {
 
     @Command(
             name = "status",
-            description = "Lists each group's master, epoch and replicas. Fails if one is held or has no live master.",
+            description = {
+                "Lists each group's master, epoch, SyncStateSet and replicas, and says if failover is off.",
+                "Fails if a group is held or has no live master."
+            },
             footer = "  ns failover status")
     static final class Status extends Subcommand {
         @Override
         void run(FailoverCaller caller) throws CliFailure {
-            for (FailoverStatus group : caller.list()) {
-                caller.show(group);
-                if (group.getHeld()) {
-                    caller.fail(group.getName() + " is held; if that lasts, run: "
-                            + ShellText.command("ns failover adopt", group.getName()));
-                } else if (group.getReplicasList().stream()
-                        .noneMatch(replica -> replica.getId() == group.getMasterId() && replica.getAlive())) {
-                    caller.fail(group.getName() + " has no live master; start " + candidates(group));
+            ControllerPorts ports = new ControllerPorts(caller.survey());
+            ports.warning().ifPresent(caller::warn);
+            caller.sayIfEmpty(ports.whyNoGroups());
+            List<FailoverStatus> groups = list(caller, ports);
+            if (groups.isEmpty()) {
+                return;
+            }
+            for (GroupHealth health : GroupHealth.of(groups, caller.read(NodeConnection::brokers))) {
+                caller.show(health.group());
+                Optional<GroupFinding> finding = health.finding();
+                if (finding.isPresent() && finding.get().isProblem()) {
+                    caller.fail(finding.get().line());
+                } else if (finding.isPresent()) {
+                    caller.warn(finding.get().line());
+                } else if (!health.isMasterAlive()) {
+                    caller.fail(health.group().getName()
+                            + " has no master that has been heard yet. Try again in a few seconds.");
                 }
             }
         }
 
-        private static String candidates(FailoverStatus group) {
-            List<String> inSync = group.getReplicasList().stream()
-                    .filter(FailoverStatus.Replica::getInSync)
-                    .map(replica -> "replica " + replica.getId() + " at " + replica.getAddress())
-                    .toList();
-            return inSync.isEmpty() ? "any replica" : String.join(" or ", inSync);
+        private static List<FailoverStatus> list(FailoverCaller caller, ControllerPorts ports) throws CliFailure {
+            List<FailoverStatus> groups;
+            try {
+                groups = caller.list();
+            } catch (CliFailure failure) {
+                ports.warning().ifPresent(warning -> caller.note("warning: " + warning));
+                throw failure;
+            }
+            boolean olderLeader = caller.survey()
+                    .leader()
+                    .filter(leader -> !leader.status().hasControllerPort())
+                    .isPresent();
+            return olderLeader ? groups.stream().map(Status::withLacksMaster).toList() : groups;
+        }
+
+        /** Fills in the field that a leader of 0.3.0 does not send. */
+        private static FailoverStatus withLacksMaster(FailoverStatus group) {
+            return group.toBuilder()
+                    .setLacksMaster(!new GroupHealth(group, Map.of()).isMasterAlive())
+                    .build();
+        }
+    }
+
+    /** Reads the lasting id of a replica. */
+    static final class ReplicaId implements ITypeConverter<Long> {
+        @Override
+        public Long convert(String text) {
+            if (!text.matches("[0-9]{1,18}") || Long.parseLong(text) < 1) {
+                throw new TypeConversionException("'" + text + "' is no replica; give a number from the column REPLICA"
+                        + " of \"ns failover status\", which starts at 1");
+            }
+            return Long.parseLong(text);
         }
     }
 
     @Command(
             name = "elect",
-            description = "Makes a replica that is alive and in sync the master of its group.",
+            description = "Makes a live member of the SyncStateSet the master of its group.",
             footer = "  ns failover elect broker-a 2")
     static final class Elect extends Subcommand {
         @Parameters(index = "0", paramLabel = "NAME", description = "The broker name.")
@@ -87,7 +133,8 @@ final class FailoverCommand {
 
         @Parameters(
                 index = "1",
-                paramLabel = "ID",
+                paramLabel = "REPLICA",
+                converter = ReplicaId.class,
                 description = "The replica's id, as \"ns failover status\" shows it.")
         private long id;
 
@@ -119,8 +166,10 @@ final class FailoverCommand {
 
         @Option(
                 names = "--master",
-                paramLabel = "ID",
-                description = "Elects this replica, if no master runs. Messages that it lacks are lost.")
+                paramLabel = "REPLICA",
+                converter = ReplicaId.class,
+                description = "Elects this replica, if no master runs. Messages that it lacks are lost, and the epoch"
+                        + " jumps to a large number.")
         private Long master;
 
         @Override
@@ -129,27 +178,31 @@ final class FailoverCommand {
                 throw new ParameterException(
                         spec.commandLine(), "give either NAME, with or without --master, or --all");
             }
-            if (master != null && master < 1) {
-                throw new ParameterException(
-                        spec.commandLine(), "--master is " + master + ", but the ids of replicas start at 1");
-            }
             return super.call();
         }
 
         @Override
         void run(FailoverCaller caller) throws CliFailure {
+            List<FailoverStatus> before = all || master != null ? caller.list() : List.of();
+            Map<String, Integer> epochs =
+                    before.stream().collect(Collectors.toMap(FailoverStatus::getName, FailoverStatus::getMasterEpoch));
             List<String> names = all
-                    ? caller.list().stream()
+                    ? before.stream()
                             .filter(FailoverStatus::getHeld)
                             .map(FailoverStatus::getName)
                             .toList()
                     : List.of(broker.value());
             caller.sayIfEmpty("no group is held");
             for (String name : names) {
-                caller.change(FailoverRequest.newBuilder()
+                FailoverReply reply = caller.change(FailoverRequest.newBuilder()
                         .setKind(Kind.ADOPT)
                         .setBroker(name)
                         .setId(master == null ? 0 : master));
+                reply.getGroupsList().stream()
+                        .filter(group -> master != null && !group.getHeld())
+                        .filter(group -> group.getMasterEpoch() - epochs.getOrDefault(name, 0) > 1)
+                        .forEach(group -> caller.note("the epoch of " + name + " has jumped to "
+                                + group.getMasterEpoch() + ", so that it is above any that its brokers may have seen"));
             }
         }
     }

@@ -8,6 +8,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
 import picocli.CommandLine.ParentCommand;
 
 /** Implements {@code ns status}, which shows the status of every node. */
@@ -16,7 +17,8 @@ import picocli.CommandLine.ParentCommand;
         description = {
             "Shows each node's role, term, applied index, state digest and version.",
             "Exits with 1 when a node cannot be reached or refuses the caller, there is no leader, the nodes belong to"
-                    + " different histories, or a node reports a problem. A warning does not change the exit code."
+                    + " different histories, a node reports a problem, or a failover group is held or has no master."
+                    + " A warning does not change the exit code."
         },
         footer = {"  ns status", "  ns status -n ns-1:9876 --json"})
 final class StatusCommand implements Callable<Integer> {
@@ -26,6 +28,11 @@ final class StatusCommand implements Callable<Integer> {
     @ParentCommand
     private NsMain ns;
 
+    @Option(
+            names = "--nodes-only",
+            description = "Failover groups do not change the exit code. Use it to pace a rolling restart.")
+    private boolean nodesOnly;
+
     StatusCommand() {}
 
     @Override
@@ -34,20 +41,27 @@ final class StatusCommand implements Callable<Integer> {
         try (Nodes nodes = ns.connect()) {
             survey = Survey.take(nodes, ns.addresses());
         }
+        ControllerPorts ports = new ControllerPorts(survey);
         if (ns.json()) {
             Json.print(ns.out(), json -> write(json, survey));
         } else {
-            print(survey);
+            print(survey, ports.isOnAnywhere());
         }
         survey.findings().forEach(ns::note);
+        NodeStatus leader = survey.leader().map(Survey.Present::status).orElse(NodeStatus.getDefaultInstance());
+        leader.getGroupProblemsList().forEach(ns::note);
         survey.warnings().forEach(ns::note);
+        leader.getGroupWarningsList().forEach(warning -> ns.note("warning: " + warning));
+        if (ports.isOnAnywhere() || leader.getGroupProblemsCount() > 0) {
+            ports.warning().ifPresent(warning -> ns.note("warning: " + warning));
+        }
         survey.mixedPoliciesNote().ifPresent(ns::note);
         survey.fencedBrokersNote().ifPresent(ns::note);
         survey.nonMemberNotes().forEach(ns::note);
-        return survey.findings().isEmpty() ? 0 : 1;
+        return survey.findings().isEmpty() && (nodesOnly || leader.getGroupProblemsCount() == 0) ? 0 : 1;
     }
 
-    private void print(Survey survey) {
+    private void print(Survey survey, boolean failover) {
         List<String> headers = new ArrayList<>(List.of(
                 "NODE", "ADDRESS", "PROCESS", "ROLE", "TERM", "LEADER", "APPLIED", "DIGEST", "CONTACT", "BROKERS",
                 "TOPICS", "VERSION"));
@@ -57,6 +71,9 @@ final class StatusCommand implements Callable<Integer> {
                         || !status.getRaftTlsMode().isEmpty());
         if (secured) {
             headers.addAll(List.of("ACCESS", "POLICY", "RAFT-TLS"));
+        }
+        if (failover) {
+            headers.add("CONTROLLER");
         }
         boolean someAbsent = !survey.absent().isEmpty();
         if (someAbsent) {
@@ -81,6 +98,9 @@ final class StatusCommand implements Callable<Integer> {
                     status.getVersion()));
             if (secured) {
                 row.addAll(List.of(accessMode(status), status.getAccessPolicyDigest(), raftTlsMode(status)));
+            }
+            if (failover) {
+                row.add(ControllerPorts.text(status));
             }
             if (someAbsent) {
                 row.add("");
@@ -136,6 +156,13 @@ final class StatusCommand implements Callable<Integer> {
             json.writeStringField("accessMode", accessMode(status));
             Json.textOrNull(json, "accessPolicyDigest", status.getAccessPolicyDigest());
             json.writeStringField("raftTlsMode", raftTlsMode(status));
+            if (status.hasControllerPort()) {
+                json.writeNumberField("controllerPort", status.getControllerPort());
+            } else {
+                json.writeNullField("controllerPort");
+            }
+            Json.texts(json, "groupProblems", status.getGroupProblemsList());
+            Json.texts(json, "groupWarnings", status.getGroupWarningsList());
             json.writeEndObject();
         }
         for (Survey.Absent node : survey.absent()) {

@@ -35,6 +35,8 @@ import io.github.raftns.rpc.wire.Event;
 import io.github.raftns.rpc.wire.EventPage;
 import io.github.raftns.rpc.wire.EventQuery;
 import io.github.raftns.rpc.wire.ExplainRequest;
+import io.github.raftns.rpc.wire.FailoverReply;
+import io.github.raftns.rpc.wire.FailoverRequest;
 import io.github.raftns.rpc.wire.KvNamespaces;
 import io.github.raftns.rpc.wire.MarkReply;
 import io.github.raftns.rpc.wire.NodeMember;
@@ -102,6 +104,8 @@ final class FakeNode implements RequestHandler, AutoCloseable {
 
     volatile Function<ExplainRequest, TopicExplanation> explain = request -> TopicExplanation.getDefaultInstance();
     volatile Function<DrainRequest, DrainReply> drain = request -> DrainReply.getDefaultInstance();
+
+    volatile Function<FailoverRequest, FailoverReply> failover = request -> FailoverReply.getDefaultInstance();
 
     /** The events that the node keeps, oldest first. */
     volatile List<Event> events = List.of();
@@ -224,6 +228,8 @@ final class FakeNode implements RequestHandler, AutoCloseable {
                             : ok(clients);
                 case RequestCode.EXPLAIN_TOPIC -> ok(explain.apply(ExplainRequest.parseFrom(body(call))));
                 case RequestCode.DRAIN_BROKER -> ok(drain.apply(DrainRequest.parseFrom(body(call))));
+                case RequestCode.OPERATE_FAILOVER, RequestCode.ADMINISTER_FAILOVER ->
+                    ok(failover.apply(FailoverRequest.parseFrom(body(call))));
                 case RequestCode.LIST_EVENTS -> ok(events(EventQuery.parseFrom(body(call))));
                 case RequestCode.MARK_STATE ->
                     ok(MarkReply.newBuilder().setIndex(MARK).build());

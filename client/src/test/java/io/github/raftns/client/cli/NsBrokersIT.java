@@ -51,7 +51,7 @@ class NsBrokersIT {
         assertThat(ns.err()).isEmpty();
         assertThat(ns.lines())
                 .containsExactly(
-                        "CLUSTER  BROKER  ID  ADDRESS         EPOCH  TOPICS  LEASE LEFT  HEARD  BY  PATH    FENCE  WRITE MASK  WHY",
+                        "CLUSTER  BROKER  ID  ADDRESS         INDEX  TOPICS  LEASE LEFT  HEARD  BY  PATH    FENCE  WRITE MASK  WHY",
                         "CL       b1      0   10.0.0.1:10911  7      12      118.4 s     1.5 s  2   proven  -      -           silent, 2 probes");
         assertThat(Ns.ask(cluster.all(), "brokers", "--json").out())
                 .contains("\"pathProven\":true,\"answersOnChannel\":false,\"notes\":\"silent, 2 probes\"");
