@@ -53,11 +53,38 @@ final class ClusterScript {
                         "JAVA_HOME",
                         System.getProperty("java.home")));
         Process process = builder.start();
-        if (!process.waitFor(PATIENCE_SECONDS, TimeUnit.SECONDS)) {
-            process.destroyForcibly();
-            throw new IOException(command + " did not end within " + PATIENCE_SECONDS + " s");
+        try {
+            if (!process.waitFor(PATIENCE_SECONDS, TimeUnit.SECONDS)) {
+                throw new IOException(command + " did not end within " + PATIENCE_SECONDS + " s");
+            }
+        } finally {
+            if (process.isAlive()) {
+                killWithNodes(process);
+            }
         }
         return new Result(process.exitValue(), Files.readString(out), Files.readString(err));
+    }
+
+    /** A killed script stops nothing. The nodes of an earlier command are not among its descendants. */
+    private void killWithNodes(Process script) {
+        List<ProcessHandle> children = script.descendants().toList();
+        script.destroyForcibly().onExit().join();
+        children.forEach(ProcessHandle::destroyForcibly);
+        killNodes();
+    }
+
+    /** Kills the recorded processes that name this directory, since a process id may have been given out again. */
+    void killNodes() {
+        for (int index = 1; Files.isDirectory(pidFile(index).getParent()); index++) {
+            try {
+                Path process = Path.of("/proc", Long.toString(pid(index)));
+                if (Files.readString(process.resolve("cmdline")).contains(directory.toString())) {
+                    ProcessHandle.of(pid(index)).ifPresent(ProcessHandle::destroyForcibly);
+                }
+            } catch (IOException notRunning) {
+                // There is no record, or no such process.
+            }
+        }
     }
 
     /** What node number {@code index} was started as. */

@@ -1,7 +1,9 @@
 package io.github.raftns.client.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
+import io.github.raftns.client.testing.Waits;
 import io.github.raftns.testkit.FreePorts;
 import io.github.raftns.testkit.Group;
 import java.io.IOException;
@@ -12,6 +14,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.FutureTask;
+import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -44,7 +48,11 @@ class ClusterScriptIT {
     @AfterEach
     void nothingIsLeftRunning() throws IOException, InterruptedException {
         if (Files.exists(directory.resolve("cluster.properties"))) {
-            assertThat(cluster.run("stop").code()).isZero();
+            try {
+                assertThat(cluster.run("stop").code()).isZero();
+            } finally {
+                cluster.killNodes();
+            }
         }
     }
 
@@ -233,13 +241,55 @@ class ClusterScriptIT {
     @Test
     void nodesThatReportAProblemKeepRunningSoThatItCanBeMended() throws IOException, InterruptedException {
         madeButNotStarted();
-        fake(1, "trouble=broker-a is held");
+        fake(1, "trouble=the table is full");
 
         ClusterScript.Result result = cluster.run("start");
 
         assertThat(result.code()).as(result.err()).isZero();
-        assertThat(result.out()).contains("node 1: broker-a is held");
+        assertThat(result.out()).contains("node 1: the table is full");
         assertThat(runs(cluster.pid(1))).isTrue();
+    }
+
+    @Test
+    void aGroupWithoutAMasterIsShownButFailsNeitherTheStartNorTheStatus() throws IOException, InterruptedException {
+        madeButNotStarted();
+        fake(1, "group=broker-a has no live master");
+
+        ClusterScript.Result started = cluster.run("start");
+        ClusterScript.Result status = cluster.run("status");
+
+        assertThat(started.code()).as(started.err()).isZero();
+        assertThat(status.code()).as(status.err()).isZero();
+        assertThat(status.err()).contains("broker-a has no live master");
+    }
+
+    @Test
+    void aConfigurationErrorFailsTheStartButLeavesTheNodesRunning() throws IOException, InterruptedException {
+        madeButNotStarted();
+        fake(2, "trouble=configuration error: a key is mistyped");
+
+        ClusterScript.Result result = cluster.run("start");
+
+        assertThat(result.code()).isOne();
+        assertThat(result.err()).contains("a configuration error may leave them open");
+        assertThat(runs(cluster.pid(2))).isTrue();
+    }
+
+    @Test
+    void aScriptThatIsNoLongerAwaitedLeavesNoNodeRunning() throws IOException, InterruptedException {
+        madeButNotStarted();
+        fake(3, "unready");
+        FutureTask<ClusterScript.Result> starting = new FutureTask<>(() -> cluster.run("start"));
+        Thread thread = new Thread(starting, "cluster-start");
+        thread.start();
+        await().atMost(Waits.LIMIT_SECONDS, TimeUnit.SECONDS).ignoreExceptions().until(() -> runs(cluster.pid(3)));
+        List<Long> pids = List.of(cluster.pid(1), cluster.pid(2), cluster.pid(3));
+
+        thread.interrupt();
+        thread.join();
+
+        await().atMost(Waits.LIMIT_SECONDS, TimeUnit.SECONDS)
+                .until(() -> pids.stream().noneMatch(ClusterScriptIT::runs));
     }
 
     @Test

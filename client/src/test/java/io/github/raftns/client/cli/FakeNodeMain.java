@@ -65,6 +65,9 @@ final class FakeNodeMain {
         if (fake.startsWith("trouble=")) {
             status.addTroubles(fake.substring("trouble=".length()));
         }
+        if (fake.startsWith("group=")) {
+            status.addGroupProblems(fake.substring("group=".length()));
+        }
         node.status = status.build();
         System.err.println("node " + id + " listens on " + properties.getProperty("listenPort"));
         up.set(true);
