@@ -15,6 +15,10 @@ import io.github.raftns.lab.process.JavaProgram;
 import io.github.raftns.lab.process.Lab;
 import io.github.raftns.lab.process.RestartableProcess;
 import io.github.raftns.lab.process.TestJvm;
+import io.github.raftns.lab.rocketmq.BrokerSpec;
+import io.github.raftns.lab.rocketmq.ControlledGroup;
+import io.github.raftns.lab.rocketmq.OtherRelease;
+import io.github.raftns.lab.rocketmq.StockBroker;
 import io.github.raftns.lab.traffic.RawClient;
 import io.github.raftns.lab.traffic.SimulatedBrokers;
 import io.github.raftns.rpc.message.RequestCode;
@@ -146,7 +150,7 @@ final class ConsoleE2E {
     }
 
     private void checkTopicsByKeyboard() throws Exception {
-        browser.evaluate("document.getElementById('to-brokers').focus()");
+        browser.evaluate("document.getElementById('to-groups').focus()");
         browser.type(Browser.TAB + Browser.ENTER);
         browser.awaitText("#topic-list", "of-billing-0 no route", "7 of 7 topics");
         browser.type("/ordres" + Browser.ENTER);
@@ -291,6 +295,31 @@ final class ConsoleE2E {
     }
 
     @Test
+    void aMasterThatWasReplacedStaysListedAsDownAndItsGroupWarns() throws Exception {
+        cluster = RaftnsCluster.start(lab, 1, new ReadyzLeaderLookup(), RaftnsNode.WITH_CONTROLLER);
+        cluster.awaitReady(PATIENCE);
+        ControlledGroup group = ControlledGroup.start(
+                lab, BrokerSpec.master(OtherRelease.V5_5_1, "orders", cluster.nameServers()), 2, cluster.controllers());
+        StockBroker master = group.masterIn(group.awaitInSync());
+        open(cluster.nodes().get(0), "#groups");
+        browser.awaitText("#group-list", "orders", "active", "1, 2", "slave 0 B");
+        browser.screenshot("groups");
+
+        master.process().kill();
+
+        browser.awaitText("#group-list", "no-successor", master.address() + " down", "Start replica");
+        browser.screenshot("groups-no-successor");
+        browser.resize(390, 860);
+        browser.awaitTrue(NO_SIDEWAYS_SCROLLING);
+        browser.screenshot("groups-narrow");
+        browser.resize(1280, 860);
+        browser.click("#to-overview");
+        browser.awaitText("#problems", "orders no-successor");
+        browser.awaitText("#attention .badge.bad", "down");
+        browser.screenshot("overview-no-successor");
+    }
+
+    @Test
     void listsAreSortedNaturallyAndFitTheScreenAndSystemTopicsCanBeHidden() throws Exception {
         startCluster(1);
         RaftnsNode node = cluster.nodes().get(0);
@@ -308,6 +337,8 @@ final class ConsoleE2E {
         browser.screenshot("long-name");
         browser.awaitTrue(
                 "[...document.querySelectorAll('#explanation .scroll')].every(box => box.scrollWidth <= box.clientWidth)");
+        browser.click("#to-groups");
+        browser.awaitText("#groups", "Failover is off.", "No broker in controller mode has joined.");
         browser.click("#to-items");
         browser.awaitText("#item-list", "ORDER_TOPIC_CONFIG t2 broker-2:8;<img src=x>");
         checkHarmless("items");

@@ -290,27 +290,18 @@ class SecuredClusterIT {
                     .as(open)
                     .isEqualTo(200);
         }
-        Map<String, Role> needed = Map.of(
-                "/metrics",
-                Role.READER,
-                "/api/node",
-                Role.READER,
-                "/api/cluster",
-                Role.READER,
-                "/api/topics",
-                Role.READER,
-                "/console/main.js",
-                Role.READER,
-                "/",
-                Role.OPERATOR,
-                "/api/brokers",
-                Role.OPERATOR,
-                "/api/clients",
-                Role.OPERATOR,
-                "/api/events",
-                Role.OPERATOR,
-                "/api/explain?topic=t",
-                Role.OPERATOR);
+        Map<String, Role> needed = Map.ofEntries(
+                Map.entry("/metrics", Role.READER),
+                Map.entry("/api/node", Role.READER),
+                Map.entry("/api/cluster", Role.READER),
+                Map.entry("/api/topics", Role.READER),
+                Map.entry("/console/main.js", Role.READER),
+                Map.entry("/", Role.OPERATOR),
+                Map.entry("/api/brokers", Role.OPERATOR),
+                Map.entry("/api/groups", Role.OPERATOR),
+                Map.entry("/api/clients", Role.OPERATOR),
+                Map.entry("/api/events", Role.OPERATOR),
+                Map.entry("/api/explain?topic=t", Role.OPERATOR));
         for (Map.Entry<String, Role> route : needed.entrySet()) {
             String path = route.getKey();
             assertThat(cluster.httpStatus(1, path)).as(path).isEqualTo(403);

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.core.JsonGenerator;
 import io.github.raftns.namesrv.server.http.RequestFailed;
 import io.github.raftns.rpc.codec.MessageJson;
 import io.github.raftns.rpc.inspect.BrokerState;
+import io.github.raftns.rpc.inspect.GroupReplica;
 import io.github.raftns.rpc.model.Printable;
 import io.github.raftns.rpc.wire.BrokerRow;
 import io.github.raftns.rpc.wire.BrokerTable;
@@ -14,6 +15,7 @@ import java.util.Arrays;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.EnumSet;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -30,8 +32,16 @@ final class BrokerList {
     private final Set<BrokerState> wanted;
     private final int limit;
 
-    private record Row(String name, Optional<BrokerRow> broker, Optional<WriteMask> mask, boolean lacksMaster) {
+    private record Row(
+            String name,
+            Optional<BrokerRow> broker,
+            Optional<GroupReplica> replica,
+            Optional<WriteMask> mask,
+            boolean lacksMaster) {
         Set<BrokerState> states() {
+            if (broker.isEmpty() && replica.isPresent()) {
+                return EnumSet.of(replica.get().state());
+            }
             Set<BrokerState> states = EnumSet.copyOf(BrokerState.of(broker, mask));
             if (lacksMaster) {
                 states.remove(BrokerState.LIVE);
@@ -76,16 +86,27 @@ final class BrokerList {
                 .filter(broker -> broker.getId() == 0 && !broker.getFenced())
                 .map(BrokerRow::getName)
                 .collect(Collectors.toSet());
+        List<GroupReplica> replicas = GroupReplica.of(table);
+        Map<BrokerRow, GroupReplica> registered = new HashMap<>();
+        replicas.forEach(replica -> replica.registration().ifPresent(broker -> registered.put(broker, replica)));
         List<Row> rows = new ArrayList<>();
         for (BrokerRow broker : table.getBrokersList()) {
             rows.add(new Row(
                     broker.getName(),
                     Optional.of(broker),
+                    Optional.ofNullable(registered.get(broker)),
                     Optional.ofNullable(masks.get(broker.getName())),
                     !broker.getFenced() && !withMaster.contains(broker.getName())));
         }
         rows.forEach(row -> masks.remove(row.name()));
-        masks.forEach((name, mask) -> rows.add(new Row(name, Optional.empty(), Optional.of(mask), false)));
+        masks.forEach(
+                (name, mask) -> rows.add(new Row(name, Optional.empty(), Optional.empty(), Optional.of(mask), false)));
+        for (GroupReplica replica : replicas) {
+            if (replica.registration().isEmpty()) {
+                rows.add(new Row(
+                        replica.group().getName(), Optional.empty(), Optional.of(replica), Optional.empty(), false));
+            }
+        }
         // The sort is stable, so the brokers of a name stay in the order of their ids.
         rows.sort(Comparator.comparing(Row::name, NaturalOrder::compare));
         return rows;
@@ -94,6 +115,11 @@ final class BrokerList {
     private boolean matches(Row row) {
         Stream<String> texts = row.broker()
                 .map(broker -> Stream.of(broker.getName(), broker.getCluster(), broker.getAddress(), broker.getZone()))
+                .or(() -> row.replica()
+                        .map(each -> Stream.of(
+                                row.name(),
+                                each.group().getCluster(),
+                                each.replica().getAddress())))
                 .orElseGet(() -> Stream.of(row.name()));
         return (onlyName.isEmpty() || onlyName.equals(row.name()))
                 && !Collections.disjoint(row.states(), wanted)
@@ -111,6 +137,12 @@ final class BrokerList {
         if (row.broker().isPresent()) {
             json.writeFieldName("broker");
             MessageJson.write(json, row.broker().get());
+        }
+        if (row.replica().isPresent()) {
+            json.writeObjectFieldStart("replica");
+            json.writeStringField("cluster", row.replica().get().group().getCluster());
+            MessageJson.writeFields(json, row.replica().get().replica());
+            json.writeEndObject();
         }
         if (row.mask().isPresent()) {
             json.writeFieldName("mask");

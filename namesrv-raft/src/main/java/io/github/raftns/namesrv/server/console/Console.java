@@ -13,6 +13,7 @@ import io.github.raftns.namesrv.state.inspect.LostBrokers;
 import io.github.raftns.namesrv.state.view.RouteView;
 import io.github.raftns.rpc.codec.MessageJson;
 import io.github.raftns.rpc.inspect.EventPages;
+import io.github.raftns.rpc.inspect.GroupHealth;
 import io.github.raftns.rpc.message.RequestCode;
 import io.github.raftns.rpc.model.Names;
 import io.github.raftns.rpc.time.MonotonicClock;
@@ -85,10 +86,11 @@ public final class Console {
                 local("/api/node", request -> console.describeNode()),
                 Route.get("/api/cluster", WORKER, request -> console.cluster.get(request.executor())),
                 Route.get("/api/brokers", WORKER, console::brokers).needing(Privilege.of(RequestCode.BROKER_TABLE)),
+                Route.get("/api/groups", WORKER, console::groups).needing(Privilege.of(RequestCode.BROKER_TABLE)),
                 Route.get("/api/clients", WORKER, console::clients).needing(Privilege.of(RequestCode.LIST_CLIENTS)),
                 local("/api/topics", console::topics),
                 local("/api/kv", console::items),
-                local("/api/problems", console::problems).needing(Privilege.of(RequestCode.LIST_EVENTS)),
+                Route.get("/api/problems", WORKER, console::problems).needing(Privilege.of(RequestCode.LIST_EVENTS)),
                 Route.get("/api/explain", WORKER, console::explain).needing(Privilege.of(RequestCode.EXPLAIN_TOPIC)),
                 Route.get("/api/events", WORKER, console::events).needing(Privilege.of(RequestCode.LIST_EVENTS)));
     }
@@ -122,15 +124,28 @@ public final class Console {
                 name(request, "name"),
                 BrokerList.parseStates(request.text("state")),
                 limit(request));
-        return replica()
-                .members()
-                .askLeader(RequestCode.BROKER_TABLE, new byte[0])
+        return brokerTable()
                 .thenApplyAsync(
                         answer -> Response.json(json -> {
                             answer.writeSource(json);
                             list.write(json, answer.parse(BrokerTable.parser()));
                         }),
                         request.executor());
+    }
+
+    private CompletionStage<Response> groups(Request request) {
+        GroupList list = new GroupList(name(request, "search"), limit(request));
+        return brokerTable()
+                .thenApplyAsync(
+                        answer -> Response.json(json -> {
+                            answer.writeSource(json);
+                            list.write(json, answer.parse(BrokerTable.parser()));
+                        }),
+                        request.executor());
+    }
+
+    private CompletionStage<Answer> brokerTable() {
+        return replica().members().askLeader(RequestCode.BROKER_TABLE, new byte[0]);
     }
 
     private CompletionStage<Response> clients(Request request) {
@@ -154,13 +169,27 @@ public final class Console {
         return Response.json(json -> search.write(json, view));
     }
 
-    private Response problems(Request request) {
+    /** Only the leader knows which replicas are alive. If no node answers, this node's own problems are still shown. */
+    private CompletionStage<Response> problems(Request request) {
         Replica replica = replica();
-        RouteView view = replica.view().get();
-        ProblemList problems = new ProblemList(
-                view, replica.lostBrokers().of(view), node.wallClock().millis());
         int limit = limit(request);
-        return Response.json(json -> problems.write(json, limit));
+        CompletionStage<BrokerTable> leaders =
+                replica.view().get().failoverGroups().findAny().isEmpty()
+                        ? CompletableFuture.completedStage(BrokerTable.getDefaultInstance())
+                        : brokerTable()
+                                .thenApplyAsync(answer -> answer.parse(BrokerTable.parser()), request.executor())
+                                .exceptionally(unanswered -> BrokerTable.getDefaultInstance());
+        return leaders.thenApplyAsync(
+                table -> {
+                    RouteView view = replica.view().get();
+                    ProblemList problems = new ProblemList(
+                            view,
+                            GroupHealth.of(table.getGroupsList(), table),
+                            replica.lostBrokers().of(view),
+                            node.wallClock().millis());
+                    return Response.json(json -> problems.write(json, limit));
+                },
+                request.executor());
     }
 
     private CompletionStage<Response> explain(Request request) {

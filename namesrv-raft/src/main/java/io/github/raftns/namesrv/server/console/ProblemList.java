@@ -5,22 +5,36 @@ import io.github.raftns.namesrv.state.command.FailoverGroup;
 import io.github.raftns.namesrv.state.inspect.LostBrokers;
 import io.github.raftns.namesrv.state.view.GroupView;
 import io.github.raftns.namesrv.state.view.RouteView;
+import io.github.raftns.rpc.inspect.GroupFinding;
+import io.github.raftns.rpc.inspect.GroupHealth;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
-/** Answers {@code /api/problems} with the names that lack a master or are held, the lost brokers and the old wipes. */
+/**
+ * Answers {@code /api/problems} with the names that lack a master or are held, the lost brokers, the failover groups
+ * without a successor and the old wipes.
+ */
 final class ProblemList {
     private final List<Problem> problems = new ArrayList<>();
+    private final Map<String, GroupFinding> findings = new HashMap<>();
 
     private record Problem(String kind, String name, String address, long sinceMillis) {}
 
-    ProblemList(RouteView view, List<LostBrokers.Departure> lost, long nowMillis) {
-        add(view.groups().stream()
+    ProblemList(RouteView view, List<GroupHealth> groups, List<LostBrokers.Departure> lost, long nowMillis) {
+        groups.forEach(health ->
+                health.finding().ifPresent(found -> findings.put(health.group().getName(), found)));
+        Stream<String> onlySlaves = view.groups().stream()
                 .filter(GroupView::lacksMaster)
-                .map(group -> new Problem("no-master", group.name().value(), "", 0)));
+                .map(group -> group.name().value());
+        add(Stream.concat(onlySlaves, names(groups, GroupHealth::lacksMaster))
+                .distinct()
+                .map(name -> new Problem("no-master", name, "", 0)));
         add(view.failoverGroups()
                 .filter(FailoverGroup::isHeld)
                 .map(group -> new Problem(
@@ -28,10 +42,15 @@ final class ProblemList {
         add(lost.stream()
                 .map(left -> new Problem(
                         "lost", left.name().value(), left.member().address().value(), left.timeMillis())));
+        add(names(groups, GroupHealth::lacksSuccessor).map(name -> new Problem("no-successor", name, "", 0)));
         add(view.groups().stream()
                 .filter(group -> group.hasOldWipe(nowMillis))
                 .map(group -> new Problem(
                         "old-wipe", group.name().value(), "", group.row().mask().sinceMillis())));
+    }
+
+    private static Stream<String> names(List<GroupHealth> groups, Predicate<GroupHealth> wanted) {
+        return groups.stream().filter(wanted).map(health -> health.group().getName());
     }
 
     private void add(Stream<Problem> ofOneKind) {
@@ -49,6 +68,11 @@ final class ProblemList {
             json.writeStringField("name", problem.name());
             json.writeStringField("address", problem.address());
             json.writeNumberField("sinceMillis", problem.sinceMillis());
+            GroupFinding finding = findings.get(problem.name());
+            if (finding != null && finding.kind().toString().equals(problem.kind())) {
+                json.writeStringField("detail", finding.detail());
+                json.writeStringField("advice", finding.advice());
+            }
             json.writeEndObject();
         }
         json.writeEndArray();

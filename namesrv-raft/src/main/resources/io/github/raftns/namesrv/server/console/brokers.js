@@ -31,11 +31,13 @@ const STATES = {
   drained: { tone: "warn", meaning: "Not writable until it is undrained" },
   wiped: { tone: "warn", meaning: "Not writable until the permission is restored or the master restarts" },
   absent: { tone: "plain", meaning: "The name is drained or wiped, and has no registered broker" },
+  down: { tone: "bad", meaning: "A replica of a failover group that is not registered and sends no heartbeats" },
+  starting: { tone: "warn", meaning: "A replica of a failover group that runs, but is not registered" },
 };
 const STATE_NAMES = /** @type {BrokerState[]} */ (Object.keys(STATES));
 
 /** @type {BrokerState[]} The most urgent comes first. */
-export const ATTENTION_STATES = ["fenced", "no-master", "suspect", "wiped", "drained", "absent"];
+export const ATTENTION_STATES = ["down", "fenced", "no-master", "starting", "suspect", "wiped", "drained", "absent"];
 const ATTENTION_ROWS = 4;
 
 /** The lease of a broker that asks for none. */
@@ -81,7 +83,7 @@ function brokerTable(rows) {
     ["Broker", "State", "Address", "Cluster", "Topics", "Lease left", "Last heard"],
     rows.map((row) => ({
       key: key(row),
-      cells: [identity(row), state(row), ...(row.broker ? registration(row.broker) : Array(5).fill("–"))],
+      cells: [identity(row), state(row), ...(row.broker ? registration(row.broker) : unregistered(row))],
     })),
   );
 }
@@ -130,15 +132,20 @@ function stateFilters({ total, counts }) {
 
 /** @param {BrokerRow} row */
 function key(row) {
-  return `${row.broker?.id} ${row.name}`;
+  return `${row.broker?.id} ${row.replica?.id} ${row.name}`;
 }
 
 /** @param {BrokerRow} row */
 function identity(row) {
-  return [
-    html("b", {}, brokerLink(row.name)),
-    row.broker && detail(row.broker.id === 0 ? "master" : `slave ${row.broker.id}`),
-  ];
+  const role = row.broker && (row.broker.id === 0 ? "master" : `slave ${row.broker.id}`);
+  const replica = row.replica && row.replica.id !== row.broker?.id && `replica ${row.replica.id}`;
+  const words = [role, replica].filter(Boolean).join(", ");
+  return [html("b", {}, brokerLink(row.name)), words !== "" && detail(words)];
+}
+
+/** @param {BrokerRow} row */
+function unregistered({ replica }) {
+  return [replica ? name(replica.address) : "–", replica ? name(replica.cluster) : "–", "–", "–", "–"];
 }
 
 /** @param {BrokerRow} row */

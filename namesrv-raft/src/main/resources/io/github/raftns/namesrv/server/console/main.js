@@ -6,6 +6,7 @@ import { clientList, clientTiles } from "./clients.js";
 import { byId, html, update } from "./dom.js";
 import { eventList, eventSentences, latestEvents } from "./events.js";
 import { Feed, getJson, Refusal } from "./feed.js";
+import { failoverNotice, groupList } from "./groups.js";
 import { itemList } from "./items.js";
 import { current, linkWith, withQuery } from "./location.js";
 import { clusterTiles, downBanner, memberTable } from "./members.js";
@@ -31,6 +32,7 @@ const feeds = {
   members: new Feed("members", (/** @type {ClusterReply} */ reply) => {
     update(byId("cluster-tiles"), clusterTiles(reply));
     update(byId("cluster-banner"), downBanner(reply));
+    update(byId("failover-notice"), failoverNotice(reply));
     update(byId("cluster-id"), reply.cluster.clusterId !== "" && `Cluster ${reply.cluster.clusterId}`);
     return memberTable(reply, node?.nodeId ?? "");
   }),
@@ -44,6 +46,7 @@ const feeds = {
   }),
   latestEvents: new Feed("latest-events", latestEvents),
   brokers: new Feed("broker-list", brokerList),
+  groups: new Feed("group-list", groupList),
   problems: new Feed("problems", problemList),
   brokerMembers: new Feed("broker-members", brokerMembers),
   brokerTopics: new Feed("broker-topics", topicList),
@@ -78,6 +81,9 @@ const VIEWS = {
     feeds.brokerMembers.load(withQuery("api/brokers", { name: broker }));
     feeds.brokerTopics.load(withQuery("api/topics", { broker, hideSystem, limit }), isOfPresentState);
     feeds.brokerEvents.load(withQuery("api/events", { broker, limit: "10" }));
+  },
+  groups({ search, limit }) {
+    feeds.groups.load(withQuery("api/groups", { search, limit }));
   },
   items({ search, limit }) {
     feeds.items.load(withQuery("api/kv", { search, limit }), isOfPresentState);

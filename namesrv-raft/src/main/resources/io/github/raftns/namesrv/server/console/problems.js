@@ -1,5 +1,5 @@
 // @ts-check
-// Shows lost brokers, names without a master, held failover groups and old wipes.
+// Shows lost brokers, names without a master, failover groups that are held or have no successor, and old wipes.
 
 import { html } from "./dom.js";
 import { ago, badge, brokerLink, counted, listFooter, name, number, table } from "./widgets.js";
@@ -12,8 +12,8 @@ export function problemList({ total, rows }) {
     key: JSON.stringify(problem),
     cells: [
       html("b", {}, brokerLink(problem.name)),
-      badge(problem.kind === "old-wipe" ? "warn" : "bad", problem.kind),
-      html("div.sentence", {}, sentence(problem)),
+      badge(problem.kind === "old-wipe" || problem.kind === "no-successor" ? "warn" : "bad", problem.kind),
+      html("div.sentence", {}, problem.detail ? [problem.detail, " ", problem.advice] : sentence(problem)),
     ],
   }));
   return (
@@ -31,9 +31,11 @@ function sentence({ kind, address, sinceMillis }) {
     case "lost":
       return [name(address), " left ", ago(sinceMillis), " without unregistering, and has not come back."];
     case "no-master":
-      return "Only slaves are in the routes, and they take no messages.";
+      return "It has no master, so it takes no messages.";
     case "held":
       return 'It gets no new master until it is adopted. "ns failover status" says why.';
+    case "no-successor":
+      return "No live slave is in its SyncStateSet.";
     case "old-wipe":
       return ["Its write permission was wiped ", ago(sinceMillis), '. "ns undrain" gives it back.'];
   }

@@ -35,6 +35,7 @@ export interface NodeStatus {
   ready: boolean;
   troubles: string[];
   warnings: string[];
+  controllerPort: number | null;
 }
 
 export interface ClusterReply {
@@ -47,7 +48,8 @@ export interface Source {
   fromLeader: boolean;
 }
 
-export type BrokerState = "live" | "suspect" | "fenced" | "drained" | "wiped" | "absent" | "no-master";
+export type BrokerState =
+  "live" | "suspect" | "fenced" | "drained" | "wiped" | "absent" | "no-master" | "down" | "starting";
 
 export interface Broker {
   cluster: string;
@@ -71,6 +73,7 @@ export interface BrokerRow {
   name: string;
   states: BrokerState[];
   broker?: Broker;
+  replica?: Replica & { cluster: string };
   mask?: { sinceMillis: number; drained: boolean };
 }
 
@@ -79,6 +82,34 @@ export interface BrokersReply extends Source {
   counts: Record<BrokerState, number>;
   matches: number;
   rows: BrokerRow[];
+}
+
+export interface Replica {
+  id: number;
+  address: string;
+  inSync: boolean;
+  alive: boolean;
+  starting: boolean;
+  lagBytes: number | null;
+}
+
+export interface Group {
+  name: string;
+  cluster: string;
+  held: boolean;
+  masterId: number;
+  masterEpoch: number;
+  lacksMaster: boolean;
+  reason: string;
+  sinceMillis: number;
+  replicas: Replica[];
+  finding?: { kind: "no-master" | "held" | "no-successor"; detail: string; advice: string };
+}
+
+export interface GroupsReply extends Source {
+  total: number;
+  matches: number;
+  rows: Group[];
 }
 
 export interface TopicsReply {
@@ -96,10 +127,12 @@ export interface ItemsReply {
 }
 
 export interface Problem {
-  kind: "lost" | "no-master" | "held" | "old-wipe";
+  kind: "lost" | "no-master" | "held" | "no-successor" | "old-wipe";
   name: string;
   address: string;
   sinceMillis: number;
+  detail?: string;
+  advice?: string;
 }
 
 export interface ProblemsReply {
