@@ -73,7 +73,7 @@ function state({ finding }) {
   return finding
     ? [
         badge(finding.kind === "no-successor" ? "warn" : "bad", finding.kind),
-        html("div.detail.finding", {}, finding.detail, " ", finding.advice),
+        html("div.detail.group-advice", {}, finding.detail, " ", finding.advice),
       ]
     : badge("good", "active");
 }
