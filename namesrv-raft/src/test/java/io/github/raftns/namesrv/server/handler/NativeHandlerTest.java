@@ -64,6 +64,7 @@ class NativeHandlerTest {
                 .isEqualTo(NodeStatus.newBuilder()
                         .setClusterId(TestNode.HISTORY.id().toString())
                         .setConfiguredClusterId("test")
+                        .setControllerPort(0)
                         .setNodeId("n1")
                         .setRemotingAddress("127.0.0.1:9877")
                         .setRaftAddress("127.0.0.1:8877")
