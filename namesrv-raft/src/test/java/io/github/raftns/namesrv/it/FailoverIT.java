@@ -56,7 +56,7 @@ class FailoverIT {
                 assertThat(ask(controller, ControllerCode.ALTER_SYNC_STATE_SET, 1, "")
                                 .code())
                         .isZero();
-                assertThat(operator.run("failover", "status")).contains("master", " in-sync");
+                assertThat(operator.run("failover", "status")).containsPattern("slave +yes");
                 assertThat(operator.fail("failover", "elect", "a", "7")).contains("a has no replica 7");
                 Cluster.await(Cluster.PATIENCE).untilAsserted(() -> {
                     ask(controller, RequestCode.HEARTBEAT, 1, first.address());
@@ -84,7 +84,7 @@ class FailoverIT {
             assertThat(operator.run("failover", "adopt", "a", "--master", "2")).contains("active");
             Cluster.await(Cluster.PATIENCE)
                     .untilAsserted(() -> assertThat(operator.fail("failover", "status"))
-                            .contains("a has no live master; start replica 2 at " + second.address()));
+                            .contains("a has no live master", second.address()));
         }
     }
 

@@ -128,11 +128,6 @@ public record FailoverGroup(
                 : masterAddress().map(address -> new Master(roles.master(), address, roles.masterEpoch()));
     }
 
-    /** Returns whether it has slaves, and none of them is in sync. */
-    public boolean lacksSuccessor() {
-        return !isHeld() && replicas.size() > 1 && roles.inSync().size() == 1;
-    }
-
     public FailoverGroup with(Roles other) {
         return new FailoverGroup(name, cluster, revision, nextId, replicas, other, status);
     }
