@@ -45,14 +45,14 @@ class FailoverSimulationTest {
 
     @Test
     void theInvariantsHold() {
-        LongStream.rangeClosed(1, 60).forEach(FailoverSimulationTest::assertInvariants);
+        LongStream.rangeClosed(1, 40).forEach(FailoverSimulationTest::assertInvariants);
     }
 
     @Test
     @Tag(Group.SIMULATION)
     @Tag(Group.SLOW)
     void theyHoldForManyMoreSeeds() {
-        LongStream.rangeClosed(61, 1_000).forEach(FailoverSimulationTest::assertInvariants);
+        LongStream.rangeClosed(41, 1_000).forEach(FailoverSimulationTest::assertInvariants);
     }
 
     @ParameterizedTest
@@ -97,7 +97,7 @@ class FailoverSimulationTest {
         int restoreAt = world.random.nextInt(120);
         for (int step = 0; step < 40; step++) {
             if (step == restoreAt) {
-                world.found(backup);
+                restore(world, backup);
             }
             inflictAny(world);
             passAndCheck(world, world.random.nextInt(world.random.nextBoolean() ? 1_000 : 20_000));
@@ -115,6 +115,17 @@ class FailoverSimulationTest {
         world.pass(QUIET_MILLIS);
         world.groups.forEach(group -> checkSettled(world, group));
         return world;
+    }
+
+    /** The worst time for an old row is when it counts a replica as in sync that is not, and the master then dies. */
+    private static void restore(FailoverWorld world, List<FailoverGroup> backup) {
+        ModelGroup group = world.groups.get(0);
+        if (world.random.nextBoolean()) {
+            anyOf(world, group).copiesNothing = true;
+            passAndCheck(world, 25_000);
+            anyOf(world, group).kill();
+        }
+        world.found(backup);
     }
 
     private static void inflictAny(FailoverWorld world) {
