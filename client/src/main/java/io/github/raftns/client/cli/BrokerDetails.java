@@ -41,6 +41,11 @@ record BrokerDetails(String name, BrokerTable table, List<Event> events) {
         return table.getBrokersCount() > 0 || table.getMasksCount() > 0 || table.getGroupsCount() > 0;
     }
 
+    /** Returns whether only the replicas of a failover group are left of the name. */
+    boolean isUnregistered() {
+        return table.getBrokersCount() == 0 && table.getMasksCount() == 0;
+    }
+
     void print(NsMain ns, long now) {
         ns.print("broker name: " + name);
         ns.print("state: " + String.join(", ", states()));

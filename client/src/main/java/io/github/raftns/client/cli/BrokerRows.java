@@ -135,7 +135,7 @@ final class BrokerRows {
             json.writeStartObject();
             json.writeStringField("cluster", unregistered.group().getCluster());
             json.writeStringField("name", unregistered.group().getName());
-            json.writeStringField("address", unregistered.replica().getAddress());
+            json.writeStringField("replicaAddress", unregistered.replica().getAddress());
             json.writeNumberField("replica", unregistered.replica().getId());
             json.writeStringField("state", unregistered.state().toString());
             json.writeEndObject();

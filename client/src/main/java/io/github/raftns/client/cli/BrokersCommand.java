@@ -92,5 +92,9 @@ final class BrokersCommand implements Callable<Integer> {
             brokers.getGroupsList().forEach(group -> known.add(group.getName()));
             throw new CliFailure("there is no broker name '" + name + "'" + Suggestions.question(name.value(), known));
         }
+        if (details.isUnregistered()) {
+            throw new CliFailure(
+                    "no broker of '" + name + "' is registered; for its replicas, run: ns failover status");
+        }
     }
 }

@@ -36,6 +36,7 @@ import io.github.raftns.rpc.wire.MarkReply;
 import io.github.raftns.rpc.wire.NodeStatus;
 import io.github.raftns.rpc.wire.RecountReply;
 import io.github.raftns.rpc.wire.RecountRequest;
+import io.github.raftns.rpc.wire.StatusRequest;
 import io.github.raftns.rpc.wire.TopicExplanation;
 import java.time.Duration;
 import java.util.Optional;
@@ -71,7 +72,8 @@ public final class NodeConnection implements AutoCloseable {
 
     /** What the node is and how far it is. */
     public CompletableFuture<NodeStatus> status() {
-        return ask(RequestCode.NODE_STATUS, EncodedBody.EMPTY, timeout, NodeStatus.parser());
+        StatusRequest request = StatusRequest.newBuilder().setWithGroups(true).build();
+        return ask(RequestCode.NODE_STATUS, body(request), timeout, NodeStatus.parser());
     }
 
     /** The digest of the state after the entry of this index, if the node keeps it. */

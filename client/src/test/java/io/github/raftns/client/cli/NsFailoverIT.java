@@ -159,7 +159,10 @@ class NsFailoverIT {
                 .startsWith("CL       a       -   1        h:1      -")
                 .endsWith("down, not registered");
         assertThat(ns("brokers", "--json").out())
-                .contains("\"epoch\":38", "\"replica\":2}", "\"address\":\"h:1\",\"replica\":1,\"state\":\"down\"}");
+                .contains(
+                        "\"epoch\":38",
+                        "\"replica\":2}",
+                        "\"replicaAddress\":\"h:1\",\"replica\":1,\"state\":\"down\"}");
     }
 
     @Test
@@ -167,7 +170,9 @@ class NsFailoverIT {
         group.getReplicasBuilder(1).setAlive(false);
         publish();
 
-        assertThat(ns("brokers", "a").out()).contains("state: down\n", "h:1", "h:2");
+        Ns ns = ns("brokers", "a");
+        assertThat(ns.out()).contains("state: down\n", "h:1", "h:2");
+        assertThat(ns.err()).contains("no broker of 'a' is registered");
     }
 
     @Test

@@ -12,6 +12,7 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -74,11 +75,13 @@ final class MasterWatch {
         }
     }
 
-    /** The other members may hear a master that this node does not, or its successors. */
+    /** The other members may hear a master or a successor that this node does not. */
     private static boolean isSuspect(GroupFacts facts) {
         return facts.row().isHeld()
                 || facts.isStarting(facts.master())
-                || facts.contact(facts.master()).filter(Contact::isCurrent).isEmpty();
+                || Stream.concat(Stream.of(facts.master()), facts.row().roles().inSync().stream())
+                        .anyMatch(id ->
+                                facts.contact(id).filter(Contact::isCurrent).isEmpty());
     }
 
     private static Optional<GroupChange> due(GroupFacts facts, Probe probe) {

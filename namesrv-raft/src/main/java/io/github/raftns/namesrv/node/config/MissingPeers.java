@@ -35,7 +35,9 @@ public record MissingPeers(String problem, String key, List<String> lines) {
 
     /** Returns one line for a node that may have founded its own cluster already. */
     String asError() {
-        return advice("give every node an empty data directory and ", " ");
+        return advice(
+                "run \"ns backup\" at each node, since its key-value items, drains and failover groups will be lost, then give it an empty data directory and ",
+                " ");
     }
 
     private String advice(String firstStep, String separator) {

@@ -16,6 +16,7 @@ import io.github.raftns.rpc.inspect.EventPages;
 import io.github.raftns.rpc.inspect.GroupHealth;
 import io.github.raftns.rpc.message.RequestCode;
 import io.github.raftns.rpc.model.Names;
+import io.github.raftns.rpc.time.Futures;
 import io.github.raftns.rpc.time.MonotonicClock;
 import io.github.raftns.rpc.time.WallClock;
 import io.github.raftns.rpc.wire.AdminReply;
@@ -32,9 +33,12 @@ import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** Answers the routes of the web console. None of them changes anything. */
 public final class Console {
+    private static final Logger LOG = LoggerFactory.getLogger(Console.class);
     private static final String WORKER = "console";
     private static final int ROWS_DEFAULT = 100;
 
@@ -178,7 +182,12 @@ public final class Console {
                         ? CompletableFuture.completedStage(BrokerTable.getDefaultInstance())
                         : brokerTable()
                                 .thenApplyAsync(answer -> answer.parse(BrokerTable.parser()), request.executor())
-                                .exceptionally(unanswered -> BrokerTable.getDefaultInstance());
+                                .exceptionally(fault -> {
+                                    LOG.warn(
+                                            "the console's list of problems lacks the failover groups: {}",
+                                            Futures.cause(fault).toString());
+                                    return BrokerTable.getDefaultInstance();
+                                });
         return leaders.thenApplyAsync(
                 table -> {
                     RouteView view = replica.view().get();

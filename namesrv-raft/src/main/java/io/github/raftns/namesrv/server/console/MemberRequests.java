@@ -10,6 +10,7 @@ import io.github.raftns.rpc.model.EncodedBody;
 import io.github.raftns.rpc.model.HostPort;
 import io.github.raftns.rpc.time.Futures;
 import io.github.raftns.rpc.wire.NodeStatus;
+import io.github.raftns.rpc.wire.StatusRequest;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.LinkedHashMap;
@@ -74,7 +75,9 @@ public final class MemberRequests {
 
     /** Empty also if another node answers at that address. */
     private CompletableFuture<Optional<NodeStatus>> status(Member member) {
-        return ask(member, false, OutgoingRequest.of(RequestCode.NODE_STATUS, Collections.emptySortedMap()))
+        EncodedBody withGroups = EncodedBody.owning(
+                StatusRequest.newBuilder().setWithGroups(true).build().toByteArray());
+        return ask(member, false, OutgoingRequest.of(RequestCode.NODE_STATUS, Collections.emptySortedMap(), withGroups))
                 .thenApply(answer -> Optional.of(answer.parse(NodeStatus.parser()))
                         .filter(status -> status.getNodeId().equals(member.id().value())))
                 .exceptionally(silent -> Optional.empty());

@@ -32,6 +32,7 @@ import io.github.raftns.rpc.wire.MarkReply;
 import io.github.raftns.rpc.wire.RecountRequest;
 import io.github.raftns.rpc.wire.SessionClose;
 import io.github.raftns.rpc.wire.SessionOpened;
+import io.github.raftns.rpc.wire.StatusRequest;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.function.Function;
@@ -90,10 +91,7 @@ final class NativeHandler {
             return;
         }
         if (request.code() == RequestCode.NODE_STATUS) {
-            // No permit is needed: an overloaded node must still report its status.
-            context.reply(Response.ok(EncodedBody.owning(
-                    replies.status(context.view(), context.access().mayOperate())
-                            .toByteArray())));
+            status(context, request);
             return;
         }
         Optional<Permit> permit = isRecount(request.code()) ? admission.recount() : admission.nativeRequest();
@@ -105,6 +103,19 @@ final class NativeHandler {
             dispatch(context, request, permit.get());
         } catch (InvalidProtocolBufferException unreadable) {
             permit.get().close();
+            context.reply(unreadable(request, unreadable));
+        }
+    }
+
+    /** Takes no permit: an overloaded node must still report its status. */
+    private void status(RequestContext context, NativeRequest request) {
+        try {
+            boolean withGroups =
+                    StatusRequest.parseFrom(request.body().buffer()).getWithGroups();
+            context.reply(Response.ok(EncodedBody.owning(
+                    replies.status(context.view(), context.access().mayOperate(), withGroups)
+                            .toByteArray())));
+        } catch (InvalidProtocolBufferException unreadable) {
             context.reply(unreadable(request, unreadable));
         }
     }

@@ -72,7 +72,7 @@ final class NativeReplies {
         this.failoverGroups = failoverGroups;
     }
 
-    NodeStatus status(RouteView view, boolean forOperator) {
+    NodeStatus status(RouteView view, boolean forOperator, boolean withGroups) {
         Leadership raft = leadership.current();
         NodeCondition health = condition.get();
         NodeStatus.Builder status = NodeStatus.newBuilder()
@@ -103,7 +103,7 @@ final class NativeReplies {
                 .setAccessPolicyDigest(health.security().accessPolicyDigest())
                 .setRaftTlsMode(health.security().raftTlsMode())
                 .setControllerPort(controllerPort);
-        if (raft.isLeader()) { // a follower may not hear every broker
+        if (withGroups && raft.isLeader()) { // a follower may not hear every broker
             GroupReport groups = new GroupReport(failoverGroups.get(), view);
             status.addAllGroupProblems(groups.problems()).addAllGroupWarnings(groups.warnings());
         }
