@@ -120,12 +120,14 @@ class FailoverSimulationTest {
     /** The worst time for an old row is when it counts a replica as in sync that is not, and the master then dies. */
     private static void restore(FailoverWorld world, List<FailoverGroup> backup) {
         ModelGroup group = world.groups.get(0);
-        if (world.random.nextBoolean()) {
-            anyOf(world, group).copiesNothing = true;
+        boolean atWorstTime = world.random.nextBoolean();
+        if (atWorstTime) {
+            group.brokers.forEach(broker -> broker.copiesNothing = true);
             passAndCheck(world, 25_000);
-            anyOf(world, group).kill();
+            group.brokers.stream().filter(ModelBroker::isElectedMaster).forEach(ModelBroker::kill);
         }
         world.found(backup);
+        passAndCheck(world, atWorstTime ? 25_000 : 0);
     }
 
     private static void inflictAny(FailoverWorld world) {
