@@ -112,8 +112,9 @@ public record GroupHealth(FailoverStatus group, Map<Long, String> routed) {
     }
 
     private String aboutUnheardMaster(String address) {
-        return "Routes show " + address + " as the master, but it sends no controller heartbeats. If it runs in"
-                + " controller mode, check its controllerAddr. If the brokers have gone back to fixed roles, run:"
+        return "Routes show " + address + " as the master, but it sends no controller heartbeats. If it has"
+                + " stopped, bring it back. If it runs in controller mode, check its controllerAddr. Only if the"
+                + " brokers have gone back to fixed roles, run:"
                 + " mqadmin cleanBrokerMetadata -a CONTROLLER_ADDRESS -c " + ShellText.quoted(group.getCluster())
                 + " -bn " + ShellText.quoted(group.getName());
     }
