@@ -119,7 +119,7 @@ final class FailoverCaller {
                 table.row(
                         group.getCluster(),
                         group.getName(),
-                        group.getHeld() ? "held" : "active",
+                        state(group),
                         group.getMasterEpoch(),
                         replica.getId(),
                         replica.getAddress(),
@@ -134,6 +134,13 @@ final class FailoverCaller {
                 .filter(group -> !group.getReason().isEmpty())
                 .forEach(group -> ns.print(group.getName() + (group.getHeld() ? " is held" : " got its master")
                         + " because " + group.getReason()));
+    }
+
+    private static String state(FailoverStatus group) {
+        if (group.getHeld()) {
+            return "held";
+        }
+        return group.getLacksMaster() ? "no-master" : "active";
     }
 
     private static String yesOrNo(boolean fact) {

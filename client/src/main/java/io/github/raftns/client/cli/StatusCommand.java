@@ -39,7 +39,7 @@ final class StatusCommand implements Callable<Integer> {
     public Integer call() throws CliFailure {
         Survey survey;
         try (Nodes nodes = ns.connect()) {
-            survey = Survey.take(nodes, ns.addresses());
+            survey = Survey.takeWithGroups(nodes, ns.addresses());
         }
         ControllerPorts ports = new ControllerPorts(survey);
         if (ns.json()) {
@@ -49,7 +49,7 @@ final class StatusCommand implements Callable<Integer> {
         }
         survey.findings().forEach(ns::note);
         NodeStatus leader = survey.leader().map(Survey.Present::status).orElse(NodeStatus.getDefaultInstance());
-        leader.getGroupProblemsList().forEach(ns::note);
+        leader.getGroupProblemsList().forEach(problem -> ns.note(nodesOnly ? "warning: " + problem : problem));
         survey.warnings().forEach(ns::note);
         leader.getGroupWarningsList().forEach(warning -> ns.note("warning: " + warning));
         if (ports.isOnAnywhere() || leader.getGroupProblemsCount() > 0) {

@@ -11,6 +11,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Stream;
@@ -81,9 +82,18 @@ record Survey(List<Present> present, List<Absent> absent, List<Absent> nonMember
     }
 
     static Survey take(Nodes nodes, List<HostPort> addresses) {
+        return take(addresses, asked -> nodes.askAll(asked, NodeConnection::status));
+    }
+
+    /** The leader's status then also says what is wrong with failover groups. */
+    static Survey takeWithGroups(Nodes nodes, List<HostPort> addresses) {
+        return take(addresses, asked -> nodes.askAll(asked, NodeConnection::statusWithGroups));
+    }
+
+    private static Survey take(List<HostPort> addresses, Function<List<HostPort>, List<Answer<NodeStatus>>> ask) {
         Map<String, Present> present = new LinkedHashMap<>();
         Map<String, NodeFailure> problems = new LinkedHashMap<>();
-        ask(nodes, addresses, present, problems);
+        collect(ask.apply(addresses), present, problems);
 
         List<HostPort> further = new ArrayList<>();
         for (String address : missing(present).keySet()) {
@@ -96,7 +106,7 @@ record Survey(List<Present> present, List<Absent> absent, List<Absent> nonMember
                 }
             }
         }
-        ask(nodes, further, present, problems);
+        collect(ask.apply(further), present, problems);
 
         List<Present> answered = new ArrayList<>(present.values());
         answered.sort(Comparator.comparing(Present::id, BY_ID)
@@ -240,9 +250,9 @@ record Survey(List<Present> present, List<Absent> absent, List<Absent> nonMember
                 + String.join("; ", histories) + "; their logs say why");
     }
 
-    private static void ask(
-            Nodes nodes, List<HostPort> addresses, Map<String, Present> present, Map<String, NodeFailure> problems) {
-        for (Answer<NodeStatus> answer : nodes.askAll(addresses, NodeConnection::status)) {
+    private static void collect(
+            List<Answer<NodeStatus>> answers, Map<String, Present> present, Map<String, NodeFailure> problems) {
+        for (Answer<NodeStatus> answer : answers) {
             if (answer.given()) {
                 NodeStatus status = answer.value();
                 present.putIfAbsent(

@@ -72,6 +72,11 @@ public final class NodeConnection implements AutoCloseable {
 
     /** What the node is and how far it is. */
     public CompletableFuture<NodeStatus> status() {
+        return ask(RequestCode.NODE_STATUS, body(StatusRequest.getDefaultInstance()), timeout, NodeStatus.parser());
+    }
+
+    /** Also has a leader judge every failover group, which costs it more. */
+    public CompletableFuture<NodeStatus> statusWithGroups() {
         StatusRequest request = StatusRequest.newBuilder().setWithGroups(true).build();
         return ask(RequestCode.NODE_STATUS, body(request), timeout, NodeStatus.parser());
     }

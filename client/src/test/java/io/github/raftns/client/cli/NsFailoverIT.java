@@ -44,6 +44,7 @@ class NsFailoverIT {
         assertThat(all.code()).isOne();
         assertThat(all.err()).isEqualToIgnoringNewLines("ns: a has no live master.");
         assertThat(nodes.code()).isZero();
+        assertThat(nodes.err()).isEqualToIgnoringNewLines("ns: warning: a has no live master.");
         assertThat(nodes.out()).contains("\"troubles\":[]", "\"groupProblems\":[\"a has no live master.\"]");
         cluster.node(3).close();
         assertThat(ns("status", "--nodes-only").code()).isOne();
@@ -123,6 +124,7 @@ class NsFailoverIT {
 
         assertThat(ns.code()).isOne();
         assertThat(ns.err()).contains("a has no live master. Start replica 2 at h:2.");
+        assertThat(ns.out()).contains("no-master").doesNotContain("active");
     }
 
     @Test

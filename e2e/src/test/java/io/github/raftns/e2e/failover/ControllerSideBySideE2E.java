@@ -132,7 +132,7 @@ final class ControllerSideBySideE2E {
         switch (random.nextInt(14)) {
             case 0 -> both(ControllerCode.GET_REPLICA_INFO, Map.of(), "");
             case 1 -> both(ControllerCode.GET_SYNC_STATE_DATA, Map.of(), "[\"unknown\",\"" + name + "\"]");
-            case 2 -> both(ControllerCode.APPLY_BROKER_ID, claim(LIVE + 1, random.nextInt(2)), "");
+            case 2 -> both(ControllerCode.APPLY_BROKER_ID, claim(Math.min(id, LIVE), random.nextInt(2)), "");
             case 3 ->
                 both(ControllerCode.REGISTER_BROKER, Map.of("brokerId", slave, "brokerAddress", address(slave)), "");
             case 4 -> both(ControllerCode.ELECT_MASTER, Map.of("brokerId", Math.min(slave, LIVE + 1)), "");

@@ -76,7 +76,7 @@ public record GroupHealth(FailoverStatus group, Map<Long, String> routed) {
     }
 
     private GroupFinding held() {
-        String detail = group.getName() + " is held and gets no election, because " + group.getReason() + ".";
+        String detail = HeldGroupText.why(group.getName(), group.getReason());
         if (lacksMaster()) {
             return new GroupFinding(
                     GroupFinding.Kind.HELD,
@@ -87,10 +87,7 @@ public record GroupHealth(FailoverStatus group, Map<Long, String> routed) {
         return new GroupFinding(
                 GroupFinding.Kind.HELD,
                 detail,
-                unheardMaster()
-                        .map(this::aboutUnheardMaster)
-                        .orElse("If that lasts, make sure that no newer master is down, because its messages would be"
-                                + " lost, and run: " + ShellText.command("ns failover adopt", group.getName())));
+                unheardMaster().map(this::aboutUnheardMaster).orElse(HeldGroupText.advice(group.getName())));
     }
 
     private GroupFinding noMaster() {
@@ -136,7 +133,7 @@ public record GroupHealth(FailoverStatus group, Map<Long, String> routed) {
             sentences.add("Electing " + named(others, " or ")
                     + " from outside the SyncStateSet would lose the messages that it lacks.");
         }
-        sentences.add("If the SyncStateSet is lost for good, see docs/operations/failover.md.");
+        sentences.add("If the SyncStateSet is lost for good, see \"When a master is replaced\" in docs/operations/failover.md.");
         return String.join(" ", sentences);
     }
 

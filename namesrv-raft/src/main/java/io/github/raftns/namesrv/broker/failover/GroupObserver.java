@@ -72,7 +72,8 @@ final class GroupObserver {
     /** Takes a request for an id or a role as a sign of life. Only the leader gets all of those. */
     void requested(FailoverRequest request) {
         startingSender(request).ifPresent(broker -> {
-            starting.asked(broker, request.getId());
+            // A claim may be refused, or be a late repetition, so it does not show that the replica of that id starts.
+            starting.asked(broker, request.getKind() == Kind.CLAIM_ID ? Sender.NO_ID : request.getId());
             if (request.getKind() != Kind.ASK_FOR_ELECTION) { // which names no address
                 senders.heard(broker, request.getId());
             }

@@ -3,7 +3,7 @@ package io.github.raftns.namesrv.broker.failover;
 import io.github.raftns.namesrv.state.command.EventKind;
 import io.github.raftns.namesrv.state.command.FailoverGroup;
 import io.github.raftns.namesrv.state.command.MemberRecord;
-import io.github.raftns.rpc.model.ShellText;
+import io.github.raftns.rpc.inspect.HeldGroupText;
 import java.util.Optional;
 import java.util.regex.Pattern;
 
@@ -18,9 +18,8 @@ final class HoldRules {
     private HoldRules() {}
 
     static String whyHeld(FailoverGroup row) {
-        return row.name() + " is held and gets no election, because "
-                + row.status().reason() + "; if that lasts, run: "
-                + ShellText.command("ns failover adopt", row.name().value());
+        String name = row.name().value();
+        return HeldGroupText.why(name, row.status().reason()) + " " + HeldGroupText.advice(name);
     }
 
     /** Holds a group whose master another controller has elected. */
