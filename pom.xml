@@ -64,6 +64,7 @@
     <!-- the version that Micrometer's Prometheus registry depends on -->
     <prometheus-client.version>1.4.3</prometheus-client.version>
     <!-- the last line for Java 8; the agent is only compiled against it -->
+    <spring.boot.version>2.7.18</spring.boot.version>
     <spring.version>5.3.31</spring.version>
 
     <junit.version>5.13.4</junit.version>

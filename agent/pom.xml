@@ -15,7 +15,7 @@
     <maven.compiler.testRelease>17</maven.compiler.testRelease>
   </properties>
 
-  <!-- The jar needs nothing at run time. Of Spring it uses two annotations. -->
+  <!-- The jar needs nothing at run time. Of Spring it uses three annotations. -->
   <dependencies>
     <dependency>
       <groupId>org.springframework</groupId>
@@ -28,6 +28,18 @@
       <artifactId>spring-context</artifactId>
       <version>${spring.version}</version>
       <scope>provided</scope>
+    </dependency>
+    <dependency>
+      <groupId>org.springframework.boot</groupId>
+      <artifactId>spring-boot-autoconfigure</artifactId>
+      <version>${spring.boot.version}</version>
+      <scope>provided</scope>
+      <exclusions>
+        <exclusion>
+          <groupId>*</groupId>
+          <artifactId>*</artifactId>
+        </exclusion>
+      </exclusions>
     </dependency>
     <dependency>
       <groupId>io.github.raftns</groupId>

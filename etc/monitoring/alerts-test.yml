@@ -490,6 +490,29 @@ tests:
         exp_samples:
           - {labels: '{alertname="RaftnsFailoverGroupHeld",cluster="a"}', value: 1}
 
+  - name: most applications avoid a broker, and one avoids another
+    interval: 1m
+    input_series:
+      - {series: 'raftns_broker_applications{cluster="a",instance="n1",broker="broker-b"}', values: '10+0x30'}
+      - {series: 'raftns_broker_applications{cluster="a",instance="n2",broker="broker-b"}', values: '4+0x30'}
+      - {series: 'raftns_broker_avoiding_applications{cluster="a",instance="n1",broker="broker-b"}', values: '9+0x30'}
+      - {series: 'raftns_broker_avoiding_applications{cluster="a",instance="n2",broker="broker-b"}', values: '3+0x30'}
+      - {series: 'raftns_broker_applications{cluster="a",instance="n1",broker="broker-c"}', values: '14+0x30'}
+      - {series: 'raftns_broker_avoiding_applications{cluster="a",instance="n1",broker="broker-c"}', values: '1+0x30'}
+    promql_expr_test:
+      - expr: *firing
+        eval_time: 3m
+        exp_samples:
+          - {labels: '{alertname="RaftnsBrokerAvoided",cluster="a"}', value: 1}
+    alert_rule_test:
+      - alertname: RaftnsBrokerAvoided
+        eval_time: 3m
+        exp_alerts:
+          - exp_labels: {severity: warning, cluster: a, broker: broker-b}
+            exp_annotations:
+              summary: broker-b is avoided by 12 of 14 applications.
+              description: It lets their sends wait, or refuses them. Check its disk, load and log. `ns clients` names the hosts.
+
   - name: no slave is in sync
     interval: 1m
     input_series:

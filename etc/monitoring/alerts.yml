@@ -364,6 +364,22 @@ groups:
             It has no leader and follows the brokers that reach it, so nodes may give different routes. `ns status`
             names it. See "A lost majority" in the recovery guide.
 
+      - alert: RaftnsBrokerAvoided
+        expr: >-
+          sum by (cluster, namespace, job, broker) (raftns_broker_avoiding_applications)
+          >= sum by (cluster, namespace, job, broker) (raftns_broker_applications) / 2
+        for: 1m
+        labels:
+          severity: warning
+        annotations:
+          summary: >-
+            {{ $labels.broker }} is avoided by {{ $value }} of
+            {{ with printf "sum(raftns_broker_applications{cluster=%q,namespace=%q,job=%q,broker=%q})"
+            $labels.cluster $labels.namespace $labels.job $labels.broker | query }}{{ . | first | value }}{{ end }}
+            applications.
+          description: >-
+            It lets their sends wait, or refuses them. Check its disk, load and log. `ns clients` names the hosts.
+
       - alert: RaftnsFailoverGroupWithoutMaster
         expr: max by (cluster, namespace, job) (raftns_failover_groups_without_master) > 0
         for: 1m

@@ -566,6 +566,7 @@ class ArchitectureTest {
         allow(
                 "bench.outage",
                 "bench.cluster",
+                "lab.network",
                 "lab.process",
                 "lab.rocketmq",
                 "bench.scenario",

@@ -2,61 +2,152 @@ package io.github.raftns.agent;
 
 import io.github.raftns.agent.stock.ClientLibrary;
 import io.github.raftns.agent.stock.UnsupportedClientException;
+import java.util.Collections;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.LongSupplier;
 
 /**
- * Attaches to copies of RocketMQ's client, and holds what they all share. It keeps no reference to any of them, so a web
- * application can be unloaded.
+ * Attaches to copies of RocketMQ's client, and holds what they all share. It keeps no reference to a copy without running
+ * instances, so a web application can be unloaded.
  */
 final class Agent {
     static final String VERSION = Optional.ofNullable(Agent.class.getPackage())
             .map(Package::getImplementationVersion)
             .orElse("unknown");
 
-    final AgentOptions options;
+    /** Writes to standard error. */
     final AgentLog log;
-    final LongSupplier nanoClock;
-    final ServerMonitor servers;
 
-    Agent(AgentOptions options, AgentLog log, LongSupplier nanoClock) {
-        this.options = options;
+    final LongSupplier nanoClock;
+    final AgentStatus status = new AgentStatus();
+    final ServerMonitor servers;
+    final BrokerMonitor brokers;
+
+    private volatile AgentOptions options = AgentOptions.parse("");
+    private volatile boolean isAttached;
+    private int threads; // guarded by this
+    private Runnable unregisterBean = () -> {}; // guarded by this
+
+    Agent(AgentLog log, LongSupplier nanoClock) {
         this.log = log;
         this.nanoClock = nanoClock;
         this.servers = new ServerMonitor(nanoClock);
+        this.brokers = new BrokerMonitor(nanoClock, () -> status.count(Metric.AVOIDANCES));
     }
 
-    /** Attaches to the client that the agent's own class loader can see. */
+    AgentOptions options() {
+        return options;
+    }
+
+    /** Merges the options of a start into those of earlier ones, and returns whether any has changed. */
+    boolean addOptions(String text) {
+        AgentOptions former = options;
+        if (!former.isEnabled()) {
+            return false;
+        }
+        AgentOptions given;
+        try {
+            given = AgentOptions.parse(text);
+        } catch (IllegalArgumentException invalid) {
+            options = AgentOptions.parse("enabled=false"); // it may have been meant to exclude an ordered topic
+            log.inactive(invalid.getMessage());
+            return true;
+        }
+        former.conflictsWith(given).forEach(conflict -> log.write("ignores " + conflict + "."));
+        options = former.mergedWith(given);
+        boolean changed = !options.toString().equals(former.toString());
+        if (!options.isEnabled()) {
+            log.inactive("it has the option enabled=false");
+        } else if (changed && isAttached) {
+            log.write("now has the options " + options + ".");
+        }
+        return changed;
+    }
+
+    /** Attaches to the clients that the agent's own class loader can see. */
     void attachToOwnClassPath() {
         ClassLoader own = Agent.class.getClassLoader();
         String advice = "; put the agent's jar beside rocketmq-client, or use -javaagent";
-        ClassLoader ofClient;
-        try {
-            ofClient = Class.forName(ClientLibrary.MANAGER_CLASS, false, own).getClassLoader();
-        } catch (ClassNotFoundException absent) {
-            log.inactive("RocketMQ's client is not on its class path" + advice);
-            return;
+        Map<String, ClassLoader> found = new LinkedHashMap<>();
+        for (String rootPackage : options.packages()) {
+            loaderOfClient(own, rootPackage).ifPresent(loader -> found.put(rootPackage, loader));
         }
-        if (ofClient == own) {
-            attach(ofClient);
-        } else {
-            log.inactive("RocketMQ's client belongs to another class loader, which would keep this one alive" + advice);
+        if (found.isEmpty()) {
+            log.inactive("RocketMQ's client is not on its class path in " + String.join(" or ", options.packages())
+                    + advice);
+        }
+        found.forEach((rootPackage, loader) -> {
+            if (loader == own) {
+                attach(loader, rootPackage);
+            } else {
+                log.inactive(
+                        "RocketMQ's client belongs to another class loader, which would keep this one alive" + advice);
+            }
+        });
+    }
+
+    private static Optional<ClassLoader> loaderOfClient(ClassLoader own, String rootPackage) {
+        try {
+            return Optional.ofNullable(Class.forName(rootPackage + ClientLibrary.MANAGER_CLASS, false, own)
+                    .getClassLoader());
+        } catch (ClassNotFoundException absent) {
+            return Optional.empty();
         }
     }
 
-    void attach(ClassLoader loader) {
+    /** Does nothing if that client is served already. */
+    void attach(ClassLoader loader, String rootPackage) {
+        if (!options.isEnabled()) {
+            return;
+        }
         ClientLibrary library;
         try {
-            library = new ClientLibrary(loader);
+            library = new ClientLibrary(loader, rootPackage);
         } catch (UnsupportedClientException unsupported) {
             log.inactive(unsupported.getMessage());
             return;
         }
         InstanceTracker tracker = new InstanceTracker(this, library, loader);
         if (library.listen(tracker::wake)) {
-            tracker.wake();
+            isAttached = true;
             log.write(VERSION + " is active for RocketMQ client " + library.version() + ", with " + options + ".");
+            if (!library.isTested()) {
+                log.write("has not been tested with RocketMQ client " + library.version()
+                        + ", but has found all that it needs. If the client misbehaves, set enabled=false.");
+            }
+            tracker.wake();
         }
+    }
+
+    /** The MBean exists only while the agent has a thread, because it would keep the agent's class loader alive. */
+    synchronized void threadStarted() {
+        if (threads++ == 0) {
+            log.guard("register its MBean", () -> unregisterBean = StatusBean.register(this::describe));
+        }
+    }
+
+    synchronized void threadEnded() {
+        if (--threads == 0) {
+            log.guard("unregister its MBean", unregisterBean);
+            unregisterBean = () -> {};
+        }
+    }
+
+    /** Returns the attributes of the MBean. */
+    Map<String, Object> describe() {
+        List<String> avoided =
+                options.isEnabled() && options.avoids() ? brokers.avoidedNames() : Collections.emptyList();
+        Map<String, Object> attributes = new LinkedHashMap<>();
+        attributes.put("Version", VERSION);
+        attributes.put("Options", options.toString());
+        attributes.put("AvoidedBrokers", avoided.toArray(new String[0]));
+        for (Metric metric : Metric.values()) {
+            attributes.put(metric.attribute, metric == Metric.AVOIDED_BROKERS ? avoided.size() : status.get(metric));
+        }
+        return attributes;
     }
 
     static Thread newThread(String name, ClassLoader contextLoader, Runnable work) {

@@ -8,32 +8,56 @@ import java.util.function.LongSupplier;
 import java.util.regex.Pattern;
 
 /**
- * Writes the agent's few lines. It uses no logging library, because it cannot know which one the application has, and
- * {@code java.util.logging} must not be touched before an application server has configured it.
- *
- * <p>A line is not repeated within a minute, since many client instances see the same event. Thread-safe.
+ * Writes the agent's few lines, to standard error or through an application's SLF4J. It never uses {@code
+ * java.util.logging}, which must not be touched before an application server has configured it. Thread-safe.
  */
 final class AgentLog {
     private static final Duration REPEAT_AFTER = Duration.ofMinutes(1);
     private static final Pattern CONTROL_CHARACTERS = Pattern.compile("[\\p{Cc}\\p{Zl}\\p{Zp}]+");
 
-    private final Consumer<String> output;
+    private final Consumer<String> infoOutput;
+    private final Consumer<String> warnOutput;
     private final LongSupplier nanoClock;
     private final Map<String, Long> writtenAt = new ConcurrentHashMap<>();
 
     AgentLog(Consumer<String> output, LongSupplier nanoClock) {
-        this.output = output;
+        this(output, output, nanoClock);
+    }
+
+    private AgentLog(Consumer<String> infoOutput, Consumer<String> warnOutput, LongSupplier nanoClock) {
+        this.infoOutput = infoOutput;
+        this.warnOutput = warnOutput;
         this.nanoClock = nanoClock;
     }
 
+    /** Returns a log that writes through the SLF4J of this class loader, or as this one if there is none. */
+    AgentLog throughSlf4j(ClassLoader loader) {
+        return new AgentLog(
+                Slf4jOutput.find(loader, "info", infoOutput).orElse(infoOutput),
+                Slf4jOutput.find(loader, "warn", warnOutput).orElse(warnOutput),
+                nanoClock);
+    }
+
     /** @param predicate the rest of a sentence that begins with the agent's name */
+    void info(String predicate) {
+        infoOutput.accept(line(predicate));
+    }
+
+    void warn(String predicate) {
+        warnOutput.accept(line(predicate));
+    }
+
+    /** Warns unless the same line was written within a minute, since many client instances see the same event. */
     void write(String predicate) {
         long now = nanoClock.getAsLong();
         writtenAt.values().removeIf(time -> now - time >= REPEAT_AFTER.toNanos());
         if (writtenAt.putIfAbsent(predicate, now) == null) {
-            output.accept(
-                    "raftns-agent " + CONTROL_CHARACTERS.matcher(predicate).replaceAll(" "));
+            warn(predicate);
         }
+    }
+
+    private static String line(String predicate) {
+        return "raftns-agent " + CONTROL_CHARACTERS.matcher(predicate).replaceAll(" ");
     }
 
     void inactive(String reason) {

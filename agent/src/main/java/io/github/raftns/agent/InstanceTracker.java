@@ -3,15 +3,21 @@ package io.github.raftns.agent;
 import io.github.raftns.agent.stock.ClientInstance;
 import io.github.raftns.agent.stock.ClientLibrary;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.EnumMap;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.Executor;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.SynchronousQueue;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
 
 /**
  * Polls the running instances of one copy of RocketMQ's client. Its threads are daemons and exist only while there are
@@ -19,6 +25,9 @@ import java.util.concurrent.locks.LockSupport;
  */
 final class InstanceTracker {
     private static final Duration POLL_INTERVAL = Duration.ofMillis(100);
+
+    /** How often the state of all instances is logged, counted and reported to the nodes, if it has changed. */
+    private static final Duration REPORT_INTERVAL = Duration.ofMillis(500);
 
     /** How long an instance may take to start. One that never starts stays in RocketMQ's table for ever. */
     private static final Duration START_TIMEOUT = Duration.ofMinutes(2);
@@ -31,6 +40,8 @@ final class InstanceTracker {
     private final ClassLoader loader;
     private final ExecutorService workers;
     private final Map<ClientInstance, ManagedInstance> managed = new HashMap<>();
+    private final Map<Set<String>, ClusterUse> clusters = new HashMap<>();
+    private final Deadline nextReport;
 
     private boolean hasThread; // guarded by this
     private long wokenAtNanos; // guarded by this
@@ -39,6 +50,7 @@ final class InstanceTracker {
         this.agent = agent;
         this.library = library;
         this.loader = loader;
+        this.nextReport = new Deadline(agent.nanoClock);
         // No limit is needed, as an instance has few tasks. With one, calls to a hung server would hold up all others.
         this.workers = new ThreadPoolExecutor(
                 0,
@@ -52,7 +64,7 @@ final class InstanceTracker {
     /** Starts the thread unless it runs. The application's threads call this, so it never throws. */
     synchronized void wake() {
         wokenAtNanos = agent.nanoClock.getAsLong();
-        if (!hasThread) {
+        if (!hasThread && agent.options().isEnabled()) {
             agent.log.guard("start its thread", () -> {
                 Agent.newThread("raftns-agent", loader, this::run).start();
                 hasThread = true;
@@ -61,27 +73,72 @@ final class InstanceTracker {
     }
 
     private void run() {
+        AgentLog log = agent.log.throughSlf4j(loader);
+        agent.threadStarted();
         AtomicBoolean needed = new AtomicBoolean(true);
         while (needed.get()) {
-            agent.log.guard("list the client instances", () -> needed.set(poll()));
+            log.guard("list the client instances", () -> needed.set(poll(log)));
             Thread.interrupted(); // only the end of the instances ends this thread, and an interrupted one cannot park
             LockSupport.parkNanos(POLL_INTERVAL.toNanos());
         }
+        agent.threadEnded();
     }
 
     /** Returns whether the thread must go on. */
-    private boolean poll() {
-        List<ClientInstance> instances = library.instances();
-        managed.keySet().removeIf(instance -> !instance.isRunning());
-        for (ClientInstance instance : instances) {
-            if (instance.isRunning()) {
-                agent.log.guard(
-                        "serve a client instance",
-                        () -> managed.computeIfAbsent(instance, started -> new ManagedInstance(agent, started, workers))
-                                .poll());
+    private boolean poll(AgentLog log) {
+        for (ClientInstance instance : new ArrayList<>(managed.keySet())) {
+            if (!isServed(instance)) {
+                managed.remove(instance).close();
             }
         }
+        for (ClientInstance instance : library.instances()) {
+            if (isServed(instance)) {
+                log.guard(
+                        "serve a client instance",
+                        () -> managed.computeIfAbsent(
+                                        instance, started -> new ManagedInstance(agent, log, started, workers))
+                                .observe(POLL_INTERVAL));
+            }
+        }
+        agent.brokers.poll(POLL_INTERVAL, log);
+        managed.values().forEach(instance -> log.guard("serve a client instance", instance::act));
+        if (nextReport.hasPassed() || managed.isEmpty()) {
+            nextReport.reset(REPORT_INTERVAL);
+            report(log);
+        }
         return !managed.isEmpty() || keepsThread();
+    }
+
+    private boolean isServed(ClientInstance instance) {
+        return instance.isRunning() && agent.options().isEnabled();
+    }
+
+    private void report(AgentLog log) {
+        Map<Set<String>, List<ManagedInstance>> byServers =
+                managed.values().stream().collect(Collectors.groupingBy(ManagedInstance::nameServers));
+        for (Set<String> servers : new ArrayList<>(clusters.keySet())) {
+            if (!byServers.containsKey(servers)) {
+                clusters.remove(servers).close();
+            }
+        }
+        Executor reporter = work -> workers.execute(() -> log.guard("report to a node", work));
+        byServers.forEach((servers, instances) -> clusters.computeIfAbsent(
+                        servers,
+                        first -> new ClusterUse(
+                                servers,
+                                log,
+                                new BrokerReport(new BackgroundTask(reporter, agent.nanoClock), reporter)))
+                .poll(instances));
+
+        Map<Metric, Long> gauges = new EnumMap<>(Metric.class);
+        gauges.put(Metric.INSTANCES, (long) managed.size());
+        gauges.put(Metric.INSTANCES_WITH_PUSHES, count(ManagedInstance::isPushed));
+        gauges.put(Metric.INSTANCES_WITHOUT_NAMESERVER, count(ManagedInstance::hasNoNameServer));
+        agent.status.setGauges(this, gauges);
+    }
+
+    private long count(Predicate<ManagedInstance> condition) {
+        return managed.values().stream().filter(condition).count();
     }
 
     private synchronized boolean keepsThread() {

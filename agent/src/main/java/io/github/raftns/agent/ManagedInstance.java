@@ -9,13 +9,16 @@ import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.concurrent.Executor;
 import java.util.concurrent.ExecutorService;
+import java.util.stream.Stream;
 
 /**
- * Keeps one client instance on a good NameServer, its routes current and its consumers balanced. Each poll compares what
- * the instance has with what it should have, so a step that failed is simply due again.
+ * Keeps one client instance on a good NameServer, its routes current, its consumers balanced and its sends away from
+ * sick brokers. Each poll compares what the instance has with what it should have, so a step that failed is simply due again.
  */
 final class ManagedInstance {
     /** How often the instance is asked for new topics and producers. */
@@ -25,6 +28,7 @@ final class ManagedInstance {
     private static final String DEFAULT_TOPIC = "TBW102";
 
     private final Agent agent;
+    private final AgentLog log;
     private final ClientInstance instance;
     private final ExecutorService workers;
     private final RemotingClient remoting;
@@ -37,9 +41,14 @@ final class ManagedInstance {
     private final Deadline nextRoutePoll;
 
     private Set<String> topics = Collections.emptySet();
+    private Set<String> subscribedTopics = Collections.emptySet();
+    private Optional<BrokerAvoidance> avoidance = Optional.empty();
+    private Optional<Connection> connectionToNode = Optional.empty();
+    private boolean isPushed;
 
-    ManagedInstance(Agent agent, ClientInstance instance, ExecutorService workers) {
+    ManagedInstance(Agent agent, AgentLog log, ClientInstance instance, ExecutorService workers) {
         this.agent = agent;
+        this.log = log;
         this.instance = instance;
         this.workers = workers;
         Map<String, String> marks = new HashMap<>();
@@ -47,46 +56,106 @@ final class ManagedInstance {
         marks.put("raftnsAgent", Agent.VERSION);
         remoting = instance.newRemotingClient(marks);
         busyRetry = instance.newBusyRetry(remoting);
-        selector = new ServerSelector(remoting, this::stateOf, task("connect to a NameServer"), agent.log);
+        selector = new ServerSelector(
+                remoting,
+                this::stateOf,
+                task("connect to a NameServer"),
+                log,
+                () -> agent.status.count(Metric.NAMESERVER_MOVES));
         refresher = new RouteRefresher(instance, task("look up a route"), agent.nanoClock);
-        watch = new RouteWatch(refresher::markStale, task("watch routes"), agent.log, agent.nanoClock);
+        watch = new RouteWatch(this::routePushed, task("watch routes"), log, agent.nanoClock);
         rebalancer = new Rebalancer(instance, task("send a heartbeat"), agent.nanoClock);
         nextScan = new Deadline(agent.nanoClock);
         nextRoutePoll = new Deadline(agent.nanoClock);
-        nextRoutePoll.reset(agent.options.pollInterval());
+        nextRoutePoll.reset(agent.options().pollInterval());
         remoting.receive(WatchProtocol.ROUTES_CHANGED, workers, watch::received);
     }
 
-    void poll() {
+    /** Does the part of a poll that comes before the {@link BrokerMonitor} judges the brokers. */
+    void observe(Duration interval) {
         if (nextScan.hasPassed()) {
             nextScan.reset(SCAN_INTERVAL);
             scan();
         }
+        avoidance.ifPresent(present -> present.observe(interval));
+    }
+
+    /** Does the rest of the poll. */
+    void act() {
+        avoidance.ifPresent(present -> present.act(this::isServed));
         selector.poll();
+        connectionToNode = Optional.empty();
+        isPushed = false;
         remoting.chosenServer().flatMap(remoting::connection).ifPresent(this::updateRoutes);
+        rebalancer.poll(subscribedTopics);
+    }
+
+    /** Gives the client back what the agent has changed for a while. */
+    void close() {
+        avoidance.ifPresent(BrokerAvoidance::close);
+        rebalancer.close();
+    }
+
+    Set<String> nameServers() {
+        return new TreeSet<>(remoting.servers());
+    }
+
+    /** Returns the connection that lookups use, if a raftns node answers on it. */
+    Optional<Connection> connectionToNode() {
+        return connectionToNode;
+    }
+
+    boolean isPushed() {
+        return isPushed;
+    }
+
+    boolean hasNoNameServer() {
+        return selector.noServerAnswers();
+    }
+
+    Stream<BrokerHealth> brokers() {
+        return avoidance.map(present -> present.brokers().stream()).orElseGet(Stream::empty);
     }
 
     private void scan() {
-        if (agent.options.retriesBusy()) {
+        if (agent.options().retriesBusy()) {
             busyRetry.enable();
         }
         instance.keepBroadcastOffsets();
-        Set<String> subscribed = instance.subscribedTopics();
-        subscribed.removeIf(agent.options::excludes);
+        subscribedTopics = instance.subscribedTopics();
+        subscribedTopics.removeIf(agent.options()::excludes);
         Set<String> all = instance.publishedTopics();
-        all.removeIf(agent.options::excludes);
-        all.remove(DEFAULT_TOPIC);
-        all.addAll(subscribed);
+        all.removeIf(topic -> !isServed(topic));
+        all.addAll(subscribedTopics);
         topics = all;
-        rebalancer.poll(subscribed);
+        if (!agent.options().avoids()) {
+            avoidance.ifPresent(BrokerAvoidance::close);
+            avoidance = Optional.empty();
+        } else if (!avoidance.isPresent()) {
+            avoidance = Optional.of(new BrokerAvoidance(agent, log, instance, remoting, executor("probe a broker")));
+        }
+        avoidance.ifPresent(present -> present.scan(this::isServed));
+    }
+
+    private boolean isServed(String publishedTopic) {
+        return !publishedTopic.equals(DEFAULT_TOPIC) && !agent.options().excludes(publishedTopic);
+    }
+
+    private void routePushed(String topic) {
+        agent.status.count(Metric.PUSHED_ROUTES);
+        refresher.markStale(topic);
     }
 
     private void updateRoutes(Connection connection) {
         ServerState state = stateOf(connection.address());
+        if (state == ServerState.HAS_LEADER || state == ServerState.NO_LEADER) {
+            connectionToNode = Optional.of(connection);
+        }
         watch.poll(connection, state == ServerState.HAS_LEADER, topics);
         boolean pushed = watch.isActiveOn(connection);
+        isPushed = pushed && state != ServerState.SILENT;
         if (!pushed && nextRoutePoll.hasPassed()) {
-            nextRoutePoll.reset(agent.options.pollInterval());
+            nextRoutePoll.reset(agent.options().pollInterval());
             topics.forEach(refresher::markStale);
         }
         // A lookup holds a lock that sends may need. A silent server would prolong that, and so would a node that has
@@ -118,6 +187,6 @@ final class ManagedInstance {
     }
 
     private Executor executor(String action) {
-        return work -> workers.execute(() -> agent.log.guard(action, work));
+        return work -> workers.execute(() -> log.guard(action, work));
     }
 }

@@ -1,25 +1,28 @@
 package io.github.raftns.agent;
 
-import io.github.raftns.agent.stock.ClientLibrary;
-import java.lang.instrument.ClassFileTransformer;
+import io.github.raftns.agent.stock.Reflection;
 import java.lang.instrument.Instrumentation;
-import java.security.ProtectionDomain;
+import java.lang.reflect.Method;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
-import java.util.concurrent.atomic.AtomicReference;
-import java.util.function.Consumer;
+import java.util.Collections;
+import java.util.Map;
+import java.util.Optional;
 
 /**
  * Starts the agent, by {@code -javaagent:raftns-agent.jar[=OPTIONS]} or by a call of {@link #start}. It then serves all
  * producers and consumers, whether they started before or start later, and needs no shutdown.
  *
- * <p>No method throws. If the agent cannot start, it writes one line to standard error and changes nothing. Only the first
- * start counts. The options are described in docs/applications.md.
+ * <p>No method throws. If the agent cannot start, it writes one line to standard error and changes nothing. A further
+ * start only adds its options. The options are described in docs/applications.md.
  */
 public final class RaftnsAgent {
-    private static final AgentLog LOG = new AgentLog(
+    static final String OPTIONS_PROPERTY = "raftns.agent.options";
+    static final AgentLog LOG = new AgentLog(
             line -> System.err.println(Instant.now().truncatedTo(ChronoUnit.MILLIS) + " " + line), System::nanoTime);
-    private static final AtomicReference<String> FIRST_OPTIONS = new AtomicReference<>();
+
+    private static Agent agent; // null before the first start; guarded by the class
+    private static ClientDetector detector; // null without the flag; guarded by the class
 
     private RaftnsAgent() {}
 
@@ -30,59 +33,67 @@ public final class RaftnsAgent {
 
     /** Starts the agent with options such as {@code exclude=orders,exclude=payments-*}. */
     public static void start(String options) {
-        startOnce(options, Agent::attachToOwnClassPath);
-    }
-
-    /** Is called by the JVM for {@code -javaagent}. */
-    public static void premain(String options, Instrumentation instrumentation) {
-        startOnce(options, agent -> instrumentation.addTransformer(new ClientDetector(agent)));
-    }
-
-    private static void startOnce(String givenOptions, Consumer<Agent> start) {
         LOG.guard("start", () -> {
-            String text = givenOptions == null || givenOptions.isEmpty()
-                    ? System.getProperty("raftns.agent.options", "")
-                    : givenOptions;
-            if (!FIRST_OPTIONS.compareAndSet(null, text)) {
-                if (!text.isEmpty() && !text.equals(FIRST_OPTIONS.get())) {
-                    LOG.write("ignores the options '" + text
-                            + "', because it was started before. Give them to the first start.");
-                }
-                return;
-            }
-            AgentOptions options;
-            try {
-                options = AgentOptions.parse(text);
-            } catch (IllegalArgumentException invalid) {
-                LOG.inactive(invalid.getMessage());
-                return;
-            }
-            if (options.isEnabled()) {
-                start.accept(new Agent(options, LOG, System::nanoTime));
+            Optional<Method> ofFlag = methodOfCopyWithFlag("start", String.class);
+            if (ofFlag.isPresent()) {
+                Reflection.call(ofFlag.get(), null, options);
             } else {
-                LOG.inactive("it has the option enabled=false");
+                start(options, Optional.empty());
             }
         });
     }
 
-    /** Notices each class loader that loads RocketMQ's client. It changes no class. */
-    private static final class ClientDetector implements ClassFileTransformer {
-        private final String managerClass = ClientLibrary.MANAGER_CLASS.replace('.', '/');
-        private final Agent agent;
-
-        ClientDetector(Agent agent) {
-            this.agent = agent;
+    private static synchronized void start(String given, Optional<Instrumentation> instrumentation) {
+        boolean isFirst = agent == null;
+        if (isFirst) {
+            agent = new Agent(LOG, System::nanoTime);
         }
-
-        @Override
-        public byte[] transform(
-                ClassLoader loader, String name, Class<?> redefined, ProtectionDomain domain, byte[] code) {
-            if (redefined == null && managerClass.equals(name)) {
-                // This thread is still defining the class, so only another one can use it.
-                Agent.newThread("raftns-agent-start", loader, () -> LOG.guard("start", () -> agent.attach(loader)))
-                        .start();
+        boolean changed = agent.addOptions(given == null ? "" : given);
+        changed |= agent.addOptions(System.getProperty(OPTIONS_PROPERTY, ""));
+        if (isFirst && instrumentation.isPresent()) {
+            detector = new ClientDetector(agent, instrumentation.get());
+            if (agent.options().isEnabled()) {
+                instrumentation.get().addTransformer(detector);
             }
-            return null;
+        } else if ((isFirst || changed) && agent.options().isEnabled()) {
+            if (detector == null) {
+                agent.attachToOwnClassPath();
+            } else {
+                detector.searchLoadedClasses();
+            }
+        }
+    }
+
+    /** Is called by the JVM for {@code -javaagent}. */
+    public static void premain(String options, Instrumentation instrumentation) {
+        LOG.guard("start", () -> start(options, Optional.of(instrumentation)));
+    }
+
+    /** Returns the attributes of the MBean, or none unless the agent has been started. Other copies call this too. */
+    static Map<String, Object> status() {
+        return methodOfCopyWithFlag("status")
+                .<Map<String, Object>>map(method -> Reflection.call(method, null))
+                .orElseGet(RaftnsAgent::ownStatus);
+    }
+
+    private static synchronized Map<String, Object> ownStatus() {
+        return agent == null ? Collections.emptyMap() : agent.describe();
+    }
+
+    /** Other copies call this. */
+    static synchronized boolean hasFlag() {
+        return detector != null;
+    }
+
+    /** A web application may have a copy of the agent, while that of {@code -javaagent} serves its clients. */
+    private static Optional<Method> methodOfCopyWithFlag(String name, Class<?>... parameters) {
+        try {
+            Class<?> copy = Class.forName(RaftnsAgent.class.getName(), false, ClassLoader.getSystemClassLoader());
+            return copy != RaftnsAgent.class && Reflection.<Boolean>call(Reflection.method(copy, "hasFlag"), null)
+                    ? Optional.of(Reflection.method(copy, name, parameters))
+                    : Optional.empty();
+        } catch (ClassNotFoundException | NoSuchMethodException absentOrOlder) {
+            return Optional.empty();
         }
     }
 }

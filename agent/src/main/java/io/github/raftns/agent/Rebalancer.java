@@ -1,6 +1,7 @@
 package io.github.raftns.agent;
 
 import io.github.raftns.agent.stock.ClientInstance;
+import io.github.raftns.agent.stock.PushConsumers;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.HashMap;
@@ -15,24 +16,35 @@ import java.util.function.LongSupplier;
  *
  * <p>A rebalance asks any broker of the route for the group's members, and a new broker knows none, so it gets a heartbeat
  * first. The client reports no failure of either step, so both are repeated once.
+ *
+ * <p>A rebalance also raises the version of a subscription, which brokers learn from heartbeats. Those go to one broker
+ * after another, and wait for a hung one. So pulls carry their subscription from a change until a later heartbeat.
  */
 final class Rebalancer {
     private static final int ROUNDS = 2;
     private static final Duration REPEAT_AFTER = Duration.ofSeconds(2);
 
+    /** By then the rebalances have ended, also those that waited for a hung broker. */
+    private static final Duration SETTLED_AFTER = Duration.ofSeconds(30);
+
     private final ClientInstance instance;
+    private final PushConsumers consumers;
     private final BackgroundTask task;
     private final Deadline nextRound;
+    private final Deadline settled;
 
     private Map<String, Object> routes = Collections.emptyMap();
     private Set<String> brokers = Collections.emptySet();
     private int rebalancesDue;
     private int heartbeatsDue;
+    private boolean isLastHeartbeatDue;
 
     Rebalancer(ClientInstance instance, BackgroundTask task, LongSupplier nanoClock) {
         this.instance = instance;
+        this.consumers = instance.newPushConsumers();
         this.task = task;
         this.nextRound = new Deadline(nanoClock);
+        this.settled = new Deadline(nanoClock);
     }
 
     void poll(Set<String> subscribedTopics) {
@@ -42,13 +54,23 @@ final class Rebalancer {
             routesChanged(present.keySet());
         }
         routes = present;
-        // A rebalance during a heartbeat would skip its own, and brokers would refuse its pulls until the next one.
-        if (rebalancesDue > 0 && nextRound.hasPassed() && task.isIdle() && !instance.isSendingHeartbeat()) {
-            startRound();
+        if (rebalancesDue > 0) {
+            if (nextRound.hasPassed() && (heartbeatsDue == 0 || task.isIdle())) {
+                startRound();
+            }
+        } else if (settled.hasPassed() && task.isIdle()) {
+            settle();
         }
     }
 
+    void close() {
+        consumers.restore();
+    }
+
     private void routesChanged(Set<String> topics) {
+        consumers.postSubscriptions();
+        settled.reset(SETTLED_AFTER);
+        isLastHeartbeatDue = true;
         Set<String> present = new HashSet<>();
         topics.forEach(topic -> present.addAll(instance.brokerAddresses(topic)));
         if (!brokers.containsAll(present)) {
@@ -61,16 +83,33 @@ final class Rebalancer {
 
     private void startRound() {
         if (heartbeatsDue > 0) {
-            task.start(() -> {
+            start(() -> {
                 instance.sendHeartbeat();
                 instance.rebalance();
-                return true;
             });
             heartbeatsDue--;
+        } else if (rebalancesDue == ROUNDS && task.isIdle()) {
+            start(instance::rebalanceDuringHeartbeat);
         } else {
             instance.rebalance();
         }
         rebalancesDue--;
         nextRound.reset(REPEAT_AFTER);
+    }
+
+    private void settle() {
+        if (isLastHeartbeatDue) {
+            start(instance::sendHeartbeat);
+            isLastHeartbeatDue = false;
+        } else {
+            consumers.restore();
+        }
+    }
+
+    private void start(Runnable work) {
+        task.start(() -> {
+            work.run();
+            return true;
+        });
     }
 }

@@ -1,12 +1,19 @@
 package io.github.raftns.agent;
 
+import io.github.raftns.agent.stock.Connection;
 import io.github.raftns.agent.stock.RemotingClient;
+import io.github.raftns.agent.stock.Reply;
 import java.time.Duration;
+import java.util.Collections;
+import java.util.Map;
+import java.util.Optional;
 
 /** Asks a NameServer whether it is alive and has a leader. Any reply, also a refusal, shows that it is alive. */
 final class ServerCheck {
     /** The name of a namespace and of a topic that need not exist. */
     static final String UNUSED_NAME = "raftns-agent";
+
+    private static final String KEY = "check";
 
     /** Longer than an election, so that none moves applications, and shorter than it takes to fence a broker. */
     private static final Duration LEADER_AGE_MAX = Duration.ofSeconds(5);
@@ -23,10 +30,19 @@ final class ServerCheck {
         return remoting.connect(address)
                 .flatMap(connection -> lastAnswer == ServerState.STOCK
                         ? connection.lookUp(UNUSED_NAME)
-                        : connection.getKv(UNUSED_NAME, "check"))
+                        : send(connection, Collections.emptyMap()))
                 .map(reply ->
                         reply.field("raftnsAge").map(ServerCheck::ofLeaderAge).orElse(ServerState.STOCK))
                 .orElse(ServerState.SILENT);
+    }
+
+    /** Sends a node's check with further marks. */
+    static Optional<Reply> send(Connection connection, Map<String, String> marks) {
+        return connection.getKv(UNUSED_NAME, KEY, marks);
+    }
+
+    static void sendOneway(Connection connection, Map<String, String> marks) {
+        connection.sendMarks(UNUSED_NAME, KEY, marks);
     }
 
     private static ServerState ofLeaderAge(String text) {

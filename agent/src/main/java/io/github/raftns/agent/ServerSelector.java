@@ -16,26 +16,46 @@ final class ServerSelector {
     private final Function<String, ServerState> states;
     private final BackgroundTask task;
     private final AgentLog log;
+    private final Runnable countMove;
 
-    ServerSelector(RemotingClient remoting, Function<String, ServerState> states, BackgroundTask task, AgentLog log) {
+    private boolean noServerAnswers;
+
+    ServerSelector(
+            RemotingClient remoting,
+            Function<String, ServerState> states,
+            BackgroundTask task,
+            AgentLog log,
+            Runnable countMove) {
         this.remoting = remoting;
         this.states = states;
         this.task = task;
         this.log = log;
+        this.countMove = countMove;
     }
 
     void poll() {
         if (!task.isIdle()) {
             return;
         }
+        List<String> servers = remoting.servers();
         Optional<String> present = remoting.chosenServer();
-        ServerState state = present.map(states).orElse(ServerState.SILENT);
-        Optional<String> better = betterThan(state, remoting.servers(), states);
+        // Clients 5.0 to 5.3.0 leave a server that is no longer listed only by closing the connection to it.
+        Optional<String> listed = present.filter(servers::contains);
+        ServerState state = listed.map(states).orElse(ServerState.SILENT);
+        noServerAnswers = state == ServerState.SILENT
+                && !servers.isEmpty()
+                && servers.stream().map(states).allMatch(ServerState.SILENT::equals);
+        Optional<String> better = betterThan(state, servers, states);
         if (better.isPresent()) {
-            task.start(() -> move(present, state, better.get()));
-        } else if (state.isGood() && !present.flatMap(remoting::connection).isPresent()) {
-            task.start(() -> present.flatMap(remoting::connect).isPresent());
+            String reason = state == ServerState.SILENT ? "does not answer" : "has no leader";
+            task.start(() -> move(present, listed.isPresent() ? reason : "is no longer listed", better.get()));
+        } else if (state.isGood() && !listed.flatMap(remoting::connection).isPresent()) {
+            task.start(() -> listed.flatMap(remoting::connect).isPresent());
         }
+    }
+
+    boolean noServerAnswers() {
+        return noServerAnswers;
     }
 
     /** Picks at random, to spread the clients of a failed server. It asks about no server while the present one is good. */
@@ -59,13 +79,13 @@ final class ServerSelector {
         return better.stream().findFirst();
     }
 
-    private boolean move(Optional<String> from, ServerState reason, String to) {
+    private boolean move(Optional<String> from, String reason, String to) {
         if (!remoting.connect(to).isPresent()) {
             return false;
         }
         if (remoting.chooseServer(from, to) && from.isPresent() && !from.get().equals(to)) {
-            log.write("moved from NameServer " + from.get() + ", which "
-                    + (reason == ServerState.SILENT ? "does not answer" : "has no leader") + ", to " + to + ".");
+            countMove.run();
+            log.write("moved from NameServer " + from.get() + ", which " + reason + ", to " + to + ".");
         }
         return true;
     }

@@ -5,6 +5,7 @@
  * <p>Each loaded copy of the client gets an {@code InstanceTracker}. Its thread, {@code raftns-agent}, polls a {@code
  * ManagedInstance} for every running client instance, owns their state, and never waits for the network. Whatever waits
  * runs as a {@code BackgroundTask} on a {@code raftns-agent-worker} thread. The whole process shares one {@code
- * ServerMonitor} and one {@code AgentLog}, which are thread-safe.
+ * ServerMonitor}, one {@code BrokerMonitor} and one {@code AgentStatus}, which are thread-safe. The application's own
+ * threads report the end of a send to a {@code BrokerHealth}, and run a {@code QueueChoice}.
  */
 package io.github.raftns.agent;

@@ -37,8 +37,34 @@ final class AgentLogTest {
     }
 
     @Test
+    void laterOptionsAreMergedAndOneThatIsDroppedIsNamed() {
+        Agent agent = new Agent(log, nanos::get);
+        agent.addOptions("poll=2s,exclude=orders");
+
+        agent.addOptions("exclude=payments,exclude=orders,poll=9s,resendAfter=1s");
+
+        assertThat(agent.options())
+                .hasToString("poll=2s,retryBusy=true,resendAfter=1s,exclude=orders,exclude=payments");
+        assertThat(agent.options().excludes("payments")).isTrue();
+        assertThat(lines)
+                .containsExactly("raftns-agent ignores the option poll=9s, because an earlier start gave poll=2s.");
+    }
+
+    @Test
+    void aBadLaterOptionTurnsTheAgentOffForGood() {
+        Agent agent = new Agent(log, nanos::get);
+        agent.addOptions("enabled=true");
+
+        agent.addOptions("exclud=orders");
+        agent.addOptions("enabled=true");
+
+        assertThat(agent.options().isEnabled()).isFalse();
+        assertThat(lines).singleElement().asString().contains("is not active", "'exclud=orders'");
+    }
+
+    @Test
     void aStartWithoutRocketMqSaysWhatToDo() {
-        new Agent(AgentOptions.parse(""), log, nanos::get).attachToOwnClassPath();
+        new Agent(log, nanos::get).attachToOwnClassPath();
 
         assertThat(lines).singleElement().asString().contains("is not active", "beside rocketmq-client");
     }

@@ -45,7 +45,10 @@ final class AgentOptionsTest {
                 "poll=5 # poll=5 # from 1s to 30s",
                 "poll=0s # poll=0s # from 1s to 30s",
                 "retryBusy=no # retryBusy=no # true or false",
-                "pol=5s # pol=5s # exclude, poll, retryBusy and enabled"
+                "resendAfter=1 # resendAfter=1 # from 1s to 30s",
+                "resendAfter=50ms # resendAfter=50ms # from 300ms",
+                "package=a/b # package=a/b # stands for org.apache.rocketmq",
+                "pol=5s # pol=5s # exclude, poll, retryBusy, avoid"
             })
     void aBadOptionIsNamedWithWhatToWrite(String text, String option, String advice) {
         assertThatThrownBy(() -> AgentOptions.parse(text)).hasMessageContainingAll("'" + option + "'", advice);

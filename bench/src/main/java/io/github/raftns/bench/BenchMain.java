@@ -2,7 +2,6 @@ package io.github.raftns.bench;
 
 import io.github.raftns.bench.cluster.Installation;
 import io.github.raftns.bench.cluster.Launcher;
-import io.github.raftns.bench.outage.Outage;
 import io.github.raftns.bench.report.JsonResult;
 import io.github.raftns.bench.report.RatioChart;
 import io.github.raftns.bench.report.Report;
@@ -130,7 +129,6 @@ public final class BenchMain {
                         + Files.getOwner(installation.directory()).getName());
         settings.put("rounds", options.pace().rounds() + (options.quick() ? ", quick" : ""));
         if (options.isOutage()) {
-            settings.put("applications", options.pace().applications() + " on each side, with client " + Outage.CLIENT);
             settings.put("brokers", "stock " + options.stock().number());
         }
         if (!options.nodeFlags().isEmpty()) {

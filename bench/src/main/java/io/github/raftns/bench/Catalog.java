@@ -28,7 +28,6 @@ import io.github.raftns.bench.scenario.Value;
 import io.github.raftns.bench.scenario.WriteVisibility;
 import java.util.ArrayList;
 import java.util.HashMap;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -54,7 +53,7 @@ final class Catalog {
     private final List<Scenario> scenarios = new ArrayList<>();
     private final List<Line> lines = new ArrayList<>();
     private final Map<String, List<Scenario>> selections = new HashMap<>();
-    private final Map<Outage, Bound> outages = new LinkedHashMap<>();
+    private final List<Outage> outages = new ArrayList<>();
     private final int shrink;
 
     Catalog(Pace pace) {
@@ -100,8 +99,7 @@ final class Catalog {
 
     List<OutageRow> outageRows(Map<String, Rounds> results) {
         return measuredOutages(results)
-                .map(outage -> new OutageRow(
-                        outage.title() + ": " + outage.event().end(), results.get(outage.name()), outages.get(outage)))
+                .flatMap(outage -> OutageRows.of(outage, results.get(outage.name())).stream())
                 .toList();
     }
 
@@ -110,25 +108,18 @@ final class Catalog {
         return measuredOutages(results)
                 .filter(outage -> outage.event().isFault())
                 .collect(Collectors.toMap(
-                        Outage::name,
-                        outage -> OutageChart.svg(outage.title(), Outage.CLIENT, results.get(outage.name()))));
+                        Outage::name, outage -> OutageChart.svg(outage.title(), results.get(outage.name()))));
     }
 
     private Stream<Outage> measuredOutages(Map<String, Rounds> results) {
-        return outages.keySet().stream().filter(outage -> results.containsKey(outage.name()));
+        return outages.stream().filter(outage -> results.containsKey(outage.name()));
     }
 
-    /** The hangs run in pairs, so each stands beside one that takes about as long. */
     private void addOutages() {
-        for (boolean earlyFence : List.of(false, true)) {
-            outages.put(new Outage(Event.BROKER_HANGS, earlyFence), atMost(1));
-            outages.put(new Outage(Event.HOST_HANGS, earlyFence), atMost(2));
-        }
-        outages.put(new Outage(Event.BROKER_KILLED, false), NONE);
-        outages.put(new Outage(Event.DRAIN, false), atMost(1));
-        outages.put(new Outage(Event.NEW_BROKER, false), atMost(5));
-        outages.put(new Outage(Event.NEW_TOPIC, false), atMost(5));
-        outages.keySet().forEach(outage -> add(outage, "outage"));
+        Stream.of(Event.values()).forEach(event -> outages.add(new Outage(event, false)));
+        outages.add(new Outage(Event.BROKER_HANGS, true));
+        outages.add(new Outage(Event.HOST_HANGS, true));
+        outages.forEach(outage -> add(outage, "outage"));
     }
 
     private void addFloods() {

@@ -1,6 +1,7 @@
 package io.github.raftns.bench;
 
 import io.github.raftns.bench.outage.MasterLoss;
+import io.github.raftns.bench.outage.Outage;
 import io.github.raftns.bench.scenario.Pace;
 import io.github.raftns.bench.scenario.Scenario;
 import io.github.raftns.lab.rocketmq.RocketmqVersion;
@@ -71,6 +72,9 @@ record Options(
 
     /** Stock has controllers only from 5.0 on, and the loss of their leader is measured with three. */
     boolean canRun(Scenario scenario) {
+        if (scenario instanceof Outage outage && outage.event().needsRoot()) {
+            return System.getProperty("user.name").equals("root");
+        }
         return !(scenario instanceof MasterLoss) || (stock == RocketmqVersion.V5_5_0 && nodes == USUAL_NODES);
     }
 

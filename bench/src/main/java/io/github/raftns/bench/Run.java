@@ -14,7 +14,7 @@ import java.util.Map;
 
 /**
  * Runs benchmarks one after another and holds their results. One that fails does not keep the others from running.
- * Outages that consist of minutes of waiting run, and fail, in pairs.
+ * The outages with an early fence have few processes, and so run, and fail, as a pair.
  *
  * @param results by the name of the benchmark, in their order
  * @param failures the name and the reason of each benchmark that could not be completed
@@ -55,9 +55,9 @@ record Run(Map<String, Rounds> results, List<String> failures, Duration took) {
         while (!left.isEmpty()) {
             Scenario next = left.remove();
             if (next instanceof Outage first
-                    && first.waitsForMinutes()
+                    && first.earlyFence()
                     && left.peek() instanceof Outage second
-                    && second.waitsForMinutes()) {
+                    && second.earlyFence()) {
                 left.remove();
                 steps.add(new Step(
                         first.name() + " and " + second.name(),

@@ -4,12 +4,15 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
 import io.github.raftns.bench.outage.MasterLoss;
+import io.github.raftns.bench.report.Report;
 import io.github.raftns.bench.report.Row;
+import io.github.raftns.bench.scenario.ApplicationKind;
 import io.github.raftns.bench.scenario.Figure;
 import io.github.raftns.bench.scenario.Figures;
 import io.github.raftns.bench.scenario.Pace;
 import io.github.raftns.bench.scenario.Rounds;
 import io.github.raftns.bench.scenario.Scenario;
+import io.github.raftns.bench.scenario.Side;
 import io.github.raftns.bench.scenario.Value;
 import java.util.List;
 import java.util.Map;
@@ -97,12 +100,39 @@ final class CatalogTest {
     @Test
     void outagesAreARunOfTheirOwnWithOneRound() {
         assertThat(catalog.selection("outage"))
-                .hasSize(8)
+                .hasSize(11)
                 .contains(Catalog.PICTURED)
                 .doesNotContainAnyElementsOf(catalog.selection("all"));
         assertThat(options("subcommand=outage").pace().rounds()).isOne();
         assertThat(options("subcommand=outage").writesPage()).isTrue();
         assertThat(options("subcommand=outage", "quick=true").writesPage()).isFalse();
+    }
+
+    @Test
+    void anOutageIsJudgedByTheSendsThatFailWithTheAgent() {
+        Figures fine = Figures.NONE
+                .with(Figure.FAILED_SENDS, 5)
+                .with(Figure.SLOWEST_RECOVERY, 0.2)
+                .with(Figure.SLOW_SENDS, 0)
+                .with(Figure.CONSUMER_DELAY, 0.1)
+                .with(Figure.FENCE_TIME, 9);
+
+        assertThat(outageReport(fine).text()).contains("| 5 in 0.2 s ", "Musts: 2 met, 0 missed");
+        assertThat(outageReport(fine.with(Figure.FAILED_SENDS, 6)).missesAMust())
+                .isTrue();
+        assertThat(outageReport(fine.with(Figure.CONSUMER_DELAY, 2)).missesAMust())
+                .isTrue();
+    }
+
+    private Report outageReport(Figures withAgent) {
+        Rounds rounds = new Rounds(
+                List.of(), List.of(), Map.of(new ApplicationKind(Side.RAFTNS_AND_AGENT, "4.7.1"), withAgent));
+        return new Report(
+                List.of(),
+                catalog.outageRows(Map.of("outage-broker-hangs", rounds)),
+                List.of(),
+                List.of(),
+                new TreeMap<>());
     }
 
     @Test

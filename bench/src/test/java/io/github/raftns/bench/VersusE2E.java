@@ -5,9 +5,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.github.raftns.bench.cluster.Installation;
 import io.github.raftns.bench.cluster.Launcher;
 import io.github.raftns.bench.report.Report;
+import io.github.raftns.bench.scenario.ApplicationKind;
 import io.github.raftns.bench.scenario.Figure;
 import io.github.raftns.bench.scenario.Pace;
 import io.github.raftns.bench.scenario.Setup;
+import io.github.raftns.bench.scenario.Side;
 import io.github.raftns.lab.rocketmq.RocketmqVersion;
 import io.github.raftns.testkit.Group;
 import java.util.List;
@@ -67,7 +69,7 @@ final class VersusE2E {
     }
 
     @Test
-    void twoOutagesRunTogetherAndFillTheirRows() throws Exception {
+    void aFaultAndAChangeFillTheirRows() throws Exception {
         Launcher launcher = new Launcher(Installation.ofThisJvm(), RocketmqVersion.V5_5_0, 3);
 
         Run run = Run.of(
@@ -76,10 +78,15 @@ final class VersusE2E {
 
         assertThat(run.failures()).isEmpty();
         assertThat(catalog.outageRows(run.results()))
-                .hasSize(2)
-                .allMatch(row -> row.rounds().agent(Figure.SLOWEST_RECOVERY).isPresent());
-        assertThat(run.results().get("outage-host-hangs-5s").ours(Figure.FAILED_SENDS))
-                .hasValueSatisfying(failed -> assertThat(failed.amount()).isPositive());
+                .hasSize(5)
+                .allMatch(row -> row.figures().containsKey(Side.RAFTNS));
+        assertThat(run.results().get("outage-host-hangs-5s").applications())
+                .hasEntrySatisfying(
+                        new ApplicationKind(Side.RAFTNS, "4.7.1"),
+                        figures -> assertThat(figures.values()
+                                        .get(Figure.FAILED_SENDS)
+                                        .amount())
+                                .isPositive());
         assertThat(catalog.charts(run.results())).containsOnlyKeys("outage-host-hangs-5s");
     }
 }

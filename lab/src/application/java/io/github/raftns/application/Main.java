@@ -64,6 +64,9 @@ public final class Main {
         while (true) {
             LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(50));
             reported = reportNameServers(reported);
+            if (Boolean.getBoolean("lab.readMBean")) {
+                Report.agentBean();
+            }
         }
     }
 

@@ -1,16 +1,24 @@
 package io.github.raftns.application;
 
 import java.io.IOException;
+import java.lang.management.ManagementFactory;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
+import java.util.Map;
 import java.util.UUID;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Collectors;
+import javax.management.JMException;
+import javax.management.MBeanAttributeInfo;
+import javax.management.MBeanServer;
+import javax.management.ObjectName;
 
 /** Prints what the application did, and ends it when nobody reads that any more. */
 public final class Report {
     private static final String PROCESS = UUID.randomUUID().toString().substring(0, 8);
     private static final AtomicLong MESSAGES = new AtomicLong();
+    private static final Map<String, String> STATUS = new ConcurrentHashMap<>();
 
     private Report() {}
 
@@ -35,6 +43,25 @@ public final class Report {
 
     public static void received(byte[] body, String topic, String broker) {
         print("RECEIVED", new String(body, StandardCharsets.UTF_8), topic, broker, System.currentTimeMillis());
+    }
+
+    /** Prints the attributes of the agent's MBean that have changed. */
+    public static void agentBean() throws JMException {
+        MBeanServer server = ManagementFactory.getPlatformMBeanServer();
+        ObjectName name = new ObjectName("io.github.raftns:type=Agent");
+        if (server.isRegistered(name)) {
+            for (MBeanAttributeInfo attribute : server.getMBeanInfo(name).getAttributes()) {
+                Object value = server.getAttribute(name, attribute.getName());
+                status(attribute.getName(), value instanceof Object[] ? Arrays.toString((Object[]) value) : value);
+            }
+        }
+    }
+
+    /** Prints a value if it has changed. */
+    public static void status(String name, Object value) {
+        if (!value.toString().equals(STATUS.put(name, value.toString()))) {
+            print("STATUS", name, value);
+        }
     }
 
     public static void print(Object... words) {

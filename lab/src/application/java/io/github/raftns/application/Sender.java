@@ -1,6 +1,7 @@
 package io.github.raftns.application;
 
 import java.nio.charset.StandardCharsets;
+import java.util.Collections;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
@@ -8,6 +9,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.apache.rocketmq.client.producer.DefaultMQProducer;
 import org.apache.rocketmq.client.producer.LocalTransactionState;
+import org.apache.rocketmq.client.producer.MessageQueueSelector;
 import org.apache.rocketmq.client.producer.SendCallback;
 import org.apache.rocketmq.client.producer.SendResult;
 import org.apache.rocketmq.client.producer.SendStatus;
@@ -20,6 +22,8 @@ import org.apache.rocketmq.common.message.MessageExt;
 final class Sender {
     private static final ScheduledExecutorService TIMER = Executors.newSingleThreadScheduledExecutor();
     private static final ExecutorService CALLERS = Executors.newCachedThreadPool();
+    private static final MessageQueueSelector BY_KEY =
+            (queues, message, key) -> queues.get((Integer) key % queues.size());
 
     private final DefaultMQProducer producer;
     private final String mode;
@@ -35,6 +39,7 @@ final class Sender {
                 ? committingProducer(group)
                 : new DefaultMQProducer(group, Settings.signer());
         Settings.apply(producer);
+        Settings.applyRemediesIfAsked(producer);
         producer.start();
     }
 
@@ -52,10 +57,13 @@ final class Sender {
                     producer.send(message, outcome);
                     break;
                 case "ORDERED":
-                    outcome.onSuccess(producer.send(
-                            message,
-                            (queues, same, key) -> queues.get((Integer) key % queues.size()),
-                            keys.getAndIncrement()));
+                    outcome.onSuccess(producer.send(message, BY_KEY, keys.getAndIncrement()));
+                    break;
+                case "ORDERED_ASYNC":
+                    producer.send(message, BY_KEY, keys.getAndIncrement(), outcome);
+                    break;
+                case "BATCH":
+                    outcome.onSuccess(producer.send(Collections.singletonList(message)));
                     break;
                 case "TRANSACTIONAL":
                     outcome.onSuccess(producer.sendMessageInTransaction(message, null));

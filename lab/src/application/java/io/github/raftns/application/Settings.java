@@ -1,6 +1,8 @@
 package io.github.raftns.application;
 
+import java.lang.reflect.Method;
 import org.apache.rocketmq.client.ClientConfig;
+import org.apache.rocketmq.client.producer.DefaultMQProducer;
 import org.apache.rocketmq.remoting.RPCHook;
 
 /** Applies the system properties that {@code ApplicationSpec} sets. What old clients lack is reached by reflection. */
@@ -16,6 +18,21 @@ final class Settings {
         String namespace = System.getProperty("lab.namespace");
         if (namespace != null) {
             ClientConfig.class.getMethod("setNamespace", String.class).invoke(client, namespace);
+        }
+    }
+
+    /** The detector came with 5.1.4, and the limit for one attempt with 5.3.3. */
+    static void applyRemediesIfAsked(DefaultMQProducer producer) throws ReflectiveOperationException {
+        if (!Boolean.getBoolean("lab.stockRemedies")) {
+            return;
+        }
+        producer.setSendLatencyFaultEnable(true);
+        for (Method setter : DefaultMQProducer.class.getMethods()) {
+            if (setter.getName().equals("setStartDetectorEnable")) {
+                setter.invoke(producer, true);
+            } else if (setter.getName().equals("setSendMsgMaxTimeoutPerRequest")) {
+                setter.invoke(producer, 1_000);
+            }
         }
     }
 

@@ -1,5 +1,7 @@
 package io.github.raftns.application;
 
+import io.micrometer.core.instrument.Meter;
+import io.micrometer.core.instrument.MeterRegistry;
 import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
 import org.apache.rocketmq.common.message.MessageExt;
@@ -7,7 +9,9 @@ import org.apache.rocketmq.spring.annotation.RocketMQMessageListener;
 import org.apache.rocketmq.spring.core.RocketMQListener;
 import org.apache.rocketmq.spring.core.RocketMQTemplate;
 import org.springframework.boot.SpringApplication;
+import org.springframework.boot.actuate.health.HealthEndpoint;
 import org.springframework.boot.autoconfigure.SpringBootApplication;
+import org.springframework.context.ApplicationContext;
 import org.springframework.messaging.MessagingException;
 import org.springframework.stereotype.Component;
 
@@ -16,12 +20,25 @@ import org.springframework.stereotype.Component;
 public class SpringMain {
     public static void main(String[] arguments) {
         Report.endWithParent();
-        RocketMQTemplate template =
-                SpringApplication.run(SpringMain.class, arguments).getBean(RocketMQTemplate.class);
+        ApplicationContext context = SpringApplication.run(SpringMain.class, arguments);
+        RocketMQTemplate template = context.getBean(RocketMQTemplate.class);
+        Executors.newSingleThreadScheduledExecutor()
+                .scheduleAtFixedRate(() -> reportStatus(context), 0, 200, TimeUnit.MILLISECONDS);
         Report.print("READY");
         Executors.newSingleThreadScheduledExecutor()
                 .scheduleAtFixedRate(
                         () -> send(template, System.getProperty("lab.topic")), 0, 25, TimeUnit.MILLISECONDS);
+    }
+
+    private static void reportStatus(ApplicationContext context) {
+        for (Meter meter : context.getBean(MeterRegistry.class).getMeters()) {
+            if (meter.getId().getName().startsWith("raftns.")) {
+                Report.status(
+                        meter.getId().getName(),
+                        meter.measure().iterator().next().getValue());
+            }
+        }
+        Report.status("health", context.getBean(HealthEndpoint.class).healthForPath("raftnsAgent"));
     }
 
     private static void send(RocketMQTemplate template, String topic) {

@@ -14,13 +14,6 @@ import java.util.concurrent.atomic.AtomicBoolean;
  * of attempts and time.
  */
 public final class BusyRetry {
-    private static final int SYSTEM_ERROR = 1;
-    private static final int SYSTEM_BUSY = 2;
-
-    private static final int SEND_MESSAGE = 10;
-    private static final int SEND_MESSAGE_V2 = 310;
-    private static final int SEND_BATCH_MESSAGE = 320;
-
     private final ClientMembers members;
     private final ClientVersion version;
     private final Collection<?> producers;
@@ -43,7 +36,7 @@ public final class BusyRetry {
         if (members.retryResponseCodes.isPresent()) {
             for (Object producer : producers) {
                 Set<Integer> codes = get(members.retryResponseCodes.get(), get(members.defaultMQProducer, producer));
-                codes.add(SYSTEM_BUSY);
+                codes.add(SendCodes.SYSTEM_BUSY);
             }
         } else if (!hasHook.getAndSet(true)) {
             remoting.afterEachResponse(this::makeRetriable);
@@ -52,17 +45,16 @@ public final class BusyRetry {
 
     /** Before 4.9.2 the retried codes are fixed, so the response gets one of them. Runs on the sender's thread. */
     private void makeRetriable(Object request, Object response) {
-        if (response != null && code(response) == SYSTEM_BUSY && isSend(code(request)) && isInRetryLoop()) {
-            call(members.setCode, response, SYSTEM_ERROR);
+        if (response != null
+                && code(response) == SendCodes.SYSTEM_BUSY
+                && SendCodes.isSend(code(request))
+                && isInRetryLoop()) {
+            call(members.setCode, response, SendCodes.SYSTEM_ERROR);
         }
     }
 
     private int code(Object command) {
         return call(members.getCode, command);
-    }
-
-    private static boolean isSend(int code) {
-        return code == SEND_MESSAGE || code == SEND_MESSAGE_V2 || code == SEND_BATCH_MESSAGE;
     }
 
     /** A send to a chosen queue is never retried, so its caller must see the broker's own code. */

@@ -8,13 +8,14 @@ import java.lang.reflect.Method;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
+import java.util.HashMap;
 import java.util.HashSet;
+import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.locks.Lock;
-import java.util.concurrent.locks.ReentrantLock;
 
 /**
  * Wraps an {@code MQClientInstance}, which holds the routes and connections of some producers and consumers. Two wrappers
@@ -24,7 +25,15 @@ public final class ClientInstance {
     /** Marks the queues of a topic from which brokers create others, normally {@code TBW102}. */
     private static final int PERM_INHERIT = 1;
 
-    private final ClientMembers members;
+    /** The producer by which consumers return messages. */
+    private static final String INNER_PRODUCER = "CLIENT_INNER_PRODUCER";
+
+    /** A broker's VIP channel listens this far below the port that routes show. */
+    private static final int VIP_PORT_OFFSET = 2;
+
+    private static final long MASTER_ID = 0;
+
+    final ClientMembers members;
     private final ClientVersion version;
     private final Object instance;
 
@@ -47,6 +56,46 @@ public final class ClientInstance {
 
     public BusyRetry newBusyRetry(RemotingClient remoting) {
         return new BusyRetry(members, version, values(members.producerTable), remoting);
+    }
+
+    public PushConsumers newPushConsumers() {
+        return new PushConsumers(members, values(members.consumerTable));
+    }
+
+    /** Returns the present queues of the topics of the application's producers. Those mostly share a topic's queues. */
+    public List<TopicQueues> topicQueues() {
+        IdentityHashMap<Object, String> topicOfQueues = new IdentityHashMap<>();
+        for (Object producer : applicationProducers()) {
+            Map<String, ?> topics = get(members.sends.topicPublishInfoTable, producer);
+            topics.forEach((topic, queues) -> topicOfQueues.put(queues, topic));
+        }
+        List<TopicQueues> all = new ArrayList<>();
+        topicOfQueues.forEach((queues, topic) -> all.add(new TopicQueues(members.sends, topic, queues)));
+        return all;
+    }
+
+    List<Object> applicationProducers() {
+        Map<String, Object> byGroup = new HashMap<>(get(members.producerTable, instance));
+        byGroup.remove(INNER_PRODUCER);
+        return new ArrayList<>(byGroup.values());
+    }
+
+    /** Returns the address to which sends for this broker name go. */
+    public Optional<String> masterAddress(String brokerName) {
+        return Optional.ofNullable(brokerAddressTable().get(brokerName)).map(byId -> byId.get(MASTER_ID));
+    }
+
+    /** Turns the address of a master's VIP channel into the one that routes show, and returns any other unchanged. */
+    String addressInRoutes(String dialled) {
+        Set<String> masters = new HashSet<>();
+        brokerAddressTable().values().forEach(byId -> masters.add(byId.get(MASTER_ID)));
+        int port = dialled.lastIndexOf(':') + 1;
+        String regular = dialled.substring(0, port) + (Integer.parseInt(dialled.substring(port)) + VIP_PORT_OFFSET);
+        return !masters.contains(dialled) && masters.contains(regular) ? regular : dialled;
+    }
+
+    private Map<String, Map<Long, String>> brokerAddressTable() {
+        return get(members.sends.brokerAddrTable, instance);
     }
 
     /** Returns the topics that its producers have sent to, with their namespaces. */
@@ -101,11 +150,6 @@ public final class ClientInstance {
         }
     }
 
-    public boolean isSendingHeartbeat() {
-        ReentrantLock lock = get(members.lockHeartbeat, instance);
-        return lock.isLocked();
-    }
-
     /** Wakes the instance's own rebalance thread. */
     public void rebalance() {
         call(members.rebalanceImmediately, instance);
@@ -128,6 +172,23 @@ public final class ClientInstance {
                 lock.unlock();
             }
         } while (isRunning() && !sent.equals(subscriptionVersions()));
+    }
+
+    /**
+     * Rebalances while this thread sends a heartbeat. The rebalance then skips its own heartbeats, of which each would
+     * wait 3 s for a hung broker before the next topic has its turn.
+     */
+    public void rebalanceDuringHeartbeat() {
+        Lock lock = get(members.lockHeartbeat, instance);
+        boolean locked = lock.tryLock(); // or else the client is sending one, which serves as well
+        try {
+            rebalance();
+            sendHeartbeat();
+        } finally {
+            if (locked) {
+                lock.unlock();
+            }
+        }
     }
 
     private List<Long> subscriptionVersions() {

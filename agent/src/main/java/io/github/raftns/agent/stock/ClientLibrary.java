@@ -12,8 +12,11 @@ import java.util.stream.Collectors;
 
 /** Finds the client instances of one loaded copy of RocketMQ's client, in the table of its {@code MQClientManager}. */
 public final class ClientLibrary {
-    /** The class that every producer and consumer uses when it starts. */
-    public static final String MANAGER_CLASS = "org.apache.rocketmq.client.impl.MQClientManager";
+    /** The package of a client that has not been relocated. */
+    public static final String STOCK_PACKAGE = "org.apache.rocketmq";
+
+    /** Follows the package in the name of the class that every producer and consumer uses when it starts. */
+    public static final String MANAGER_CLASS = ".client.impl.MQClientManager";
 
     private final ClientVersion version;
     private final ClientMembers members;
@@ -21,10 +24,11 @@ public final class ClientLibrary {
     private final Map<?, ?> instances;
 
     /** @param loader the class loader that defined {@link #MANAGER_CLASS} */
-    public ClientLibrary(ClassLoader loader) throws UnsupportedClientException {
+    public ClientLibrary(ClassLoader loader, String rootPackage) throws UnsupportedClientException {
         try {
-            version = ClientVersion.of(loader);
-            members = new ClientMembers(loader);
+            ClientClasses classes = new ClientClasses(loader, rootPackage);
+            version = ClientVersion.of(classes);
+            members = new ClientMembers(classes);
         } catch (ReflectiveOperationException missing) {
             throw new UnsupportedClientException("the RocketMQ client differs from Apache's releases (" + missing
                     + "); check that all RocketMQ jars are of one release");
@@ -35,6 +39,10 @@ public final class ClientLibrary {
 
     public String version() {
         return version.toString();
+    }
+
+    public boolean isTested() {
+        return version.isTested();
     }
 
     /** Returns the instances that have been created and not shut down. */

@@ -3,6 +3,7 @@ package io.github.raftns.agent.stock;
 import static io.github.raftns.agent.stock.Reflection.field;
 import static io.github.raftns.agent.stock.Reflection.findField;
 import static io.github.raftns.agent.stock.Reflection.method;
+import static io.github.raftns.agent.stock.Reflection.methodNamed;
 
 import java.lang.reflect.Constructor;
 import java.lang.reflect.Field;
@@ -35,6 +36,9 @@ final class ClientMembers {
     /** From 4.9.2 on. */
     final Optional<Field> retryResponseCodes;
 
+    final Field defaultMQPushConsumer;
+    final Method isPostSubscriptionWhenPull;
+    final Method setPostSubscriptionWhenPull;
     final Method subscriptions;
     final Field offsetTable;
     final Method getTopic;
@@ -70,6 +74,8 @@ final class ClientMembers {
     final Method createRequestCommand;
     final Method createResponseCommand;
     final Method markOnewayRPC;
+    final Method setSerializeTypeCurrentRPC;
+    final Object binaryHeader;
     final Method addExtField;
     final Method getExtFields;
     final Method getOpaque;
@@ -86,13 +92,11 @@ final class ClientMembers {
     final Constructor<?> newResponseFuture;
     final Method waitResponse;
 
-    private final ClassLoader loader;
+    final SendMembers sends;
 
-    ClientMembers(ClassLoader loader) throws ReflectiveOperationException {
-        this.loader = loader;
-
-        Class<?> manager = type("client.impl.MQClientManager");
-        Class<?> instance = type("client.impl.factory.MQClientInstance");
+    ClientMembers(ClientClasses classes) throws ReflectiveOperationException {
+        Class<?> manager = classes.type("client.impl.MQClientManager");
+        Class<?> instance = classes.type("client.impl.factory.MQClientInstance");
         getInstance = method(manager, "getInstance");
         factoryTable = field(manager, "factoryTable");
         serviceState = field(instance, "serviceState");
@@ -106,24 +110,29 @@ final class ClientMembers {
         getMQClientAPIImpl = method(instance, "getMQClientAPIImpl");
         getRemotingClient = method(getMQClientAPIImpl.getReturnType(), "getRemotingClient");
 
-        Class<?> subscription = protocolType("heartbeat.SubscriptionData");
-        Class<?> route = protocolType("route.TopicRouteData");
-        getPublishTopicList = method(type("client.impl.producer.MQProducerInner"), "getPublishTopicList");
-        defaultMQProducer = field(type("client.impl.producer.DefaultMQProducerImpl"), "defaultMQProducer");
+        Class<?> subscription = classes.protocolType("heartbeat.SubscriptionData");
+        Class<?> route = classes.protocolType("route.TopicRouteData");
+        getPublishTopicList = method(classes.type("client.impl.producer.MQProducerInner"), "getPublishTopicList");
+        defaultMQProducer = field(classes.type("client.impl.producer.DefaultMQProducerImpl"), "defaultMQProducer");
         retryResponseCodes = findField(defaultMQProducer.getType(), "retryResponseCodes");
-        subscriptions = method(type("client.impl.consumer.MQConsumerInner"), "subscriptions");
-        offsetTable = field(type("client.consumer.store.LocalFileOffsetStore"), "offsetTable");
+        defaultMQPushConsumer =
+                field(classes.type("client.impl.consumer.DefaultMQPushConsumerImpl"), "defaultMQPushConsumer");
+        isPostSubscriptionWhenPull = method(defaultMQPushConsumer.getType(), "isPostSubscriptionWhenPull");
+        setPostSubscriptionWhenPull =
+                method(defaultMQPushConsumer.getType(), "setPostSubscriptionWhenPull", boolean.class);
+        subscriptions = method(classes.type("client.impl.consumer.MQConsumerInner"), "subscriptions");
+        offsetTable = field(classes.type("client.consumer.store.LocalFileOffsetStore"), "offsetTable");
         getTopic = method(subscription, "getTopic");
         getSubVersion = method(subscription, "getSubVersion");
         getBrokerDatas = method(route, "getBrokerDatas");
-        getBrokerAddrs = method(protocolType("route.BrokerData"), "getBrokerAddrs");
+        getBrokerAddrs = method(classes.protocolType("route.BrokerData"), "getBrokerAddrs");
         getQueueDatas = method(route, "getQueueDatas");
-        getPerm = method(protocolType("route.QueueData"), "getPerm");
+        getPerm = method(classes.protocolType("route.QueueData"), "getPerm");
 
-        Class<?> client = type("remoting.netty.NettyRemotingClient");
-        Class<?> command = type("remoting.protocol.RemotingCommand");
-        rpcHookType = type("remoting.RPCHook");
-        requestProcessorType = type("remoting.netty.NettyRequestProcessor");
+        Class<?> client = classes.type("remoting.netty.NettyRemotingClient");
+        Class<?> command = classes.type("remoting.protocol.RemotingCommand");
+        rpcHookType = classes.type("remoting.RPCHook");
+        requestProcessorType = classes.type("remoting.netty.NettyRequestProcessor");
         Optional<Field> hookList = findField(client.getSuperclass(), "rpcHooks");
         rpcHooks = hookList.isPresent() ? hookList.get() : field(client, "rpcHook");
         namesrvAddrList = field(client, "namesrvAddrList");
@@ -138,16 +147,24 @@ final class ClientMembers {
         doBeforeRequest = method(rpcHookType, "doBeforeRequest", String.class, command);
 
         Class<?> channel = getAndCreateChannel.getReturnType();
-        getChannel = method(type("remoting.netty.NettyRemotingClient$ChannelWrapper"), "getChannel");
-        channelOfContext = Class.forName("io.netty.channel.ChannelHandlerContext", false, loader)
+        getChannel = method(classes.type("remoting.netty.NettyRemotingClient$ChannelWrapper"), "getChannel");
+        // Netty may have been relocated, so its types come from the client's own signatures.
+        channelOfContext = methodNamed(requestProcessorType, "processRequest")
+                .getParameterTypes()[0]
                 .getMethod("channel");
         isActive = channel.getMethod("isActive");
         writeAndFlush = channel.getMethod("writeAndFlush", Object.class);
         close = channel.getMethod("close");
 
-        createRequestCommand = method(command, "createRequestCommand", int.class, type("remoting.CommandCustomHeader"));
+        createRequestCommand =
+                method(command, "createRequestCommand", int.class, classes.type("remoting.CommandCustomHeader"));
         createResponseCommand = method(command, "createResponseCommand", int.class, String.class);
         markOnewayRPC = method(command, "markOnewayRPC");
+        setSerializeTypeCurrentRPC = methodNamed(command, "setSerializeTypeCurrentRPC");
+        binaryHeader = setSerializeTypeCurrentRPC
+                .getParameterTypes()[0]
+                .getField("ROCKETMQ")
+                .get(null);
         addExtField = method(command, "addExtField", String.class, String.class);
         getExtFields = method(command, "getExtFields");
         getOpaque = method(command, "getOpaque");
@@ -157,9 +174,9 @@ final class ClientMembers {
         getBody = method(command, "getBody");
         setBody = method(command, "setBody", byte[].class);
 
-        Class<?> routeHeader = protocolType("header.namesrv.GetRouteInfoRequestHeader");
-        Class<?> kvHeader = protocolType("header.namesrv.GetKVConfigRequestHeader");
-        Class<?> future = type("remoting.netty.ResponseFuture");
+        Class<?> routeHeader = classes.protocolType("header.namesrv.GetRouteInfoRequestHeader");
+        Class<?> kvHeader = classes.protocolType("header.namesrv.GetKVConfigRequestHeader");
+        Class<?> future = classes.type("remoting.netty.ResponseFuture");
         newRouteHeader = routeHeader.getConstructor();
         setTopic = method(routeHeader, "setTopic", String.class);
         newKvHeader = kvHeader.getConstructor();
@@ -169,26 +186,15 @@ final class ClientMembers {
                 channel,
                 int.class,
                 long.class,
-                type("remoting.InvokeCallback"),
-                type("remoting.common.SemaphoreReleaseOnlyOnce"));
+                classes.type("remoting.InvokeCallback"),
+                classes.type("remoting.common.SemaphoreReleaseOnlyOnce"));
         waitResponse = method(future, "waitResponse", long.class);
+
+        sends = new SendMembers(classes);
     }
 
     /** Each kind of consumer declares this field itself. */
     Optional<Field> offsetStore(Object consumer) {
         return findField(consumer.getClass(), "offsetStore");
-    }
-
-    private Class<?> type(String name) throws ClassNotFoundException {
-        return Class.forName("org.apache.rocketmq." + name, false, loader);
-    }
-
-    /** These classes moved from {@code common} to {@code remoting} in 5.1.0. */
-    private Class<?> protocolType(String name) throws ClassNotFoundException {
-        try {
-            return type("remoting.protocol." + name);
-        } catch (ClassNotFoundException notMovedYet) {
-            return type("common.protocol." + name);
-        }
     }
 }

@@ -17,8 +17,8 @@ final class ClientVersion {
         patch = Integer.parseInt(name.group(3));
     }
 
-    static ClientVersion of(ClassLoader loader) throws ReflectiveOperationException, UnsupportedClientException {
-        Class<?> versions = Class.forName("org.apache.rocketmq.common.MQVersion", true, loader);
+    static ClientVersion of(ClientClasses classes) throws ReflectiveOperationException, UnsupportedClientException {
+        Class<?> versions = classes.type("common.MQVersion");
         Object current = versions.getField("CURRENT_VERSION").get(null);
         return supported(
                 (String) versions.getMethod("getVersionDesc", int.class).invoke(null, current));
@@ -31,7 +31,7 @@ final class ClientVersion {
             throw unsupported(name);
         }
         ClientVersion version = new ClientVersion(parts);
-        if (version.isBefore(4, 3) || !version.isBefore(5, 6)) {
+        if (version.isBefore(4, 3) || !version.isBefore(6, 0)) {
             throw unsupported(version.toString());
         }
         return version;
@@ -39,7 +39,12 @@ final class ClientVersion {
 
     private static UnsupportedClientException unsupported(String version) {
         return new UnsupportedClientException(
-                "RocketMQ client " + version + " is not supported; use a client from 4.3 to 5.5");
+                "RocketMQ client " + version + " is not supported; use a client from 4.3 to 5.x");
+    }
+
+    /** Returns false for a 5.x release that is later than those that the agent was tested with. */
+    boolean isTested() {
+        return isBefore(5, 6);
     }
 
     boolean isBefore(int otherMajor, int otherMinor) {

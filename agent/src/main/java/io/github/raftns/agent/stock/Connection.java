@@ -2,12 +2,14 @@ package io.github.raftns.agent.stock;
 
 import static io.github.raftns.agent.stock.Reflection.call;
 
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;
 
 /**
- * Sends the agent's requests on one of the application's connections to a NameServer, so they have its TLS and its key.
+ * Sends the agent's requests on one of the application's connections, so they have its TLS and its key.
  * A request waits up to {@link #TIMEOUT}, and returns nothing if there is no reply by then.
  *
  * <p>It writes to the channel itself. {@code invokeSync} would close the connection at the first timeout, and {@code
@@ -18,11 +20,12 @@ public final class Connection {
     private static final Duration TIMEOUT = Duration.ofSeconds(3);
 
     /**
-     * After so many unanswered requests in a row the connection is closed, since a new one may get past a lost NAT entry,
+     * After so many unanswered requests in a row the connection to a NameServer is closed, since a new one may get past a lost NAT entry,
      * or reach another server behind a load balancer. Closing sooner would fail lookups that are only slow.
      */
     private static final int UNANSWERED_MAX = 2;
 
+    private static final int CHECK_CLIENT_CONFIG = 46;
     private static final int GET_KV_CONFIG = 101;
     private static final int GET_ROUTEINFO_BY_TOPIC = 105;
 
@@ -51,11 +54,34 @@ public final class Connection {
         return channel == otherChannel;
     }
 
-    public Optional<Reply> getKv(String namespace, String key) {
+    /** @param marks further ext-fields for a node */
+    public Optional<Reply> getKv(String namespace, String key, Map<String, String> marks) {
+        return exchange(kvCommand(namespace, key, marks));
+    }
+
+    /** Sends what {@link #getKv} sends, and asks for no reply. */
+    public void sendMarks(String namespace, String key, Map<String, String> marks) {
+        sendOneway(kvCommand(namespace, key, marks));
+    }
+
+    private Object kvCommand(String namespace, String key, Map<String, String> marks) {
         Object header = Reflection.create(members.newKvHeader);
         call(members.setNamespace, header, namespace);
         call(members.setKey, header, key);
-        return exchange(command(GET_KV_CONFIG, header, null));
+        Object request = command(GET_KV_CONFIG, header, null);
+        marks.forEach((name, value) -> call(members.addExtField, request, name, value));
+        return request;
+    }
+
+    /**
+     * Returns whether a broker answers a request that touches no store. It never closes the connection, because keyed
+     * sends and consumers use it too.
+     */
+    public boolean probeBroker() {
+        Object request = call(members.createRequestCommand, null, CHECK_CLIENT_CONFIG, null);
+        call(members.setBody, request, (Object) "{}".getBytes(StandardCharsets.UTF_8));
+        client.sign(address, request);
+        return awaitResponse(request) != null;
     }
 
     public Optional<Reply> lookUp(String topic) {
@@ -69,7 +95,10 @@ public final class Connection {
     }
 
     public void sendOneway(int code, byte[] body) {
-        Object request = command(code, null, body);
+        sendOneway(command(code, null, body));
+    }
+
+    private void sendOneway(Object request) {
         call(members.markOnewayRPC, request);
         call(members.writeAndFlush, channel, request);
     }
@@ -77,21 +106,26 @@ public final class Connection {
     private Object command(int code, Object header, byte[] body) {
         Object request = call(members.createRequestCommand, null, code, header);
         call(members.setBody, request, (Object) body);
-        client.prepare(address, request);
+        client.sign(address, request);
+        client.mark(request);
         return request;
     }
 
-    private Optional<Reply> exchange(Object request) {
+    /** Returns null after the timeout. */
+    private Object awaitResponse(Object request) {
         Integer opaque = call(members.getOpaque, request);
         Object future = Reflection.create(members.newResponseFuture, channel, opaque, TIMEOUT.toMillis(), null, null);
-        Object response;
         client.pendingResponses().put(opaque, future);
         try {
             call(members.writeAndFlush, channel, request);
-            response = call(members.waitResponse, future, TIMEOUT.toMillis());
+            return call(members.waitResponse, future, TIMEOUT.toMillis());
         } finally {
             client.pendingResponses().remove(opaque);
         }
+    }
+
+    private Optional<Reply> exchange(Object request) {
+        Object response = awaitResponse(request);
         if (response == null) {
             if (unanswered.incrementAndGet() >= UNANSWERED_MAX) {
                 call(members.close, channel);

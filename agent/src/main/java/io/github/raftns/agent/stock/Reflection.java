@@ -11,7 +11,7 @@ import java.util.Optional;
 
 /** Finds and uses members of any visibility. What a called method throws becomes an unchecked exception. */
 @SuppressWarnings({"unchecked", "TypeParameterUnusedInFormals"}) // only the caller knows the type of a member
-final class Reflection {
+public final class Reflection {
     private Reflection() {}
 
     static Field field(Class<?> type, String name) throws NoSuchFieldException {
@@ -26,10 +26,18 @@ final class Reflection {
         return found;
     }
 
-    static Method method(Class<?> type, String name, Class<?>... parameters) throws NoSuchMethodException {
+    public static Method method(Class<?> type, String name, Class<?>... parameters) throws NoSuchMethodException {
         Method method = type.getDeclaredMethod(name, parameters);
         method.setAccessible(true);
         return method;
+    }
+
+    /** Finds a method that is not overloaded, whatever its parameters are. */
+    static Method methodNamed(Class<?> type, String name) throws NoSuchMethodException {
+        return Arrays.stream(type.getMethods())
+                .filter(method -> method.getName().equals(name))
+                .findAny()
+                .orElseThrow(() -> new NoSuchMethodException(type.getSimpleName() + "." + name));
     }
 
     static <T> T get(Field field, Object target) {
@@ -43,7 +51,7 @@ final class Reflection {
         });
     }
 
-    static <T> T call(Method method, Object target, Object... arguments) {
+    public static <T> T call(Method method, Object target, Object... arguments) {
         return (T) unchecked(() -> method.invoke(target, arguments));
     }
 
@@ -51,20 +59,14 @@ final class Reflection {
         return unchecked(() -> constructor.newInstance(arguments));
     }
 
-    /** Implements one of RocketMQ's interfaces. The result equals only itself. */
-    static Object implement(Class<?> type, InvocationHandler methods) {
-        return Proxy.newProxyInstance(type.getClassLoader(), new Class<?>[] {type}, (proxy, method, arguments) -> {
-            switch (method.getName()) {
-                case "equals":
-                    return proxy == arguments[0];
-                case "hashCode":
-                    return System.identityHashCode(proxy);
-                case "toString":
-                    return "raftns-agent " + type.getSimpleName();
-                default:
-                    return methods.invoke(proxy, method, arguments);
-            }
-        });
+    /** Implements an interface of the application's libraries. The result equals only itself. */
+    public static Object implement(Class<?> type, InvocationHandler methods) {
+        return Proxy.newProxyInstance(type.getClassLoader(), new Class<?>[] {type}, new Implementation(type, methods));
+    }
+
+    /** Returns whether {@link #implement} has made the object. */
+    static boolean isImplementedHere(Object object) {
+        return Proxy.isProxyClass(object.getClass()) && Proxy.getInvocationHandler(object) instanceof Implementation;
     }
 
     /** Passes an application's call on, and throws exactly what the target throws. */
@@ -84,6 +86,30 @@ final class Reflection {
             throw cause instanceof RuntimeException ? (RuntimeException) cause : new IllegalStateException(cause);
         } catch (ReflectiveOperationException inaccessible) {
             throw new IllegalStateException(inaccessible);
+        }
+    }
+
+    private static final class Implementation implements InvocationHandler {
+        private final Class<?> type;
+        private final InvocationHandler methods;
+
+        Implementation(Class<?> type, InvocationHandler methods) {
+            this.type = type;
+            this.methods = methods;
+        }
+
+        @Override
+        public Object invoke(Object proxy, Method method, Object[] arguments) throws Throwable {
+            switch (method.getName()) {
+                case "equals":
+                    return proxy == arguments[0];
+                case "hashCode":
+                    return System.identityHashCode(proxy);
+                case "toString":
+                    return "raftns-agent " + type.getSimpleName();
+                default:
+                    return methods.invoke(proxy, method, arguments);
+            }
         }
     }
 

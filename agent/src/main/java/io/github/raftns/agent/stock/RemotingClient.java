@@ -15,6 +15,7 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.concurrent.locks.Lock;
 import java.util.function.BiConsumer;
+import java.util.function.Consumer;
 
 /** Wraps the {@code NettyRemotingClient} of an instance: its choice of NameServer, its connections and its hooks. */
 public final class RemotingClient {
@@ -58,17 +59,36 @@ public final class RemotingClient {
     /** Returns the open connection to a server. It is the same object for as long as the socket is the same. */
     public Optional<Connection> connection(String address) {
         connections.values().removeIf(connection -> !connection.isOpen());
-        Map<String, ?> wrappers = get(members.channelTables, client);
-        Object wrapper = wrappers.get(address);
-        if (wrapper == null) {
+        Object channel = channel(address).orElse(null);
+        if (channel == null) {
             return Optional.empty();
         }
-        Object channel = call(members.getChannel, wrapper);
         Connection connection = connections.compute(
                 address,
                 (key, known) ->
                         known != null && known.uses(channel) ? known : new Connection(members, this, address, channel));
         return Optional.of(connection).filter(Connection::isOpen);
+    }
+
+    public boolean isConnected(String address) {
+        return channel(address)
+                .map(channel -> Reflection.<Boolean>call(members.isActive, channel))
+                .orElse(false);
+    }
+
+    /** Returns the address that the client has dialled for this channel. */
+    Optional<String> addressOf(Object channel) {
+        return channelWrappers().keySet().stream()
+                .filter(address -> channel(address).orElse(null) == channel)
+                .findAny();
+    }
+
+    private Optional<Object> channel(String address) {
+        return Optional.ofNullable(channelWrappers().get(address)).map(wrapper -> call(members.getChannel, wrapper));
+    }
+
+    private Map<String, ?> channelWrappers() {
+        return get(members.channelTables, client);
     }
 
     /** Returns the open connection to a server, or waits for a new one until the client's connect timeout. */
@@ -102,16 +122,26 @@ public final class RemotingClient {
         call(members.registerProcessor, client, code, processor, executor);
     }
 
-    /** Adds a hook behind those of the application. It gets the request, and the response or null. */
+    /** The listener gets each request, also those that the client receives. */
+    void beforeEachRequest(Consumer<Object> listener) {
+        addHook("doBeforeRequest", arguments -> listener.accept(arguments[1]));
+    }
+
+    /** The listener gets the request, and the response or null. */
     void afterEachResponse(BiConsumer<Object, Object> listener) {
+        addHook("doAfterResponse", arguments -> listener.accept(arguments[1], arguments[2]));
+    }
+
+    /** Adds a hook behind those of the application. */
+    private void addHook(String methodName, Consumer<Object[]> listener) {
         Object present = get(members.rpcHooks, client);
         boolean isList = present instanceof List;
         Object hook = Reflection.implement(members.rpcHookType, (proxy, method, arguments) -> {
             if (!isList && present != null) {
                 Reflection.forward(method, present, arguments);
             }
-            if (method.getName().equals("doAfterResponse")) {
-                listener.accept(arguments[1], arguments[2]);
+            if (method.getName().equals(methodName)) {
+                listener.accept(arguments);
             }
             return null;
         });
@@ -121,16 +151,29 @@ public final class RemotingClient {
         Reflection.set(members.rpcHooks, client, isList ? longer : hook);
     }
 
-    /** Lets the application's hooks sign a request, and then adds the marks, which nodes leave out of a signature. */
-    void prepare(String address, Object request) {
+    /** Lets the application's hooks sign a request. */
+    void sign(String address, Object request) {
         for (Object hook : hooks()) {
             call(members.doBeforeRequest, hook, address, request);
         }
+    }
+
+    /** Adds the marks to a request that has been signed, since nodes leave them out of a signature. */
+    void mark(Object request) {
         marks.forEach((name, value) -> call(members.addExtField, request, name, value));
     }
 
-    Map<Integer, Object> pendingResponses() {
+    ConcurrentMap<Integer, Object> pendingResponses() {
         return get(members.responseTable, client);
+    }
+
+    void replacePendingResponses(ConcurrentMap<Integer, Object> table) {
+        Reflection.set(members.responseTable, client, table);
+    }
+
+    /** Ends a request as one that could not be written. */
+    void failRequest(int opaque) {
+        call(members.sends.requestFail, client, opaque);
     }
 
     private List<?> hooks() {

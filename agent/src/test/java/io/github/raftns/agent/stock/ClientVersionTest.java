@@ -15,8 +15,14 @@ final class ClientVersionTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"V3_5_8", "V4_2_0", "V5_6_0", "V6_0_0", "HIGHER_VERSION"})
+    @CsvSource({"V5_5_9, true", "V5_6_0, false"})
+    void aLaterReleaseOfFiveIsAcceptedAsUntested(String name, boolean tested) throws UnsupportedClientException {
+        assertThat(ClientVersion.supported(name).isTested()).isEqualTo(tested);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"V3_5_8", "V4_2_0", "V6_0_0", "HIGHER_VERSION"})
     void othersAreRefused(String name) {
-        assertThatThrownBy(() -> ClientVersion.supported(name)).hasMessageContaining("from 4.3 to 5.5");
+        assertThatThrownBy(() -> ClientVersion.supported(name)).hasMessageContaining("from 4.3 to 5.x");
     }
 }

@@ -25,6 +25,8 @@ record Observation(long eventMillis, Duration limit) {
     /** A send that times out is known only this long after its start. */
     private static final Duration SEND_TIMEOUT = Duration.ofSeconds(3);
 
+    private static final Duration SLOW = Duration.ofSeconds(1);
+
     /** An application has recovered when it has gone on sending for this long without an affected send. */
     private static final Duration CONFIRMATION = SEND_TIMEOUT.plusSeconds(5);
 
@@ -57,6 +59,29 @@ record Observation(long eventMillis, Duration limit) {
                 .min());
     }
 
+    /** Returns the seconds from the end of a fault until a later send was stored at that broker. */
+    Value untilUsedAgain(List<Send> sends, String broker, long recoveredMillis) {
+        return new Observation(recoveredMillis, Duration.ofSeconds(Math.round((limitMillis() - recoveredMillis) / 1e3)))
+                .until(sends.stream()
+                        .filter(send -> send.broker().equals(broker) && send.startMillis() >= recoveredMillis)
+                        .mapToLong(Send::endMillis)
+                        .min());
+    }
+
+    /**
+     * Returns the longest time, in seconds, from the end of a send to this broker until its first read. A message that
+     * has not been read counts until the last send.
+     */
+    Value longestDelay(List<Send> sends, List<Receipt> receipts, String broker) {
+        Map<String, Long> readAt = receipts.stream().collect(Collectors.toMap(Receipt::id, Receipt::millis, Math::min));
+        long known = sends.stream().mapToLong(Send::endMillis).max().orElse(eventMillis);
+        return Value.of(sends.stream()
+                        .filter(send -> send.broker().equals(broker) && send.startMillis() >= eventMillis)
+                        .mapToLong(send -> readAt.getOrDefault(send.id(), known) - send.endMillis())
+                        .reduce(0, Math::max)
+                / 1e3);
+    }
+
     /**
      * Sums up one side.
      *
@@ -74,10 +99,16 @@ record Observation(long eventMillis, Duration limit) {
         if (sends.isEmpty()) {
             return figures;
         }
-        long failed = sends.stream()
-                .filter(send -> send.failed() && send.endMillis() >= eventMillis && send.startMillis() < limitMillis())
+        List<Send> affected = sends.stream()
+                .filter(send -> send.endMillis() >= eventMillis && send.startMillis() < limitMillis())
+                .toList();
+        long failed = affected.stream().filter(Send::failed).count();
+        long slow = affected.stream()
+                .filter(send -> !send.failed() && send.endMillis() - send.startMillis() > SLOW.toMillis())
                 .count();
-        return figures.with(Figure.FAILED_SENDS, (double) failed).with(timeline(sends));
+        return figures.with(Figure.FAILED_SENDS, (double) failed)
+                .with(Figure.SLOW_SENDS, (double) slow)
+                .with(timeline(sends));
     }
 
     /** Leaves out the last seconds, of which only the successful sends are known yet. */

@@ -2,17 +2,19 @@ package io.github.raftns.bench.outage;
 
 import io.github.raftns.bench.cluster.Launcher;
 import io.github.raftns.bench.cluster.Server;
+import io.github.raftns.bench.scenario.ApplicationKind;
 import io.github.raftns.bench.scenario.Figures;
 import io.github.raftns.bench.scenario.Resources;
 import io.github.raftns.bench.scenario.Rounds;
 import io.github.raftns.bench.scenario.Scenario;
 import io.github.raftns.bench.scenario.Setup;
+import io.github.raftns.bench.scenario.Side;
 import io.github.raftns.bench.scenario.Timeline;
 import io.github.raftns.lab.process.DueTime;
+import io.github.raftns.lab.rocketmq.StockApplication;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
-import java.util.EnumMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
@@ -20,20 +22,24 @@ import java.util.Map;
 import java.util.stream.Stream;
 
 /**
- * Measures one event with stock NameServers, with raftns, and with raftns and the agent. Applications with and without
- * the agent share one cluster, and so one fault and one fence.
+ * Measures one event on each {@link Side}. The sides with the same kind of NameServer share one set of servers and
+ * brokers, and so one fault and one fence.
  *
  * @param earlyFence whether the nodes fence a silent broker after 5 s; stock has no such setting and is then left out
  */
 public record Outage(Event event, boolean earlyFence) implements Scenario {
-    /** The release of the applications' client. It never leaves a NameServer that hangs. */
-    public static final String CLIENT = "4.7.1";
+    /** This release of the client never leaves a NameServer that hangs. */
+    public static final String OLD_CLIENT = "4.7.1";
 
+    private static final String NEW_CLIENT = "5.5.1";
     private static final String HEAP = "512m";
     private static final Map<String, String> EARLY_FENCE = Map.of("raft.fenceAfter", "5s", "raft.probeAfter", "1s");
 
     /** This covers the early fence and the next poll. The usual limit must also cover stock's expiry of 120 s. */
     private static final Duration EARLY_FENCE_LIMIT = Duration.ofSeconds(60);
+
+    /** This leaves 30 s for a broker to be used again after its fault has passed. */
+    private static final Duration PASSING_LIMIT = Event.PASSES_AFTER.plusSeconds(30);
 
     /** A producer polls its routes at this interval. */
     private static final Duration PRODUCER_CYCLE = Duration.ofSeconds(30);
@@ -41,7 +47,7 @@ public record Outage(Event event, boolean earlyFence) implements Scenario {
     /** A consumer also rebalances every 20 s, and three starts within this time spread both of its timers. */
     private static final Duration CONSUMER_CYCLE = Duration.ofSeconds(40);
 
-    private static final Duration CHECK_INTERVAL = Duration.ofMillis(500);
+    private static final Duration CHECK_INTERVAL = Duration.ofMillis(100);
 
     @Override
     public String name() {
@@ -51,11 +57,6 @@ public record Outage(Event event, boolean earlyFence) implements Scenario {
     @Override
     public String title() {
         return event.title() + (earlyFence ? ", fenceAfter=5s" : "");
-    }
-
-    /** The other outages are over in seconds, which the JVMs of a second one would distort on a small machine. */
-    public boolean waitsForMinutes() {
-        return event == Event.BROKER_HANGS || event == Event.HOST_HANGS;
     }
 
     @Override
@@ -81,15 +82,22 @@ public record Outage(Event event, boolean earlyFence) implements Scenario {
                 deployment.awaitBrokers();
             }
             setup.progress().println("  starting the applications");
-            boolean consumers = outages.stream().anyMatch(outage -> outage.event.hasConsumers());
-            startApplications(all, setup.pace().applications(), consumers ? CONSUMER_CYCLE : PRODUCER_CYCLE);
+            Event event = outages.get(0).event;
+            if (event.isFault()) {
+                startOneOfEachKind(all);
+            } else {
+                startOverCycle(all, setup.pace().applications(), event.isAddition() ? CONSUMER_CYCLE : PRODUCER_CYCLE);
+            }
+            for (Deployment deployment : all) {
+                deployment.awaitApplications();
+            }
             DueTime.after(Timeline.LEAD_IN);
 
             setup.progress().println("  waiting for them to recover");
             for (Deployment deployment : all) {
                 deployment.applyEvent();
             }
-            while (!all.stream().allMatch(Deployment::isFinished)) {
+            while (!advance(all)) {
                 DueTime.after(CHECK_INTERVAL);
             }
             Map<String, Rounds> results = new LinkedHashMap<>();
@@ -98,50 +106,93 @@ public record Outage(Event event, boolean earlyFence) implements Scenario {
         }
     }
 
+    private static boolean advance(List<Deployment> deployments) throws InterruptedException {
+        boolean finished = true;
+        for (Deployment deployment : deployments) {
+            finished &= deployment.advance();
+        }
+        return finished;
+    }
+
     private List<Deployment> deploy(Setup setup, Resources resources) throws InterruptedException {
-        Duration usual = setup.pace().outage();
-        Duration limit = earlyFence ? Collections.min(List.of(usual, EARLY_FENCE_LIMIT)) : usual;
         Launcher launcher = setup.launcher();
         List<Deployment> deployments = new ArrayList<>();
-        if (setup.withStock() && !earlyFence) {
-            Server stock = resources.add(launcher.stock(name(), HEAP), Server::close);
-            deployments.add(new Deployment(stock, launcher.stockVersion(), List.of(Side.STOCK), event, limit));
+        for (boolean stock : setup.withStock() && !earlyFence ? List.of(true, false) : List.of(false)) {
+            Server servers = stock
+                    ? launcher.stock(name(), HEAP)
+                    : launcher.raftns(name(), HEAP, earlyFence ? EARLY_FENCE : Map.of());
+            resources.add(servers, Server::close);
+            List<ApplicationKind> kinds = kinds().filter(kind -> kind.side().hasStockServers() == stock)
+                    .toList();
+            deployments.add(resources.add(
+                    new Deployment(
+                            servers,
+                            launcher.stockVersion(),
+                            kinds,
+                            event,
+                            limit(setup.pace().outage())),
+                    Deployment::close));
         }
-        Server ours = resources.add(launcher.raftns(name(), HEAP, earlyFence ? EARLY_FENCE : Map.of()), Server::close);
-        deployments.add(new Deployment(ours, launcher.stockVersion(), List.of(Side.RAFTNS, Side.AGENT), event, limit));
-        deployments.forEach(deployment -> resources.add(deployment, Deployment::close));
         return deployments;
+    }
+
+    /** The client's remedies and resends make no difference to a change of routes or to the time of the fence. */
+    private Stream<ApplicationKind> kinds() {
+        if (!event.isFault() || earlyFence) {
+            return Stream.of(Side.STOCK, Side.RAFTNS, Side.RAFTNS_AND_AGENT)
+                    .map(side -> new ApplicationKind(side, OLD_CLIENT));
+        }
+        return Stream.of(OLD_CLIENT, NEW_CLIENT)
+                .flatMap(client -> Stream.of(Side.values()).map(side -> new ApplicationKind(side, client)));
+    }
+
+    private Duration limit(Duration usual) {
+        if (event.passes()) {
+            return PASSING_LIMIT;
+        }
+        return earlyFence ? Collections.min(List.of(usual, EARLY_FENCE_LIMIT)) : usual;
+    }
+
+    /** Starts one in each deployment at a time, since a dozen starting JVMs would make lookups time out. */
+    private static void startOneOfEachKind(List<Deployment> deployments) throws InterruptedException {
+        for (int i = 0; i < deployments.get(0).kinds().size(); i++) {
+            List<StockApplication> starting = new ArrayList<>();
+            for (Deployment deployment : deployments) {
+                starting.add(deployment.addApplication(deployment.kinds().get(i)));
+            }
+            for (StockApplication application : starting) {
+                application.awaitReady();
+            }
+        }
     }
 
     /**
      * Spreads the starts evenly over the cycle of the client's timers. Whenever the event comes, each side then has
      * applications early and late in that cycle.
      */
-    private static void startApplications(List<Deployment> deployments, int perSide, Duration cycle)
+    private static void startOverCycle(List<Deployment> deployments, int perSide, Duration cycle)
             throws InterruptedException {
-        for (Deployment deployment : deployments) {
-            deployment.addApplicationToEachSide();
-        }
+        addToEachKind(deployments);
         long begun = System.nanoTime(); // only now, because the first start fetches the client and compiles
         for (int i = 1; i < perSide; i++) {
             DueTime.await(begun + i * cycle.toNanos() / perSide);
-            for (Deployment deployment : deployments) {
-                deployment.addApplicationToEachSide();
-            }
+            addToEachKind(deployments);
         }
+    }
+
+    private static void addToEachKind(List<Deployment> deployments) throws InterruptedException {
         for (Deployment deployment : deployments) {
-            deployment.awaitApplications();
+            for (ApplicationKind kind : deployment.kinds()) {
+                deployment.addApplication(kind);
+            }
         }
     }
 
     private Rounds rounds(List<Deployment> deployments, Setup setup) {
-        Map<Side, Figures> sides = new EnumMap<>(Side.class);
-        deployments.forEach(deployment -> sides.putAll(deployment.figures()));
-        sides.forEach((side, figures) ->
-                setup.progress().println("  " + name() + ", " + side.name().toLowerCase(Locale.ROOT) + ": " + figures));
-        return new Rounds(
-                Stream.ofNullable(sides.get(Side.STOCK)).toList(),
-                List.of(sides.get(Side.RAFTNS)),
-                List.of(sides.get(Side.AGENT)));
+        Map<ApplicationKind, Figures> kinds = new LinkedHashMap<>();
+        deployments.forEach(deployment -> kinds.putAll(deployment.figures()));
+        kinds.forEach((kind, figures) -> setup.progress()
+                .println("  " + name() + ", " + kind.side().title() + ", " + kind.client() + ": " + figures));
+        return new Rounds(List.of(), List.of(), kinds);
     }
 }

@@ -3,6 +3,7 @@ package io.github.raftns.bench.report;
 import com.fasterxml.jackson.core.JsonEncoding;
 import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonGenerator;
+import io.github.raftns.bench.scenario.ApplicationKind;
 import io.github.raftns.bench.scenario.Figure;
 import io.github.raftns.bench.scenario.Figures;
 import io.github.raftns.bench.scenario.Rounds;
@@ -32,10 +33,17 @@ public final class JsonResult {
             json.writeObjectFieldStart("benchmarks");
             for (Map.Entry<String, Rounds> result : results.entrySet()) {
                 json.writeObjectFieldStart(result.getKey());
-                writeRounds(json, "stock", result.getValue().stock());
-                writeRounds(json, "raftns", result.getValue().ours());
-                if (!result.getValue().agent().isEmpty()) {
-                    writeRounds(json, "agent", result.getValue().agent());
+                Rounds rounds = result.getValue();
+                if (rounds.applications().isEmpty()) {
+                    writeRounds(json, "stock", rounds.stock());
+                    writeRounds(json, "raftns", rounds.ours());
+                }
+                for (Map.Entry<ApplicationKind, Figures> kind :
+                        rounds.applications().entrySet()) {
+                    writeRounds(
+                            json,
+                            kind.getKey().side().title() + ", " + kind.getKey().client(),
+                            List.of(kind.getValue()));
                 }
                 json.writeEndObject();
             }

@@ -1,63 +1,100 @@
 package io.github.raftns.bench.report;
 
+import io.github.raftns.bench.scenario.ApplicationKind;
 import io.github.raftns.bench.scenario.Figure;
 import io.github.raftns.bench.scenario.Figures;
 import io.github.raftns.bench.scenario.Rounds;
+import io.github.raftns.bench.scenario.Side;
 import io.github.raftns.bench.scenario.Timeline;
 import io.github.raftns.bench.scenario.Value;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 
-/** Draws the failed sends of one outage over time, with one plot for each side. */
+/** Draws the failed sends of one outage over time, with a row of plots for each side and a column for each client. */
 public final class OutageChart {
-    private static final int LEFT = 236;
-    private static final int RIGHT = Svg.WIDTH - 58;
-    private static final int TOP = 58;
-    private static final int PLOT_PITCH = 54;
-    private static final int PLOT_HEIGHT = 44;
+    private static final int LEFT = 200;
+    private static final int GAP = 24;
+    private static final int TOP = 76;
+    private static final int PLOT_PITCH = 48;
+    private static final int PLOT_HEIGHT = 40;
     private static final int AXIS_HEIGHT = 32;
+    private static final int NOTE_PITCH = 18;
 
-    private final Map<String, Figures> sides = new LinkedHashMap<>();
+    private static final Map<Side, String> MEANINGS = Map.of(
+            Side.STOCK, "default settings",
+            Side.STOCK_AT_ITS_BEST, "the client's remedies on",
+            Side.STOCK_AND_AGENT, "the agent's gain",
+            Side.RAFTNS, "the cluster's gain",
+            Side.RAFTNS_AND_AGENT, "both",
+            Side.RESENDING, "may store a message twice");
+
+    private final Map<ApplicationKind, Figures> results;
+    private final List<Side> sides;
+    private final List<String> clients;
     private final Svg svg = new Svg();
     private final long lastSecond;
+    private final int plotWidth;
 
     private OutageChart(Rounds rounds) {
-        rounds.stock().stream().findFirst().ifPresent(stock -> sides.put("stock NameServers", stock));
-        sides.put("raftns", rounds.ours().get(0));
-        sides.put("raftns with the agent", rounds.agent().get(0));
-        lastSecond = Timeline.secondOf(sides.values().stream()
+        results = rounds.applications();
+        sides = results.keySet().stream()
+                .map(ApplicationKind::side)
+                .distinct()
+                .sorted()
+                .toList();
+        clients = results.keySet().stream()
+                .map(ApplicationKind::client)
+                .distinct()
+                .sorted()
+                .toList();
+        lastSecond = Timeline.secondOf(results.values().stream()
                 .mapToInt(figures -> figures.timeline().failedPercent().size())
                 .reduce(1, Math::max));
+        plotWidth = (Svg.WIDTH - Svg.MARGIN - LEFT + GAP) / clients.size() - GAP;
     }
 
-    /**
-     * Returns the picture of the first round.
-     *
-     * @param event completes the words "Failed sends after"
-     * @param client the release of the applications' client
-     */
-    public static String svg(String event, String client, Rounds rounds) {
-        return new OutageChart(rounds).draw("Failed sends after " + event, client);
+    /** @param event completes the words "Failed sends after" */
+    public static String svg(String event, Rounds rounds) {
+        return new OutageChart(rounds).draw("Failed sends after " + event);
     }
 
-    private String draw(String title, String client) {
+    private String draw(String title) {
         int bottom = TOP + sides.size() * PLOT_PITCH;
+        Optional<String> clusterGain = clusterGain();
         svg.begin(
-                bottom + AXIS_HEIGHT,
+                bottom + AXIS_HEIGHT + (clusterGain.isPresent() ? 2 : 1) * NOTE_PITCH + 8,
                 title,
-                "Unchanged applications with RocketMQ client " + client + ", on two brokers");
-        legend("failed", RIGHT - 150, "failed");
-        legend("sent", RIGHT - 80, "succeeded");
-        int baseline = TOP;
-        for (Map.Entry<String, Figures> side : sides.entrySet()) {
-            baseline += PLOT_PITCH;
-            label(side.getKey(), side.getValue(), baseline);
-            plot(side.getValue().timeline().failedPercent(), baseline);
+                "Unchanged applications that start ten sends a second, to a topic on two brokers");
+        legend("failed", Svg.WIDTH - 180, "failed");
+        legend("sent", Svg.WIDTH - 110, "succeeded");
+        for (Side side : sides) {
+            svg.text("side", Svg.MARGIN, baseline(side) - 24, side.title());
+            svg.text("note", Svg.MARGIN, baseline(side) - 8, MEANINGS.get(side));
         }
-        axis(bottom);
+        results.forEach((kind, figures) -> plot(figures, left(kind.client()), baseline(kind.side())));
+        for (String client : clients) {
+            svg.text("side", left(client), TOP - 2, "client " + client);
+            axis(left(client), bottom);
+        }
+        int note = bottom + AXIS_HEIGHT + 12;
+        svg.text("note", Svg.MARGIN, note, "The agent moves sends away from the broker, with any NameServer.");
+        clusterGain.ifPresent(words -> svg.text("note", Svg.MARGIN, note + NOTE_PITCH, words));
         return svg.end();
+    }
+
+    private Optional<String> clusterGain() {
+        return fenceTime(Side.STOCK)
+                .flatMap(stock -> fenceTime(Side.RAFTNS)
+                        .map(ours -> "The cluster takes it out of the routes after " + OutageRow.seconds(ours)
+                                + " s, and stock after " + OutageRow.seconds(stock)
+                                + " s. Keyed sends and other languages depend on that."));
+    }
+
+    private Optional<Value> fenceTime(Side side) {
+        return Optional.ofNullable(results.get(new ApplicationKind(side, clients.get(0))))
+                .map(figures -> figures.values().get(Figure.FENCE_TIME));
     }
 
     private void legend(String style, int x, String words) {
@@ -65,46 +102,51 @@ public final class OutageChart {
         svg.text("note", x + 16, 48, words);
     }
 
-    private void label(String side, Figures figures, int baseline) {
-        svg.text("side", Svg.MARGIN, baseline - 26, side);
-        Value end = figures.values().get(Figure.SLOWEST_RECOVERY);
-        if (end.cutShort()) {
-            svg.text("failed", Svg.MARGIN, baseline - 8, OutageRow.noEnd(end));
-        } else if (figures.values().get(Figure.FAILED_SENDS).amount() == 0) {
-            svg.text("recovered", Svg.MARGIN, baseline - 8, "no failed send");
-        } else {
-            svg.text("recovered", Svg.MARGIN, baseline - 8, "last failed send after " + OutageRow.seconds(end) + " s");
-        }
-    }
-
-    private void plot(List<Integer> failedPercent, int baseline) {
-        double width = x(Timeline.secondOf(failedPercent.size())) - LEFT;
+    private void plot(Figures figures, int left, int baseline) {
+        List<Integer> failedPercent = figures.timeline().failedPercent();
         svg.add(
                 "<rect class='sent' x='%d' y='%d' width='%.1f' height='%d'/>",
-                LEFT, baseline - PLOT_HEIGHT, width, PLOT_HEIGHT);
+                left, baseline - PLOT_HEIGHT, x(Timeline.secondOf(failedPercent.size())), PLOT_HEIGHT);
         StringBuilder outline = new StringBuilder();
         for (int step = 0; step < failedPercent.size(); step++) {
             double y = baseline - PLOT_HEIGHT * failedPercent.get(step) / 100.0;
-            outline.append(String.format(Locale.ROOT, "V%.1fH%.1f", y, x(Timeline.secondOf(step + 1))));
+            outline.append(String.format(Locale.ROOT, "V%.1fH%.1f", y, left + x(Timeline.secondOf(step + 1))));
         }
-        svg.add("<path class='failed' d='M%d %d%sV%dZ'/>", LEFT, baseline, outline, baseline);
-        svg.text("note", RIGHT + 6, baseline - PLOT_HEIGHT + 10, "100%");
-        svg.text("note", RIGHT + 6, baseline - 1, "0");
+        svg.add("<path class='failed' d='M%d %d%sV%dZ'/>", left, baseline, outline, baseline);
+        Value count = figures.values().get(Figure.FAILED_SENDS);
+        svg.add(
+                "<text class='count' x='%d' y='%d' text-anchor='end'>%s</text>",
+                left + plotWidth - 4,
+                baseline - PLOT_HEIGHT + 12,
+                count.amount() == 0
+                        ? "none"
+                        : OutageRow.failures(count, figures.values().get(Figure.SLOWEST_RECOVERY)));
     }
 
-    private void axis(int bottom) {
-        svg.add("<line x1='%1$.1f' x2='%1$.1f' y1='%2$d' y2='%3$d' stroke-dasharray='3 3'/>", x(0), TOP + 6, bottom);
-        int interval = lastSecond > 90 ? 30 : 10;
+    private void axis(int left, int bottom) {
+        svg.add(
+                "<line x1='%1$.1f' x2='%1$.1f' y1='%2$d' y2='%3$d' stroke-dasharray='3 3'/>",
+                left + x(0), TOP + 6, bottom);
+        int interval = lastSecond > 90 ? 60 : 15;
         for (long second = 0; second <= lastSecond; second += interval) {
-            svg.add("<line x1='%1$.1f' x2='%1$.1f' y1='%2$d' y2='%3$d'/>", x(second), bottom, bottom + 5);
+            svg.add("<line x1='%1$.1f' x2='%1$.1f' y1='%2$d' y2='%3$d'/>", left + x(second), bottom, bottom + 5);
             svg.add(
                     "<text x='%.1f' y='%d' text-anchor='middle'>%s</text>",
-                    x(second), bottom + 19, second == 0 ? "fault" : second + " s");
+                    left + x(second), bottom + 19, second == 0 ? "fault" : second + " s");
         }
     }
 
+    private int left(String client) {
+        return LEFT + clients.indexOf(client) * (plotWidth + GAP);
+    }
+
+    private int baseline(Side side) {
+        return TOP + (sides.indexOf(side) + 1) * PLOT_PITCH;
+    }
+
+    /** Returns the distance from the left edge of a plot. */
     private double x(long second) {
         long first = Timeline.secondOf(0);
-        return LEFT + (double) (RIGHT - LEFT) * (second - first) / (lastSecond - first);
+        return (double) plotWidth * (second - first) / (lastSecond - first);
     }
 }

@@ -1,72 +1,53 @@
 package io.github.raftns.bench.report;
 
-import io.github.raftns.bench.scenario.Figure;
-import io.github.raftns.bench.scenario.Rounds;
+import io.github.raftns.bench.scenario.Side;
 import io.github.raftns.bench.scenario.Value;
 import java.util.List;
 import java.util.Locale;
-import java.util.Optional;
-import java.util.function.Function;
+import java.util.Map;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
- * Holds one line of the table of outages.
+ * Holds one line of the tables of outages.
  *
- * @param must bounds the slowest application with the agent, in seconds after the measured fence if a broker has
- *     failed, and otherwise in seconds after the event
+ * @param table the heading of the table that it belongs to
+ * @param figures the text for each side that was measured
+ * @param musts the bounds on those figures, each under the title of its side
  */
-public record OutageRow(String title, Rounds rounds, Bound must) {
-    static final List<String> COLUMNS = List.of(
-            "seconds: slowest application (median)",
-            "stock",
-            "raftns",
-            "with the agent",
-            "stock: removal",
-            "raftns: fence",
-            "must, with the agent");
-
-    /** Returns the figure that the bound applies to as a plain row. A fence that never came misses the bound. */
-    Row checked() {
-        Value from = rounds.agent(Figure.FENCE_TIME).orElse(Value.of(0));
-        Optional<Value> delay = rounds.agent(Figure.SLOWEST_RECOVERY)
-                .map(end -> new Value(end.amount() - from.amount(), end.cutShort() || from.cutShort()));
-        return new Row(title, Optional.empty(), delay, must, Bound.NONE);
+public record OutageRow(String table, String title, Map<Side, String> figures, List<Row> musts) {
+    static List<String> columns(String table) {
+        return Stream.of(Stream.of(table), Stream.of(Side.values()).map(Side::title), Stream.of("must"))
+                .flatMap(part -> part)
+                .toList();
     }
 
     List<String> cells() {
-        return List.of(
-                title,
-                recovery(rounds::stock),
-                recovery(rounds::ours),
-                recovery(rounds::agent),
-                rounds.stock(Figure.FENCE_TIME).map(OutageRow::seconds).orElse(""),
-                rounds.ours(Figure.FENCE_TIME).map(OutageRow::seconds).orElse(""),
-                mustCell());
+        String bounds = musts.stream()
+                .map(must -> must.title() + " " + must.must() + must.outcome(must.must()))
+                .collect(Collectors.joining("; "));
+        return Stream.of(
+                        Stream.of(title),
+                        Stream.of(Side.values()).map(side -> figures.getOrDefault(side, "")),
+                        Stream.of(bounds))
+                .flatMap(part -> part)
+                .toList();
     }
 
-    private String mustCell() {
-        if (must.equals(Bound.NONE)) {
-            return "";
-        }
-        String from = rounds.agent(Figure.FENCE_TIME).isPresent() ? "fence + " : "";
-        return "≤ " + from + Value.text(must.limit()) + checked().outcome(must);
-    }
-
-    private static String recovery(Function<Figure, Optional<Value>> side) {
-        return side.apply(Figure.SLOWEST_RECOVERY)
-                .map(slowest -> {
-                    Value median = side.apply(Figure.MEDIAN_RECOVERY).orElseThrow();
-                    return (slowest.cutShort() ? noEnd(slowest) : seconds(slowest))
-                            + (median.cutShort() ? "" : " (" + seconds(median) + ")");
-                })
-                .orElse("");
-    }
-
-    static String noEnd(Value limit) {
-        return "no end within " + Value.text(limit.amount()) + " s";
+    OutageRow withoutMusts() {
+        return new OutageRow(table, title, figures, List.of());
     }
 
     /** Writes tenths, because sends are a tenth of a second apart. */
-    static String seconds(Value time) {
+    public static String seconds(Value time) {
         return time.cutShort() ? time.toString() : String.format(Locale.ROOT, "%.1f", time.amount());
+    }
+
+    /** Writes how many sends failed, and until when. */
+    public static String failures(Value count, Value last) {
+        if (last.cutShort()) {
+            return count + " in " + Value.text(last.amount()) + " s, no end";
+        }
+        return count.amount() == 0 ? "0" : count + " in " + seconds(last) + " s";
     }
 }

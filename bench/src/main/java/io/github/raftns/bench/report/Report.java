@@ -17,7 +17,7 @@ import java.util.stream.Stream;
 /**
  * Presents a run as Markdown that also reads well on a terminal.
  *
- * @param outages the lines of the table of outages, which a run has instead of the rows
+ * @param outages the lines of the tables of outages, which a run has instead of the rows
  * @param cpuShares the lines of a second table, which is left out if there are none
  * @param failures the benchmarks that could not be completed, each with its reason
  * @param settings what somebody must know to repeat the run, by name
@@ -33,14 +33,7 @@ public record Report(
     public Report forPage(List<Row> chosen) {
         SortedMap<String, String> few = new TreeMap<>(settings);
         few.keySet().retainAll(Set.of("commit", "cores", "JDK", "servers"));
-        return new Report(
-                chosen,
-                outages.stream()
-                        .map(row -> new OutageRow(row.title(), row.rounds(), Bound.NONE))
-                        .toList(),
-                List.of(),
-                failures,
-                few);
+        return new Report(chosen, outages.stream().map(OutageRow::withoutMusts).toList(), List.of(), failures, few);
     }
 
     public boolean missesAMust() {
@@ -48,7 +41,7 @@ public record Report(
     }
 
     private Stream<Row> checkedRows() {
-        return Stream.concat(rows.stream(), outages.stream().map(OutageRow::checked));
+        return Stream.concat(rows.stream(), outages.stream().flatMap(row -> row.musts().stream()));
     }
 
     public String text() {
@@ -65,11 +58,19 @@ public record Report(
     }
 
     private String mainTable() {
-        return outages.isEmpty()
-                ? table(Row.COLUMNS, rows.stream().map(Row::cells).toList())
-                : table(
-                        OutageRow.COLUMNS,
-                        outages.stream().map(OutageRow::cells).toList());
+        if (outages.isEmpty()) {
+            return table(Row.COLUMNS, rows.stream().map(Row::cells).toList());
+        }
+        return outages.stream()
+                .map(OutageRow::table)
+                .distinct()
+                .map(heading -> table(
+                        OutageRow.columns(heading),
+                        outages.stream()
+                                .filter(row -> row.table().equals(heading))
+                                .map(OutageRow::cells)
+                                .toList()))
+                .collect(Collectors.joining("\n"));
     }
 
     private String cpuShareTable() {

@@ -15,6 +15,7 @@ final class Svg {
             text { font: 12px -apple-system, "Segoe UI", Helvetica, Arial, sans-serif; fill: #59636e }
             .title, .side { font-size: 14px; font-weight: 600; fill: #1f2328 }
             .title { font-size: 16px }
+            .count { font-weight: 600; fill: #1f2328 }
             .background { fill: #ffffff; stroke: #d1d9e0 }
             .sent { fill: #d3f0db }
             .failed { fill: #cf222e }
@@ -22,7 +23,7 @@ final class Svg {
             line { stroke: #59636e }
             @media (prefers-color-scheme: dark) {
               text { fill: #9198a1 }
-              .title, .side { fill: #f0f6fc }
+              .title, .side, .count { fill: #f0f6fc }
               .background { fill: #0d1117; stroke: #3d444d }
               .sent { fill: #173625 }
               .failed { fill: #f85149 }

@@ -32,6 +32,10 @@ public enum Figure {
     /** The time until a failed broker is out of the routes, whether it was fenced or removed. */
     FENCE_TIME("broker out of the routes", "s"),
     FAILED_SENDS("failed sends", ""),
+    SLOW_SENDS("slow sends", ""),
+    CONSUMER_DELAY("longest delay of a read", "s"),
+    /** The time from the end of a fault until a send to that broker has succeeded. */
+    USED_AGAIN("broker used again", "s"),
     MASTER_ROUTED("until the new master is routed", "s"),
     FIRST_SEND("until the first successful send, with the agent", "s"),
     COMPILER_SHARE("JIT compilers", "% of the CPU"),

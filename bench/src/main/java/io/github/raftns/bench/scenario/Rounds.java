@@ -1,7 +1,10 @@
 package io.github.raftns.bench.scenario;
 
+import java.util.Collections;
 import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 
@@ -9,17 +12,17 @@ import java.util.Optional;
  * Holds every round of one benchmark, in the order of measurement.
  *
  * @param stock empty if stock was not measured
- * @param agent those of raftns for applications with the agent; empty if the benchmark runs no applications
+ * @param applications the one round of an outage, which has no others
  */
-public record Rounds(List<Figures> stock, List<Figures> ours, List<Figures> agent) {
+public record Rounds(List<Figures> stock, List<Figures> ours, Map<ApplicationKind, Figures> applications) {
     public Rounds {
         stock = List.copyOf(stock);
         ours = List.copyOf(ours);
-        agent = List.copyOf(agent);
+        applications = Collections.unmodifiableMap(new LinkedHashMap<>(applications));
     }
 
     public Rounds(List<Figures> stock, List<Figures> ours) {
-        this(stock, ours, List.of());
+        this(stock, ours, Map.of());
     }
 
     public Optional<Value> stock(Figure figure) {
@@ -28,10 +31,6 @@ public record Rounds(List<Figures> stock, List<Figures> ours, List<Figures> agen
 
     public Optional<Value> ours(Figure figure) {
         return summary(ours, figure);
-    }
-
-    public Optional<Value> agent(Figure figure) {
-        return summary(agent, figure);
     }
 
     /** Returns the sum of a count, and otherwise the median. A round at or below it that was cut short could raise it. */

@@ -83,6 +83,30 @@ final class ObservationTest {
     }
 
     @Test
+    void theDelayIsThatOfTheFirstReadAndAnUnreadMessageCountsUntilTheEnd() {
+        List<Send> sends = List.of(
+                new Send("1", "orders", at(1), at(1), "broker-a", ""),
+                new Send("2", "orders", at(2), at(2), "broker-b", ""),
+                new Send("3", "orders", at(9), at(9), "broker-a", ""));
+        List<Receipt> receipts =
+                List.of(new Receipt("1", "orders", "broker-a", at(3)), new Receipt("1", "orders", "broker-a", at(8)));
+
+        assertThat(observation.longestDelay(sends, receipts, "broker-a")).isEqualTo(Value.of(2));
+        assertThat(observation.longestDelay(sends, receipts, "broker-b")).isEqualTo(Value.of(7));
+    }
+
+    @Test
+    void aSendThatWaitedOutTheFaultIsNoNewUseOfItsBroker() {
+        Send waited = new Send("1", "orders", at(14), at(15), "broker-b", "");
+        Send later = new Send("2", "orders", at(19), at(19), "broker-b", "");
+
+        assertThat(observation.untilUsedAgain(List.of(waited, later), "broker-b", at(15)))
+                .isEqualTo(Value.of(4));
+        assertThat(observation.untilUsedAgain(List.of(waited), "broker-b", at(15)))
+                .isEqualTo(new Value(45, true));
+    }
+
+    @Test
     void aSideHasNoEndIfOneOfItsApplicationsHasNone() {
         assertThat(observation
                         .figures(List.of(Value.of(20), NO_END, Value.of(3)), List.of())

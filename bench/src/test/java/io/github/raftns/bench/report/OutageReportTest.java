@@ -2,17 +2,21 @@ package io.github.raftns.bench.report;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.github.raftns.bench.scenario.ApplicationKind;
 import io.github.raftns.bench.scenario.Figure;
 import io.github.raftns.bench.scenario.Figures;
 import io.github.raftns.bench.scenario.Rounds;
+import io.github.raftns.bench.scenario.Side;
 import io.github.raftns.bench.scenario.Timeline;
 import io.github.raftns.bench.scenario.Value;
 import java.io.IOException;
 import java.io.StringReader;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import javax.xml.xpath.XPathExpressionException;
 import javax.xml.xpath.XPathFactory;
@@ -34,38 +38,34 @@ final class OutageReportTest {
     }
 
     private static Rounds rounds(Figures agent) {
-        return new Rounds(List.of(ENDLESS), List.of(ENDLESS), List.of(agent));
+        Map<ApplicationKind, Figures> sides = new LinkedHashMap<>();
+        sides.put(new ApplicationKind(Side.STOCK, "4.7.1"), ENDLESS.with(Figure.FENCE_TIME, 117));
+        sides.put(new ApplicationKind(Side.RAFTNS, "4.7.1"), ENDLESS.with(Figure.FENCE_TIME, 9));
+        sides.put(new ApplicationKind(Side.RAFTNS_AND_AGENT, "4.7.1"), agent);
+        return new Rounds(List.of(), List.of(), sides);
     }
 
-    private static Report report(Figures agent) {
-        OutageRow row = new OutageRow("a hang", rounds(agent), Bound.atMost(1));
-        return new Report(List.of(), List.of(row), List.of(), List.of(), new TreeMap<>());
+    private static Report report() {
+        Row must = new Row("agent", Optional.empty(), Optional.of(Value.of(7)), Bound.atMost(5), Bound.NONE);
+        List<OutageRow> rows = List.of(
+                new OutageRow("failed sends", "a hang", Map.of(Side.RAFTNS, "7 in 9.5 s"), List.of(must)),
+                new OutageRow("seconds until", "a drain", Map.of(Side.STOCK, "23.0"), List.of()));
+        return new Report(List.of(), rows, List.of(), List.of(), new TreeMap<>());
     }
 
     private static String inChart(Rounds rounds, String path) throws XPathExpressionException {
-        String svg = OutageChart.svg("<a> & b hang", "4.7.1", rounds);
+        String svg = OutageChart.svg("<a> & b hang", rounds);
         return XPathFactory.newInstance().newXPath().evaluate(path, new InputSource(new StringReader(svg)));
     }
 
     @Test
-    void theAgentIsJudgedAgainstTheMeasuredFence() {
-        assertThat(report(RECOVERED.with(Figure.FENCE_TIME, 9)).text())
-                .startsWith("| seconds")
-                .contains("| no end within 180 s |", "9.5 (9.5)", "≤ fence + 1: met", "Musts: 1 met, 0 missed");
-        assertThat(report(RECOVERED.with(Figure.FENCE_TIME, 8)).missesAMust()).isTrue();
-    }
-
-    @Test
-    void withoutAFaultTheBoundCountsFromTheEvent() {
-        assertThat(report(RECOVERED).text()).contains("≤ 1: **missed**");
-    }
-
-    @Test
-    void aFenceOrAnEndThatNeverCameMissesTheBound() {
-        assertThat(report(RECOVERED.with(Figure.FENCE_TIME, new Value(180, true)))
-                        .missesAMust())
-                .isTrue();
-        assertThat(report(ENDLESS.with(Figure.FENCE_TIME, 180)).missesAMust()).isTrue();
+    void eachTableHasOnlyTheColumnsThatWereMeasured() {
+        assertThat(report().text().replaceAll(" +", " "))
+                .containsSubsequence(
+                        "| failed sends | raftns | must |",
+                        "| a hang | 7 in 9.5 s | agent ≤ 5: **missed** |",
+                        "| seconds until | stock |",
+                        "Musts: 0 met, 1 missed");
     }
 
     @Test
@@ -75,7 +75,10 @@ final class OutageReportTest {
         JsonResult.write(Map.of(), Map.of("outage", rounds(RECOVERED)), file);
 
         assertThat(Files.readString(file))
-                .contains("\"agent\"", "\"SLOWEST_RECOVERY_AT_LEAST\" : 180.0", "[ 0, 0, 0, 100, 0 ]");
+                .contains(
+                        "\"raftns and the agent, 4.7.1\"",
+                        "\"SLOWEST_RECOVERY_AT_LEAST\" : 180.0",
+                        "[ 0, 0, 0, 100, 0 ]");
     }
 
     @Test
@@ -83,12 +86,12 @@ final class OutageReportTest {
         assertThat(inChart(rounds(RECOVERED), "/*"))
                 .containsSubsequence(
                         "Failed sends after <a> & b hang",
-                        "stock NameServers",
-                        "no end within 180 s",
-                        "raftns with the agent",
-                        "last failed send after 9.5 s");
+                        "the cluster's gain",
+                        "7 in 180 s, no end",
+                        "7 in 9.5 s",
+                        "after 9.0 s, and stock after 117.0 s");
         assertThat(inChart(rounds(RECOVERED.with(Figure.FAILED_SENDS, 0)), "/*"))
-                .contains("no failed send");
+                .contains("none");
     }
 
     @Test
@@ -102,14 +105,15 @@ final class OutageReportTest {
 
     @Test
     void theChartLeavesOutStockIfItWasNotMeasured() throws XPathExpressionException {
-        assertThat(inChart(new Rounds(List.of(), List.of(ENDLESS), List.of(RECOVERED)), "count(//*[@d])"))
-                .isEqualTo("2");
+        Rounds alone = new Rounds(List.of(), List.of(), Map.of(new ApplicationKind(Side.RAFTNS, "5.5.1"), ENDLESS));
+
+        assertThat(inChart(alone, "count(//*[@d])")).isEqualTo("1");
     }
 
     @Test
     void thePageHasTheFiguresWithoutTheirBounds() {
-        assertThat(report(RECOVERED).forPage(List.of()).text())
-                .contains("9.5 (9.5)")
+        assertThat(report().forPage(List.of()).text())
+                .contains("7 in 9.5 s")
                 .doesNotContainIgnoringCase("must", "missed");
     }
 }

@@ -1,5 +1,6 @@
 package io.github.raftns.client.cli;
 
+import io.github.raftns.rpc.inspect.AvoidedBrokers;
 import io.github.raftns.rpc.inspect.ClientLists;
 import io.github.raftns.rpc.wire.ClientGroup;
 import io.github.raftns.rpc.wire.ClientList;
@@ -20,7 +21,7 @@ import picocli.CommandLine.ParentCommand;
 @Command(
         name = "clients",
         description = {
-            "Lists who is connected, and marks the applications that would stay on a hung node.",
+            "Lists who is connected, and marks the applications that would stay on a hung node or avoid a broker.",
             "Asks every node, and exits with 1 when one gives no list."
         },
         footer = {"  ns clients", "  ns clients --search 4.7.1"})
@@ -89,6 +90,13 @@ final class ClientsCommand implements Callable<Integer> {
         return ClientLists.merge(lists, missing, ClientLists.GROUPS_MAX);
     }
 
+    private static String warning(ClientGroup group) {
+        if (group.getAvoidedBrokersCount() > 0) {
+            return "avoids " + String.join(", ", group.getAvoidedBrokersList());
+        }
+        return group.getStaysOnHungNode() ? "stays on a hung node" : "";
+    }
+
     private void print(ClientList clients) {
         Table table = new Table("HOST", "KIND", "LANGUAGE", "VERSION", "AGENT", "CONNECTIONS", "NODES", "WARNING");
         for (ClientGroup group : clients.getGroupsList()) {
@@ -100,12 +108,14 @@ final class ClientsCommand implements Callable<Integer> {
                     group.getAgent(),
                     group.getConnections(),
                     String.join(",", group.getNodesList()),
-                    group.getStaysOnHungNode() ? "stays on a hung node" : "");
+                    warning(group));
         }
         table.printTo(ns.out());
         ns.print("");
         ns.print("connections: " + clients.getConnections() + " in all, " + clients.getUnused() + " unused, "
                 + clients.getApplications() + " from applications, " + clients.getWithAgent() + " with the agent");
+        AvoidedBrokers.findings(List.of(clients))
+                .forEach(finding -> ns.note("warning: " + finding.getDetail() + " " + finding.getAdvice()));
         if (clients.getMore()) {
             ns.note("only the first " + clients.getGroupsCount() + " rows are shown; narrow the list with --search");
         }

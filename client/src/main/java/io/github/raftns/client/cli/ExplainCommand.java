@@ -1,11 +1,14 @@
 package io.github.raftns.client.cli;
 
+import io.github.raftns.rpc.inspect.AvoidedBrokers;
 import io.github.raftns.rpc.model.Permission;
 import io.github.raftns.rpc.model.TopicName;
+import io.github.raftns.rpc.wire.ClientList;
 import io.github.raftns.rpc.wire.ExplainRequest;
 import io.github.raftns.rpc.wire.Finding;
 import io.github.raftns.rpc.wire.RouteEntry;
 import io.github.raftns.rpc.wire.TopicExplanation;
+import java.util.List;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -39,12 +42,14 @@ final class ExplainCommand implements Callable<Integer> {
                 .setZone(zone)
                 .build();
         Answer<TopicExplanation> answer;
+        TopicExplanation explanation;
         long now;
         try (Nodes nodes = ns.connect()) {
-            answer = FirstAnswer.ofLeader(ns, nodes, node -> node.explain(request));
+            Survey survey = Survey.take(nodes, ns.addresses());
+            answer = FirstAnswer.of(ns, nodes, survey.leaderFirst(), node -> node.explain(request));
+            explanation = AvoidedBrokers.addTo(answer.value(), clientLists(nodes, survey));
             now = nodes.wallMillis();
         }
-        TopicExplanation explanation = answer.value();
         if (ns.json()) {
             Json.print(ns.out(), explanation);
         } else {
@@ -55,6 +60,14 @@ final class ExplainCommand implements Callable<Integer> {
                     + ", which does not lead; refused registrations are known only to a leader");
         }
         return explanation.getWritable() && explanation.getReadable() ? 0 : 1;
+    }
+
+    /** A node that gives no list only lowers the counts of applications. {@code ns clients} would name it. */
+    private static List<ClientList> clientLists(Nodes nodes, Survey survey) {
+        return nodes.askAll(survey.addresses(), node -> node.clients(AvoidedBrokers.QUERY)).stream()
+                .filter(Answer::given)
+                .map(Answer::value)
+                .toList();
     }
 
     private void print(TopicExplanation explanation, long now) {

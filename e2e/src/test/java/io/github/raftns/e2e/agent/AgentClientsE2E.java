@@ -1,5 +1,6 @@
 package io.github.raftns.e2e.agent;
 
+import static io.github.raftns.it.AgentScenario.assertStartedOnce;
 import static io.github.raftns.it.AgentScenario.awaitAllConsumed;
 import static io.github.raftns.it.AgentScenario.awaitSendsTo;
 import static io.github.raftns.it.AgentScenario.awaitState;
@@ -113,7 +114,7 @@ final class AgentClientsE2E {
                 .allMatch(send -> send.failure().contains("CODE: 2 "));
         assertThat(servers.cluster().nodes().get(0).meters().of("raftns_watched_topics"))
                 .isPositive();
-        assertThat(application.agentLog()).singleElement().asString().contains("is active");
+        assertStartedOnce(application);
     }
 
     @ParameterizedTest
@@ -158,7 +159,7 @@ final class AgentClientsE2E {
         StockApplication application = startReady(
                 lab,
                 servers.application("4.7.1")
-                        .withAgent("retryBusy=false,exclude=" + excluded)
+                        .withAgent("retryBusy=false,avoid=false,exclude=" + excluded)
                         .sending(SendMode.ORDERED, excluded, PER_SECOND)
                         .sending(SendMode.SYNC, included, PER_SECOND));
         awaitSendsTo(application, excluded, "broker-a");
@@ -196,7 +197,9 @@ final class AgentClientsE2E {
 
         servers.addBrokerAndAwaitSends(application, topic);
 
-        assertThat(application.agentLog()).hasSize(2).last().asString().contains("polls for routes");
+        assertThat(application.agentLog())
+                .filteredOn(line -> line.contains("polls for routes"))
+                .hasSize(1);
     }
 
     @Test

@@ -38,6 +38,8 @@ import org.junit.jupiter.api.Timeout;
 @Timeout(600)
 final class AgentOutageE2E {
     private static final int PER_SECOND = 5;
+    private static final List<SendMode> MODES =
+            List.of(SendMode.SYNC, SendMode.ASYNC, SendMode.ORDERED, SendMode.TRANSACTIONAL);
 
     @Test
     void everyClientLeavesTheNodeStopsFailingAtTheFenceAndLosesNoMessage() throws Exception {
@@ -86,8 +88,7 @@ final class AgentOutageE2E {
             for (StockApplication application : applications) {
                 assertThat(application.sends())
                         .filteredOn(Send::failed)
-                        // A synchronous send that timed out is reported, and not repeated.
-                        .anyMatch(send -> send.topic().equals(shared))
+                        .isNotEmpty() // keyed sends fail until the fence
                         .allMatch(send -> send.startMillis() < fence + 2_000);
             }
 
@@ -107,13 +108,13 @@ final class AgentOutageE2E {
                 .onJava(java)
                 .withAgent()
                 .startingOn(node.address().toString());
-        for (SendMode mode : SendMode.values()) {
+        for (SendMode mode : MODES) {
             String topic = mode == SendMode.SYNC ? shared : servers.newTopic(servers.a(), servers.b());
             ConsumeMode consumer =
                     switch (mode) {
-                        case SYNC, TRANSACTIONAL -> ConsumeMode.PUSH;
                         case ORDERED -> ConsumeMode.ORDERLY;
                         case ASYNC -> client.equals("4.3.2") ? ConsumeMode.PUSH : ConsumeMode.LITE_PULL;
+                        default -> ConsumeMode.PUSH;
                     };
             spec = spec.sending(mode, topic, PER_SECOND).consuming(consumer, topic, topic);
         }
@@ -126,7 +127,7 @@ final class AgentOutageE2E {
             awaitState(
                     application,
                     "sends of every kind",
-                    () -> topics(application).size() == SendMode.values().length);
+                    () -> topics(application).size() == MODES.size());
             topics(application).forEach(topic -> awaitSendsTo(application, topic, since, brokers));
         }
     }

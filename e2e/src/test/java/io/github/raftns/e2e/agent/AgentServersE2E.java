@@ -1,5 +1,6 @@
 package io.github.raftns.e2e.agent;
 
+import static io.github.raftns.it.AgentScenario.assertStartedOnce;
 import static io.github.raftns.it.AgentScenario.awaitAllConsumed;
 import static io.github.raftns.it.AgentScenario.awaitLeft;
 import static io.github.raftns.it.AgentScenario.awaitSendsTo;
@@ -80,6 +81,25 @@ final class AgentServersE2E {
         createTopic(b, TOPIC);
 
         awaitSendsTo(application, TOPIC, "broker-a", "broker-b");
+    }
+
+    @Test
+    void itLeavesAServerThatIsNoLongerListed() throws Exception {
+        String former = TwoBrokers.startCluster(lab, 1).nameServers();
+        try (Lab otherLab = Lab.open("agent-listed")) {
+            String listed = TwoBrokers.startCluster(otherLab, 1).nameServers();
+
+            // The application begins with one list and then sets another, after which 5.1.4 only closes its connection.
+            StockApplication application = startReady(
+                    lab,
+                    ApplicationSpec.of("5.1.4", listed)
+                            .withoutTimers()
+                            .withAgent()
+                            .startingOn(former)
+                            .consuming(ConsumeMode.PUSH, TOPIC, "lab-group"));
+
+            awaitState(application, "the move", () -> application.nameServers().equals(Set.of(listed)));
+        }
     }
 
     @Test
@@ -200,7 +220,7 @@ final class AgentServersE2E {
             await("a message before the agent's first poll")
                     .atMost(Duration.ofSeconds(10))
                     .until(() -> !consumer.receipts().isEmpty());
-            assertThat(consumer.agentLog()).singleElement().asString().contains("is active");
+            assertStartedOnce(consumer);
             producer.child().kill();
             consumer.child().kill();
         }

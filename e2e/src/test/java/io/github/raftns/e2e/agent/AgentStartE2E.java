@@ -1,7 +1,9 @@
 package io.github.raftns.e2e.agent;
 
+import static io.github.raftns.it.AgentScenario.assertStartedOnce;
 import static io.github.raftns.it.AgentScenario.awaitAllConsumed;
 import static io.github.raftns.it.AgentScenario.awaitSendsTo;
+import static io.github.raftns.it.AgentScenario.awaitState;
 import static io.github.raftns.it.AgentScenario.startReady;
 import static io.github.raftns.it.BrokerScenario.createTopic;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -69,7 +71,7 @@ final class AgentStartE2E {
 
         servers.addBrokerAndAwaitSends(application, topic);
 
-        assertThat(application.agentLog()).singleElement().asString().contains("is active");
+        assertStartedOnce(application);
     }
 
     @ParameterizedTest
@@ -77,8 +79,8 @@ final class AgentStartE2E {
     void aSpringBootJarHasItByTheFlagByADependencyOrByBoth(String boot, String rocketmqSpring) throws Exception {
         ApplicationSpec spec =
                 servers.application("spring").onJava(boot.startsWith("2.") ? Jdks.java8() : Jdks.newest());
-        Path unchanged = SpringBootJar.build(lab, boot, rocketmqSpring, false);
-        Path withDependency = SpringBootJar.build(lab, boot, rocketmqSpring, true);
+        Path unchanged = ApplicationJars.spring(lab, boot, rocketmqSpring, false);
+        Path withDependency = ApplicationJars.spring(lab, boot, rocketmqSpring, true);
 
         assertPushesReach(unchanged, spec.withAgent().withFlags("-Draftns.agent.options=poll=30s"));
         assertPushesReach(withDependency, spec.withFlags("-Draftns.agent.options=poll=30s"));
@@ -90,9 +92,11 @@ final class AgentStartE2E {
         StockApplication application = StockApplication.startJar(
                 lab,
                 spec.withFlags(
-                        "-Dlab.topic=" + growing,
-                        "-Drocketmq.name-server=" + servers.cluster().nameServers(),
-                        "-Drocketmq.producer.group=lab-producer"),
+                                "-Dlab.topic=" + growing,
+                                "-Drocketmq.name-server=" + servers.cluster().nameServers(),
+                                "-Drocketmq.producer.group=lab-producer",
+                                "-Dspring.jmx.enabled=true")
+                        .running("SpringMain", "--raftns.agent.options=exclude=only-in-spring"),
                 jar);
         application.awaitReady();
         awaitSendsTo(application, growing, "broker-a");
@@ -104,7 +108,16 @@ final class AgentStartE2E {
                 .until(() -> application.receipts().stream()
                         .anyMatch(receipt -> receipt.broker().equals("broker-b")));
         awaitAllConsumed(application, application);
-        assertThat(application.agentLog()).singleElement().asString().contains("is active", "poll=30s");
+        assertStartedOnce(application, "poll=30s", "exclude=only-in-spring");
+        assertThat(application.agentLog())
+                .as("lines in Spring Boot's own format")
+                .anyMatch(line -> line.matches(".* INFO .*io.github.raftns.agent .*gets pushed routes.*"));
+        awaitState(
+                application,
+                "the meters",
+                () -> application.status("raftns.agent.instances.with.pushes").matches("[1-9].*"));
+        assertThat(application.status("raftns.agent.pushed.routes")).matches("[1-9].*");
+        assertThat(application.status("health")).startsWith("UP").contains("avoidedBrokers=[]");
         application.child().kill();
     }
 
@@ -128,7 +141,47 @@ final class AgentStartE2E {
                 .as("%s", application.child())
                 .isZero();
         assertThat(application.sends()).extracting(Send::broker).containsExactly("broker-a");
-        assertThat(application.agentLog()).singleElement().asString().contains(line);
+        assertThat(application.agentLog())
+                .filteredOn(written -> !written.contains("pushed routes"))
+                .singleElement()
+                .asString()
+                .contains(line);
+    }
+
+    @Test
+    void aClientWithARelocatedNettyGetsPushes() throws Exception {
+        assertServes(ApplicationJars.relocated(lab, "org.apache.rocketmq"), "poll=30s");
+    }
+
+    @Test
+    void aRelocatedClientIsServedOnceAnOptionNamesItsPackage() throws Exception {
+        Path jar = ApplicationJars.relocated(lab, "shaded.rocketmq");
+
+        StockApplication unserved = StockApplication.startJar(
+                lab, servers.application("relocated").withAgent().sending(SendMode.SYNC, topic, 1), jar);
+        awaitState(
+                unserved,
+                "the advice",
+                () -> unserved.agentLog().stream()
+                        .anyMatch(line -> line.contains("add the option package=shaded.rocketmq")));
+
+        assertServes(jar, "poll=30s,package=shaded.rocketmq");
+    }
+
+    private void assertServes(Path jar, String options) throws Exception {
+        StockApplication application = StockApplication.startJar(
+                lab,
+                servers.application("relocated")
+                        .withAgent(options)
+                        .readingMBean()
+                        .sending(SendMode.SYNC, topic, 40),
+                jar);
+        application.awaitReady();
+
+        servers.addBrokerAndAwaitSends(application, topic);
+
+        assertStartedOnce(application);
+        assertThat(Long.parseLong(application.status("PushedRoutes"))).isPositive();
     }
 
     @ParameterizedTest

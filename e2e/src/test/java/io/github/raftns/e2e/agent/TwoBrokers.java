@@ -53,11 +53,15 @@ record TwoBrokers(Lab lab, RaftnsCluster cluster, StockBroker a, StockBroker b) 
         String topic = "topic-" + TOPICS.incrementAndGet();
         for (StockBroker broker : brokers) {
             createTopic(broker, topic);
-            for (RaftnsNode node : cluster.nodes()) {
-                await().atMost(AgentScenario.TIMEOUT).until(() -> routes(node, topic, broker));
-            }
+            awaitRouted(topic, broker, true);
         }
         return topic;
+    }
+
+    void awaitRouted(String topic, StockBroker broker, boolean routed) {
+        for (RaftnsNode node : cluster.nodes()) {
+            await().atMost(AgentScenario.TIMEOUT).until(() -> routes(node, topic, broker) == routed);
+        }
     }
 
     static boolean routes(RaftnsNode node, String topic, StockBroker broker) throws IOException {

@@ -24,6 +24,10 @@ import java.util.Optional;
  */
 public final class LabNetwork implements AutoCloseable {
     private static final String BRIDGE = "br0";
+
+    /** The number of a hardware address that no host has. */
+    private static final int NOBODY = 255;
+
     private static final Duration WIRE_TIMEOUT = Duration.ofSeconds(30);
     private static final Duration FORMER_TIMEOUT = Duration.ofSeconds(30);
 
@@ -167,6 +171,11 @@ public final class LabNetwork implements AutoCloseable {
         /** Nothing reaches it and nothing comes from it. */
         public void cut() throws InterruptedException {
             onSwitch("ip", "link", "set", port, "nomaster");
+        }
+
+        /** Loses what it sends to one of the {@linkplain #addOwnAddresses added addresses}, or stops doing so. */
+        public void dropPacketsToOwnAddress(int added, boolean drop) throws InterruptedException {
+            run(neighbour(prefix + added, drop ? NOBODY : 1, "eth0"));
         }
 
         public void heal() throws InterruptedException {

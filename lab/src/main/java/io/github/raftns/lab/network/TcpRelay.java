@@ -13,7 +13,7 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.function.Predicate;
 
-/** Relays TCP connections from a loopback port to one server, and can drop what they carry. Thread-safe. */
+/** Relays TCP connections from a local port to one server, and can drop what they carry. Thread-safe. */
 @SuppressWarnings("FutureReturnValueIgnored") // each task ends by an exception when its socket is closed
 public final class TcpRelay implements AutoCloseable {
     private final ServerSocket listener;
@@ -23,7 +23,12 @@ public final class TcpRelay implements AutoCloseable {
 
     /** @param port on 127.0.0.1, or 0 for any */
     public TcpRelay(int port, HostPort server) throws IOException {
-        listener = new ServerSocket(port, 50, InetAddress.getLoopbackAddress());
+        this("127.0.0.1", port, server);
+    }
+
+    /** @param host an address of this machine */
+    public TcpRelay(String host, int port, HostPort server) throws IOException {
+        listener = new ServerSocket(port, 50, InetAddress.getByName(host));
         threads.submit(() -> {
             while (true) {
                 connect(listener.accept(), server);
@@ -32,7 +37,7 @@ public final class TcpRelay implements AutoCloseable {
     }
 
     public String address() {
-        return "127.0.0.1:" + listener.getLocalPort();
+        return listener.getInetAddress().getHostAddress() + ":" + listener.getLocalPort();
     }
 
     /** As a load balancer does whose server has hung. */

@@ -66,6 +66,16 @@ public record ApplicationSpec(
         return withFlags("-Dlab.timerMillis=" + hour, "-Drocketmq.client.rebalance.waitInterval=" + hour);
     }
 
+    /** Turns on what the client itself has against a sick broker. */
+    public ApplicationSpec withStockRemedies() {
+        return withFlags("-Dlab.stockRemedies=true");
+    }
+
+    /** Has the application report the agent's MBean as its {@linkplain StockApplication#status status}. */
+    public ApplicationSpec readingMBean() {
+        return withFlags("-Dlab.readMBean=true");
+    }
+
     public ApplicationSpec signingWith(Credentials key) {
         return withFlags("-Dlab.accessKey=" + key.accessKey(), "-Dlab.secret=" + key.secret());
     }

@@ -4,6 +4,10 @@ package io.github.raftns.lab.rocketmq;
 public enum SendMode {
     SYNC,
     ASYNC,
+    /** Each synchronous batch has one message. */
+    BATCH,
+    /** With a queue selector, and asynchronous. */
+    ORDERED_ASYNC,
     /** With a queue selector, so the client never retries. */
     ORDERED,
     /** Every transaction commits. */

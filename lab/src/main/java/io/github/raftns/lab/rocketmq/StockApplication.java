@@ -7,9 +7,11 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Queue;
 import java.util.Set;
 import java.util.UUID;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -19,17 +21,22 @@ import java.util.stream.Stream;
  * collects what it reports. Written by the child's reader thread, and read by any.
  */
 public final class StockApplication {
+    /** Holds what the program {@code Load} did in a slice of time. */
+    public record Slice(boolean withAgent, long sent, long failed, long nanos) {}
+
     private static final Duration READY_TIMEOUT = Duration.ofMinutes(2);
 
     private final Queue<Send> sends = new ConcurrentLinkedQueue<>();
     private final Queue<Receipt> receipts = new ConcurrentLinkedQueue<>();
     private final Queue<String> agentLog = new ConcurrentLinkedQueue<>();
+    private final Queue<Slice> slices = new ConcurrentLinkedQueue<>();
+    private final Map<String, String> status = new ConcurrentHashMap<>();
     private volatile Set<String> nameServers = Set.of();
     private final ChildProcess child;
 
-    private StockApplication(Lab lab, ApplicationSpec spec, List<String> launch) {
+    private StockApplication(Lab lab, ApplicationSpec spec, List<String> wrapper, List<String> launch) {
         String name = "application-" + spec.client();
-        List<String> words = new ArrayList<>();
+        List<String> words = new ArrayList<>(wrapper);
         words.add(spec.javaHome().resolve("bin/java").toString());
         words.add("-XX:+IgnoreUnrecognizedVMOptions"); // Java 8 has no --add-opens
         words.addAll(JavaProgram.SMALL);
@@ -44,15 +51,22 @@ public final class StockApplication {
 
     /** Starts it, and does not wait. */
     public static StockApplication start(Lab lab, ApplicationSpec spec) throws InterruptedException {
+        return start(lab, spec, List.of());
+    }
+
+    /** Starts it through a command such as that of a lab's host, and does not wait. */
+    public static StockApplication start(Lab lab, ApplicationSpec spec, List<String> wrapper)
+            throws InterruptedException {
         return new StockApplication(
                 lab,
                 spec,
+                wrapper,
                 List.of("-cp", ApplicationBuild.classPath(lab, spec), ApplicationBuild.PACKAGE + "." + spec.program()));
     }
 
     /** Starts an executable jar that brings its own client and prints the same lines. */
     public static StockApplication startJar(Lab lab, ApplicationSpec spec, Path jar) {
-        return new StockApplication(lab, spec, List.of("-jar", jar.toString()));
+        return new StockApplication(lab, spec, List.of(), List.of("-jar", jar.toString()));
     }
 
     private void read(String line) {
@@ -63,8 +77,15 @@ public final class StockApplication {
             case "RECEIVED" -> receipts.add(new Receipt(words[1], words[2], words[3], Long.parseLong(words[4])));
             case "NAMESERVERS" ->
                 nameServers = Stream.of(line.split(" ")).skip(1).collect(Collectors.toUnmodifiableSet());
+            case "SLICE" ->
+                slices.add(new Slice(
+                        Boolean.parseBoolean(words[1]),
+                        Long.parseLong(words[2]),
+                        Long.parseLong(words[3]),
+                        Long.parseLong(words[4])));
+            case "STATUS" -> status.put(words[1], line.split(" ", 3)[2]);
             default -> {
-                if (words.length > 1 && words[1].equals("raftns-agent")) {
+                if (line.contains(" raftns-agent ")) {
                     agentLog.add(line);
                 }
             }
@@ -87,6 +108,15 @@ public final class StockApplication {
 
     public List<Receipt> receipts() {
         return List.copyOf(receipts);
+    }
+
+    public List<Slice> slices() {
+        return List.copyOf(slices);
+    }
+
+    /** Returns what the application has last read of an attribute of the agent's MBean, a meter, or {@code health}. */
+    public String status(String name) {
+        return status.getOrDefault(name, "");
     }
 
     /** Returns the addresses of the NameServers that its client instances use now. */

@@ -74,6 +74,13 @@ public final class StockBroker {
         return start(lab, spec, Optional.of(topics));
     }
 
+    /** Starts it with topics, under this address, and through the wrapper command; does not wait. */
+    public static StockBroker startWithTopics(
+            Lab lab, BrokerSpec spec, List<String> topics, String host, List<String> wrapper)
+            throws InterruptedException {
+        return start(lab, spec, Optional.of(topics), host, wrapper);
+    }
+
     private static StockBroker start(Lab lab, BrokerSpec spec, Optional<List<String>> topics)
             throws InterruptedException {
         return start(lab, spec, topics, "127.0.0.1", List.of());

@@ -39,6 +39,7 @@ import io.github.raftns.namesrv.request.session.IdleSessions;
 import io.github.raftns.namesrv.request.session.SessionLimits;
 import io.github.raftns.namesrv.server.addresses.AddressList;
 import io.github.raftns.namesrv.server.addresses.StatusProbe;
+import io.github.raftns.namesrv.server.handler.ConnectedClients;
 import io.github.raftns.namesrv.server.handler.HandlerDependencies;
 import io.github.raftns.namesrv.server.handler.HandlerWiring;
 import io.github.raftns.namesrv.server.handler.WorkerPool;
@@ -115,6 +116,8 @@ final class NodeAssembly {
     final SystemTime provisionalTime = new SystemTime("raftns-provisional");
 
     /** Separate, so that no election waits for registrations. */
+    final ConnectedClients clients = new ConnectedClients();
+
     final SystemTime failoverTime = new SystemTime("raftns-failover");
 
     final EventLoops loops;
@@ -372,7 +375,7 @@ final class NodeAssembly {
             throws IOException {
         return RpcServer.bind(
                 address,
-                HandlerWiring.createRouter(dependencies(requestMetrics, access), handlerLimits()),
+                HandlerWiring.createRouter(dependencies(requestMetrics, access), handlerLimits(), clients),
                 ConfiguredLimits.server(config),
                 loops,
                 security.remoting);

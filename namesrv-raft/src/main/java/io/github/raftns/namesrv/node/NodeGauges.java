@@ -11,11 +11,15 @@ import io.github.raftns.namesrv.request.access.RefusalLog;
 import io.github.raftns.namesrv.server.http.Readiness;
 import io.github.raftns.namesrv.state.command.FailoverGroup;
 import io.github.raftns.namesrv.state.command.MemberRecord;
+import io.github.raftns.namesrv.state.inspect.BrokerUseCount;
 import io.github.raftns.namesrv.state.inspect.GroupReport;
 import io.github.raftns.namesrv.state.view.GroupView;
 import io.github.raftns.namesrv.state.view.RouteViewHolder;
+import io.github.raftns.rpc.wire.BrokerApplications;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
+import java.util.function.Function;
 import java.util.function.Supplier;
 
 /**
@@ -38,6 +42,7 @@ final class NodeGauges {
         registerState(parts.metrics, parts.views, parts.config);
         registerBrokerTrouble(parts.metrics, parts);
         registerFailover(parts.metrics, parts);
+        registerApplications(parts);
         registerHealth(parts.metrics, parts, readiness);
         registerSecurity(parts.metrics, parts.registry, parts.security);
         registerLoad(parts.metrics, parts);
@@ -193,6 +198,24 @@ final class NodeGauges {
                 "raftns.failover.groups.without.successor",
                 "Failover groups with slaves, of which none is alive and in the SyncStateSet; 0 unless this node leads",
                 () -> ofLeader.get().countWithoutSuccessor());
+    }
+
+    private static void registerApplications(NodeAssembly parts) {
+        Supplier<List<BrokerApplications>> brokers =
+                () -> new BrokerUseCount(parts.views.view()).count(parts.clients.profiles());
+        Function<BrokerApplications, Map<String, String>> labels = broker -> Map.of("broker", broker.getBroker());
+        parts.registry.gauges(
+                "raftns.broker.applications",
+                "Applications whose agent reports to this node that they send to the broker name",
+                brokers,
+                labels,
+                BrokerApplications::getApplications);
+        parts.registry.gauges(
+                "raftns.broker.avoiding.applications",
+                "Applications whose agent reports to this node that they avoid the broker name",
+                brokers,
+                labels,
+                BrokerApplications::getAvoiding);
     }
 
     private static void registerHealth(NodeMetrics metrics, NodeAssembly parts, Supplier<Readiness> readiness) {

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.github.raftns.rpc.message.HeaderForm;
 import io.github.raftns.rpc.message.RequestCode;
+import io.github.raftns.rpc.model.EncodedBody;
 import io.github.raftns.testkit.JsonFrame;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -111,6 +112,47 @@ class ClientsIT {
                 .untilAsserted(() -> assertThat(cluster.page(1, "/api/clients").replace('"', '\''))
                         .contains("'nodes':['1','2'],'missing':[{'nodeId':'3'", "does not answer"));
         assertThat(new Operator(cluster).fail("clients")).contains("127.0.1.2", "the clients of node 3");
+    }
+
+    @Test
+    void theReportsAtAllNodesAreAddedUpAndChangeNoRoute() throws Exception {
+        cluster = Cluster.start(directory, Map.of());
+        Broker broker = cluster.broker("b").holds("orders");
+        for (int node : cluster.numbers()) {
+            assertThat(broker.register(node).code()).isZero();
+            Cluster.await(Cluster.PATIENCE).until(() -> cluster.knows(node, "orders"));
+        }
+        EncodedBody route = cluster.route("orders");
+        RawConnection first = connect("127.0.1.1", 1);
+        report(first, "b,made-up,%zz", "b,made-up");
+        report(connect("127.0.1.2", 2), "b", "b");
+        report(connect("127.0.1.3", 3), "b", "");
+        check(first, "0.4.0");
+
+        String sentence = "b is avoided by 2 of 3 applications.";
+        Operator operator = new Operator(cluster);
+        assertThat(rows()).first().isEqualTo("127.0.1.1 application JAVA 4.7.1 0.4.0 1 1 avoids b");
+        assertThat(operator.run("clients")).contains(sentence).doesNotContain("made-up");
+        assertThat(operator.run("explain", "orders")).contains("avoided: b", sentence);
+        assertThat(cluster.page(3, "/api/problems")).contains(sentence);
+        assertThat(cluster.page(3, "/api/explain?topic=orders")).contains(sentence);
+        assertThat(cluster.page(1, "/metrics"))
+                .contains("raftns_broker_avoiding_applications{broker=\"b\"} 1")
+                .doesNotContain("made-up");
+        assertThat(cluster.route("orders")).isEqualTo(route);
+
+        report(first, "", "");
+        assertThat(operator.run("clients")).contains("b is avoided by 1 of 2 applications.");
+    }
+
+    static void report(RawConnection connection, String used, String avoided) throws Exception {
+        send(
+                connection,
+                RequestCode.GET_KV,
+                "JAVA",
+                V4_7_1,
+                "'namespace':'raftns-agent','key':'check','raftns':'1','raftnsAgent':'0.4.0','raftnsBrokers':'" + used
+                        + "','raftnsAvoided':'" + avoided + "'");
     }
 
     /** Returns the rows of this test's connections, with one blank between the cells. */

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.github.raftns.namesrv.testing.MonitoringFiles;
 import io.github.raftns.namesrv.testing.MonitoringFiles.Query;
 import io.github.raftns.namesrv.testing.ReferencePage;
+import io.github.raftns.rpc.message.HeaderForm;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -40,7 +41,7 @@ class MetricsReferenceIT {
     private static final String DEPRECATED = "### Deprecated metrics";
 
     /** The labels whose values depend on the installation. */
-    private static final Set<String> OPEN_LABELS = Set.of("follower", "role", "version");
+    private static final Set<String> OPEN_LABELS = Set.of("broker", "follower", "role", "version");
 
     /** The values of each label of each name that a time series has. */
     private static final Map<String, Map<String, Set<String>>> EXPORTED = new TreeMap<>();
@@ -51,8 +52,12 @@ class MetricsReferenceIT {
     /** The leader exports all that a follower does. The JVM's pause metrics appear after the first collection. */
     @BeforeAll
     @Timeout(120)
-    static void scrapeALeader(@TempDir Path directory) {
-        try (Cluster cluster = Cluster.start(directory, 2, Map.of())) {
+    static void scrapeALeader(@TempDir Path directory) throws Exception {
+        try (Cluster cluster = Cluster.start(directory, 2, Map.of());
+                RawConnection agent = new RawConnection(
+                        "127.0.0.1", cluster.member(cluster.leader()).remoting(), HeaderForm.JSON)) {
+            cluster.broker("b").holds("orders").register(cluster.leader());
+            ClientsIT.report(agent, "b", "b");
             System.gc();
             Cluster.await(Cluster.PATIENCE)
                     .until(() -> cluster.page(cluster.leader(), "/metrics"), text -> text.contains("jvm_gc_pause"))

@@ -1,10 +1,12 @@
 package io.github.raftns.rpc.codec;
 
+import io.github.raftns.rpc.message.BrokerUse;
 import io.github.raftns.rpc.message.Marker;
 import io.github.raftns.rpc.message.Marks;
 import io.github.raftns.rpc.message.ReadFreshness;
 import io.github.raftns.rpc.model.Epoch;
 import java.time.Duration;
+import java.util.Objects;
 
 /**
  * Reads the native ext-fields of a request from a raftns client. Strict, unlike stock's: nobody but our own client
@@ -20,8 +22,14 @@ final class MarkFields {
         String cluster = fields.text(Marker.CLUSTER);
         Long topics = fields.has(Marker.TOPICS) ? number(fields, Marker.TOPICS, 0) : null;
         Long timestamp = fields.has(Marker.TIMESTAMP) ? fields.number(Marker.TIMESTAMP) : null;
-        Marks marks = new Marks(freshness, tag, epoch, cluster, topics, timestamp, fields.text(Marker.AGENT));
+        Marks marks = new Marks(
+                freshness, tag, epoch, cluster, topics, timestamp, fields.text(Marker.AGENT), brokers(fields));
         return marks.equals(Marks.PLAIN) ? Marks.PLAIN : marks;
+    }
+
+    private static BrokerUse brokers(FieldReader fields) throws InvalidField {
+        String used = fields.text(Marker.BROKERS);
+        return used == null ? null : new BrokerUse(used, Objects.requireNonNullElse(fields.text(Marker.AVOIDED), ""));
     }
 
     private static ReadFreshness freshness(FieldReader fields) throws InvalidField {

@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /** Orders and limits the replies to {@code LIST_CLIENTS}, and merges those of several nodes. */
 public final class ClientLists {
@@ -27,7 +28,21 @@ public final class ClientLists {
             .thenComparing(ClientGroup::getVersion)
             .thenComparing(ClientGroup::getAgent);
 
+    private static final int AVOIDED_BROKERS_MAX = 8;
+
     private ClientLists() {}
+
+    /** Adds connections to a group, and returns it. */
+    public static ClientGroup.Builder add(ClientGroup.Builder group, int connections, List<String> avoidedBrokers) {
+        List<String> avoided = Stream.concat(group.getAvoidedBrokersList().stream(), avoidedBrokers.stream())
+                .distinct()
+                .sorted()
+                .limit(AVOIDED_BROKERS_MAX)
+                .toList();
+        return group.setConnections(group.getConnections() + connections)
+                .clearAvoidedBrokers()
+                .addAllAvoidedBrokers(avoided);
+    }
 
     /**
      * Adds up the lists of the nodes.
@@ -48,11 +63,11 @@ public final class ClientLists {
             for (ClientGroup group : list.getGroupsList()) {
                 ClientGroup.Builder sum =
                         groups.computeIfAbsent(group, first -> first.toBuilder().clearConnections());
-                sum.setConnections(sum.getConnections() + group.getConnections())
-                        .addNodes(node);
+                add(sum, group.getConnections(), group.getAvoidedBrokersList()).addNodes(node);
             }
         });
         groups.values().stream().limit(limit).forEach(all::addGroups);
+        all.addAllBrokers(AvoidedBrokers.sum(lists.values()));
         all.setMore(all.getMore() || groups.size() > limit);
         return ClientReport.newBuilder()
                 .setClients(all)

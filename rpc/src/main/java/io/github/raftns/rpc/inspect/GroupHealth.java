@@ -133,7 +133,8 @@ public record GroupHealth(FailoverStatus group, Map<Long, String> routed) {
             sentences.add("Electing " + named(others, " or ")
                     + " from outside the SyncStateSet would lose the messages that it lacks.");
         }
-        sentences.add("If the SyncStateSet is lost for good, see \"When a master is replaced\" in docs/operations/failover.md.");
+        sentences.add(
+                "If the SyncStateSet is lost for good, see \"When a master is replaced\" in docs/operations/failover.md.");
         return String.join(" ", sentences);
     }
 

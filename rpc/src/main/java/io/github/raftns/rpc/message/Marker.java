@@ -95,6 +95,12 @@ public final class Marker {
     /** In a request: the version of the Java agent, which sends it on the connection of a stock client. */
     public static final String AGENT = "raftnsAgent";
 
+    /** In a request of the agent: the {@linkplain BrokerUse broker names} that its application sends to. */
+    public static final String BROKERS = "raftnsBrokers";
+
+    /** Beside {@link #BROKERS}: those that it avoids. */
+    public static final String AVOIDED = "raftnsAvoided";
+
     private Marker() {}
 
     /** Whether it is the name of one of these fields, of this version or another. */

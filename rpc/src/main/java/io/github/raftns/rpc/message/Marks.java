@@ -14,14 +14,34 @@ import java.util.Objects;
  * @param topics how many topics the broker holds; null when it does not say
  * @param timestamp of the data version of the registration that the broker closes; null when it does not say
  * @param agent the version of the Java agent that sends the request; null for any other sender
+ * @param brokers what that agent reports; null when it reports nothing
  */
 public record Marks(
-        ReadFreshness freshness, String tag, Epoch epoch, String cluster, Long topics, Long timestamp, String agent) {
+        ReadFreshness freshness,
+        String tag,
+        Epoch epoch,
+        String cluster,
+        Long topics,
+        Long timestamp,
+        String agent,
+        BrokerUse brokers) {
     /** The mark alone. */
     public static final Marks PLAIN = new Marks(ReadFreshness.LOCAL, null, null, null);
 
     public Marks {
         Objects.requireNonNull(freshness, "freshness");
+    }
+
+    /** Marks without a report of brokers. */
+    public Marks(
+            ReadFreshness freshness,
+            String tag,
+            Epoch epoch,
+            String cluster,
+            Long topics,
+            Long timestamp,
+            String agent) {
+        this(freshness, tag, epoch, cluster, topics, timestamp, agent, null);
     }
 
     /** Marks of a sender other than the Java agent. */

@@ -4,6 +4,7 @@ import io.github.raftns.namesrv.server.http.RequestFailed;
 import io.github.raftns.namesrv.server.http.Response;
 import io.github.raftns.namesrv.state.cluster.Member;
 import io.github.raftns.rpc.codec.MessageJson;
+import io.github.raftns.rpc.inspect.AvoidedBrokers;
 import io.github.raftns.rpc.inspect.ClientLists;
 import io.github.raftns.rpc.message.RequestCode;
 import io.github.raftns.rpc.time.Futures;
@@ -11,6 +12,7 @@ import io.github.raftns.rpc.wire.ClientList;
 import io.github.raftns.rpc.wire.ClientQuery;
 import io.github.raftns.rpc.wire.MissingNode;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -28,9 +30,22 @@ final class ClusterClients {
                 .thenApplyAsync(answers -> response(answers, query.getLimit()), executor);
     }
 
+    /** Returns the lists that {@link AvoidedBrokers} needs, of the members that give one. */
+    static CompletionStage<Collection<ClientList>> brokerLists(MemberRequests members, Executor executor) {
+        return members.askAll(RequestCode.LIST_CLIENTS, AvoidedBrokers.QUERY.toByteArray())
+                .thenApplyAsync(answers -> lists(answers, new ArrayList<>()).values(), executor);
+    }
+
     private static Response response(Map<Member, CompletableFuture<Answer>> answers, int limit) {
-        Map<String, ClientList> lists = new LinkedHashMap<>();
         List<MissingNode> missing = new ArrayList<>();
+        Map<String, ClientList> lists = lists(answers, missing);
+        return Response.json(json -> MessageJson.writeFields(json, ClientLists.merge(lists, missing, limit)));
+    }
+
+    /** @param missing gets the members that give no list */
+    private static Map<String, ClientList> lists(
+            Map<Member, CompletableFuture<Answer>> answers, List<MissingNode> missing) {
+        Map<String, ClientList> lists = new LinkedHashMap<>();
         answers.forEach((member, answer) -> {
             try {
                 lists.put(member.id().value(), answer.join().parse(ClientList.parser()));
@@ -42,6 +57,6 @@ final class ClusterClients {
                         .build());
             }
         });
-        return Response.json(json -> MessageJson.writeFields(json, ClientLists.merge(lists, missing, limit)));
+        return lists;
     }
 }

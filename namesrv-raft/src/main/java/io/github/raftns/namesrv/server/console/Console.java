@@ -1,7 +1,7 @@
 package io.github.raftns.namesrv.server.console;
 
+import com.fasterxml.jackson.core.JsonGenerator;
 import com.google.protobuf.Message;
-import com.google.protobuf.Parser;
 import io.github.raftns.namesrv.request.access.Privilege;
 import io.github.raftns.namesrv.server.http.Readiness;
 import io.github.raftns.namesrv.server.http.Request;
@@ -12,6 +12,7 @@ import io.github.raftns.namesrv.state.cluster.Member;
 import io.github.raftns.namesrv.state.inspect.LostBrokers;
 import io.github.raftns.namesrv.state.view.RouteView;
 import io.github.raftns.rpc.codec.MessageJson;
+import io.github.raftns.rpc.inspect.AvoidedBrokers;
 import io.github.raftns.rpc.inspect.EventPages;
 import io.github.raftns.rpc.inspect.GroupHealth;
 import io.github.raftns.rpc.message.RequestCode;
@@ -26,6 +27,7 @@ import io.github.raftns.rpc.wire.EventPage;
 import io.github.raftns.rpc.wire.EventQuery;
 import io.github.raftns.rpc.wire.ExplainRequest;
 import io.github.raftns.rpc.wire.TopicExplanation;
+import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -128,17 +130,18 @@ public final class Console {
                 name(request, "name"),
                 BrokerList.parseStates(request.text("state")),
                 limit(request));
-        return brokerTable()
-                .thenApplyAsync(
-                        answer -> Response.json(json -> {
-                            answer.writeSource(json);
-                            list.write(json, answer.parse(BrokerTable.parser()));
-                        }),
-                        request.executor());
+        return fromBrokerTable(request, list::write);
     }
 
     private CompletionStage<Response> groups(Request request) {
-        GroupList list = new GroupList(name(request, "search"), limit(request));
+        return fromBrokerTable(request, new GroupList(name(request, "search"), limit(request))::write);
+    }
+
+    private interface TableWriter {
+        void write(JsonGenerator json, BrokerTable table) throws IOException;
+    }
+
+    private CompletionStage<Response> fromBrokerTable(Request request, TableWriter list) {
         return brokerTable()
                 .thenApplyAsync(
                         answer -> Response.json(json -> {
@@ -188,13 +191,15 @@ public final class Console {
                                             Futures.cause(fault).toString());
                                     return BrokerTable.getDefaultInstance();
                                 });
-        return leaders.thenApplyAsync(
-                table -> {
+        return leaders.thenCombineAsync(
+                ClusterClients.brokerLists(replica.members(), request.executor()),
+                (table, clients) -> {
                     RouteView view = replica.view().get();
                     ProblemList problems = new ProblemList(
                             view,
                             GroupHealth.of(table.getGroupsList(), table),
                             replica.lostBrokers().of(view),
+                            AvoidedBrokers.findings(clients),
                             node.wallClock().millis());
                     return Response.json(json -> problems.write(json, limit));
                 },
@@ -210,7 +215,15 @@ public final class Console {
                 .setTopic(topic)
                 .setZone(name(request, "zone"))
                 .build();
-        return relay(request, RequestCode.EXPLAIN_TOPIC, question, "explanation", TopicExplanation.parser());
+        MemberRequests members = replica().members();
+        return members.askLeader(RequestCode.EXPLAIN_TOPIC, question.toByteArray())
+                .thenCombineAsync(
+                        ClusterClients.brokerLists(members, request.executor()),
+                        (answer, clients) -> relayed(
+                                answer,
+                                "explanation",
+                                AvoidedBrokers.addTo(answer.parse(TopicExplanation.parser()), clients)),
+                        request.executor());
     }
 
     private CompletionStage<Response> events(Request request) {
@@ -220,22 +233,20 @@ public final class Console {
                 .setLimit(limit(request))
                 .setNewest(true)
                 .build();
-        return relay(request, RequestCode.LIST_EVENTS, query, "page", EventPage.parser());
-    }
-
-    /** Sends a native request, and returns its whole reply under the name {@code field}. */
-    private CompletionStage<Response> relay(
-            Request request, int code, Message question, String field, Parser<? extends Message> reply) {
         return replica()
                 .members()
-                .askLeader(code, question.toByteArray())
+                .askLeader(RequestCode.LIST_EVENTS, query.toByteArray())
                 .thenApplyAsync(
-                        answer -> Response.json(json -> {
-                            answer.writeSource(json);
-                            json.writeFieldName(field);
-                            MessageJson.write(json, answer.parse(reply));
-                        }),
-                        request.executor());
+                        answer -> relayed(answer, "page", answer.parse(EventPage.parser())), request.executor());
+    }
+
+    /** Returns the whole reply to a native request under the name {@code field}. */
+    private static Response relayed(Answer answer, String field, Message reply) {
+        return Response.json(json -> {
+            answer.writeSource(json);
+            json.writeFieldName(field);
+            MessageJson.write(json, reply);
+        });
     }
 
     private Replica replica() {

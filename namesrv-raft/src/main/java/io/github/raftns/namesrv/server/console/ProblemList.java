@@ -5,8 +5,8 @@ import io.github.raftns.namesrv.state.command.FailoverGroup;
 import io.github.raftns.namesrv.state.inspect.LostBrokers;
 import io.github.raftns.namesrv.state.view.GroupView;
 import io.github.raftns.namesrv.state.view.RouteView;
-import io.github.raftns.rpc.inspect.GroupFinding;
 import io.github.raftns.rpc.inspect.GroupHealth;
+import io.github.raftns.rpc.wire.Finding;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -18,17 +18,32 @@ import java.util.stream.Stream;
 
 /**
  * Answers {@code /api/problems} with the names that lack a master or are held, the lost brokers, the failover groups
- * without a successor and the old wipes.
+ * without a successor, the avoided brokers and the old wipes.
  */
 final class ProblemList {
     private final List<Problem> problems = new ArrayList<>();
-    private final Map<String, GroupFinding> findings = new HashMap<>();
+
+    /** The sentences about some of the problems. */
+    private final Map<Subject, Text> texts = new HashMap<>();
 
     private record Problem(String kind, String name, String address, long sinceMillis) {}
 
-    ProblemList(RouteView view, List<GroupHealth> groups, List<LostBrokers.Departure> lost, long nowMillis) {
-        groups.forEach(health ->
-                health.finding().ifPresent(found -> findings.put(health.group().getName(), found)));
+    private record Subject(String kind, String name) {}
+
+    private record Text(String detail, String advice) {}
+
+    ProblemList(
+            RouteView view,
+            List<GroupHealth> groups,
+            List<LostBrokers.Departure> lost,
+            List<Finding> avoided,
+            long nowMillis) {
+        groups.forEach(health -> health.finding()
+                .ifPresent(found -> texts.put(
+                        new Subject(found.kind().toString(), health.group().getName()),
+                        new Text(found.detail(), found.advice()))));
+        avoided.forEach(found -> texts.put(
+                new Subject(found.getCause(), found.getBroker()), new Text(found.getDetail(), found.getAdvice())));
         Stream<String> onlySlaves = view.groups().stream()
                 .filter(GroupView::lacksMaster)
                 .map(group -> group.name().value());
@@ -42,6 +57,7 @@ final class ProblemList {
         add(lost.stream()
                 .map(left -> new Problem(
                         "lost", left.name().value(), left.member().address().value(), left.timeMillis())));
+        add(avoided.stream().map(found -> new Problem(found.getCause(), found.getBroker(), "", 0)));
         add(names(groups, GroupHealth::lacksSuccessor).map(name -> new Problem("no-successor", name, "", 0)));
         add(view.groups().stream()
                 .filter(group -> group.hasOldWipe(nowMillis))
@@ -68,10 +84,10 @@ final class ProblemList {
             json.writeStringField("name", problem.name());
             json.writeStringField("address", problem.address());
             json.writeNumberField("sinceMillis", problem.sinceMillis());
-            GroupFinding finding = findings.get(problem.name());
-            if (finding != null && finding.kind().toString().equals(problem.kind())) {
-                json.writeStringField("detail", finding.detail());
-                json.writeStringField("advice", finding.advice());
+            Text text = texts.get(new Subject(problem.kind(), problem.name()));
+            if (text != null) {
+                json.writeStringField("detail", text.detail());
+                json.writeStringField("advice", text.advice());
             }
             json.writeEndObject();
         }

@@ -1,6 +1,7 @@
 package io.github.raftns.namesrv.server.handler;
 
 import io.github.raftns.namesrv.state.inspect.ClientProfile;
+import io.github.raftns.rpc.message.BrokerUse;
 import io.github.raftns.rpc.message.RequestHeader;
 import io.github.raftns.rpc.server.Peer;
 import java.util.List;
@@ -11,7 +12,7 @@ import java.util.concurrent.ConcurrentHashMap;
  * Keeps a {@link ClientProfile} for each open connection. Only a connection's event loop writes its entry, and any
  * thread may read all. A request that shows nothing new costs one read of the map, without a lock or an allocation.
  */
-final class ConnectedClients {
+public final class ConnectedClients {
     private final Map<Peer, ClientProfile> profiles = new ConcurrentHashMap<>();
 
     void opened(Peer peer) {
@@ -30,11 +31,19 @@ final class ConnectedClients {
         }
     }
 
+    /** Keeps the report of an agent, if the request has one. Call it only for a request that is allowed. */
+    void requestAllowed(Peer peer, RequestHeader request) {
+        BrokerUse report = request.marked() ? request.marks().brokers() : null;
+        if (report != null) {
+            profiles.computeIfPresent(peer, (open, known) -> known.withBrokers(report));
+        }
+    }
+
     void closed(Peer peer) {
         profiles.remove(peer);
     }
 
-    List<ClientProfile> profiles() {
+    public List<ClientProfile> profiles() {
         return List.copyOf(profiles.values());
     }
 }

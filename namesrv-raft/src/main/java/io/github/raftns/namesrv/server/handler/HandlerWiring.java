@@ -34,13 +34,14 @@ public final class HandlerWiring {
     private final RequestContextFactory contexts;
     private final BrokerRequestQueues brokerQueues = new BrokerRequestQueues();
     private final SkippedTopics skippedTopics = new SkippedTopics();
-    private final ConnectedClients clients = new ConnectedClients();
+    private final ConnectedClients clients;
     private final LeaseRenewals renewals;
     private final StaleRequestGuard staleRequests;
     private final WorkerReplies workerReplies;
     private final AdminWrites adminWrites;
 
-    private HandlerWiring(HandlerDependencies node, HandlerLimits limits) {
+    private HandlerWiring(HandlerDependencies node, HandlerLimits limits, ConnectedClients clients) {
+        this.clients = clients;
         this.node = node;
         this.limits = limits;
         this.contexts = new RequestContextFactory(
@@ -65,13 +66,19 @@ public final class HandlerWiring {
 
     /** Returns a router with its own set of handlers and empty caches. */
     public static RequestRouter createRouter(HandlerDependencies dependencies, HandlerLimits limits) {
-        return new HandlerWiring(dependencies, limits).router();
+        return createRouter(dependencies, limits, new ConnectedClients());
+    }
+
+    /** Returns a router that keeps its connections in the given list. */
+    public static RequestRouter createRouter(
+            HandlerDependencies dependencies, HandlerLimits limits, ConnectedClients clients) {
+        return new HandlerWiring(dependencies, limits, clients).router();
     }
 
     /** Returns the handler of the controller port. */
     public static RequestHandler createControllerRouter(
             HandlerDependencies node, HandlerLimits limits, FailoverService failover) {
-        HandlerWiring wiring = new HandlerWiring(node, limits);
+        HandlerWiring wiring = new HandlerWiring(node, limits, new ConnectedClients());
         return new ControllerRouter(
                 node.nodeInfo().self().id().value(),
                 node.controllerAddress().orElseThrow(),

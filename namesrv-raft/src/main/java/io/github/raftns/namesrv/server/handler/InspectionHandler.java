@@ -97,7 +97,8 @@ final class InspectionHandler {
         workerReplies.answer(
                 context,
                 permit,
-                () -> EncodedBody.owning(search.list(clients.profiles()).toByteArray()));
+                () -> EncodedBody.owning(
+                        search.list(clients.profiles(), context.view()).toByteArray()));
     }
 
     private void answer(RequestContext context, Permit permit, Function<EventHistory, MessageLite> work) {

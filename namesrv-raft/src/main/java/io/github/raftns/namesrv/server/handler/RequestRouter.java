@@ -139,6 +139,9 @@ public final class RequestRouter implements RequestHandler {
             call.reply(Response.error(ResponseCode.OTHER_CLUSTER, "this node belongs to cluster " + clusterId));
             return;
         }
+        if (decision.refusal().isEmpty()) {
+            clients.requestAllowed(call.peer(), call.header());
+        }
         RequestContext context = contextsFor(call).create(call, decision);
         BrokerSender broker = BrokerSender.of(call.request());
         if (broker != null) {

@@ -1,5 +1,6 @@
 package io.github.raftns.namesrv.state.inspect;
 
+import io.github.raftns.rpc.message.BrokerUse;
 import io.github.raftns.rpc.message.Language;
 import io.github.raftns.rpc.message.RequestCode;
 import io.github.raftns.rpc.message.RequestHeader;
@@ -14,18 +15,25 @@ import io.github.raftns.rpc.wire.ClientGroup;
  * @param agent the version of the Java agent; empty if no request has named one
  * @param broker it has sent a request that only brokers send
  * @param extended it has sent a marked or a native request, which no stock program does by itself
+ * @param brokers the latest report of its agent
  */
 public record ClientProfile(
-        String host, Language language, int version, String agent, boolean broker, boolean extended) {
+        String host,
+        Language language,
+        int version,
+        String agent,
+        boolean broker,
+        boolean extended,
+        BrokerUse brokers) {
     /** Describes a connection that has sent no request. */
-    public static final ClientProfile UNUSED = new ClientProfile("", null, 0, "", false, false);
+    public static final ClientProfile UNUSED = new ClientProfile("", null, 0, "", false, false, BrokerUse.NONE);
 
     private static final int AGENT_LENGTH_MAX = 32;
 
     /** Returns the profile after one more request. That is this very object unless the request shows something new. */
     public ClientProfile after(String from, RequestHeader request) {
         if (isUnused()) {
-            return new ClientProfile(from, request.language(), request.version(), "", false, false)
+            return new ClientProfile(from, request.language(), request.version(), "", false, false, BrokerUse.NONE)
                     .after(from, request);
         }
         String nextAgent = agent.isEmpty() ? agentOf(request) : agent;
@@ -34,7 +42,11 @@ public record ClientProfile(
         boolean nextExtended = extended || request.marked() || request.code() >= RequestCode.NODE_STATUS;
         return nextAgent.equals(agent) && nextBroker == broker && nextExtended == extended
                 ? this
-                : new ClientProfile(host, language, version, nextAgent, nextBroker, nextExtended);
+                : new ClientProfile(host, language, version, nextAgent, nextBroker, nextExtended, brokers);
+    }
+
+    public ClientProfile withBrokers(BrokerUse report) {
+        return new ClientProfile(host, language, version, agent, broker, extended, report);
     }
 
     private static String agentOf(RequestHeader request) {

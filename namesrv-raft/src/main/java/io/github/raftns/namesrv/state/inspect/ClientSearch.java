@@ -1,5 +1,6 @@
 package io.github.raftns.namesrv.state.inspect;
 
+import io.github.raftns.namesrv.state.view.RouteView;
 import io.github.raftns.rpc.inspect.ClientLists;
 import io.github.raftns.rpc.wire.ClientGroup;
 import io.github.raftns.rpc.wire.ClientList;
@@ -15,27 +16,35 @@ import java.util.stream.Stream;
 public final class ClientSearch {
     private final String text;
     private final int limit;
+    private final boolean withGroups;
 
     public ClientSearch(ClientQuery query) {
         text = query.getSearch().toLowerCase(Locale.ROOT);
+        withGroups = !query.getWithoutGroups();
         limit = query.getLimit() > 0 ? Math.min(query.getLimit(), ClientLists.GROUPS_MAX) : ClientLists.GROUPS_MAX;
     }
 
-    public ClientList list(List<ClientProfile> connections) {
-        SortedMap<ClientGroup, Integer> sizes = new TreeMap<>(ClientLists.ORDER);
+    public ClientList list(List<ClientProfile> connections, RouteView view) {
+        BrokerUseCount brokers = new BrokerUseCount(view);
+        SortedMap<ClientGroup, ClientGroup.Builder> groups = new TreeMap<>(ClientLists.ORDER);
         connections.stream()
-                .filter(connection -> !connection.isUnused())
-                .map(ClientProfile::group)
-                .filter(this::matches)
-                .forEach(group -> sizes.merge(group, 1, Integer::sum));
+                .filter(connection -> withGroups && !connection.isUnused())
+                .forEach(connection -> {
+                    ClientGroup group = connection.group();
+                    if (matches(group)) {
+                        ClientLists.add(
+                                groups.computeIfAbsent(group, ClientGroup::toBuilder),
+                                1,
+                                brokers.avoidedBy(connection.brokers()));
+                    }
+                });
         return ClientList.newBuilder()
-                .addAllGroups(sizes.entrySet().stream()
+                .addAllGroups(groups.values().stream()
                         .limit(limit)
-                        .map(size -> size.getKey().toBuilder()
-                                .setConnections(size.getValue())
-                                .build())
+                        .map(ClientGroup.Builder::build)
                         .toList())
-                .setMore(sizes.size() > limit)
+                .setMore(groups.size() > limit)
+                .addAllBrokers(brokers.count(connections))
                 .setConnections(connections.size())
                 .setUnused(count(connections, ClientProfile::isUnused))
                 .setApplications(count(connections, ClientProfile::isApplication))

@@ -1,5 +1,5 @@
 // @ts-check
-// Shows who is connected to the nodes, and which applications would stay on a hung node.
+// Shows who is connected to the nodes, and which applications would stay on a hung node or avoid a broker.
 
 import { badge, counted, empty, listFooter, name, notice, number, table, tile } from "./widgets.js";
 
@@ -30,13 +30,18 @@ export function clientList({ clients, missing }) {
       group.kind,
       group.language,
       [group.version || "–", group.staysOnHungNode && [" ", badge("warn", "stays on a hung node")]],
-      group.agent ? name(group.agent) : "–",
+      [group.agent ? name(group.agent) : "–", group.avoidedBrokers.map((one) => [" ", badge("warn", `avoids ${one}`)])],
       number(group.connections),
       group.nodes.join(", "),
     ],
   }));
   return [
     missing.length > 0 && notice("warn", "The list is incomplete: ", missing.map((node) => node.problem).join("; ")),
+    clients.brokers
+      .filter(({ avoiding }) => avoiding > 0)
+      .map(({ broker, avoiding, applications }) =>
+        notice("warn", name(broker), ` is avoided by ${number(avoiding)} of ${counted(applications, "application")}.`),
+      ),
     rows.length > 0
       ? [
           table(["Host", "Kind", "Language", "Version", "Agent", "Connections", "Nodes"], rows),

@@ -1,5 +1,5 @@
 // @ts-check
-// Shows lost brokers, names without a master, failover groups that are held or have no successor, and old wipes.
+// Shows lost and avoided brokers, names without a master, failover groups that are held or have no successor, and old wipes.
 
 import { html } from "./dom.js";
 import { ago, badge, brokerLink, counted, listFooter, name, number, table } from "./widgets.js";
@@ -12,7 +12,7 @@ export function problemList({ total, rows }) {
     key: JSON.stringify(problem),
     cells: [
       html("b", {}, brokerLink(problem.name)),
-      badge(problem.kind === "old-wipe" || problem.kind === "no-successor" ? "warn" : "bad", problem.kind),
+      badge(["old-wipe", "no-successor", "avoided"].includes(problem.kind) ? "warn" : "bad", problem.kind),
       html("div.sentence", {}, problem.detail ? [problem.detail, " ", problem.advice] : sentence(problem)),
     ],
   }));
@@ -36,6 +36,8 @@ function sentence({ kind, address, sinceMillis }) {
       return 'It gets no new master until it is adopted. "ns failover status" says why.';
     case "no-successor":
       return "No live slave is in its SyncStateSet.";
+    case "avoided":
+      return "Applications avoid it.";
     case "old-wipe":
       return ["Its write permission was wiped ", ago(sinceMillis), '. "ns undrain" gives it back.'];
   }

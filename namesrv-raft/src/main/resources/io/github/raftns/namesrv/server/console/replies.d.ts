@@ -127,7 +127,7 @@ export interface ItemsReply {
 }
 
 export interface Problem {
-  kind: "lost" | "no-master" | "held" | "no-successor" | "old-wipe";
+  kind: "lost" | "no-master" | "held" | "no-successor" | "avoided" | "old-wipe";
   name: string;
   address: string;
   sinceMillis: number;
@@ -195,6 +195,7 @@ export interface ClientGroup {
   version: string;
   agent: string;
   staysOnHungNode: boolean;
+  avoidedBrokers: string[];
   connections: number;
   nodes: string[];
 }
@@ -208,6 +209,7 @@ export interface ClientsReply {
     applications: number;
     withAgent: number;
     stayingOnHungNode: number;
+    brokers: { broker: string; applications: number; avoiding: number }[];
   };
   nodes: string[];
   missing: { nodeId: string; address: string; problem: string }[];

@@ -257,7 +257,8 @@ class FailoverScenariosTest extends GroupScenario {
 
         world.pass(1_000);
 
-        assertThat(world.ask(request(Kind.READ, 0)).getRemark()).contains("is held", "epoch 7 from another controller", "its messages would be lost");
+        assertThat(world.ask(request(Kind.READ, 0)).getRemark())
+                .contains("is held", "epoch 7 from another controller", "its messages would be lost");
     }
 
     @Test

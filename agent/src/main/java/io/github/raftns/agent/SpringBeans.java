@@ -1,0 +1,115 @@
+package io.github.raftns.agent;
+
+import io.github.raftns.agent.stock.Reflection;
+import java.lang.reflect.InvocationHandler;
+import java.lang.reflect.Method;
+import java.util.Arrays;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Supplier;
+import java.util.function.ToDoubleFunction;
+
+/**
+ * Reads the agent's options from a Spring bean factory, and adds the agent's metrics and health detail to it. It uses
+ * reflection, because with {@code -javaagent} the agent cannot see the libraries inside a fat jar.
+ */
+final class SpringBeans {
+    /** The package changed in Spring Boot 4. */
+    private static final String[] HEALTH_PACKAGES = {
+        "org.springframework.boot.actuate.health.", "org.springframework.boot.health.contributor."
+    };
+
+    private static final String MICROMETER = "io.micrometer.core.instrument.";
+
+    private final Object factory;
+    private final ClassLoader loader;
+
+    SpringBeans(Object beanFactory) {
+        this.factory = beanFactory;
+        this.loader = (ClassLoader) call(beanFactory, "getBeanClassLoader");
+    }
+
+    /** Returns the value of a property, or an empty text. */
+    String property(String name) {
+        Object environment = call(factory, "getSingleton", "environment");
+        Method getProperty =
+                method(type("org.springframework.core.env.PropertyResolver").get(), "getProperty", "", "");
+        return Reflection.call(getProperty, environment, name, "");
+    }
+
+    /** Does nothing without Micrometer. */
+    void addMetrics(Supplier<Map<String, Object>> status) {
+        add("raftnsAgentMetrics", MICROMETER + "binder.MeterBinder", (proxy, method, arguments) -> {
+            for (Metric metric : Metric.values()) {
+                ToDoubleFunction<Object> value = state -> ((Number) status.get().get(metric.attribute)).doubleValue();
+                Class<?> meter =
+                        Class.forName(MICROMETER + (metric.isCounter ? "FunctionCounter" : "Gauge"), true, loader);
+                // A meter holds its state only weakly, and a constant is never collected.
+                Object builder = meter.getMethod("builder", String.class, Object.class, ToDoubleFunction.class)
+                        .invoke(null, metric.meterName, metric, value);
+                call(call(builder, "description", metric.description), "register", arguments[0]);
+            }
+            return null;
+        });
+    }
+
+    /** Does nothing without Actuator. The status is always up, because restarting the application mends no broker. */
+    void addHealth(Supplier<Map<String, Object>> status) {
+        for (String prefix : HEALTH_PACKAGES) {
+            add("raftnsAgentHealthIndicator", prefix + "HealthIndicator", (proxy, method, arguments) -> {
+                Object builder = Class.forName(prefix + "Health", true, loader)
+                        .getMethod("up")
+                        .invoke(null);
+                boolean withDetails = arguments == null || (Boolean) arguments[0];
+                if (withDetails) {
+                    status.get()
+                            .forEach((name, value) -> call(
+                                    builder,
+                                    "withDetail",
+                                    uncapitalised(name),
+                                    value instanceof String[] ? Arrays.asList((String[]) value) : value));
+                }
+                return call(builder, "build");
+            });
+        }
+    }
+
+    private void add(String name, String typeName, InvocationHandler methods) {
+        if (!(Boolean) call(factory, "containsSingleton", name)) {
+            type(typeName)
+                    .ifPresent(type -> call(factory, "registerSingleton", name, Reflection.implement(type, methods)));
+        }
+    }
+
+    private Optional<Class<?>> type(String name) {
+        try {
+            return Optional.of(Class.forName(name, false, loader));
+        } catch (ClassNotFoundException absent) {
+            return Optional.empty();
+        }
+    }
+
+    private static String uncapitalised(String name) {
+        return Character.toLowerCase(name.charAt(0)) + name.substring(1);
+    }
+
+    private static Object call(Object target, String name, Object... arguments) {
+        return Reflection.call(method(target.getClass(), name, arguments), target, arguments);
+    }
+
+    /** Finds the public method that takes these arguments. */
+    private static Method method(Class<?> type, String name, Object... arguments) {
+        return Arrays.stream(type.getMethods())
+                .filter(method -> method.getName().equals(name) && accepts(method.getParameterTypes(), arguments))
+                .findAny()
+                .orElseThrow(() -> new IllegalStateException(type.getName() + " has no method " + name));
+    }
+
+    private static boolean accepts(Class<?>[] types, Object[] arguments) {
+        boolean accepts = types.length == arguments.length;
+        for (int i = 0; accepts && i < types.length; i++) {
+            accepts = types[i].isInstance(arguments[i]);
+        }
+        return accepts;
+    }
+}

@@ -1,0 +1,143 @@
+package io.github.raftns.agent.stock;
+
+import static io.github.raftns.agent.stock.Reflection.call;
+import static io.github.raftns.agent.stock.Reflection.get;
+
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Executor;
+import java.util.function.LongSupplier;
+
+/**
+ * Finds out which sends the client would retry at another broker. A request does not show who chose its queue, so a
+ * {@code CheckForbiddenHook} records the call stack of each send. In 5.x another thread then writes an asynchronous
+ * request, so the two are matched by the message's unique key, or by the body of a batch, which no other send shares.
+ */
+final class SendOrigins {
+    private static final String UNIQUE_KEY = "UNIQ_KEY";
+    private static final String TRANSACTION_PREPARED = "TRAN_MSG";
+    private static final char AFTER_NAME = 1;
+    private static final char AFTER_VALUE = 2;
+
+    /** A send that has not been written by then has failed to connect. */
+    private static final Duration FORGET_AFTER = Duration.ofSeconds(5);
+
+    /** Describes the call of one attempt. Only the thread that polls examines it. */
+    static final class Origin {
+        final String topic;
+        final boolean isAsynchronous;
+        private final long nanos;
+        private final Throwable stack = new Throwable();
+
+        private Origin(String topic, boolean isAsynchronous, long nanos) {
+            this.topic = topic;
+            this.isAsynchronous = isAsynchronous;
+            this.nanos = nanos;
+        }
+
+        /** A send with a selector or a queue reaches {@code sendKernelImpl} from other methods. */
+        boolean isRepeatable() {
+            StackTraceElement[] frames = stack.getStackTrace();
+            for (int i = 0; i + 1 < frames.length; i++) {
+                if (frames[i].getMethodName().equals("sendKernelImpl")) {
+                    return frames[i + 1].getMethodName().equals("sendDefaultImpl");
+                }
+            }
+            return false;
+        }
+    }
+
+    private final ClientMembers members;
+    private final SendMembers sends;
+    private final LongSupplier nanoClock;
+    private final Executor guard;
+
+    /** The key is first that of the message, and then the opaque of its request. */
+    private final Map<Object, Origin> origins = new ConcurrentHashMap<>();
+
+    private volatile boolean isClosed;
+
+    SendOrigins(ClientMembers members, LongSupplier nanoClock, Executor guard) {
+        this.members = members;
+        this.sends = members.sends;
+        this.nanoClock = nanoClock;
+        this.guard = guard;
+    }
+
+    /** Gives the producer the hook unless it has it. */
+    void watch(Object producer) {
+        List<Object> hooks = new ArrayList<>(get(sends.checkForbiddenHookList, producer));
+        if (hooks.stream().noneMatch(Reflection::isImplementedHere)) {
+            Object settings = get(members.defaultMQProducer, producer);
+            hooks.add(Reflection.implement(sends.forbiddenHookType, (proxy, method, arguments) -> {
+                if (method.getName().equals("hookName")) {
+                    return "raftns-agent";
+                }
+                guard.execute(() -> called(settings, arguments[0]));
+                return null;
+            }));
+            Reflection.set(sends.checkForbiddenHookList, producer, hooks); // a send may be iterating over the old list
+        }
+    }
+
+    void close() {
+        isClosed = true;
+    }
+
+    void forgetOld() {
+        long now = nanoClock.getAsLong();
+        origins.values().removeIf(origin -> now - origin.nanos > FORGET_AFTER.toNanos());
+    }
+
+    void requested(Integer opaque, Object request) {
+        if (origins.isEmpty()) {
+            return;
+        }
+        Object body = call(members.getBody, request);
+        Origin origin = body == null ? null : origins.remove(body);
+        if (origin == null) {
+            origin = origins.remove(uniqueKey(call(sends.readCustomHeader, request)));
+        }
+        if (origin != null) {
+            origins.put(opaque, origin);
+        }
+    }
+
+    Optional<Origin> take(Integer opaque) {
+        return origins.isEmpty() ? Optional.empty() : Optional.ofNullable(origins.remove(opaque));
+    }
+
+    private void called(Object settings, Object context) {
+        Object message = call(sends.getMessage, context);
+        boolean isBatch = message instanceof Iterable;
+        Object key = isBatch ? call(sends.getBody, message) : call(sends.getProperty, message, UNIQUE_KEY);
+        String mode =
+                Reflection.<Enum<?>>call(sends.getCommunicationMode, context).name();
+        boolean isAsynchronous = mode.equals("ASYNC");
+        int retries = call(
+                isAsynchronous ? sends.getRetryTimesWhenSendAsyncFailed : sends.getRetryTimesWhenSendFailed, settings);
+        boolean isTransactional = Boolean.parseBoolean(call(sends.getProperty, message, TRANSACTION_PREPARED));
+        if (!isClosed && retries > 0 && !isTransactional && !mode.equals("ONEWAY")) {
+            origins.put(key, new Origin(call(sends.getTopic, message), isAsynchronous, nanoClock.getAsLong()));
+        } else {
+            origins.remove(key); // of an earlier send of the same message
+        }
+    }
+
+    /** Returns an empty text if the header has none. */
+    private String uniqueKey(Object header) {
+        boolean hasShortNames = sends.getI.getDeclaringClass().isInstance(header);
+        if (!hasShortNames && !sends.getProperties.getDeclaringClass().isInstance(header)) {
+            return "";
+        }
+        String given = call(hasShortNames ? sends.getI : sends.getProperties, header);
+        String properties = AFTER_VALUE + given + AFTER_VALUE;
+        String name = AFTER_VALUE + UNIQUE_KEY + AFTER_NAME;
+        int found = properties.indexOf(name);
+        return found < 0 ? "" : properties.substring(found + name.length(), properties.indexOf(AFTER_VALUE, found + 1));
+    }
+}

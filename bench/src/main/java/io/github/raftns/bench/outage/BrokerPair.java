@@ -1,0 +1,169 @@
+package io.github.raftns.bench.outage;
+
+import static org.awaitility.Awaitility.await;
+
+import io.github.raftns.bench.cluster.Server;
+import io.github.raftns.lab.network.LoopDisk;
+import io.github.raftns.lab.network.RootAccess;
+import io.github.raftns.lab.process.ResourceHolder;
+import io.github.raftns.lab.rocketmq.BrokerSpec;
+import io.github.raftns.lab.rocketmq.StockBroker;
+import io.github.raftns.lab.rocketmq.StockRelease;
+import io.github.raftns.rpc.model.HostPort;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+
+/**
+ * Runs the real brokers of a {@link Deployment}, and applies its event. One broker is always healthy, and the event
+ * affects a second one or the topic. They end with the NameServers' lab.
+ */
+final class BrokerPair implements AutoCloseable {
+    static final String HEALTHY = "broker-a";
+    static final String AFFECTED = "broker-b";
+
+    private static final String LOOPBACK = "127.0.0.1";
+    private static final Duration READY_TIMEOUT = Duration.ofMinutes(2);
+
+    private final Server servers;
+    private final StockRelease release;
+    private final Event event;
+    private final List<String> topics;
+    private final Map<String, StockBroker> brokers = new TreeMap<>();
+    private final Optional<LoopDisk> disk;
+    private final Optional<ApplicationHost> applicationHost;
+    private Optional<ResourceHolder> diskHang = Optional.empty();
+
+    /** Starts the brokers, and does not wait for them. A change that is no fault affects only the first topic. */
+    BrokerPair(Server servers, StockRelease release, Event event, List<String> topics) throws InterruptedException {
+        this.servers = servers;
+        this.release = release;
+        this.event = event;
+        this.topics = topics;
+        disk = event == Event.DISK_HANGS
+                ? Optional.of(RootAccess.require(
+                        "a loop mount", () -> LoopDisk.make(servers.lab().directory("disk"))))
+                : Optional.empty();
+        applicationHost = event == Event.LINK_DROPS ? Optional.of(new ApplicationHost(servers)) : Optional.empty();
+        start(HEALTHY);
+        if (!event.isAddition()) {
+            start(AFFECTED);
+        }
+    }
+
+    private StockBroker start(String name) throws InterruptedException {
+        boolean isAffected = name.equals(AFFECTED);
+        Optional<LoopDisk> ownDisk = disk.filter(any -> isAffected);
+        BrokerSpec spec = BrokerSpec.master(release, name, joined(servers.addresses()))
+                // RocketMQ's defaults, which the lab raises for its tests
+                .with("waitTimeMillsInSendQueue", "200")
+                .with("osPageCacheBusyTimeOutMills", "1000");
+        StockBroker broker = StockBroker.startWithTopics(
+                servers.lab(),
+                ownDisk.map(own ->
+                                spec.with("storePathCommitLog", own.directory().toString()))
+                        .orElse(spec),
+                event == Event.NEW_TOPIC ? List.of() : topics,
+                applicationHost.map(host -> host.brokerAddress(isAffected)).orElse(LOOPBACK),
+                ownDisk.map(LoopDisk::wrapper).orElse(List.of()));
+        brokers.put(name, broker);
+        return broker;
+    }
+
+    void awaitReady() throws InterruptedException {
+        for (StockBroker broker : brokers.values()) {
+            broker.awaitReady();
+            servers.addresses().forEach(broker::awaitKnownTo);
+        }
+        if (event == Event.NEW_BROKER) {
+            BrokerRequests.storeMessage(brokers.get(HEALTHY).address(), topics.get(0));
+        }
+    }
+
+    Set<String> names() {
+        return brokers.keySet();
+    }
+
+    /** Returns the addresses at which applications reach the NameServers, in their order. */
+    List<HostPort> nameServers() {
+        return applicationHost.map(ApplicationHost::nameServers).orElseGet(servers::addresses);
+    }
+
+    /** Returns the command that runs an application in its place. */
+    List<String> applicationWrapper() {
+        return applicationHost.map(ApplicationHost::wrapper).orElse(List.of());
+    }
+
+    /** Returns the time from which the event counts. */
+    long applyEvent() throws InterruptedException {
+        long millis = System.currentTimeMillis();
+        switch (event) {
+            case BROKER_HANGS, BROKER_PAUSES -> brokers.get(AFFECTED).process().pause();
+            case HOST_HANGS -> {
+                servers.pauseFirst();
+                brokers.get(AFFECTED).process().pause();
+            }
+            case BROKER_KILLED -> brokers.get(AFFECTED).process().kill();
+            case DISK_HANGS ->
+                diskHang = Optional.of(disk.orElseThrow()
+                        .hang(brokers.get(AFFECTED).process().current().pid()));
+            case LINK_DROPS -> applicationHost.orElseThrow().dropPacketsToAffectedBroker();
+            case DRAIN -> servers.drain(AFFECTED);
+            case NEW_BROKER -> millis = addBroker();
+            case NEW_TOPIC -> {
+                BrokerRequests.createTopic(brokers.get(HEALTHY).address(), topics.get(0));
+                BrokerRequests.storeMessage(brokers.get(HEALTHY).address(), topics.get(0));
+            }
+        }
+        return millis;
+    }
+
+    /** Ends a fault that passes. */
+    void recover() throws InterruptedException {
+        switch (event) {
+            case BROKER_PAUSES -> brokers.get(AFFECTED).process().resume();
+            case DISK_HANGS -> releaseDisk();
+            case LINK_DROPS -> applicationHost.orElseThrow().heal();
+            default -> throw new IllegalStateException(event + " does not pass");
+        }
+    }
+
+    /** Watches a server that never hangs until the affected broker is in the route, or until it is not. */
+    RouteChange watchRoute(boolean untilRouted) {
+        HostPort last = servers.addresses().get(servers.addresses().size() - 1);
+        return new RouteChange(last, topics.get(0), route -> route.contains(AFFECTED) == untilRouted);
+    }
+
+    /** Returns the time at which the route first had the broker, so that the start of its JVM does not count. */
+    private long addBroker() throws InterruptedException {
+        try (RouteChange added = watchRoute(true)) {
+            StockBroker broker = start(AFFECTED);
+            broker.awaitReady();
+            BrokerRequests.storeMessage(broker.address(), topics.get(0));
+            return await(AFFECTED + " in the route")
+                    .atMost(READY_TIMEOUT)
+                    .until(added::millis, OptionalLong::isPresent)
+                    .getAsLong();
+        }
+    }
+
+    static String joined(List<HostPort> addresses) {
+        return addresses.stream().map(HostPort::toString).collect(Collectors.joining(";"));
+    }
+
+    private void releaseDisk() {
+        diskHang.ifPresent(ResourceHolder::close);
+        diskHang = Optional.empty();
+    }
+
+    @Override
+    public void close() {
+        releaseDisk();
+        applicationHost.ifPresent(ApplicationHost::close);
+    }
+}
