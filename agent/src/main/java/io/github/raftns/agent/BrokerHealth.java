@@ -2,6 +2,7 @@ package io.github.raftns.agent;
 
 import io.github.raftns.agent.stock.SendOutcome;
 import java.time.Duration;
+import java.util.OptionalDouble;
 import java.util.function.LongSupplier;
 
 /**
@@ -30,17 +31,24 @@ final class BrokerHealth {
 
     private static final Duration PROBE_INTERVAL = Duration.ofSeconds(1);
 
+    /** A sickness ends after this long without evidence, and an avoidance without sends. It is two pauses between trials. */
+    private static final Duration FORGET_AFTER = Duration.ofSeconds(20);
+
     private final String address;
     private final LongSupplier nanoClock;
     private final Listener listener;
     private final SendStatistics sends = new SendStatistics();
     private final TrialSchedule trials;
     private final Deadline nextProbe;
+    private final Deadline endOfSickness;
+    private final Deadline endOfAvoidance;
 
     private volatile String name = "";
     private volatile State state = State.HEALTHY;
     private volatile boolean isAvoided;
     private volatile boolean isUsed;
+    private volatile double usualMillis;
+    private double othersMillis; // what was usual at the brokers that last got its sends
     private long healthySinceNanos;
     private long longestWaitMillis; // since it became sick
     private boolean isBeingProbed;
@@ -52,6 +60,8 @@ final class BrokerHealth {
         this.listener = listener;
         this.trials = new TrialSchedule(nanoClock);
         this.nextProbe = new Deadline(nanoClock);
+        this.endOfSickness = new Deadline(nanoClock);
+        this.endOfAvoidance = new Deadline(nanoClock);
         // The send that makes a broker known has begun before.
         this.healthySinceNanos = nanoClock.getAsLong() - Duration.ofDays(1).toNanos();
     }
@@ -83,30 +93,43 @@ final class BrokerHealth {
         return isUsed;
     }
 
+    double usualMillis() {
+        return usualMillis;
+    }
+
     /** Takes a send that the present poll has found waiting. */
     synchronized void sendWaits(long startNanos, long waitMillis) {
         isUsed = true;
         if (startNanos - healthySinceNanos >= 0) {
             sends.waiting(waitMillis);
+            endOfSickness.reset(FORGET_AFTER);
         }
     }
 
     synchronized void sendEnded(long startNanos, SendOutcome outcome) {
         isUsed = true;
-        if (outcome == SendOutcome.FAILED && startNanos - healthySinceNanos >= 0) {
-            sends.failed();
-        } else if (outcome == SendOutcome.STORED) {
-            boolean inTime = sends.stored(Duration.ofNanos(nanoClock.getAsLong() - startNanos));
+        if (outcome == SendOutcome.STORED) {
+            boolean works = sends.stored(
+                    startNanos,
+                    nanoClock.getAsLong(),
+                    isAvoided ? OptionalDouble.of(othersMillis) : OptionalDouble.empty());
+            if (!works) {
+                endOfSickness.reset(FORGET_AFTER);
+            }
             // A broker that fails only some of its sends must not return with each of the others.
-            if (inTime && state != State.HEALTHY && (!sends.isFailing() || trials.isTrial(startNanos))) {
+            if (works && state != State.HEALTHY && (!sends.isFailing() || trials.isTrial(startNanos))) {
                 recover("it has stored a message");
             }
+        } else if (outcome != SendOutcome.REJECTED && startNanos - healthySinceNanos >= 0) {
+            sends.failed(outcome == SendOutcome.REFUSED);
+            endOfSickness.reset(FORGET_AFTER);
         }
     }
 
     /** Ends a poll, in which {@link #sendWaits} has got every waiting send. */
     synchronized void poll(long intervalMillis) {
         sends.endPoll(intervalMillis);
+        usualMillis = sends.usualMillis();
         if (sends.isSlow() || sends.isFailing()) {
             worsenTo(State.SICK);
         }
@@ -117,8 +140,10 @@ final class BrokerHealth {
             }
             probeWaitMillis += intervalMillis;
         }
-        if (state == State.SICK && trials.isUnused()) {
-            recover("no send has been directed away from it for a while");
+        if (state == State.SICK && endOfSickness.hasPassed()) {
+            recover("no send has waited or failed there for a while"); // such as when one-way sends take the trials
+        } else if (endOfAvoidance.hasPassed()) {
+            endAvoidance("no send has gone to a better broker for a while");
         }
     }
 
@@ -140,11 +165,17 @@ final class BrokerHealth {
         return sends.summary();
     }
 
-    /** Notes that a send could go to this broker, and returns whether it shall do so as a trial instead of elsewhere. */
-    synchronized boolean avoidUnlessTrialIsDue() {
+    /**
+     * Notes that a send could go to this broker, and returns whether it shall do so as a trial instead of elsewhere.
+     *
+     * @param usualElsewhereMillis how long sends take at the brokers that would get it
+     */
+    synchronized boolean avoidUnlessTrialIsDue(double usualElsewhereMillis) {
         if (state == State.HEALTHY) {
             return false;
         }
+        othersMillis = usualElsewhereMillis;
+        endOfAvoidance.reset(FORGET_AFTER);
         if (!isAvoided) {
             isAvoided = true;
             isUsed = true;
@@ -183,9 +214,7 @@ final class BrokerHealth {
 
     /** Ends an avoidance, since no route has the broker any more. */
     synchronized void leftRoutes() {
-        if (isAvoided) {
-            recover("it has left the routes");
-        }
+        endAvoidance("it has left the routes");
     }
 
     private boolean isProbeOverdue() {
@@ -210,6 +239,10 @@ final class BrokerHealth {
         healthySinceNanos = nanoClock.getAsLong();
         sends.forgetFailures();
         trials.end();
+        endAvoidance(reason);
+    }
+
+    private void endAvoidance(String reason) {
         if (isAvoided) {
             isAvoided = false;
             listener.usedAgain(this, reason);

@@ -30,6 +30,7 @@ final class BrokerMonitor implements BrokerHealth.Listener {
 
     private final LongSupplier nanoClock;
     private final Runnable countAvoidance;
+    private final Deadline nextPoll; // guarded by this
     private final ConcurrentMap<String, Entry> brokers = new ConcurrentHashMap<>();
 
     /** Lines wait here for the next poll, so that no thread of the application waits for a log. */
@@ -38,6 +39,7 @@ final class BrokerMonitor implements BrokerHealth.Listener {
     BrokerMonitor(LongSupplier nanoClock, Runnable countAvoidance) {
         this.nanoClock = nanoClock;
         this.countAvoidance = countAvoidance;
+        this.nextPoll = new Deadline(nanoClock);
     }
 
     BrokerHealth at(String address) {
@@ -52,8 +54,14 @@ final class BrokerMonitor implements BrokerHealth.Listener {
         return entry.health;
     }
 
-    /** Judges every broker, after the instances have reported their waiting sends. */
+    /**
+     * Judges every broker, after the instances have reported their waiting sends. Each copy of the client calls this at
+     * the interval, and only one call of each interval counts.
+     */
     void poll(Duration interval, AgentLog log) {
+        if (!takeTurn(interval)) {
+            return;
+        }
         brokers.forEach((address, entry) -> {
             if (entry.unroutedPolls.incrementAndGet() > UNROUTED_POLLS_MAX) {
                 brokers.remove(address);
@@ -65,6 +73,14 @@ final class BrokerMonitor implements BrokerHealth.Listener {
         for (Consumer<AgentLog> line = lines.poll(); line != null; line = lines.poll()) {
             line.accept(log);
         }
+    }
+
+    private synchronized boolean takeTurn(Duration interval) {
+        boolean isDue = nextPoll.hasPassed();
+        if (isDue) {
+            nextPoll.reset(interval);
+        }
+        return isDue;
     }
 
     List<String> avoidedNames() {

@@ -86,7 +86,7 @@ final class BrokerReport {
                 .sorted()
                 .filter(name -> text.length() + 1 + name.length() <= LENGTH_MAX)
                 .forEachOrdered(text::add);
-        return text.toString();
+        return text.length() == 0 ? "," : text.toString(); // an empty field counts as absent
     }
 
     private static String encoded(String name) {

@@ -94,6 +94,7 @@ final class ManagedInstance {
     void close() {
         avoidance.ifPresent(BrokerAvoidance::close);
         rebalancer.close();
+        busyRetry.disable();
     }
 
     Set<String> nameServers() {
@@ -120,6 +121,8 @@ final class ManagedInstance {
     private void scan() {
         if (agent.options().retriesBusy()) {
             busyRetry.enable();
+        } else {
+            busyRetry.disable();
         }
         instance.keepBroadcastOffsets();
         subscribedTopics = instance.subscribedTopics();

@@ -41,7 +41,7 @@ final class QueueChoice implements TopicQueues.Choice {
         for (String name : brokerNames) {
             BrokerHealth broker = known.get(name);
             if (broker != null && !best.contains(broker) && deservesAvoiding(broker, best)) {
-                if (broker.avoidUnlessTrialIsDue()) {
+                if (broker.avoidUnlessTrialIsDue(usualMillis(best))) {
                     countTrial.run();
                     return OptionalInt.of(any(queue -> brokerOfQueue.get(queue).equals(name)));
                 }
@@ -72,6 +72,10 @@ final class QueueChoice implements TopicQueues.Choice {
             }
         }
         return best;
+    }
+
+    private static double usualMillis(List<BrokerHealth> brokers) {
+        return brokers.stream().mapToDouble(BrokerHealth::usualMillis).max().orElse(0);
     }
 
     private static boolean deservesAvoiding(BrokerHealth broker, List<BrokerHealth> best) {

@@ -1,6 +1,7 @@
 package io.github.raftns.agent;
 
-import java.time.Duration;
+import java.util.OptionalDouble;
+import java.util.concurrent.TimeUnit;
 
 /**
  * Sums up the sends to one broker, poll by poll, and says whether they wait too long or fail too often. Waits are
@@ -16,6 +17,8 @@ final class SendStatistics {
 
     /** With the weight below, a broker that fails every send exceeds this in the third poll, so one burst does not. */
     private static final double FAILED_SHARE_MAX = 0.25;
+
+    private static final int REFUSALS_IN_A_ROW_MAX = 2;
 
     // The weights of the latest poll in the moving averages. Polls in which no send ended do not count.
     private static final double WEIGHT_OF_FAILURES = 1 / 8.0;
@@ -41,32 +44,56 @@ final class SendStatistics {
     private long withoutStoreMillis;
     private long waitMillis;
     private double failedShare;
+    private int refusalsInARow;
     private boolean hasStored;
     private double usualMillis;
+
+    /** How long the latest message took, or 0 if it was stored in time. */
+    private long lateMillis;
+
+    /** When the first of the present run of late messages was stored. */
+    private long firstLateNanos;
 
     void waiting(long millis) {
         oldestWaitingMillis = Math.max(oldestWaitingMillis, millis);
     }
 
-    /** Returns whether the message was stored in time. A later one shows no health. */
-    boolean stored(Duration took) {
-        long millis = took.toMillis();
-        if (millis > WAIT_MAX_MILLIS) {
-            return false;
+    /**
+     * Returns whether the message shows that the broker works. One that is late still does if it only marks the end of a
+     * single stall, during which no send went elsewhere.
+     *
+     * @param othersMillis what is usual at the brokers that get its sends, or nothing unless it is avoided
+     */
+    boolean stored(long startNanos, long nowNanos, OptionalDouble othersMillis) {
+        long millis = TimeUnit.NANOSECONDS.toMillis(nowNanos - startNanos);
+        boolean inTime = millis <= Math.max(limitMillis(), limitFor(othersMillis.orElse(0)));
+        if (!inTime && lateMillis == 0) {
+            firstLateNanos = nowNanos;
         }
-        stored++;
-        slowestStoredMillis = Math.max(slowestStoredMillis, millis);
-        return true;
+        lateMillis = inTime ? 0 : millis;
+        boolean endsOneStall = !inTime && startNanos - firstLateNanos < 0 && !othersMillis.isPresent();
+        if (inTime || endsOneStall) {
+            stored++;
+            refusalsInARow = 0;
+        }
+        // A broker that stays slow, and has no better one beside it, sets what is usual.
+        if (inTime || (!endsOneStall && !othersMillis.isPresent())) {
+            slowestStoredMillis = Math.max(slowestStoredMillis, Math.max(1, millis));
+        }
+        return inTime || endsOneStall;
     }
 
-    void failed() {
+    void failed(boolean isRefusal) {
         failed++;
+        if (isRefusal) {
+            refusalsInARow++;
+        }
     }
 
     void endPoll(long intervalMillis) {
         withoutStoreMillis = stored > 0 ? 0 : withoutStoreMillis + intervalMillis;
         waitMillis = Math.min(oldestWaitingMillis, withoutStoreMillis);
-        if (stored > 0) {
+        if (slowestStoredMillis > 0) {
             usualMillis += (hasStored ? WEIGHT_OF_TIME : 1) * (slowestStoredMillis - usualMillis);
             hasStored = true;
         }
@@ -82,6 +109,7 @@ final class SendStatistics {
     void forgetFailures() {
         failed = 0;
         failedShare = 0;
+        refusalsInARow = 0;
         oldestWaitingMillis = 0;
         waitMillis = 0;
     }
@@ -92,9 +120,15 @@ final class SendStatistics {
     }
 
     long limitMillis() {
-        return hasStored
-                ? Math.max(WAIT_MIN_MILLIS, Math.min(WAIT_MAX_MILLIS, (long) (FAR_WORSE * usualMillis)))
-                : WAIT_MAX_MILLIS;
+        return hasStored ? limitFor(usualMillis) : WAIT_MAX_MILLIS;
+    }
+
+    private static long limitFor(double usual) {
+        return Math.max(WAIT_MIN_MILLIS, Math.min(WAIT_MAX_MILLIS, (long) (FAR_WORSE * usual)));
+    }
+
+    double usualMillis() {
+        return usualMillis;
     }
 
     boolean isSlow() {
@@ -102,11 +136,11 @@ final class SendStatistics {
     }
 
     boolean isFailing() {
-        return failedShare > FAILED_SHARE_MAX;
+        return refusalsInARow >= REFUSALS_IN_A_ROW_MAX || failedShare > FAILED_SHARE_MAX;
     }
 
     Summary summary() {
-        return new Summary(Math.max((double) waitMillis, usualMillis), failedShare);
+        return new Summary(Math.max((double) Math.max(waitMillis, lateMillis), usualMillis), failedShare);
     }
 
     boolean isFarWorseThan(Summary other, long longestWaitMillis) {
@@ -119,6 +153,6 @@ final class SendStatistics {
         return isFailing()
                 ? "it refuses or fails sends"
                 : "a send has waited " + longestWaitMillis + " ms"
-                        + (hasStored ? ", where " + Math.max(1, Math.round(usualMillis)) + " ms are usual" : "");
+                        + (hasStored ? ", where " + Math.round(usualMillis) + " ms are usual" : "");
     }
 }

@@ -11,17 +11,22 @@ import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 
 /**
- * Shares the checks of NameServers among all client instances of the process. A server that answers is checked once a
- * second for as long as some instance asks about it, through whichever instance asks first. Thread-safe.
+ * Shares the checks of NameServers among all client instances of the process. A server that answers is checked every
+ * 1.5 s for as long as some instance asks about it, through whichever instance asks first. Thread-safe.
  */
 final class ServerMonitor {
-    private static final Duration CHECK_INTERVAL = Duration.ofSeconds(1);
+    private static final Duration CHECK_INTERVAL = Duration.ofMillis(1_500);
 
-    /** The interval doubles up to this while a server is silent, since the client logs each failed connect at length. */
+    private static final Duration FIRST_BACKOFF = Duration.ofSeconds(1);
+
+    /** The backoff doubles up to this while a server is silent, since the client logs each failed connect at length. */
     private static final Duration CHECK_INTERVAL_MAX = Duration.ofSeconds(16);
 
-    /** This can be short, because moving away from a server that is only slow does no harm. */
-    private static final Duration SILENT_AFTER = Duration.ofSeconds(1);
+    /**
+     * This can be short, because moving away from a server that is only slow does no harm. With the interval, it must leave
+     * time to move within 3 s.
+     */
+    private static final Duration SILENT_AFTER = Duration.ofMillis(700);
 
     /** A server that nobody has asked about for this long is forgotten, since its state may have changed. */
     private static final Duration FORGET_AFTER = Duration.ofSeconds(2);
@@ -74,7 +79,7 @@ final class ServerMonitor {
             server.nextCheck.reset(server.backoff);
             server.backoff = Collections.min(Arrays.asList(server.backoff.multipliedBy(2), CHECK_INTERVAL_MAX));
         } else {
-            server.backoff = CHECK_INTERVAL;
+            server.backoff = FIRST_BACKOFF;
             server.lastAnswer = state;
         }
     }
@@ -95,7 +100,7 @@ final class ServerMonitor {
         final Deadline expiry;
         ServerState state = ServerState.UNKNOWN;
         ServerState lastAnswer = ServerState.UNKNOWN;
-        Duration backoff = CHECK_INTERVAL;
+        Duration backoff = FIRST_BACKOFF;
         boolean isBeingChecked;
 
         Server(LongSupplier nanoClock) {

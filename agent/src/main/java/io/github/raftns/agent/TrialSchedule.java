@@ -54,11 +54,6 @@ final class TrialSchedule {
         return startNanos - firstDueNanos >= 0;
     }
 
-    /** Returns whether a trial has been due for long, because the process is idle or has no better broker. */
-    boolean isUnused() {
-        return nanoClock.getAsLong() - dueNanos >= LONGEST_PAUSE.toNanos();
-    }
-
     private void pause() {
         dueNanos = nanoClock.getAsLong() + PAUSES.get(taken).toNanos();
     }

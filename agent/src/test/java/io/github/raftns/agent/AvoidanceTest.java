@@ -63,13 +63,14 @@ final class AvoidanceTest {
 
     private void fail(int polls, BrokerHealth... brokers) {
         for (int i = 0; i < polls; i++) {
-            Stream.of(brokers).forEach(broker -> end(broker, 0, SendOutcome.FAILED));
+            Stream.of(brokers).forEach(broker -> end(broker, 0, SendOutcome.UNANSWERED));
             poll();
         }
     }
 
     private void probe(BrokerHealth broker, int polls, boolean answered) {
-        while (!broker.startProbeIfDue(true)) {
+        for (int waited = 0; !broker.startProbeIfDue(true); waited++) {
+            assertThat(waited).as("polls until a probe").isLessThan(11);
             poll();
         }
         IntStream.range(0, polls).forEach(i -> poll());
@@ -178,7 +179,8 @@ final class AvoidanceTest {
         nanos.addAndGet(Duration.ofSeconds(20).toNanos());
         b.sendWaits(0, 100);
         poll();
-        fail(1, b);
+        IntStream.range(0, 5).forEach(i -> end(b, 20_000, SendOutcome.UNANSWERED));
+        poll();
 
         assertThat(round()).isEqualTo("aabbcc");
     }
@@ -195,7 +197,72 @@ final class AvoidanceTest {
     }
 
     @Test
-    void refusalsCountOnceTheyOutlastABurst() {
+    void aBrokerThatStaysFarSlowerThanTheOthersIsAvoidedUntilTheyAreAsSlow() {
+        for (int send = 0; send < 2; send++) {
+            waitFor(700, b);
+            end(b, 800, SendOutcome.STORED);
+        }
+        assertThat(round()).doesNotContain("b");
+        end(b, 800, SendOutcome.STORED);
+        assertThat(round()).doesNotContain("b");
+
+        for (int i = 0; i < 12; i++) {
+            end(a, 190, SendOutcome.STORED);
+            poll();
+        }
+        round();
+        end(b, 500, SendOutcome.STORED);
+
+        assertThat(round()).isEqualTo("aabbcc");
+    }
+
+    @Test
+    void oneThreadAvoidsNothingWhenEveryBrokerTakesTwoSeconds() {
+        for (int send = 0; send < 30; send++) {
+            BrokerHealth broker = List.of(a, b, c).get(send % 3);
+            waitFor(1_900, broker);
+            end(broker, 2_000, SendOutcome.STORED);
+            assertThat(round()).isEqualTo("aabbcc");
+        }
+    }
+
+    @Test
+    void trialsThatShowNothingDoNotKeepABrokerAvoided() {
+        waitFor(200, b);
+
+        for (int i = 0; i < 200; i++) {
+            round();
+            poll();
+        }
+
+        assertThat(round()).isEqualTo("aabbcc");
+    }
+
+    @Test
+    void furtherCopiesOfTheClientDoNotMakeTimePassFaster() {
+        assertThat(b.startProbeIfDue(false)).isTrue();
+
+        IntStream.range(0, 50).forEach(copy -> monitor.poll(POLL, log));
+
+        assertThat(monitor.at(b.address())).isSameAs(b);
+        assertThat(b.state()).isEqualTo(BrokerHealth.State.HEALTHY);
+    }
+
+    @Test
+    void refusalsInARowCountUnlessTheBrokerHasStoredSince() {
+        IntStream.range(0, 50).forEach(i -> end(b, 0, SendOutcome.REFUSED));
+        end(b, 1, SendOutcome.STORED);
+        end(b, 0, SendOutcome.REFUSED);
+        poll();
+        assertThat(round()).contains("b");
+
+        end(b, 0, SendOutcome.REFUSED);
+        poll();
+        assertThat(round()).doesNotContain("b");
+    }
+
+    @Test
+    void timeoutsCountOnceTheyOutlastABurst() {
         fail(2, b);
         assertThat(round()).contains("b");
 
@@ -204,7 +271,7 @@ final class AvoidanceTest {
     }
 
     @Test
-    void aBrokerThatRefusesHalfOfItsSendsStaysAvoidedUntilATrial() {
+    void aBrokerThatFailsHalfOfItsSendsStaysAvoidedUntilATrial() {
         for (int i = 0; i < 6; i++) {
             end(b, 1, SendOutcome.STORED);
             fail(1, b);
@@ -231,7 +298,7 @@ final class AvoidanceTest {
     void singleTrialsFollowGrowingPausesUntilOneIsStoredInTime() {
         waitFor(200, b);
         long sickMillis = nanos.get() / 1_000_000;
-        while (trialMillis.size() < 5) {
+        for (int i = 0; i < 275; i++) {
             poll();
             if (round().contains("b")) {
                 end(b, 2_000, SendOutcome.STORED);
@@ -271,7 +338,7 @@ final class AvoidanceTest {
 
         for (int i = 0; i < 5; i++) {
             b.sendWaits(start, 2_000);
-            b.sendEnded(start, SendOutcome.FAILED);
+            b.sendEnded(start, SendOutcome.UNANSWERED);
             poll();
         }
 
@@ -292,12 +359,15 @@ final class AvoidanceTest {
     void anAvoidanceEndsInAnIdleProcessAndWhenTheBrokerLeavesTheRoutes() {
         fail(3, b);
         round();
-        IntStream.range(0, 111).forEach(i -> poll());
+        IntStream.range(0, 201).forEach(i -> poll());
         assertThat(monitor.avoidedNames()).isEmpty();
 
         waitFor(200, b);
         round();
-        IntStream.range(0, 31).forEach(i -> monitor.poll(POLL, log));
+        IntStream.range(0, 31).forEach(i -> {
+            nanos.addAndGet(POLL.toNanos());
+            monitor.poll(POLL, log);
+        });
 
         assertThat(monitor.avoidedNames()).isEmpty();
         assertThat(lines).last().asString().contains("no longer avoids b", "left the routes");

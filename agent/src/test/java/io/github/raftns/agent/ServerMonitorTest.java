@@ -22,7 +22,7 @@ final class ServerMonitorTest {
     }
 
     @Test
-    void manyQuestionsShareOneCheckASecond() {
+    void manyQuestionsShareOneCheck() {
         assertThat(stateAt(0)).isEqualTo(ServerState.UNKNOWN);
         checks.remove(0).run();
         for (int millis = 0; millis < 2_000; millis += 20) {
@@ -67,15 +67,15 @@ final class ServerMonitorTest {
             checks.clear();
         }
         server = last -> ServerState.HAS_LEADER;
-        for (int second = 21; second <= 22; second++) {
+        for (int second = 21; second <= 23; second++) {
             stateAt(second * 1_000L);
             monitor.state("other", neverEnds -> {}, last -> last);
         }
 
-        stateAt(22_100);
+        stateAt(23_100);
         checks.forEach(Runnable::run);
 
-        assertThat(stateAt(22_200)).isEqualTo(ServerState.HAS_LEADER);
+        assertThat(stateAt(23_200)).isEqualTo(ServerState.HAS_LEADER);
     }
 
     @Test
@@ -94,7 +94,7 @@ final class ServerMonitorTest {
         stateAt(0);
         assertThatThrownBy(checks.remove(0)::run).isInstanceOf(IllegalStateException.class);
 
-        assertThat(stateAt(1_000)).isEqualTo(ServerState.UNKNOWN);
+        assertThat(stateAt(1_500)).isEqualTo(ServerState.UNKNOWN);
         assertThat(checks).hasSize(1);
     }
 }

@@ -3,22 +3,25 @@ package io.github.raftns.agent.stock;
 import static io.github.raftns.agent.stock.Reflection.call;
 import static io.github.raftns.agent.stock.Reflection.get;
 
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collection;
+import java.util.List;
 import java.util.Set;
-import java.util.concurrent.atomic.AtomicBoolean;
 
 /**
  * Makes producers try another broker when one refuses a synchronous send as {@code SYSTEM_BUSY}, as they do by themselves
  * from 5.3.0 on. Such a broker has not stored the message. The producer's own loop repeats the send, within its own limits
- * of attempts and time.
+ * of attempts and time. One thread enables and disables it.
  */
 public final class BusyRetry {
     private final ClientMembers members;
     private final ClientVersion version;
     private final Collection<?> producers;
     private final RemotingClient remoting;
-    private final AtomicBoolean hasHook = new AtomicBoolean();
+    private final List<Set<Integer>> extendedCodes = new ArrayList<>();
+    private boolean hasHook;
+    private volatile boolean isEnabled;
 
     /** @param producers a live view of the instance's producers */
     BusyRetry(ClientMembers members, ClientVersion version, Collection<?> producers, RemotingClient remoting) {
@@ -33,19 +36,31 @@ public final class BusyRetry {
         if (!version.isBefore(5, 3)) {
             return;
         }
+        isEnabled = true;
         if (members.retryResponseCodes.isPresent()) {
             for (Object producer : producers) {
                 Set<Integer> codes = get(members.retryResponseCodes.get(), get(members.defaultMQProducer, producer));
-                codes.add(SendCodes.SYSTEM_BUSY);
+                if (codes.add(SendCodes.SYSTEM_BUSY)) {
+                    extendedCodes.add(codes);
+                }
             }
-        } else if (!hasHook.getAndSet(true)) {
+        } else if (!hasHook) {
+            hasHook = true;
             remoting.afterEachResponse(this::makeRetriable);
         }
     }
 
+    /** Undoes {@link #enable}. */
+    public void disable() {
+        isEnabled = false;
+        extendedCodes.forEach(codes -> codes.remove(SendCodes.SYSTEM_BUSY));
+        extendedCodes.clear();
+    }
+
     /** Before 4.9.2 the retried codes are fixed, so the response gets one of them. Runs on the sender's thread. */
     private void makeRetriable(Object request, Object response) {
-        if (response != null
+        if (isEnabled
+                && response != null
                 && code(response) == SendCodes.SYSTEM_BUSY
                 && SendCodes.isSend(code(request))
                 && isInRetryLoop()) {

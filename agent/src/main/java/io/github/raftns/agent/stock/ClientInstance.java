@@ -34,7 +34,7 @@ public final class ClientInstance {
     private static final long MASTER_ID = 0;
 
     final ClientMembers members;
-    private final ClientVersion version;
+    final ClientVersion version;
     private final Object instance;
 
     ClientInstance(ClientMembers members, ClientVersion version, Object instance) {

@@ -69,6 +69,8 @@ public final class Connection {
         call(members.setNamespace, header, namespace);
         call(members.setKey, header, key);
         Object request = command(GET_KV_CONFIG, header, null);
+        // The binary header costs a node less than JSON, both to read and to write.
+        call(members.setSerializeTypeCurrentRPC, request, members.binaryHeader);
         marks.forEach((name, value) -> call(members.addExtField, request, name, value));
         return request;
     }

@@ -30,7 +30,7 @@ final class SendCodes {
             case SERVICE_NOT_AVAILABLE:
             case FLUSH_DISK_TIMEOUT:
             case FLUSH_SLAVE_TIMEOUT:
-                return SendOutcome.FAILED;
+                return SendOutcome.REFUSED;
             default:
                 return SendOutcome.REJECTED;
         }

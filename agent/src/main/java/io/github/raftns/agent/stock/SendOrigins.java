@@ -15,7 +15,8 @@ import java.util.function.LongSupplier;
 /**
  * Finds out which sends the client would retry at another broker. A request does not show who chose its queue, so a
  * {@code CheckForbiddenHook} records the call stack of each send. In 5.x another thread then writes an asynchronous
- * request, so the two are matched by the message's unique key, or by the body of a batch, which no other send shares.
+ * request, so the two are matched by the message's unique key, or by the body of a batch. An application may reuse a
+ * message, so sends that have the same key at the same time are not repeated.
  */
 final class SendOrigins {
     private static final String UNIQUE_KEY = "UNIQ_KEY";
@@ -31,17 +32,26 @@ final class SendOrigins {
         final String topic;
         final boolean isAsynchronous;
         private final long nanos;
-        private final Throwable stack = new Throwable();
+        private final Optional<Throwable> stack;
+        private final boolean isAmbiguous;
 
-        private Origin(String topic, boolean isAsynchronous, long nanos) {
+        /** @param stack is absent if the send may not be repeated wherever it comes from */
+        private Origin(
+                String topic, boolean isAsynchronous, long nanos, Optional<Throwable> stack, boolean isAmbiguous) {
             this.topic = topic;
             this.isAsynchronous = isAsynchronous;
             this.nanos = nanos;
+            this.stack = stack;
+            this.isAmbiguous = isAmbiguous;
+        }
+
+        private Origin ambiguous() {
+            return new Origin(topic, isAsynchronous, nanos, Optional.empty(), true);
         }
 
         /** A send with a selector or a queue reaches {@code sendKernelImpl} from other methods. */
         boolean isRepeatable() {
-            StackTraceElement[] frames = stack.getStackTrace();
+            StackTraceElement[] frames = stack.map(Throwable::getStackTrace).orElse(new StackTraceElement[0]);
             for (int i = 0; i + 1 < frames.length; i++) {
                 if (frames[i].getMethodName().equals("sendKernelImpl")) {
                     return frames[i + 1].getMethodName().equals("sendDefaultImpl");
@@ -53,17 +63,24 @@ final class SendOrigins {
 
     private final ClientMembers members;
     private final SendMembers sends;
+    private final boolean retriesAsynchronously;
     private final LongSupplier nanoClock;
     private final Executor guard;
 
     /** The key is first that of the message, and then the opaque of its request. */
     private final Map<Object, Origin> origins = new ConcurrentHashMap<>();
 
+    /** The hash code of the key that a thread has last sent, and how often in a row. */
+    @SuppressWarnings("ThreadLocalUsage") // it ends with its instance
+    private final ThreadLocal<int[]> lastKeyAndAttempts = ThreadLocal.withInitial(() -> new int[2]);
+
     private volatile boolean isClosed;
 
-    SendOrigins(ClientMembers members, LongSupplier nanoClock, Executor guard) {
+    SendOrigins(ClientMembers members, ClientVersion version, LongSupplier nanoClock, Executor guard) {
         this.members = members;
         this.sends = members.sends;
+        // Older clients give the retry of an asynchronous send a timeout of 0.
+        this.retriesAsynchronously = !version.isBefore(4, 7);
         this.nanoClock = nanoClock;
         this.guard = guard;
     }
@@ -77,7 +94,9 @@ final class SendOrigins {
                 if (method.getName().equals("hookName")) {
                     return "raftns-agent";
                 }
-                guard.execute(() -> called(settings, arguments[0]));
+                if (!isClosed) {
+                    guard.execute(() -> called(settings, arguments[0]));
+                }
                 return null;
             }));
             Reflection.set(sends.checkForbiddenHookList, producer, hooks); // a send may be iterating over the old list
@@ -98,11 +117,10 @@ final class SendOrigins {
             return;
         }
         Object body = call(members.getBody, request);
-        Origin origin = body == null ? null : origins.remove(body);
-        if (origin == null) {
-            origin = origins.remove(uniqueKey(call(sends.readCustomHeader, request)));
-        }
-        if (origin != null) {
+        Object key =
+                body != null && origins.containsKey(body) ? body : uniqueKey(call(sends.readCustomHeader, request));
+        Origin origin = origins.get(key);
+        if (origin != null && !origin.isAmbiguous && origins.remove(key, origin)) {
             origins.put(opaque, origin);
         }
     }
@@ -121,11 +139,19 @@ final class SendOrigins {
         int retries = call(
                 isAsynchronous ? sends.getRetryTimesWhenSendAsyncFailed : sends.getRetryTimesWhenSendFailed, settings);
         boolean isTransactional = Boolean.parseBoolean(call(sends.getProperty, message, TRANSACTION_PREPARED));
-        if (!isClosed && retries > 0 && !isTransactional && !mode.equals("ONEWAY")) {
-            origins.put(key, new Origin(call(sends.getTopic, message), isAsynchronous, nanoClock.getAsLong()));
-        } else {
-            origins.remove(key); // of an earlier send of the same message
-        }
+        boolean hasRetry =
+                (isAsynchronous ? retriesAsynchronously : mode.equals("SYNC")) && countAttempt(key) <= retries;
+        Optional<Throwable> stack = hasRetry && !isTransactional ? Optional.of(new Throwable()) : Optional.empty();
+        Origin origin = new Origin(call(sends.getTopic, message), isAsynchronous, nanoClock.getAsLong(), stack, false);
+        origins.merge(key, origin, (earlier, later) -> later.ambiguous());
+    }
+
+    /** The attempts of a synchronous send follow each other on one thread. */
+    private int countAttempt(Object key) {
+        int[] last = lastKeyAndAttempts.get();
+        last[1] = last[0] == key.hashCode() ? last[1] + 1 : 1;
+        last[0] = key.hashCode();
+        return last[1];
     }
 
     /** Returns an empty text if the header has none. */

@@ -58,7 +58,7 @@ public final class SendTable {
         this.remoting = remoting;
         this.nanoClock = nanoClock;
         this.ended = ended;
-        this.origins = new SendOrigins(members, nanoClock, guard);
+        this.origins = new SendOrigins(members, instance.version, nanoClock, guard);
         this.responses = remoting.pendingResponses();
         remoting.replacePendingResponses(new ObservedMap<>(
                 responses,
@@ -150,7 +150,8 @@ public final class SendTable {
         if (send != null) {
             Object response = call(members.sends.getResponseCommand, send.future);
             ended.accept(
-                    send, response == null ? SendOutcome.FAILED : SendCodes.outcome(call(members.getCode, response)));
+                    send,
+                    response == null ? SendOutcome.UNANSWERED : SendCodes.outcome(call(members.getCode, response)));
         }
     }
 }

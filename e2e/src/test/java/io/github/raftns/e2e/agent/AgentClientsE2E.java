@@ -203,7 +203,7 @@ final class AgentClientsE2E {
     }
 
     @Test
-    void fiftyInstancesCheckTheirNodeOnceASecond() throws Exception {
+    void fiftyInstancesShareTheChecksOfTheirNode() throws Exception {
         String topic = servers.newTopic(servers.a());
         ApplicationSpec spec = servers.application("4.9.7").withAgent();
         for (int instance = 0; instance < 50; instance++) {
@@ -218,7 +218,7 @@ final class AgentClientsE2E {
         String checks = "raftns_request_duration_seconds_count{request=\"kv_read\"}";
         long before = node.meters().of(checks);
         await("six more checks")
-                .between(Duration.ofSeconds(4), Duration.ofSeconds(10))
+                .between(Duration.ofSeconds(4), Duration.ofSeconds(15))
                 .until(() -> node.meters().of(checks) >= before + 6);
     }
 }

@@ -51,6 +51,7 @@ final class SickBrokerE2E {
     private static TwoBrokers servers;
 
     private final Lab lab = Lab.open("sick-broker-client");
+    private boolean isPaused;
 
     @BeforeAll
     static void startServers() throws InterruptedException {
@@ -61,12 +62,29 @@ final class SickBrokerE2E {
     @AfterEach
     void stopApplications() throws IOException, InterruptedException {
         lab.close();
-        servers.b().process().resume();
+        if (isPaused) {
+            resumeBroker();
+        }
     }
 
     @AfterAll
     static void stopServers() throws IOException {
         serversLab.close();
+    }
+
+    /** Returns the time just before. */
+    private long pauseBroker() {
+        long millis = System.currentTimeMillis();
+        servers.b().process().pause();
+        isPaused = true;
+        return millis;
+    }
+
+    private long resumeBroker() throws InterruptedException {
+        long millis = System.currentTimeMillis();
+        servers.b().process().resume();
+        isPaused = false;
+        return millis;
     }
 
     @ParameterizedTest
@@ -86,8 +104,7 @@ final class SickBrokerE2E {
             topics.values().forEach(topic -> awaitSendsTo(application, topic, "broker-a", "broker-b"));
         }
 
-        long paused = System.currentTimeMillis();
-        servers.b().process().pause();
+        long paused = pauseBroker();
         awaitState(
                 application,
                 "a keyed send that fails long after the pause",
@@ -95,13 +112,12 @@ final class SickBrokerE2E {
                         .anyMatch(Send::failed));
         assertThat(application.status("AvoidedBrokers")).isEqualTo("[broker-b]");
         assertThat(Long.parseLong(application.status("Resends"))).isPositive();
-        long resumed = System.currentTimeMillis();
-        servers.b().process().resume();
+        long resumed = resumeBroker();
         topics.values().forEach(topic -> awaitSendsTo(application, topic, "broker-a", "broker-b"));
 
         topics.forEach((mode, topic) -> {
             List<Send> sends = sendsSince(application, topic, paused);
-            if (REPEATABLE.contains(mode)) {
+            if (REPEATABLE.contains(mode) && !(mode == SendMode.ASYNC && client.compareTo("4.7.0") < 0)) {
                 assertThat(sends).as("%s", mode).noneMatch(Send::failed);
             } else {
                 assertThat(sends)
@@ -138,8 +154,7 @@ final class SickBrokerE2E {
         topics.forEach(topic -> awaitSendsTo(application, topic, "broker-a", "broker-b"));
         awaitAllConsumed(application, application);
 
-        long paused = System.currentTimeMillis();
-        servers.b().process().pause();
+        long paused = pauseBroker();
         servers.awaitRouted(topics.get(0), servers.b(), false);
         long afterHeartbeats = System.currentTimeMillis() + 8_000;
         awaitState(

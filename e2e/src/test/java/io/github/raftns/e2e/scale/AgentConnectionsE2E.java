@@ -35,7 +35,7 @@ final class AgentConnectionsE2E {
     private static final int AGENTS = 10_000;
     private static final List<String> TOPICS = List.of("orders", "payments", "refunds");
     private static final int ROUNDS = 3;
-    private static final int CHECKS_PER_ROUND = 10 * AGENTS;
+    private static final int CHECKS_PER_ROUND = 7 * AGENTS;
     private static final double CORES_MAX = 0.5;
     private static final Duration LEARNING_MAX = Duration.ofSeconds(2);
     private static final Duration TIMEOUT = Duration.ofSeconds(60);
@@ -91,7 +91,7 @@ final class AgentConnectionsE2E {
         double rate = (agents.answeredChecks() - checksBefore) / seconds;
         figures.value(scenario, "cores", cores);
         figures.round(scenario, round, String.format(Locale.ROOT, "%.2f cores at %.0f checks a second", cores, rate));
-        assertThat(rate).as("checks answered a second").isGreaterThan(0.95 * AGENTS);
+        assertThat(rate).as("checks answered a second").isGreaterThan(0.95 * AGENTS / ManyAgents.CHECK_SECONDS);
         return cores;
     }
 

@@ -25,13 +25,15 @@ import java.util.function.Predicate;
 
 /**
  * Simulates many processes with a stock client and the Java agent, each with one connection to the same node. Each
- * checks the node once a second, polls its topics every 30 s, and watches them. After a notification it looks up the
+ * checks the node every 1.5 s, polls its topics every 30 s, and watches them. After a notification it looks up the
  * changed topics one after the other. The checks and polls are spread evenly over time.
  *
  * <p>Owned by the test thread. One further thread sends the checks and polls.
  */
 public final class ManyAgents implements AutoCloseable {
-    private static final int CHECKS_PER_POLL = 30;
+    public static final double CHECK_SECONDS = 1.5;
+
+    private static final int CHECKS_PER_POLL = 20;
     private static final String VERSION = "0.4.0";
 
     // The opaque of a request tells what its reply is for.
@@ -96,20 +98,19 @@ public final class ManyAgents implements AutoCloseable {
     }
 
     private void sendChecksAndPolls() {
-        byte[] check = RawClient.frame(
+        byte[] check = RawClient.binaryFrame(
                 RequestCode.GET_KV,
                 CHECK,
-                Map.of(Marker.REQUEST, "1", Marker.AGENT, VERSION, "namespace", "raftns-agent", "key", "check"),
-                new byte[0]);
-        long gapNanos = TimeUnit.SECONDS.toNanos(1) / opened.size();
+                Map.of(Marker.REQUEST, "1", Marker.AGENT, VERSION, "namespace", "raftns-agent", "key", "check"));
+        long gapNanos = (long) (CHECK_SECONDS * TimeUnit.SECONDS.toNanos(1) / opened.size());
         long dueNanos = System.nanoTime();
         try {
-            for (int second = 0; !closed; second++) {
+            for (int round = 0; !closed; round++) {
                 for (int i = 0; i < opened.size() && !closed; i++) {
                     dueNanos += gapNanos;
                     DueTime.await(dueNanos);
                     opened.get(i).send(check);
-                    int poll = (second + i) % CHECKS_PER_POLL;
+                    int poll = (round + i) % CHECKS_PER_POLL;
                     if (poll < polls.size()) {
                         opened.get(i).send(polls.get(poll));
                     }

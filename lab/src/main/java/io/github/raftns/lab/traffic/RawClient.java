@@ -10,6 +10,7 @@ import java.io.IOException;
 import java.io.OutputStream;
 import java.net.InetSocketAddress;
 import java.net.Socket;
+import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.Map;
@@ -98,6 +99,32 @@ public final class RawClient {
                 + ",\"serializeTypeCurrentRPC\":\"JSON\",\"version\":"
                 + VERSION + "}";
         return JsonFrame.of(header, body);
+    }
+
+    /** Returns a request without a body, with RocketMQ's binary header. The fields must be ASCII. */
+    static byte[] binaryFrame(int code, int opaque, Map<String, String> fields) {
+        int fieldBytes = fields.entrySet().stream()
+                .mapToInt(field -> Short.BYTES
+                        + field.getKey().length()
+                        + Integer.BYTES
+                        + field.getValue().length())
+                .sum();
+        int headerBytes = 21 + fieldBytes;
+        ByteBuffer frame = ByteBuffer.allocate(2 * Integer.BYTES + headerBytes)
+                .putInt(Integer.BYTES + headerBytes)
+                .putInt(1 << 24 | headerBytes) // the form of the header
+                .putShort((short) code)
+                .put((byte) 0) // Java
+                .putShort((short) VERSION)
+                .putInt(opaque)
+                .putInt(0) // the flags
+                .putInt(0) // the length of the remark
+                .putInt(fieldBytes);
+        fields.forEach((name, value) -> frame.putShort((short) name.length())
+                .put(name.getBytes(StandardCharsets.US_ASCII))
+                .putInt(value.length())
+                .put(value.getBytes(StandardCharsets.US_ASCII)));
+        return frame.array();
     }
 
     /** The next answer on a connection. */

@@ -116,9 +116,9 @@ final class NodeAssembly {
     final SystemTime provisionalTime = new SystemTime("raftns-provisional");
 
     /** Separate, so that no election waits for registrations. */
-    final ConnectedClients clients = new ConnectedClients();
-
     final SystemTime failoverTime = new SystemTime("raftns-failover");
+
+    final ConnectedClients clients = new ConnectedClients();
 
     final EventLoops loops;
     final WorkerPool workers;

@@ -141,7 +141,7 @@ class ClientsIT {
                 .doesNotContain("made-up");
         assertThat(cluster.route("orders")).isEqualTo(route);
 
-        report(first, "", "");
+        report(first, ",", ",");
         assertThat(operator.run("clients")).contains("b is avoided by 1 of 2 applications.");
     }
 
