@@ -3,10 +3,12 @@ package io.github.raftns.agent;
 import io.github.raftns.agent.stock.ClientLibrary;
 import io.github.raftns.agent.stock.UnsupportedClientException;
 import java.util.Collections;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.LongSupplier;
 
 /**
@@ -28,6 +30,7 @@ final class Agent {
 
     private volatile AgentOptions options = AgentOptions.parse("");
     private volatile boolean isAttached;
+    private final Set<String> givenOptions = new HashSet<>(); // guarded by this
     private int threads; // guarded by this
     private Runnable unregisterBean = () -> {}; // guarded by this
 
@@ -43,9 +46,14 @@ final class Agent {
     }
 
     /** Merges the options of a start into those of earlier ones, and returns whether any has changed. */
-    boolean addOptions(String text) {
+    synchronized boolean addOptions(String text) {
         AgentOptions former = options;
+        if (text.isEmpty() || !givenOptions.add(text)) {
+            return false;
+        }
         if (!former.isEnabled()) {
+            log.write("ignores the options '" + text
+                    + "', because an earlier start has turned it off until the JVM ends.");
             return false;
         }
         AgentOptions given;

@@ -1,6 +1,7 @@
 package io.github.raftns.agent;
 
 import io.github.raftns.agent.stock.Connection;
+import io.github.raftns.agent.stock.Reply;
 import java.io.UnsupportedEncodingException;
 import java.net.URLEncoder;
 import java.util.Collection;
@@ -53,7 +54,9 @@ final class BrokerReport {
         if (target != null && !present.equals(acknowledged)) {
             acknowledged = null;
             task.start(() -> {
-                if (!ServerCheck.send(target, present).isPresent()) {
+                if (!ServerCheck.send(target, present)
+                        .filter(Reply::isAllowedRead)
+                        .isPresent()) {
                     return false;
                 }
                 acknowledged = present;

@@ -45,8 +45,8 @@ final class ClientDetector implements ClassFileTransformer {
         if (agent.options().packages().contains(rootPackage)) {
             agent.attach(loader, rootPackage);
         } else {
-            agent.log.inactive(
-                    "RocketMQ's client has been relocated; to serve it, add the option package=" + rootPackage);
+            agent.log.write("does not serve the relocated client in " + rootPackage
+                    + ". To change that, add the option package=" + rootPackage + ".");
         }
     }
 }

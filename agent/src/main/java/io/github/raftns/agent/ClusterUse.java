@@ -1,9 +1,11 @@
 package io.github.raftns.agent;
 
 import io.github.raftns.agent.stock.Connection;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.LongSupplier;
 import java.util.stream.Collectors;
 
 /**
@@ -11,17 +13,23 @@ import java.util.stream.Collectors;
  * change once, and counts once at the nodes.
  */
 final class ClusterUse {
+    /** One slow check, as at the start of a JVM, is worth no warning. */
+    private static final Duration UNANSWERED_FOR = Duration.ofSeconds(2);
+
     private final String servers;
     private final AgentLog log;
     private final BrokerReport report;
+    private final Deadline warning;
 
     private boolean isPushed;
     private boolean isAnswered = true;
 
-    ClusterUse(Set<String> servers, AgentLog log, BrokerReport report) {
+    ClusterUse(Set<String> servers, AgentLog log, BrokerReport report, LongSupplier nanoClock) {
         this.servers = String.join(";", servers);
         this.log = log;
         this.report = report;
+        this.warning = new Deadline(nanoClock);
+        warning.reset(UNANSWERED_FOR);
     }
 
     /** @param instances at least one */
@@ -34,7 +42,10 @@ final class ClusterUse {
         }
         isPushed = pushed;
 
-        boolean answered = !instances.stream().allMatch(ManagedInstance::hasNoNameServer);
+        if (!instances.stream().allMatch(ManagedInstance::hasNoNameServer)) {
+            warning.reset(UNANSWERED_FOR);
+        }
+        boolean answered = !warning.hasPassed();
         if (!answered && isAnswered) {
             log.warn("gets no answer from any NameServer of " + servers + ". The client keeps its last routes.");
         } else if (answered && !isAnswered) {

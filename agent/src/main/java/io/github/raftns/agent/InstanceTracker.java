@@ -15,6 +15,7 @@ import java.util.concurrent.SynchronousQueue;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
@@ -73,7 +74,9 @@ final class InstanceTracker {
     }
 
     private void run() {
-        AgentLog log = agent.log.throughSlf4j(loader);
+        AtomicReference<AgentLog> found = new AtomicReference<>(agent.log);
+        agent.log.guard("find the application's SLF4J", () -> found.set(agent.log.throughSlf4j(loader)));
+        AgentLog log = found.get();
         agent.threadStarted();
         AtomicBoolean needed = new AtomicBoolean(true);
         while (needed.get()) {
@@ -121,20 +124,21 @@ final class InstanceTracker {
                 clusters.remove(servers).close();
             }
         }
-        Executor reporter = work -> workers.execute(() -> log.guard("report to a node", work));
-        byServers.forEach((servers, instances) -> clusters.computeIfAbsent(
-                        servers,
-                        first -> new ClusterUse(
-                                servers,
-                                log,
-                                new BrokerReport(new BackgroundTask(reporter, agent.nanoClock), reporter)))
-                .poll(instances));
+        byServers.forEach(
+                (servers, instances) -> clusters.computeIfAbsent(servers, first -> newClusterUse(servers, log))
+                        .poll(instances));
 
         Map<Metric, Long> gauges = new EnumMap<>(Metric.class);
         gauges.put(Metric.INSTANCES, (long) managed.size());
         gauges.put(Metric.INSTANCES_WITH_PUSHES, count(ManagedInstance::isPushed));
         gauges.put(Metric.INSTANCES_WITHOUT_NAMESERVER, count(ManagedInstance::hasNoNameServer));
         agent.status.setGauges(this, gauges);
+    }
+
+    private ClusterUse newClusterUse(Set<String> servers, AgentLog log) {
+        Executor reporter = work -> workers.execute(() -> log.guard("report to a node", work));
+        BrokerReport report = new BrokerReport(new BackgroundTask(reporter, agent.nanoClock), reporter);
+        return new ClusterUse(servers, log, report, agent.nanoClock);
     }
 
     private long count(Predicate<ManagedInstance> condition) {

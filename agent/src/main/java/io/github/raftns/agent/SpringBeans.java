@@ -4,6 +4,8 @@ import io.github.raftns.agent.stock.Reflection;
 import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.Method;
 import java.util.Arrays;
+import java.util.Collections;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Supplier;
@@ -29,12 +31,25 @@ final class SpringBeans {
         this.loader = (ClassLoader) call(beanFactory, "getBeanClassLoader");
     }
 
-    /** Returns the value of a property, or an empty text. */
-    String property(String name) {
+    /**
+     * Returns the values of a property that count. That is Spring's own value, and if it is the system property, also the
+     * one that it hides, such as that of {@code application.properties}.
+     */
+    List<String> values(String name) {
         Object environment = call(factory, "getSingleton", "environment");
-        Method getProperty =
-                method(type("org.springframework.core.env.PropertyResolver").get(), "getProperty", "", "");
-        return Reflection.call(getProperty, environment, name, "");
+        String first = (String) call(environment, "getProperty", name, "");
+        String ofSystem = System.getProperty(name);
+        if (ofSystem != null && first.equals(call(environment, "resolvePlaceholders", ofSystem))) {
+            Class<?> sourceType =
+                    type("org.springframework.core.env.PropertySource").get();
+            for (Object source : (Iterable<?>) call(environment, "getPropertySources")) {
+                Object value = Reflection.call(method(sourceType, "getProperty", name), source, name);
+                if (value != null && !value.toString().equals(ofSystem)) {
+                    return Arrays.asList(first, (String) call(environment, "resolvePlaceholders", value.toString()));
+                }
+            }
+        }
+        return Collections.singletonList(first);
     }
 
     /** Does nothing without Micrometer. */
@@ -94,7 +109,9 @@ final class SpringBeans {
     }
 
     private static Object call(Object target, String name, Object... arguments) {
-        return Reflection.call(method(target.getClass(), name, arguments), target, arguments);
+        Method method = method(target.getClass(), name, arguments);
+        method.setAccessible(true); // its class need not be public
+        return Reflection.call(method, target, arguments);
     }
 
     /** Finds the public method that takes these arguments. */

@@ -56,10 +56,11 @@ final class AgentLogTest {
         agent.addOptions("enabled=true");
 
         agent.addOptions("exclud=orders");
-        agent.addOptions("enabled=true");
+        agent.addOptions("exclude=orders");
 
         assertThat(agent.options().isEnabled()).isFalse();
-        assertThat(lines).singleElement().asString().contains("is not active", "'exclud=orders'");
+        assertThat(lines).hasSize(2).first().asString().contains("is not active", "'exclud=orders'");
+        assertThat(lines).last().asString().contains("ignores the options 'exclude=orders'");
     }
 
     @Test

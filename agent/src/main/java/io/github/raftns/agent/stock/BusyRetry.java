@@ -3,10 +3,10 @@ package io.github.raftns.agent.stock;
 import static io.github.raftns.agent.stock.Reflection.call;
 import static io.github.raftns.agent.stock.Reflection.get;
 
-import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collection;
-import java.util.List;
+import java.util.HashMap;
+import java.util.Map;
 import java.util.Set;
 
 /**
@@ -19,7 +19,7 @@ public final class BusyRetry {
     private final ClientVersion version;
     private final Collection<?> producers;
     private final RemotingClient remoting;
-    private final List<Set<Integer>> extendedCodes = new ArrayList<>();
+    private final Map<Object, Set<Integer>> extendedCodes = new HashMap<>(); // by producer
     private boolean hasHook;
     private volatile boolean isEnabled;
 
@@ -38,10 +38,11 @@ public final class BusyRetry {
         }
         isEnabled = true;
         if (members.retryResponseCodes.isPresent()) {
+            extendedCodes.keySet().retainAll(producers);
             for (Object producer : producers) {
                 Set<Integer> codes = get(members.retryResponseCodes.get(), get(members.defaultMQProducer, producer));
                 if (codes.add(SendCodes.SYSTEM_BUSY)) {
-                    extendedCodes.add(codes);
+                    extendedCodes.put(producer, codes);
                 }
             }
         } else if (!hasHook) {
@@ -53,7 +54,7 @@ public final class BusyRetry {
     /** Undoes {@link #enable}. */
     public void disable() {
         isEnabled = false;
-        extendedCodes.forEach(codes -> codes.remove(SendCodes.SYSTEM_BUSY));
+        extendedCodes.values().forEach(codes -> codes.remove(SendCodes.SYSTEM_BUSY));
         extendedCodes.clear();
     }
 

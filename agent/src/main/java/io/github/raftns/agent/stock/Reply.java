@@ -6,6 +6,7 @@ import java.util.Optional;
 /** Holds the header of a NameServer's response. */
 public final class Reply {
     static final int SUCCESS = 0;
+    private static final int QUERY_NOT_FOUND = 22;
 
     private final int code;
     private final String remark;
@@ -20,6 +21,11 @@ public final class Reply {
 
     public boolean isSuccess() {
         return code == SUCCESS;
+    }
+
+    /** Returns whether a read was served, whether or not it found something. */
+    public boolean isAllowedRead() {
+        return code == SUCCESS || code == QUERY_NOT_FOUND;
     }
 
     public Optional<String> field(String name) {

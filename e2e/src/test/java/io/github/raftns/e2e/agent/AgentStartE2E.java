@@ -89,6 +89,9 @@ final class AgentStartE2E {
 
     private void assertPushesReach(Path jar, ApplicationSpec spec) throws Exception {
         String growing = servers.newTopic(servers.a());
+        Path properties = Files.writeString(
+                lab.directory("spring").resolve("application.properties"),
+                "raftns.agent.options=exclude=only-in-spring");
         StockApplication application = StockApplication.startJar(
                 lab,
                 spec.withFlags(
@@ -96,7 +99,7 @@ final class AgentStartE2E {
                                 "-Drocketmq.name-server=" + servers.cluster().nameServers(),
                                 "-Drocketmq.producer.group=lab-producer",
                                 "-Dspring.jmx.enabled=true")
-                        .running("SpringMain", "--raftns.agent.options=exclude=only-in-spring"),
+                        .running("SpringMain", "--spring.config.location=" + properties),
                 jar);
         application.awaitReady();
         awaitSendsTo(application, growing, "broker-a");

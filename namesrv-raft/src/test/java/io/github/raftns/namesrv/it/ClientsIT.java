@@ -126,7 +126,7 @@ class ClientsIT {
         RawConnection first = connect("127.0.1.1", 1);
         report(first, "b,made-up,%zz", "b,made-up");
         report(connect("127.0.1.2", 2), "b", "b");
-        report(connect("127.0.1.3", 3), "b", "");
+        report(connect("127.0.1.0", 3), "b", ",");
         check(first, "0.4.0");
 
         String sentence = "b is avoided by 2 of 3 applications.";
@@ -134,8 +134,10 @@ class ClientsIT {
         assertThat(rows()).first().isEqualTo("127.0.1.1 application JAVA 4.7.1 0.4.0 1 1 avoids b");
         assertThat(operator.run("clients")).contains(sentence).doesNotContain("made-up");
         assertThat(operator.run("explain", "orders")).contains("avoided: b", sentence);
-        assertThat(cluster.page(3, "/api/problems")).contains(sentence);
-        assertThat(cluster.page(3, "/api/explain?topic=orders")).contains(sentence);
+        for (String page : List.of("/api/problems", "/api/explain?topic=orders")) { // they leave out a slow member
+            Cluster.await(Cluster.PATIENCE)
+                    .untilAsserted(() -> assertThat(cluster.page(3, page)).contains(sentence));
+        }
         assertThat(cluster.page(1, "/metrics"))
                 .contains("raftns_broker_avoiding_applications{broker=\"b\"} 1")
                 .doesNotContain("made-up");

@@ -4,6 +4,7 @@ import io.github.raftns.rpc.wire.ClientGroup;
 import io.github.raftns.rpc.wire.ClientList;
 import io.github.raftns.rpc.wire.ClientReport;
 import io.github.raftns.rpc.wire.MissingNode;
+import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -31,6 +32,15 @@ public final class ClientLists {
     private static final int AVOIDED_BROKERS_MAX = 8;
 
     private ClientLists() {}
+
+    /** Returns the first of the groups, which are in their {@link #ORDER}. Those that avoid a broker go before all. */
+    public static List<ClientGroup> first(Collection<ClientGroup.Builder> groups, int limit) {
+        return groups.stream()
+                .sorted(Comparator.comparing(group -> group.getAvoidedBrokersCount() == 0))
+                .limit(limit)
+                .map(ClientGroup.Builder::build)
+                .toList();
+    }
 
     /** Adds connections to a group, and returns it. */
     public static ClientGroup.Builder add(ClientGroup.Builder group, int connections, List<String> avoidedBrokers) {
@@ -66,7 +76,7 @@ public final class ClientLists {
                 add(sum, group.getConnections(), group.getAvoidedBrokersList()).addNodes(node);
             }
         });
-        groups.values().stream().limit(limit).forEach(all::addGroups);
+        all.addAllGroups(first(groups.values(), limit));
         all.addAllBrokers(AvoidedBrokers.sum(lists.values()));
         all.setMore(all.getMore() || groups.size() > limit);
         return ClientReport.newBuilder()

@@ -11,6 +11,7 @@ import io.github.raftns.rpc.time.Futures;
 import io.github.raftns.rpc.wire.ClientList;
 import io.github.raftns.rpc.wire.ClientQuery;
 import io.github.raftns.rpc.wire.MissingNode;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.LinkedHashMap;
@@ -23,6 +24,9 @@ import java.util.concurrent.Executor;
 
 /** Answers {@code /api/clients} with the clients of all members, and names the members that give no list. */
 final class ClusterClients {
+    /** A member that hangs must not hold up the pages that explain an outage. */
+    private static final Duration BROKER_LISTS_WAIT = Duration.ofMillis(300);
+
     private ClusterClients() {}
 
     static CompletionStage<Response> get(MemberRequests members, ClientQuery query, Executor executor) {
@@ -32,7 +36,7 @@ final class ClusterClients {
 
     /** Returns the lists that {@link AvoidedBrokers} needs, of the members that give one. */
     static CompletionStage<Collection<ClientList>> brokerLists(MemberRequests members, Executor executor) {
-        return members.askAll(RequestCode.LIST_CLIENTS, AvoidedBrokers.QUERY.toByteArray())
+        return members.askAll(RequestCode.LIST_CLIENTS, AvoidedBrokers.QUERY.toByteArray(), BROKER_LISTS_WAIT)
                 .thenApplyAsync(answers -> lists(answers, new ArrayList<>()).values(), executor);
     }
 

@@ -20,6 +20,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 
 /**
@@ -57,9 +58,30 @@ public final class MemberRequests {
 
     /** Asks every member, and completes when each has answered or failed. */
     CompletionStage<Map<Member, CompletableFuture<Answer>>> askAll(int code, byte[] body) {
+        return whenAll(askEach(code, body));
+    }
+
+    /** Asks every member, and gives those that have answered or failed within the time. */
+    CompletionStage<Map<Member, CompletableFuture<Answer>>> askAll(int code, byte[] body, Duration time) {
+        Map<Member, CompletableFuture<Answer>> asked = askEach(code, body);
+        return whenAll(asked)
+                .completeOnTimeout(asked, time.toMillis(), TimeUnit.MILLISECONDS)
+                .thenApply(all -> {
+                    Map<Member, CompletableFuture<Answer>> done = new LinkedHashMap<>(all);
+                    done.values().removeIf(answer -> !answer.isDone());
+                    return done;
+                });
+    }
+
+    private Map<Member, CompletableFuture<Answer>> askEach(int code, byte[] body) {
         OutgoingRequest request = OutgoingRequest.of(code, Collections.emptySortedMap(), EncodedBody.owning(body));
         Map<Member, CompletableFuture<Answer>> asked = new LinkedHashMap<>();
         members.get().forEach(member -> asked.put(member, ask(member, false, request)));
+        return asked;
+    }
+
+    private static CompletableFuture<Map<Member, CompletableFuture<Answer>>> whenAll(
+            Map<Member, CompletableFuture<Answer>> asked) {
         return CompletableFuture.allOf(asked.values().toArray(CompletableFuture<?>[]::new))
                 .handle((all, keptInItsFuture) -> asked);
     }

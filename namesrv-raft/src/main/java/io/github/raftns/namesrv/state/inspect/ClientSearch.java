@@ -39,10 +39,7 @@ public final class ClientSearch {
                     }
                 });
         return ClientList.newBuilder()
-                .addAllGroups(groups.values().stream()
-                        .limit(limit)
-                        .map(ClientGroup.Builder::build)
-                        .toList())
+                .addAllGroups(ClientLists.first(groups.values(), limit))
                 .setMore(groups.size() > limit)
                 .addAllBrokers(brokers.count(connections))
                 .setConnections(connections.size())
