@@ -266,6 +266,7 @@ class ArchitectureTest {
         allow(
                 "namesrv.broker.failover",
                 "namesrv.broker.address",
+                "rpc.inspect",
                 "namesrv.broker.probe",
                 "namesrv.metrics",
                 "namesrv.replication.leadership",

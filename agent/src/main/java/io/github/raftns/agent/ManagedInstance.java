@@ -18,7 +18,8 @@ import java.util.stream.Stream;
 
 /**
  * Keeps one client instance on a good NameServer, its routes current, its consumers balanced and its sends away from
- * sick brokers. Each poll compares what the instance has with what it should have, so a step that failed is simply due again.
+ * sick brokers. Each poll compares what the instance has with what it should have, so a step that failed is simply due
+ * again.
  */
 final class ManagedInstance {
     /** How often the instance is asked for new topics and producers. */

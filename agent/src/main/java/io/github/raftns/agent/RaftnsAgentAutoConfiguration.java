@@ -20,7 +20,7 @@ public class RaftnsAgentAutoConfiguration {
     public static boolean install(Object beanFactory) {
         RaftnsAgent.LOG.guard("work with Spring", () -> {
             SpringBeans beans = new SpringBeans(beanFactory);
-            beans.values(RaftnsAgent.OPTIONS_PROPERTY).forEach(RaftnsAgent::start);
+            RaftnsAgent.start(beans.options(RaftnsAgent.OPTIONS_PROPERTY));
             beans.addMetrics(RaftnsAgent::status);
             beans.addHealth(RaftnsAgent::status);
         });

@@ -4,8 +4,6 @@ import io.github.raftns.agent.stock.Reflection;
 import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.Method;
 import java.util.Arrays;
-import java.util.Collections;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Supplier;
@@ -32,10 +30,10 @@ final class SpringBeans {
     }
 
     /**
-     * Returns the values of a property that count. That is Spring's own value, and if it is the system property, also the
-     * one that it hides, such as that of {@code application.properties}.
+     * Returns the agent's options in a property. If Spring's value is the system property, the one that it hides, such as
+     * that of {@code application.properties}, comes before it.
      */
-    List<String> values(String name) {
+    String options(String name) {
         Object environment = call(factory, "getSingleton", "environment");
         String first = (String) call(environment, "getProperty", name, "");
         String ofSystem = System.getProperty(name);
@@ -45,11 +43,11 @@ final class SpringBeans {
             for (Object source : (Iterable<?>) call(environment, "getPropertySources")) {
                 Object value = Reflection.call(method(sourceType, "getProperty", name), source, name);
                 if (value != null && !value.toString().equals(ofSystem)) {
-                    return Arrays.asList(first, (String) call(environment, "resolvePlaceholders", value.toString()));
+                    return call(environment, "resolvePlaceholders", value.toString()) + "," + first;
                 }
             }
         }
-        return Collections.singletonList(first);
+        return first;
     }
 
     /** Does nothing without Micrometer. */

@@ -20,8 +20,9 @@ public final class Connection {
     private static final Duration TIMEOUT = Duration.ofSeconds(3);
 
     /**
-     * After so many unanswered requests in a row the connection to a NameServer is closed, since a new one may get past a lost NAT entry,
-     * or reach another server behind a load balancer. Closing sooner would fail lookups that are only slow.
+     * After so many unanswered requests in a row the connection to a NameServer is closed, since a new one may get past
+     * a lost NAT entry, or reach another server behind a load balancer. Closing sooner would fail lookups that are only
+     * slow.
      */
     private static final int UNANSWERED_MAX = 2;
 

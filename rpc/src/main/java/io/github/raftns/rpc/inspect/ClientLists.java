@@ -44,7 +44,8 @@ public final class ClientLists {
 
     /** Adds connections to a group, and returns it. */
     public static ClientGroup.Builder add(ClientGroup.Builder group, int connections, List<String> avoidedBrokers) {
-        List<String> avoided = Stream.concat(group.getAvoidedBrokersList().stream(), avoidedBrokers.stream())
+        List<String> former = group.getAvoidedBrokersList();
+        List<String> avoided = Stream.concat(former.stream(), avoidedBrokers.stream())
                 .distinct()
                 .sorted()
                 .limit(AVOIDED_BROKERS_MAX)
