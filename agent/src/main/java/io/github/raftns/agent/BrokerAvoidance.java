@@ -108,9 +108,11 @@ final class BrokerAvoidance {
 
     private void repeatWaitingSends(Duration after) {
         for (PendingSend send : sends.waiting()) {
-            if (agent.nanoClock.getAsLong() - send.startNanos() >= after.toNanos()
+            BrokerHealth broker = agent.brokers.at(send.address());
+            if (broker.state() != BrokerHealth.State.HEALTHY
+                    && agent.nanoClock.getAsLong() - send.startNanos() >= after.toNanos()
                     && send.topicIfRepeatable()
-                            .filter(topic -> hasBetterBroker(topic, agent.brokers.at(send.address())))
+                            .filter(topic -> hasBetterBroker(topic, broker))
                             .isPresent()
                     && sends.repeat(send)) {
                 agent.status.count(Metric.RESENDS);
@@ -120,14 +122,12 @@ final class BrokerAvoidance {
 
     /** A repeated send would only add to the load of brokers that are all slow. */
     private boolean hasBetterBroker(String topic, BrokerHealth sick) {
-        return sick.state() != BrokerHealth.State.HEALTHY
-                && topics.stream()
-                        .filter(queues -> queues.topic().equals(topic))
-                        .flatMap(queues -> queues.brokerNames().stream())
-                        .map(brokers::get)
-                        .anyMatch(other -> other != null
-                                && other.state() == BrokerHealth.State.HEALTHY
-                                && sick.isFarWorseThan(other));
+        return topics.stream()
+                .filter(queues -> queues.topic().equals(topic))
+                .flatMap(queues -> queues.brokerNames().stream())
+                .map(brokers::get)
+                .anyMatch(other ->
+                        other != null && other.state() == BrokerHealth.State.HEALTHY && sick.isFarWorseThan(other));
     }
 
     private void probeIfDue(BrokerHealth broker) {

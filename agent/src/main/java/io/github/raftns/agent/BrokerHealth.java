@@ -120,7 +120,7 @@ final class BrokerHealth {
             if (works && state != State.HEALTHY && (!sends.isFailing() || trials.isTrial(startNanos))) {
                 recover("it has stored a message");
             }
-        } else if (outcome != SendOutcome.REJECTED && startNanos - healthySinceNanos >= 0) {
+        } else if (outcome != SendOutcome.MESSAGE_REJECTED && startNanos - healthySinceNanos >= 0) {
             sends.failed(outcome == SendOutcome.REFUSED);
             endOfSickness.reset(FORGET_AFTER);
         }

@@ -15,8 +15,8 @@ import java.util.function.Predicate;
 
 /**
  * Keeps one node informed of the brokers that the application sends to, and of those that it avoids. A node keeps a
- * report for as long as its connection lasts, so one is sent only when it or the connection changes. It travels in the
- * marks of a check, which older nodes ignore.
+ * report for as long as its connection lasts, so one is sent only when it or the connection changes. It is sent as
+ * ext-fields of the health check of a node, which older nodes ignore.
  */
 final class BrokerReport {
     private static final String USED = "raftnsBrokers";

@@ -41,7 +41,7 @@ final class InstanceTracker {
     private final ClassLoader loader;
     private final ExecutorService workers;
     private final Map<ClientInstance, ManagedInstance> managed = new HashMap<>();
-    private final Map<Set<String>, ClusterUse> clusters = new HashMap<>();
+    private final Map<Set<String>, ClusterReporter> clusters = new HashMap<>();
     private final Deadline nextReport;
 
     private boolean hasThread; // guarded by this
@@ -124,9 +124,8 @@ final class InstanceTracker {
                 clusters.remove(servers).close();
             }
         }
-        byServers.forEach(
-                (servers, instances) -> clusters.computeIfAbsent(servers, first -> newClusterUse(servers, log))
-                        .poll(instances));
+        byServers.forEach((servers, instances) -> clusters.computeIfAbsent(servers, first -> newReporter(servers, log))
+                .poll(instances));
 
         Map<Metric, Long> gauges = new EnumMap<>(Metric.class);
         gauges.put(Metric.INSTANCES, (long) managed.size());
@@ -135,10 +134,10 @@ final class InstanceTracker {
         agent.status.setGauges(this, gauges);
     }
 
-    private ClusterUse newClusterUse(Set<String> servers, AgentLog log) {
+    private ClusterReporter newReporter(Set<String> servers, AgentLog log) {
         Executor reporter = work -> workers.execute(() -> log.guard("report to a node", work));
         BrokerReport report = new BrokerReport(new BackgroundTask(reporter, agent.nanoClock), reporter);
-        return new ClusterUse(servers, log, report, agent.nanoClock);
+        return new ClusterReporter(servers, log, report, agent.nanoClock);
     }
 
     private long count(Predicate<ManagedInstance> condition) {

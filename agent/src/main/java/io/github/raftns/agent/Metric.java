@@ -4,9 +4,15 @@ package io.github.raftns.agent;
 enum Metric {
     INSTANCES("Instances", "instances", false, "The running client instances that the agent serves."),
     INSTANCES_WITH_PUSHES(
-            "InstancesWithPushes", "instances.with.pushes", false, "Those to which a node pushes routes."),
+            "InstancesWithPushes",
+            "instances.with.pushes",
+            false,
+            "The client instances to which a node pushes routes."),
     INSTANCES_WITHOUT_NAMESERVER(
-            "InstancesWithoutNameServer", "instances.without.nameserver", false, "Those that no NameServer answers."),
+            "InstancesWithoutNameServer",
+            "instances.without.nameserver",
+            false,
+            "The client instances that no NameServer answers."),
     AVOIDED_BROKERS("AvoidedBrokerCount", "avoided.brokers", false, "The broker names that sends now avoid."),
     PUSHED_ROUTES("PushedRoutes", "pushed.routes", true, "The routes that a node has announced as new or changed."),
     NAMESERVER_MOVES("NameServerMoves", "nameserver.moves", true, "The moves of an instance to another NameServer."),

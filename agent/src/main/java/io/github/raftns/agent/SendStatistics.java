@@ -18,7 +18,7 @@ final class SendStatistics {
     /** With the weight below, a broker that fails every send exceeds this in the third poll, so one burst does not. */
     private static final double FAILED_SHARE_MAX = 0.25;
 
-    private static final int REFUSALS_IN_A_ROW_MAX = 2;
+    private static final int FAILING_AFTER_REFUSALS = 2;
 
     // The weights of the latest poll in the moving averages. Polls in which no send ended do not count.
     private static final double WEIGHT_OF_FAILURES = 1 / 8.0;
@@ -45,8 +45,7 @@ final class SendStatistics {
     private long waitMillis;
     private double failedShare;
     private int refusalsInARow;
-    private boolean hasStored;
-    private double usualMillis;
+    private double usualMillis; // 0 until a message has been stored, and then at least 1
 
     /** How long the latest message took, or 0 if it was stored in time. */
     private long lateMillis;
@@ -94,8 +93,7 @@ final class SendStatistics {
         withoutStoreMillis = stored > 0 ? 0 : withoutStoreMillis + intervalMillis;
         waitMillis = Math.min(oldestWaitingMillis, withoutStoreMillis);
         if (slowestStoredMillis > 0) {
-            usualMillis += (hasStored ? WEIGHT_OF_TIME : 1) * (slowestStoredMillis - usualMillis);
-            hasStored = true;
+            usualMillis += (hasStored() ? WEIGHT_OF_TIME : 1) * (slowestStoredMillis - usualMillis);
         }
         if (stored + failed > 0) {
             failedShare += WEIGHT_OF_FAILURES * ((double) failed / (stored + failed) - failedShare);
@@ -120,7 +118,11 @@ final class SendStatistics {
     }
 
     long limitMillis() {
-        return hasStored ? limitFor(usualMillis) : WAIT_MAX_MILLIS;
+        return hasStored() ? limitFor(usualMillis) : WAIT_MAX_MILLIS;
+    }
+
+    private boolean hasStored() {
+        return usualMillis > 0;
     }
 
     private static long limitFor(double usual) {
@@ -136,7 +138,7 @@ final class SendStatistics {
     }
 
     boolean isFailing() {
-        return refusalsInARow >= REFUSALS_IN_A_ROW_MAX || failedShare > FAILED_SHARE_MAX;
+        return refusalsInARow >= FAILING_AFTER_REFUSALS || failedShare > FAILED_SHARE_MAX;
     }
 
     Summary summary() {
@@ -153,6 +155,6 @@ final class SendStatistics {
         return isFailing()
                 ? "it refuses or fails sends"
                 : "a send has waited " + longestWaitMillis + " ms"
-                        + (hasStored ? ", where " + Math.round(usualMillis) + " ms are usual" : "");
+                        + (hasStored() ? ", where " + Math.round(usualMillis) + " ms are usual" : "");
     }
 }

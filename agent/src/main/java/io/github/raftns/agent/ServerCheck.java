@@ -36,13 +36,13 @@ final class ServerCheck {
                 .orElse(ServerState.SILENT);
     }
 
-    /** Sends a node's check with further marks. */
-    static Optional<Reply> send(Connection connection, Map<String, String> marks) {
-        return connection.getKv(UNUSED_NAME, KEY, marks);
+    /** Sends a node's check with further ext-fields. */
+    static Optional<Reply> send(Connection connection, Map<String, String> extFields) {
+        return connection.getKv(UNUSED_NAME, KEY, extFields);
     }
 
-    static void sendOneway(Connection connection, Map<String, String> marks) {
-        connection.sendMarks(UNUSED_NAME, KEY, marks);
+    static void sendOneway(Connection connection, Map<String, String> extFields) {
+        connection.getKvOneway(UNUSED_NAME, KEY, extFields);
     }
 
     private static ServerState ofLeaderAge(String text) {

@@ -285,7 +285,7 @@ final class AvoidanceTest {
     @Test
     void neitherRefusalsOfAllNorRejectedMessagesAvoidABroker() {
         for (int i = 0; i < 20; i++) {
-            end(b, 1, SendOutcome.REJECTED);
+            end(b, 1, SendOutcome.MESSAGE_REJECTED);
             poll();
         }
         assertThat(round()).isEqualTo("aabbcc");

@@ -55,24 +55,24 @@ public final class Connection {
         return channel == otherChannel;
     }
 
-    /** @param marks further ext-fields for a node */
-    public Optional<Reply> getKv(String namespace, String key, Map<String, String> marks) {
-        return exchange(kvCommand(namespace, key, marks));
+    /** @param extFields are added after the request has been signed */
+    public Optional<Reply> getKv(String namespace, String key, Map<String, String> extFields) {
+        return exchange(kvCommand(namespace, key, extFields));
     }
 
     /** Sends what {@link #getKv} sends, and asks for no reply. */
-    public void sendMarks(String namespace, String key, Map<String, String> marks) {
-        sendOneway(kvCommand(namespace, key, marks));
+    public void getKvOneway(String namespace, String key, Map<String, String> extFields) {
+        sendOneway(kvCommand(namespace, key, extFields));
     }
 
-    private Object kvCommand(String namespace, String key, Map<String, String> marks) {
+    private Object kvCommand(String namespace, String key, Map<String, String> extFields) {
         Object header = Reflection.create(members.newKvHeader);
         call(members.setNamespace, header, namespace);
         call(members.setKey, header, key);
         Object request = command(GET_KV_CONFIG, header, null);
         // The binary header costs a node less than JSON, both to read and to write.
         call(members.setSerializeTypeCurrentRPC, request, members.binaryHeader);
-        marks.forEach((name, value) -> call(members.addExtField, request, name, value));
+        extFields.forEach((name, value) -> call(members.addExtField, request, name, value));
         return request;
     }
 

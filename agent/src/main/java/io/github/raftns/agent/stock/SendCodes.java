@@ -32,7 +32,7 @@ final class SendCodes {
             case FLUSH_SLAVE_TIMEOUT:
                 return SendOutcome.REFUSED;
             default:
-                return SendOutcome.REJECTED;
+                return SendOutcome.MESSAGE_REJECTED;
         }
     }
 }

@@ -74,8 +74,6 @@ final class SendOrigins {
     @SuppressWarnings("ThreadLocalUsage") // it ends with its instance
     private final ThreadLocal<int[]> lastKeyAndAttempts = ThreadLocal.withInitial(() -> new int[2]);
 
-    private volatile boolean isClosed;
-
     SendOrigins(ClientMembers members, ClientVersion version, LongSupplier nanoClock, Executor guard) {
         this.members = members;
         this.sends = members.sends;
@@ -94,17 +92,11 @@ final class SendOrigins {
                 if (method.getName().equals("hookName")) {
                     return "raftns-agent";
                 }
-                if (!isClosed) {
-                    guard.execute(() -> called(settings, arguments[0]));
-                }
+                guard.execute(() -> called(settings, arguments[0]));
                 return null;
             }));
             Reflection.set(sends.checkForbiddenHookList, producer, hooks); // a send may be iterating over the old list
         }
-    }
-
-    void close() {
-        isClosed = true;
     }
 
     void forgetOld() {

@@ -8,5 +8,5 @@ public enum SendOutcome {
     /** It timed out or lost its connection, possibly because the application itself had paused. */
     UNANSWERED,
     /** The broker objected to the message, its topic or its sender, which says nothing about the broker's health. */
-    REJECTED
+    MESSAGE_REJECTED
 }

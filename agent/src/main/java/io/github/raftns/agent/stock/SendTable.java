@@ -58,13 +58,18 @@ public final class SendTable {
         this.remoting = remoting;
         this.nanoClock = nanoClock;
         this.ended = ended;
-        this.origins = new SendOrigins(members, instance.version, nanoClock, guard);
+        Executor whileOpen = work -> {
+            if (!isClosed) {
+                guard.execute(work);
+            }
+        };
+        this.origins = new SendOrigins(members, instance.version, nanoClock, whileOpen);
         this.responses = remoting.pendingResponses();
         remoting.replacePendingResponses(new ObservedMap<>(
                 responses,
                 (opaque, future) -> guard.execute(() -> awaited(opaque, future)),
                 opaque -> guard.execute(() -> end(opaque))));
-        remoting.beforeEachRequest(request -> guard.execute(() -> requested(request)));
+        remoting.beforeEachRequest(request -> whileOpen.execute(() -> requested(request)));
     }
 
     /** Notes from now on which sends of the present producers may be repeated. Call it again for later ones. */
@@ -112,11 +117,10 @@ public final class SendTable {
     /** Stops watching. The hooks stay in the client, and do nothing. */
     public void close() {
         isClosed = true;
-        origins.close();
     }
 
     private void requested(Object request) {
-        if (!isClosed && SendCodes.isSend(call(members.getCode, request))) {
+        if (SendCodes.isSend(call(members.getCode, request))) {
             Integer opaque = call(members.getOpaque, request);
             opaqueOfLastSend.set(opaque);
             origins.requested(opaque, request);

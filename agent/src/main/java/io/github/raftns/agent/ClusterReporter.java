@@ -9,10 +9,10 @@ import java.util.function.LongSupplier;
 import java.util.stream.Collectors;
 
 /**
- * Speaks for all client instances that list the same NameServers, so that an application with fifty instances logs each
- * change once, and counts once at the nodes.
+ * Logs and reports the state of all client instances that list the same NameServers, so that an application with fifty
+ * instances logs each change once, and counts once at the nodes.
  */
-final class ClusterUse {
+final class ClusterReporter {
     /** One slow check, as at the start of a JVM, is worth no warning. */
     private static final Duration UNANSWERED_FOR = Duration.ofSeconds(2);
 
@@ -24,7 +24,7 @@ final class ClusterUse {
     private boolean isPushed;
     private boolean isAnswered = true;
 
-    ClusterUse(Set<String> servers, AgentLog log, BrokerReport report, LongSupplier nanoClock) {
+    ClusterReporter(Set<String> servers, AgentLog log, BrokerReport report, LongSupplier nanoClock) {
         this.servers = String.join(";", servers);
         this.log = log;
         this.report = report;
