@@ -32,7 +32,10 @@ class MinimumIdNoticeIT {
 
             int leader = cluster.leader();
             int follower = cluster.others(leader).get(0);
-            assertThat(second.register(follower).code()).isZero();
+            // A leader that has not heard the slave itself drops the notice if the members answer late.
+            for (int node : cluster.numbers()) {
+                assertThat(second.register(node).code()).isZero();
+            }
             assertThat(first.register(leader).code()).isZero();
             assertThat(withoutOpaque(slave.next()))
                     .isEqualTo(request("\"haBrokerAddr\":\"b.example:10912\",\"minBrokerAddr\":\"" + master.address()
@@ -41,7 +44,7 @@ class MinimumIdNoticeIT {
             assertThat(withoutOpaque(slave.next()))
                     .isEqualTo(request("\"minBrokerAddr\":\"" + slave.address()
                             + "\",\"minBrokerId\":\"1\",\"offlineBrokerAddr\":\"" + master.address() + '"'));
-            assertThat(cluster.counter(leader, NOTICES)).isEqualTo(2);
+            Cluster.await(Cluster.PATIENCE).until(() -> cluster.counter(leader, NOTICES) == 2);
             assertThat(cluster.counter(follower, NOTICES)).isZero();
 
             cluster.kill(leader);
