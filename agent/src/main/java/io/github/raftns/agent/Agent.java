@@ -1,6 +1,7 @@
 package io.github.raftns.agent;
 
 import io.github.raftns.agent.stock.ClientLibrary;
+import io.github.raftns.agent.stock.ProxyParts;
 import io.github.raftns.agent.stock.UnsupportedClientException;
 import java.util.Collections;
 import java.util.HashSet;
@@ -111,20 +112,36 @@ final class Agent {
         if (!options.isEnabled()) {
             return;
         }
-        ClientLibrary library;
         try {
-            library = new ClientLibrary(loader, rootPackage);
+            serve(new ClientLibrary(loader, rootPackage), loader);
         } catch (UnsupportedClientException unsupported) {
             log.inactive(unsupported.getMessage());
-            return;
         }
+    }
+
+    /** Waits until the proxy has started. That has no limit, since in local mode its broker recovers first. */
+    void attachToProxy(ClassLoader loader) {
+        try {
+            ProxyParts proxy = new ProxyParts(loader);
+            while (!proxy.hasStarted()) {
+                InstanceTracker.awaitNextPoll();
+            }
+            ClientLibrary library = new ClientLibrary(loader, ClientLibrary.STOCK_PACKAGE);
+            library.addProxy(proxy, work -> log.guard("choose a queue", work));
+            serve(library, loader);
+        } catch (UnsupportedClientException unsupported) {
+            log.inactive(unsupported.getMessage());
+        }
+    }
+
+    private void serve(ClientLibrary library, ClassLoader loader) {
         InstanceTracker tracker = new InstanceTracker(this, library, loader);
         if (library.listen(tracker::wake)) {
             isAttached = true;
-            log.write(VERSION + " is active for RocketMQ client " + library.version() + ", with " + options + ".");
+            log.write(VERSION + " is active for " + library.describe() + ", with " + options + ".");
             if (!library.isTested()) {
-                log.write("has not been tested with RocketMQ client " + library.version()
-                        + ", but has found all that it needs. If the client misbehaves, set enabled=false.");
+                log.write("has not been tested with " + library.describe()
+                        + ", but has found all that it needs. If that misbehaves, set enabled=false.");
             }
             tracker.wake();
         }

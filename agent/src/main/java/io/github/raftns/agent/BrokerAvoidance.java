@@ -1,15 +1,15 @@
 package io.github.raftns.agent;
 
-import io.github.raftns.agent.stock.ClientInstance;
+import io.github.raftns.agent.stock.Client;
 import io.github.raftns.agent.stock.PendingSend;
 import io.github.raftns.agent.stock.RemotingClient;
 import io.github.raftns.agent.stock.SendTable;
 import io.github.raftns.agent.stock.TopicQueues;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -19,15 +19,15 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 /**
- * Connects the producers of one client instance with the {@link BrokerMonitor}. It reports their sends, probes brokers
- * on their connections, and gives their topics a {@link QueueChoice} once one of their brokers is sick.
+ * Connects the sends of one client instance or proxy with the {@link BrokerMonitor}. It reports them, probes brokers on
+ * their connections, and gives their topics a {@link QueueChoice} once one of their brokers is sick.
  */
 final class BrokerAvoidance {
     private final Agent agent;
-    private final ClientInstance instance;
-    private final RemotingClient remoting;
+    private final Client instance;
+    private final List<RemotingClient> senders;
     private final Executor workers;
-    private final SendTable sends;
+    private final List<SendTable> sendTables = new ArrayList<>();
 
     private List<TopicQueues> topics = Collections.emptyList();
     private Map<String, BrokerHealth> brokers = Collections.emptyMap();
@@ -37,18 +37,20 @@ final class BrokerAvoidance {
     private volatile Set<String> topicNames = Collections.emptySet();
 
     /** @param workers must log what the work throws */
-    BrokerAvoidance(Agent agent, AgentLog log, ClientInstance instance, RemotingClient remoting, Executor workers) {
+    BrokerAvoidance(Agent agent, AgentLog log, Client instance, List<RemotingClient> senders, Executor workers) {
         this.agent = agent;
         this.instance = instance;
-        this.remoting = remoting;
+        this.senders = senders;
         this.workers = workers;
         BrokerMonitor monitor = agent.brokers;
-        this.sends = new SendTable(
-                instance,
-                remoting,
-                agent.nanoClock,
-                work -> log.guard("watch a send", work),
-                (send, outcome) -> monitor.at(send.address()).sendEnded(send.startNanos(), outcome));
+        for (RemotingClient remoting : senders) {
+            sendTables.add(new SendTable(
+                    instance,
+                    remoting,
+                    agent.nanoClock,
+                    work -> log.guard("watch a send", work),
+                    (send, outcome) -> monitor.at(send.address()).sendEnded(send.startNanos(), outcome)));
+        }
     }
 
     /** Finds the brokers of the topics that the agent serves. */
@@ -56,22 +58,27 @@ final class BrokerAvoidance {
         topics = instance.topicQueues();
         topics.removeIf(queues -> !isServed.test(queues.topic()));
         topicNames = topics.stream().map(TopicQueues::topic).collect(Collectors.toSet());
-        Set<String> names = new HashSet<>();
-        topics.forEach(queues -> names.addAll(queues.brokerNames()));
         Map<String, BrokerHealth> found = new HashMap<>();
-        for (String name : names) {
-            instance.masterAddress(name).ifPresent(address -> found.put(name, agent.brokers.routed(name, address)));
+        for (TopicQueues queues : topics) {
+            for (String name : queues.brokerNames()) {
+                if (!found.containsKey(name)) {
+                    queues.masterAddress(name)
+                            .ifPresent(address -> found.put(name, agent.brokers.routed(name, address)));
+                }
+            }
         }
         brokers = found;
         if (agent.options().resendAfter().isPresent()) {
-            sends.recordOrigins();
+            sendTables.forEach(SendTable::recordOrigins);
         }
     }
 
     /** Tells the monitor which sends wait. */
     void observe(Duration interval) {
-        for (PendingSend send : sends.waiting()) {
-            agent.brokers.at(send.address()).sendWaits(send.startNanos(), send.countPoll() * interval.toMillis());
+        for (SendTable sends : sendTables) {
+            for (PendingSend send : sends.waiting()) {
+                agent.brokers.at(send.address()).sendWaits(send.startNanos(), send.countPoll() * interval.toMillis());
+            }
         }
     }
 
@@ -83,7 +90,9 @@ final class BrokerAvoidance {
             scan(isServed); // a changed route has new queues, which lack the choice
             topics.forEach(this::giveChoice);
             brokersWhileSick = brokers;
-            agent.options().resendAfter().ifPresent(this::repeatWaitingSends);
+            agent.options()
+                    .resendAfter()
+                    .ifPresent(after -> sendTables.forEach(sends -> repeatWaitingSends(sends, after)));
         }
         brokers.values().forEach(this::probeIfDue);
     }
@@ -95,7 +104,7 @@ final class BrokerAvoidance {
     /** Leaves all choices to the client again. */
     void close() {
         brokersWhileSick = Collections.emptyMap();
-        sends.close();
+        sendTables.forEach(SendTable::close);
     }
 
     private void giveChoice(TopicQueues queues) {
@@ -106,7 +115,7 @@ final class BrokerAvoidance {
                 () -> agent.status.count(Metric.TRIAL_SENDS)));
     }
 
-    private void repeatWaitingSends(Duration after) {
+    private void repeatWaitingSends(SendTable sends, Duration after) {
         for (PendingSend send : sends.waiting()) {
             BrokerHealth broker = agent.brokers.at(send.address());
             if (broker.state() != BrokerHealth.State.HEALTHY
@@ -130,13 +139,15 @@ final class BrokerAvoidance {
                         other != null && other.state() == BrokerHealth.State.HEALTHY && sick.isFarWorseThan(other));
     }
 
+    /** A proxy has several connections to each broker, and the first stands for all. */
     private void probeIfDue(BrokerHealth broker) {
+        RemotingClient remoting = senders.get(0);
         if (!broker.startProbeIfDue(remoting.isConnected(broker.address()))) {
             return;
         }
         boolean started = false;
         try {
-            workers.execute(() -> probe(broker));
+            workers.execute(() -> probe(broker, remoting));
             started = true;
         } finally {
             if (!started) {
@@ -146,7 +157,7 @@ final class BrokerAvoidance {
     }
 
     /** A healthy broker only has to accept a connection. */
-    private void probe(BrokerHealth broker) {
+    private void probe(BrokerHealth broker, RemotingClient remoting) {
         Optional<Boolean> answered = Optional.empty();
         try {
             boolean result = remoting.connect(broker.address())

@@ -1,6 +1,6 @@
 package io.github.raftns.agent;
 
-import io.github.raftns.agent.stock.ClientInstance;
+import io.github.raftns.agent.stock.Client;
 import io.github.raftns.agent.stock.ClientLibrary;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -40,7 +40,7 @@ final class InstanceTracker {
     private final ClientLibrary library;
     private final ClassLoader loader;
     private final ExecutorService workers;
-    private final Map<ClientInstance, ManagedInstance> managed = new HashMap<>();
+    private final Map<Client, ManagedInstance> managed = new HashMap<>();
     private final Map<Set<String>, ClusterReporter> clusters = new HashMap<>();
     private final Deadline nextReport;
 
@@ -81,20 +81,24 @@ final class InstanceTracker {
         AtomicBoolean needed = new AtomicBoolean(true);
         while (needed.get()) {
             log.guard("list the client instances", () -> needed.set(poll(log)));
-            Thread.interrupted(); // only the end of the instances ends this thread, and an interrupted one cannot park
-            LockSupport.parkNanos(POLL_INTERVAL.toNanos());
+            awaitNextPoll();
         }
         agent.threadEnded();
     }
 
+    static void awaitNextPoll() {
+        Thread.interrupted(); // an interrupt ends no polling, and an interrupted thread cannot park
+        LockSupport.parkNanos(POLL_INTERVAL.toNanos());
+    }
+
     /** Returns whether the thread must go on. */
     private boolean poll(AgentLog log) {
-        for (ClientInstance instance : new ArrayList<>(managed.keySet())) {
+        for (Client instance : new ArrayList<>(managed.keySet())) {
             if (!isServed(instance)) {
                 managed.remove(instance).close();
             }
         }
-        for (ClientInstance instance : library.instances()) {
+        for (Client instance : library.instances()) {
             if (isServed(instance)) {
                 log.guard(
                         "serve a client instance",
@@ -112,7 +116,7 @@ final class InstanceTracker {
         return !managed.isEmpty() || keepsThread();
     }
 
-    private boolean isServed(ClientInstance instance) {
+    private boolean isServed(Client instance) {
         return instance.isRunning() && agent.options().isEnabled();
     }
 

@@ -1,6 +1,6 @@
 package io.github.raftns.agent;
 
-import io.github.raftns.agent.stock.BusyRetry;
+import io.github.raftns.agent.stock.Client;
 import io.github.raftns.agent.stock.ClientInstance;
 import io.github.raftns.agent.stock.Connection;
 import io.github.raftns.agent.stock.RemotingClient;
@@ -17,9 +17,9 @@ import java.util.concurrent.ExecutorService;
 import java.util.stream.Stream;
 
 /**
- * Keeps one client instance on a good NameServer, its routes current, its consumers balanced and its sends away from
- * sick brokers. Each poll compares what the instance has with what it should have, so a step that failed is simply due
- * again.
+ * Keeps one client instance or proxy on a good NameServer, its routes current, its consumers balanced and its sends away
+ * from sick brokers. Each poll compares what the instance has with what it should have, so a step that failed is simply
+ * due again.
  */
 final class ManagedInstance {
     /** How often the instance is asked for new topics and producers. */
@@ -30,24 +30,22 @@ final class ManagedInstance {
 
     private final Agent agent;
     private final AgentLog log;
-    private final ClientInstance instance;
+    private final Client instance;
     private final ExecutorService workers;
     private final RemotingClient remoting;
-    private final BusyRetry busyRetry;
     private final ServerSelector selector;
     private final RouteWatch watch;
     private final RouteRefresher refresher;
-    private final Rebalancer rebalancer;
+    private final Optional<ProducersAndConsumers> producersAndConsumers;
     private final Deadline nextScan;
     private final Deadline nextRoutePoll;
 
     private Set<String> topics = Collections.emptySet();
-    private Set<String> subscribedTopics = Collections.emptySet();
     private Optional<BrokerAvoidance> avoidance = Optional.empty();
     private Optional<Connection> connectionToNode = Optional.empty();
     private boolean isPushed;
 
-    ManagedInstance(Agent agent, AgentLog log, ClientInstance instance, ExecutorService workers) {
+    ManagedInstance(Agent agent, AgentLog log, Client instance, ExecutorService workers) {
         this.agent = agent;
         this.log = log;
         this.instance = instance;
@@ -56,7 +54,6 @@ final class ManagedInstance {
         marks.put("raftns", "1");
         marks.put("raftnsAgent", Agent.VERSION);
         remoting = instance.newRemotingClient(marks);
-        busyRetry = instance.newBusyRetry(remoting);
         selector = new ServerSelector(
                 remoting,
                 this::stateOf,
@@ -65,7 +62,10 @@ final class ManagedInstance {
                 () -> agent.status.count(Metric.NAMESERVER_MOVES));
         refresher = new RouteRefresher(instance, task("look up a route"), agent.nanoClock);
         watch = new RouteWatch(this::routePushed, task("watch routes"), log, agent.nanoClock);
-        rebalancer = new Rebalancer(instance, task("send a heartbeat"), agent.nanoClock);
+        producersAndConsumers = instance instanceof ClientInstance
+                ? Optional.of(
+                        new ProducersAndConsumers(agent, (ClientInstance) instance, remoting, task("send a heartbeat")))
+                : Optional.empty();
         nextScan = new Deadline(agent.nanoClock);
         nextRoutePoll = new Deadline(agent.nanoClock);
         nextRoutePoll.reset(agent.options().pollInterval());
@@ -88,14 +88,13 @@ final class ManagedInstance {
         connectionToNode = Optional.empty();
         isPushed = false;
         remoting.chosenServer().flatMap(remoting::connection).ifPresent(this::updateRoutes);
-        rebalancer.poll(subscribedTopics);
+        producersAndConsumers.ifPresent(ProducersAndConsumers::poll);
     }
 
     /** Gives the client back what the agent has changed for a while. */
     void close() {
         avoidance.ifPresent(BrokerAvoidance::close);
-        rebalancer.close();
-        busyRetry.disable();
+        producersAndConsumers.ifPresent(ProducersAndConsumers::close);
     }
 
     Set<String> nameServers() {
@@ -120,29 +119,23 @@ final class ManagedInstance {
     }
 
     private void scan() {
-        if (agent.options().retriesBusy()) {
-            busyRetry.enable();
-        } else {
-            busyRetry.disable();
-        }
-        instance.keepBroadcastOffsets();
-        subscribedTopics = instance.subscribedTopics();
-        subscribedTopics.removeIf(agent.options()::excludes);
-        Set<String> all = instance.publishedTopics();
+        producersAndConsumers.ifPresent(ProducersAndConsumers::scan);
+        Set<String> all = instance.topics();
         all.removeIf(topic -> !isServed(topic));
-        all.addAll(subscribedTopics);
         topics = all;
+        instance.maintain(topics);
         if (!agent.options().avoids()) {
             avoidance.ifPresent(BrokerAvoidance::close);
             avoidance = Optional.empty();
         } else if (!avoidance.isPresent()) {
-            avoidance = Optional.of(new BrokerAvoidance(agent, log, instance, remoting, executor("probe a broker")));
+            avoidance = Optional.of(
+                    new BrokerAvoidance(agent, log, instance, instance.senders(remoting), executor("probe a broker")));
         }
         avoidance.ifPresent(present -> present.scan(this::isServed));
     }
 
-    private boolean isServed(String publishedTopic) {
-        return !publishedTopic.equals(DEFAULT_TOPIC) && !agent.options().excludes(publishedTopic);
+    private boolean isServed(String topic) {
+        return !topic.equals(DEFAULT_TOPIC) && !agent.options().excludes(topic);
     }
 
     private void routePushed(String topic) {

@@ -11,7 +11,8 @@ import java.util.Optional;
 
 /**
  * Starts the agent, by {@code -javaagent:raftns-agent.jar[=OPTIONS]} or by a call of {@link #start}. It then serves all
- * producers and consumers, whether they started before or start later, and needs no shutdown.
+ * producers and consumers, whether they started before or start later, and needs no shutdown. With the flag it
+ * also serves RocketMQ's proxy.
  *
  * <p>No method throws. If the agent cannot start, it writes one line to standard error and changes nothing. A further
  * start only adds its options. The options are described in docs/applications.md.
@@ -53,7 +54,7 @@ public final class RaftnsAgent {
         if (isFirst && instrumentation.isPresent()) {
             detector = new ClientDetector(agent, instrumentation.get());
             if (agent.options().isEnabled()) {
-                instrumentation.get().addTransformer(detector);
+                detector.start();
             }
         } else if ((isFirst || changed) && agent.options().isEnabled()) {
             if (detector == null) {

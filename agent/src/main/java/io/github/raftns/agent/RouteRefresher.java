@@ -1,6 +1,6 @@
 package io.github.raftns.agent;
 
-import io.github.raftns.agent.stock.ClientInstance;
+import io.github.raftns.agent.stock.Client;
 import io.github.raftns.agent.stock.Connection;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -26,13 +26,13 @@ final class RouteRefresher {
     /** A call that took this long may have run into one of the client's timeouts of 3 s. */
     private static final Duration SLOW_LOOKUP = Duration.ofMillis(2_500);
 
-    private final ClientInstance instance;
+    private final Client instance;
     private final BackgroundTask task;
     private final LongSupplier nanoClock;
     private final Set<String> stale = Collections.synchronizedSet(new LinkedHashSet<>());
     private final Map<String, Long> hasDefaultRouteSince = new HashMap<>();
 
-    RouteRefresher(ClientInstance instance, BackgroundTask task, LongSupplier nanoClock) {
+    RouteRefresher(Client instance, BackgroundTask task, LongSupplier nanoClock) {
         this.instance = instance;
         this.task = task;
         this.nanoClock = nanoClock;

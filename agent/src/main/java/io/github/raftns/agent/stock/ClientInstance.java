@@ -21,7 +21,7 @@ import java.util.concurrent.locks.Lock;
  * Wraps an {@code MQClientInstance}, which holds the routes and connections of some producers and consumers. Two wrappers
  * of one instance are equal.
  */
-public final class ClientInstance {
+public final class ClientInstance extends Client {
     /** Marks the queues of a topic from which brokers create others, normally {@code TBW102}. */
     private static final int PERM_INHERIT = 1;
 
@@ -33,25 +33,27 @@ public final class ClientInstance {
 
     private static final long MASTER_ID = 0;
 
-    final ClientMembers members;
-    final ClientVersion version;
     private final Object instance;
 
     ClientInstance(ClientMembers members, ClientVersion version, Object instance) {
-        this.members = members;
-        this.version = version;
+        super(members, version);
         this.instance = instance;
     }
 
+    @Override
     public boolean isRunning() {
         Enum<?> state = get(members.serviceState, instance);
         return state.name().equals("RUNNING");
     }
 
-    /** @param marks the ext-fields to add to every request of the agent */
+    @Override
     public RemotingClient newRemotingClient(Map<String, String> marks) {
-        return new RemotingClient(
-                members, call(members.getRemotingClient, call(members.getMQClientAPIImpl, instance)), marks);
+        return remotingClientOf(call(members.getMQClientAPIImpl, instance), marks);
+    }
+
+    @Override
+    public List<RemotingClient> senders(RemotingClient ofLookups) {
+        return Collections.singletonList(ofLookups);
     }
 
     public BusyRetry newBusyRetry(RemotingClient remoting) {
@@ -62,7 +64,8 @@ public final class ClientInstance {
         return new PushConsumers(members, values(members.consumerTable));
     }
 
-    /** Returns the present queues of the topics of the application's producers. Those mostly share a topic's queues. */
+    /** The application's producers mostly share a topic's queues. */
+    @Override
     public List<TopicQueues> topicQueues() {
         IdentityHashMap<Object, String> topicOfQueues = new IdentityHashMap<>();
         for (Object producer : applicationProducers()) {
@@ -70,22 +73,23 @@ public final class ClientInstance {
             topics.forEach((topic, queues) -> topicOfQueues.put(queues, topic));
         }
         List<TopicQueues> all = new ArrayList<>();
-        topicOfQueues.forEach((queues, topic) -> all.add(new TopicQueues(members.sends, topic, queues)));
+        topicOfQueues.forEach((queues, topic) -> all.add(new ProducerQueues(this, topic, queues)));
         return all;
     }
 
+    @Override
     List<Object> applicationProducers() {
         Map<String, Object> byGroup = new HashMap<>(get(members.producerTable, instance));
         byGroup.remove(INNER_PRODUCER);
         return new ArrayList<>(byGroup.values());
     }
 
-    /** Returns the address to which sends for this broker name go. */
-    public Optional<String> masterAddress(String brokerName) {
+    Optional<String> masterAddress(String brokerName) {
         return Optional.ofNullable(brokerAddressTable().get(brokerName)).map(byId -> byId.get(MASTER_ID));
     }
 
     /** Turns the address of a master's VIP channel into the one that routes show, and returns any other unchanged. */
+    @Override
     String addressInRoutes(String dialled) {
         Set<String> masters = new HashSet<>();
         brokerAddressTable().values().forEach(byId -> masters.add(byId.get(MASTER_ID)));
@@ -98,9 +102,9 @@ public final class ClientInstance {
         return get(members.sends.brokerAddrTable, instance);
     }
 
-    /** Returns the topics that its producers have sent to, with their namespaces. */
-    public Set<String> publishedTopics() {
-        Set<String> topics = new HashSet<>();
+    @Override
+    public Set<String> topics() {
+        Set<String> topics = subscribedTopics();
         values(members.producerTable).forEach(producer -> topics.addAll(call(members.getPublishTopicList, producer)));
         return topics;
     }
@@ -112,12 +116,12 @@ public final class ClientInstance {
         return topics;
     }
 
-    /** Looks the topic up and returns whether its cached route changed. It waits for a lock and for the server. */
+    @Override
     public boolean updateRoute(String topic) {
         return call(members.updateTopicRouteInfoFromNameServer, instance, topic);
     }
 
-    /** Returns the cached route, which callers can only compare with an earlier one. */
+    @Override
     public Optional<Object> route(String topic) {
         Map<String, ?> routes = get(members.topicRouteTable, instance);
         return Optional.ofNullable(routes.get(topic));
@@ -132,7 +136,7 @@ public final class ClientInstance {
         return addresses;
     }
 
-    /** Returns whether the cached route looks like that of the default topic, which a producer uses for an unknown one. */
+    @Override
     public boolean hasDefaultRoute(String topic) {
         for (Object queues : partsOfRoute(topic, members.getQueueDatas)) {
             int permission = call(members.getPerm, queues);
@@ -143,8 +147,9 @@ public final class ClientInstance {
         return false;
     }
 
-    /** Applies {@link BroadcastOffsets} to the present consumers. Call it again for later ones. */
-    public void keepBroadcastOffsets() {
+    /** Applies {@link BroadcastOffsets} to the present consumers. */
+    @Override
+    public void maintain(Set<String> topics) {
         if (version.isBefore(5, 2)) {
             values(members.consumerTable).forEach(consumer -> BroadcastOffsets.keep(members, consumer));
         }

@@ -5,10 +5,12 @@ import static io.github.raftns.agent.stock.Reflection.get;
 
 import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.Proxy;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.ConcurrentMap;
-import java.util.stream.Collectors;
+import java.util.concurrent.Executor;
 
 /** Finds the client instances of one loaded copy of RocketMQ's client, in the table of its {@code MQClientManager}. */
 public final class ClientLibrary {
@@ -23,6 +25,8 @@ public final class ClientLibrary {
     private final Object manager;
     private final Map<?, ?> instances;
 
+    private Optional<ProxyInstance> proxy = Optional.empty();
+
     /** @param loader the class loader that defined {@link #MANAGER_CLASS} */
     public ClientLibrary(ClassLoader loader, String rootPackage) throws UnsupportedClientException {
         try {
@@ -30,26 +34,37 @@ public final class ClientLibrary {
             version = ClientVersion.of(classes);
             members = new ClientMembers(classes);
         } catch (ReflectiveOperationException missing) {
-            throw new UnsupportedClientException("the RocketMQ client differs from Apache's releases (" + missing
-                    + "); check that all RocketMQ jars are of one release");
+            throw UnsupportedClientException.differs("client", missing);
         }
         manager = call(members.getInstance, null);
         instances = get(members.factoryTable, manager);
     }
 
-    public String version() {
-        return version.toString();
+    /**
+     * Adds a proxy that has started on this copy of the client. Call it before {@link #listen}.
+     *
+     * @param guard runs the agent's part on the proxy's threads, and keeps faults from the proxy
+     */
+    public void addProxy(ProxyParts parts, Executor guard) {
+        proxy = Optional.of(new ProxyInstance(members, version, parts, guard));
+    }
+
+    /** Returns a text such as "RocketMQ client 4.7.1". */
+    public String describe() {
+        return proxy.map(found -> "RocketMQ proxy " + version + " in " + found.mode() + " mode")
+                .orElse("RocketMQ client " + version);
     }
 
     public boolean isTested() {
         return version.isTested();
     }
 
-    /** Returns the instances that have been created and not shut down. */
-    public List<ClientInstance> instances() {
-        return instances.values().stream()
-                .map(instance -> new ClientInstance(members, version, instance))
-                .collect(Collectors.toList());
+    /** Returns the instances that have been created and not shut down, and the proxy. */
+    public List<Client> instances() {
+        List<Client> all = new ArrayList<>();
+        proxy.ifPresent(all::add);
+        instances.values().forEach(instance -> all.add(new ClientInstance(members, version, instance)));
+        return all;
     }
 
     /**

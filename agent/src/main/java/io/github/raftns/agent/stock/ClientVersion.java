@@ -42,6 +42,10 @@ final class ClientVersion {
                 "RocketMQ client " + version + " is not supported; use a client from 4.3 to 5.x");
     }
 
+    boolean hasSupportedProxy() {
+        return !isBefore(5, 2) || (!isBefore(5, 1) && patch >= 4);
+    }
+
     /** Returns false for a 5.x release that is later than those that the agent was tested with. */
     boolean isTested() {
         return isBefore(5, 6);

@@ -26,7 +26,7 @@ public final class SendTable {
     private static final Duration TIME_LEFT_MIN = Duration.ofMillis(100);
 
     private final ClientMembers members;
-    private final ClientInstance instance;
+    private final Client instance;
     private final RemotingClient remoting;
     private final LongSupplier nanoClock;
     private final BiConsumer<PendingSend, SendOutcome> ended;
@@ -48,7 +48,7 @@ public final class SendTable {
      * @param ended runs on any thread
      */
     public SendTable(
-            ClientInstance instance,
+            Client instance,
             RemotingClient remoting,
             LongSupplier nanoClock,
             Executor guard,

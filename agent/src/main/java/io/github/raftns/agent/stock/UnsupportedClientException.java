@@ -5,4 +5,10 @@ public final class UnsupportedClientException extends Exception {
     UnsupportedClientException(String reason) {
         super(reason);
     }
+
+    /** @param part is "client" or "proxy" */
+    static UnsupportedClientException differs(String part, ReflectiveOperationException missing) {
+        return new UnsupportedClientException("the RocketMQ " + part + " differs from Apache's releases (" + missing
+                + "); check that all RocketMQ jars are of one release");
+    }
 }

@@ -21,6 +21,12 @@ final class ClientVersionTest {
     }
 
     @ParameterizedTest
+    @CsvSource({"V5_0_0, false", "V5_1_3, false", "V5_1_4, true", "V5_2_0, true"})
+    void aProxyMustBeRecentEnough(String name, boolean supported) throws UnsupportedClientException {
+        assertThat(ClientVersion.supported(name).hasSupportedProxy()).isEqualTo(supported);
+    }
+
+    @ParameterizedTest
     @ValueSource(strings = {"V3_5_8", "V4_2_0", "V6_0_0", "HIGHER_VERSION"})
     void othersAreRefused(String name) {
         assertThatThrownBy(() -> ClientVersion.supported(name)).hasMessageContaining("from 4.3 to 5.x");

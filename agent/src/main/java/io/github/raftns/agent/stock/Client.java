@@ -1,0 +1,63 @@
+package io.github.raftns.agent.stock;
+
+import static io.github.raftns.agent.stock.Reflection.call;
+
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+
+/**
+ * Stands for a part of RocketMQ that caches routes and sends by them: the {@link ClientInstance} of producers and
+ * consumers, or a {@link ProxyInstance}.
+ */
+public abstract class Client {
+    final ClientMembers members;
+    final ClientVersion version;
+
+    Client(ClientMembers members, ClientVersion version) {
+        this.members = members;
+        this.version = version;
+    }
+
+    public abstract boolean isRunning();
+
+    /**
+     * Wraps the remoting client that looks its routes up.
+     *
+     * @param marks the ext-fields to add to every request of the agent
+     */
+    public abstract RemotingClient newRemotingClient(Map<String, String> marks);
+
+    /** Returns the remoting clients that carry its sends, which may include the given one. */
+    public abstract List<RemotingClient> senders(RemotingClient ofLookups);
+
+    /** Returns a new set of the topics whose routes it needs, with their namespaces. */
+    public abstract Set<String> topics();
+
+    /** Corrects what a change of these topics' routes leaves wrong in its other state. Call it regularly. */
+    public abstract void maintain(Set<String> topics);
+
+    /** Looks the topic up and returns whether its cached route changed. It waits for the server, and maybe a lock. */
+    public abstract boolean updateRoute(String topic);
+
+    /** Returns the cached route, which callers can only compare with an earlier one. */
+    public abstract Optional<Object> route(String topic);
+
+    /** Returns whether the cached route looks like that of the default topic, which a producer uses for an unknown one. */
+    public abstract boolean hasDefaultRoute(String topic);
+
+    /** Returns a new list of the present queues of the topics that it sends to. */
+    public abstract List<TopicQueues> topicQueues();
+
+    /** Returns the {@code DefaultMQProducerImpl}s that send the application's messages. */
+    abstract List<Object> applicationProducers();
+
+    /** Returns the address under which routes show the broker that was dialled at this one. */
+    abstract String addressInRoutes(String dialled);
+
+    /** @param api an {@code MQClientAPIImpl} */
+    final RemotingClient remotingClientOf(Object api, Map<String, String> marks) {
+        return new RemotingClient(members, call(members.getRemotingClient, api), marks);
+    }
+}

@@ -1,0 +1,149 @@
+package io.github.raftns.agent.stock;
+
+import static io.github.raftns.agent.stock.Reflection.call;
+import static io.github.raftns.agent.stock.Reflection.get;
+
+import java.time.Duration;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.Executor;
+import java.util.stream.Collectors;
+
+/**
+ * Wraps RocketMQ's proxy, which caches a {@code MessageQueueView} for each topic that it was asked for, also for one
+ * without a route. Those topics include the names of brokers and of its cluster.
+ *
+ * <p>An entry expires when nobody uses it. So the agent's reads do not count as uses, and it writes only changes.
+ */
+final class ProxyInstance extends Client {
+    /** As long as the proxy's own lookups wait. */
+    private static final Duration LOOKUP_TIMEOUT = Duration.ofSeconds(3);
+
+    private final ProxyParts parts;
+    private final ProxyMembers proxy;
+    private final Map<String, Object> views;
+    private final Object cachePolicy;
+    private final Map<String, Object> topicConfigs;
+    private final ProxySends sends;
+
+    ProxyInstance(ClientMembers members, ClientVersion version, ProxyParts parts, Executor guard) {
+        super(members, version);
+        this.parts = parts;
+        this.proxy = parts.members;
+        Object cache = get(proxy.topicCache, parts.routeService());
+        this.views = call(proxy.topicCacheAsMap, cache);
+        this.cachePolicy = call(proxy.policy, cache);
+        this.topicConfigs = parts.isInClusterMode()
+                ? call(proxy.topicConfigCacheAsMap, get(proxy.topicConfigCache, parts.metadataService()))
+                : Collections.emptyMap();
+        this.sends = new ProxySends(members.sends, proxy, guard);
+    }
+
+    /** Returns {@code cluster} or {@code local}. */
+    String mode() {
+        return parts.isInClusterMode() ? "cluster" : "local";
+    }
+
+    @Override
+    public boolean isRunning() {
+        return !parts.isShuttingDown();
+    }
+
+    @Override
+    public RemotingClient newRemotingClient(Map<String, String> marks) {
+        Map<String, String> withMode = new HashMap<>(marks);
+        withMode.put("raftnsProxy", mode());
+        return remotingClientOf(parts.lookupClient(), withMode);
+    }
+
+    @Override
+    public List<RemotingClient> senders(RemotingClient ofLookups) {
+        return parts.messagingClients().stream()
+                .map(client -> remotingClientOf(client, Collections.emptyMap()))
+                .collect(Collectors.toList());
+    }
+
+    @Override
+    public Set<String> topics() {
+        return new HashSet<>(views.keySet());
+    }
+
+    /** The proxy also caches that a topic without a route has no message type, and would go on refusing its messages. */
+    @Override
+    public void maintain(Set<String> topics) {
+        topicConfigs.forEach((topic, config) -> {
+            if (config == get(proxy.emptyTopicConfig, null)
+                    && topics.contains(topic)
+                    && view(topic).isPresent()) {
+                topicConfigs.remove(topic, config);
+            }
+        });
+    }
+
+    /** Like a client, the proxy keeps the last route of a topic that has none, here until its own next lookup. */
+    @Override
+    public boolean updateRoute(String topic) {
+        Optional<Object> former = route(topic);
+        Optional<Object> present = lookUp(topic);
+        if (!present.isPresent() || present.equals(route(topic))) {
+            return false;
+        }
+        views.replace(topic, call(proxy.buildMessageQueueView, parts.routeService(), topic, present.get()));
+        if (!former.isPresent()) {
+            maintain(Collections.singleton(topic)); // at once, since a gRPC client keeps the type for 30 s
+        }
+        return true;
+    }
+
+    private Optional<Object> lookUp(String topic) {
+        try {
+            return Optional.ofNullable(call(
+                    proxy.getTopicRouteInfoFromNameServer, parts.lookupClient(), topic, LOOKUP_TIMEOUT.toMillis()));
+        } catch (IllegalStateException failed) {
+            if (Reflection.<Boolean>call(proxy.isTopicNotExistError, null, failed.getCause())) {
+                return Optional.empty();
+            }
+            throw failed;
+        }
+    }
+
+    @Override
+    public Optional<Object> route(String topic) {
+        return view(topic).map(view -> call(proxy.getTopicRouteData, view));
+    }
+
+    private Optional<Object> view(String topic) {
+        return Optional.ofNullable(call(proxy.getIfPresentQuietly, cachePolicy, topic))
+                .filter(view -> !Reflection.<Boolean>call(proxy.isEmptyCachedQueue, view));
+    }
+
+    @Override
+    public boolean hasDefaultRoute(String topic) {
+        return false;
+    }
+
+    /** The first call begins to watch for such topics, so the path of a send stays as it is under {@code avoid=false}. */
+    @Override
+    public List<TopicQueues> topicQueues() {
+        if (parts.isInClusterMode()) {
+            sends.intercept(parts.sendMessageActivity());
+        }
+        return sends.topicQueues(this::view);
+    }
+
+    @Override
+    List<Object> applicationProducers() {
+        return Collections.emptyList();
+    }
+
+    /** The proxy never uses a broker's VIP channel. */
+    @Override
+    String addressInRoutes(String dialled) {
+        return dialled;
+    }
+}
