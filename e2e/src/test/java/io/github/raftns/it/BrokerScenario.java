@@ -47,7 +47,19 @@ public final class BrokerScenario {
 
     /** Creates or changes a topic. It is writable in any case. */
     public static void updateTopic(StockBroker broker, String topic, boolean readable) throws IOException {
+        updateTopic(broker, topic, readable, "");
+    }
+
+    /** Creates a topic on a 5.x broker, for which a proxy accepts only messages with a message group. */
+    public static void createFifoTopic(StockBroker broker, String topic) throws IOException {
+        updateTopic(broker, topic, true, "+message.type=FIFO");
+    }
+
+    private static void updateTopic(StockBroker broker, String topic, boolean readable, String attributes)
+            throws IOException {
         Map<String, String> fields = Map.of(
+                "attributes",
+                attributes,
                 "topic",
                 topic,
                 "defaultTopic",

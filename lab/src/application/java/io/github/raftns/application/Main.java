@@ -1,6 +1,5 @@
 package io.github.raftns.application;
 
-import java.lang.reflect.Field;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
@@ -11,6 +10,7 @@ import java.util.TreeSet;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.concurrent.locks.LockSupport;
+import javax.management.JMException;
 import org.apache.rocketmq.client.consumer.DefaultMQPushConsumer;
 import org.apache.rocketmq.client.consumer.listener.ConsumeConcurrentlyStatus;
 import org.apache.rocketmq.client.consumer.listener.ConsumeOrderlyStatus;
@@ -54,6 +54,9 @@ public final class Main {
         if (firstNameServer != null) {
             for (MQClientInstance instance : instances()) {
                 instance.updateTopicRouteInfoFromNameServer("TBW102"); // connects, after which the client stays there
+                if (Boolean.getBoolean("lab.listAfterPushes")) {
+                    awaitPushes();
+                }
                 instance.getMQClientAPIImpl().updateNameServerAddressList(Settings.NAME_SERVERS);
             }
         }
@@ -78,6 +81,12 @@ public final class Main {
         client.shutdown();
     }
 
+    private static void awaitPushes() throws JMException {
+        while (!"1".equals(Report.agentBean().get("InstancesWithPushes"))) {
+            LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(50));
+        }
+    }
+
     private static void startPushConsumer(String mode, String topic, String group) throws Exception {
         DefaultMQPushConsumer consumer = new DefaultMQPushConsumer(Settings.signer());
         Settings.apply(consumer);
@@ -87,6 +96,11 @@ public final class Main {
             consumer.setMessageModel(Enum.valueOf(consumer.getMessageModel().getDeclaringClass(), mode));
         } else {
             consumer.setConsumeFromWhere(ConsumeFromWhere.CONSUME_FROM_FIRST_OFFSET);
+        }
+        if (mode.equals("POP")) {
+            DefaultMQPushConsumer.class
+                    .getMethod("setClientRebalance", boolean.class)
+                    .invoke(consumer, false);
         }
         consumer.subscribe(topic, "*");
         if (mode.equals("ORDERLY")) {
@@ -111,7 +125,7 @@ public final class Main {
         Set<String> chosen = new TreeSet<>();
         for (MQClientInstance instance : instances()) {
             AtomicReference<String> address =
-                    field(instance.getMQClientAPIImpl().getRemotingClient(), "namesrvAddrChoosed");
+                    Fields.of(instance.getMQClientAPIImpl().getRemotingClient(), "namesrvAddrChoosed");
             Optional.ofNullable(address.get()).ifPresent(chosen::add);
         }
         if (!chosen.equals(reported)) {
@@ -121,14 +135,7 @@ public final class Main {
     }
 
     private static Collection<MQClientInstance> instances() throws ReflectiveOperationException {
-        Map<String, MQClientInstance> table = field(MQClientManager.getInstance(), "factoryTable");
+        Map<String, MQClientInstance> table = Fields.of(MQClientManager.getInstance(), "factoryTable");
         return table.values();
-    }
-
-    @SuppressWarnings("unchecked")
-    private static <T> T field(Object owner, String name) throws ReflectiveOperationException {
-        Field field = owner.getClass().getDeclaredField(name);
-        field.setAccessible(true);
-        return (T) field.get(owner);
     }
 }

@@ -45,8 +45,18 @@ public final class Report {
         print("RECEIVED", new String(body, StandardCharsets.UTF_8), topic, broker, System.currentTimeMillis());
     }
 
-    /** Prints the attributes of the agent's MBean that have changed. */
-    public static void agentBean() throws JMException {
+    public static void unacknowledged(byte[] body, String topic, String broker, Object reason) {
+        print(
+                "UNACKNOWLEDGED",
+                new String(body, StandardCharsets.UTF_8),
+                topic,
+                broker,
+                System.currentTimeMillis(),
+                reason);
+    }
+
+    /** Prints the attributes of the agent's MBean that have changed, and returns all. */
+    public static Map<String, String> agentBean() throws JMException {
         MBeanServer server = ManagementFactory.getPlatformMBeanServer();
         ObjectName name = new ObjectName("io.github.raftns:type=Agent");
         if (server.isRegistered(name)) {
@@ -55,6 +65,7 @@ public final class Report {
                 status(attribute.getName(), value instanceof Object[] ? Arrays.toString((Object[]) value) : value);
             }
         }
+        return STATUS;
     }
 
     /** Prints a value if it has changed. */

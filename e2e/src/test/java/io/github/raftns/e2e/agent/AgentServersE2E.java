@@ -95,7 +95,7 @@ final class AgentServersE2E {
                     ApplicationSpec.of("5.1.4", listed)
                             .withoutTimers()
                             .withAgent()
-                            .startingOn(former)
+                            .watchingFirstAt(former)
                             .consuming(ConsumeMode.PUSH, TOPIC, "lab-group"));
 
             awaitState(application, "the move", () -> application.nameServers().equals(Set.of(listed)));

@@ -3,16 +3,21 @@ package io.github.raftns.e2e.compat;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.github.raftns.it.AgentScenario;
 import io.github.raftns.lab.node.RaftnsCluster;
 import io.github.raftns.lab.node.RaftnsNode;
 import io.github.raftns.lab.node.ReadyzLeaderLookup;
 import io.github.raftns.lab.process.Lab;
 import io.github.raftns.lab.process.PropertiesFile;
 import io.github.raftns.lab.rocketmq.BrokerSpec;
+import io.github.raftns.lab.rocketmq.ConsumeMode;
 import io.github.raftns.lab.rocketmq.MqAdmin;
 import io.github.raftns.lab.rocketmq.Producer;
+import io.github.raftns.lab.rocketmq.ProxySpec;
 import io.github.raftns.lab.rocketmq.PushConsumer;
 import io.github.raftns.lab.rocketmq.RocketmqVersion;
+import io.github.raftns.lab.rocketmq.SendMode;
+import io.github.raftns.lab.rocketmq.StockApplication;
 import io.github.raftns.lab.rocketmq.StockBroker;
 import io.github.raftns.lab.rocketmq.StockCredentials;
 import io.github.raftns.lab.rocketmq.StockProxy;
@@ -47,8 +52,10 @@ final class ProxyE2E {
             RaftnsCluster cluster = RaftnsCluster.start(lab, NODES, new ReadyzLeaderLookup());
             cluster.awaitReady(READY_TIMEOUT);
             String nameServers = cluster.nameServers();
-            StockBroker broker =
-                    StockBroker.start(lab, BrokerSpec.master(RocketmqVersion.V5_5_0, "broker-a", nameServers));
+            StockBroker broker = StockBroker.start(
+                    lab,
+                    BrokerSpec.master(RocketmqVersion.V5_5_0, "broker-a", nameServers)
+                            .forPopConsumers());
             broker.awaitReady();
             for (RaftnsNode node : cluster.nodes()) {
                 broker.awaitKnownTo(node.address());
@@ -56,7 +63,7 @@ final class ProxyE2E {
             MqAdmin admin = new MqAdmin(lab, RocketmqVersion.V5_5_0);
             admin.createTopic(nameServers, broker, BY_REMOTING);
             admin.createTopic(nameServers, broker, BY_GRPC);
-            StockProxy proxy = StockProxy.start(lab, nameServers, broker.spec().cluster());
+            StockProxy proxy = StockProxy.start(lab, ProxySpec.of("5.5.0", nameServers));
             proxy.awaitReady();
 
             everyMessageArrives(
@@ -64,7 +71,12 @@ final class ProxyE2E {
                     nameServers,
                     BY_REMOTING,
                     Producer.start(lab, RocketmqVersion.V5_5_0, proxy.remoting().toString(), BY_REMOTING, MESSAGES, 0));
-            everyMessageArrives(lab, nameServers, BY_GRPC, Producer.startGrpc(lab, proxy.grpc(), BY_GRPC, MESSAGES));
+            StockApplication byGrpc = AgentScenario.startReady(
+                    lab,
+                    proxy.grpcApplication()
+                            .sending(SendMode.ASYNC, BY_GRPC, 20)
+                            .consuming(ConsumeMode.PUSH, BY_GRPC, "lab-group"));
+            AgentScenario.awaitAllConsumed(byGrpc, byGrpc);
         }
     }
 
@@ -91,8 +103,11 @@ final class ProxyE2E {
                                     .code()
                             == ResponseCode.NO_PERMISSION);
 
-            StockProxy proxy =
-                    StockProxy.start(lab, cluster.nameServers(), broker.spec().cluster(), PROXY);
+            StockProxy proxy = StockProxy.start(
+                    lab,
+                    ProxySpec.of("5.5.0", cluster.nameServers())
+                            .signingWith(PROXY)
+                            .withProcess(process -> process.withAgent().readingMBean()));
             proxy.awaitReady();
             Producer producer =
                     Producer.start(lab, RocketmqVersion.V5_5_0, proxy.remoting().toString(), BY_REMOTING, MESSAGES, 0);
@@ -101,6 +116,9 @@ final class ProxyE2E {
 
             assertThat(producer.failures()).isEmpty();
             assertThat(producer.sent()).hasSize(MESSAGES);
+            await("a watch of the proxy's routes and one of its consumer's, signed by their key")
+                    .atMost(READY_TIMEOUT)
+                    .until(() -> proxy.process().status("InstancesWithPushes").equals("2"));
         }
     }
 

@@ -18,6 +18,8 @@ import javax.tools.ToolProvider;
 /** Compiles the application in {@code lab/src/application} against a release of RocketMQ's client, which Maven fetches. */
 public final class ApplicationBuild {
     static final String PACKAGE = "io.github.raftns.application";
+    static final String PROXY_PROGRAM = "ProxyMain";
+    static final String GRPC_PROGRAM = "GrpcMain";
 
     private static final Pattern PROJECT_VERSION = Pattern.compile("<version>([^<]+)");
 
@@ -62,7 +64,12 @@ public final class ApplicationBuild {
 
     /** Compiles what the specification needs, once for each lab, and returns the application's class path. */
     static String classPath(Lab lab, ApplicationSpec spec) throws InterruptedException {
-        String libraries = clientClassPath(spec.client());
+        String libraries =
+                switch (spec.program()) {
+                    case PROXY_PROGRAM -> classPathOf("rocketmq-proxy", spec.client());
+                    case GRPC_PROGRAM -> classPathOf("rocketmq-client-java", spec.client());
+                    default -> clientClassPath(spec.client());
+                };
         Path classes = lab.directory("application-classes-" + spec.client());
         for (String name : spec.rootClasses()) {
             String file = PACKAGE.replace('.', '/') + "/" + name;
@@ -71,6 +78,10 @@ public final class ApplicationBuild {
             }
         }
         return classes + File.pathSeparator + libraries + (spec.callsAgent() ? File.pathSeparator + agentJar() : "");
+    }
+
+    private static String classPathOf(String artifact, String release) throws InterruptedException {
+        return MavenClassPath.of(artifact + "-" + release, POM.formatted(DEPENDENCY.formatted(artifact, release)));
     }
 
     private static String clientClassPath(String release) throws InterruptedException {

@@ -60,6 +60,11 @@ public record ApplicationSpec(
         return withFlags("-Dlab.firstNameServer=" + nameServer);
     }
 
+    /** Gives its one client the list of NameServers only after the agent has begun a watch at this one. */
+    public ApplicationSpec watchingFirstAt(String nameServer) {
+        return startingOn(nameServer).withFlags("-Dlab.listAfterPushes=true");
+    }
+
     /** Sets the client's own poll, heartbeat and rebalance to an hour, so that only the agent can bring a change. */
     public ApplicationSpec withoutTimers() {
         long hour = Duration.ofHours(1).toMillis();
@@ -69,6 +74,11 @@ public record ApplicationSpec(
     /** Turns on what the client itself has against a sick broker. */
     public ApplicationSpec withStockRemedies() {
         return withFlags("-Dlab.stockRemedies=true");
+    }
+
+    /** Makes a gRPC producer report the first failure of a send, instead of trying three times. */
+    public ApplicationSpec withoutRetries() {
+        return withFlags("-Dlab.attempts=1");
     }
 
     /** Has the application report the agent's MBean as its {@linkplain StockApplication#status status}. */

@@ -65,6 +65,11 @@ public record BrokerSpec(
                 "org.apache.rocketmq.auth.authentication.provider.LocalAuthenticationMetadataProvider");
     }
 
+    /** A 5.x broker refuses pop requests without its timer, and those are how gRPC consumers read. */
+    public BrokerSpec forPopConsumers() {
+        return with("timerWheelEnable", "true").with("defaultMessageRequestMode", "POP");
+    }
+
     /** It then frames what it sends with RocketMQ's binary headers, and not with JSON. */
     public BrokerSpec withBinaryHeaders() {
         return withEnvironment("ROCKETMQ_SERIALIZE_TYPE", "ROCKETMQ");

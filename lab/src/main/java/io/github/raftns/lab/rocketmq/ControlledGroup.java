@@ -34,13 +34,20 @@ public record ControlledGroup(String name, List<StockBroker> brokers, List<HostP
     /** Does not wait. */
     public static ControlledGroup start(Lab lab, BrokerSpec master, int size, List<HostPort> controllers)
             throws InterruptedException {
+        return start(lab, master, size, controllers, List.of(master.name()));
+    }
+
+    /** Does the same for brokers with other topics. */
+    public static ControlledGroup start(
+            Lab lab, BrokerSpec master, int size, List<HostPort> controllers, List<String> topics)
+            throws InterruptedException {
         BrokerSpec spec = master.asSlave(-1)
                 .with("enableControllerMode", "true")
                 .with("allAckInSyncStateSet", "true")
                 .with("controllerAddr", joined(controllers));
         List<StockBroker> brokers = new ArrayList<>();
         for (int i = 0; i < size; i++) {
-            brokers.add(StockBroker.startWithTopics(lab, spec, List.of(spec.name())));
+            brokers.add(StockBroker.startWithTopics(lab, spec, topics));
         }
         return new ControlledGroup(spec.name(), brokers, controllers);
     }

@@ -4,9 +4,7 @@ import io.github.raftns.lab.process.ChildProcess;
 import io.github.raftns.lab.process.JavaProgram;
 import io.github.raftns.lab.process.Lab;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.function.Consumer;
 
 /** Starts one of the {@link Drivers} programs as a child process. */
@@ -20,15 +18,5 @@ public final class Driver {
         JavaProgram program = new JavaProgram(
                 Drivers.classPath(version), StockHome.flags(version, home, "128m"), Drivers.mainClass(name), arguments);
         return lab.start(name + "-" + version.number(), home, program, StockHome.environment(home), listener);
-    }
-
-    /** Starts one on the client that speaks gRPC. */
-    static ChildProcess startGrpc(Lab lab, String name, List<String> arguments, Consumer<String> listener)
-            throws InterruptedException {
-        Path home = lab.directory("client-grpc");
-        List<String> flags = new ArrayList<>(List.of("-Xmx128m", "-Duser.home=" + home));
-        flags.addAll(StockHome.loopbackFlags(home));
-        JavaProgram program = new JavaProgram(Drivers.grpcClassPath(), flags, Drivers.mainClass(name), arguments);
-        return lab.start(name, home, program, Map.of(), listener);
     }
 }

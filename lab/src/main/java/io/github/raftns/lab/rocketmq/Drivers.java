@@ -29,32 +29,22 @@ public final class Drivers {
     private static final String PACKAGE = "io.github.raftns.lab.driver";
     private static final List<String> NAMES =
             List.of("LabAdmin", "LabConsumer", "LabExchange", "LabLookups", "LabProducer", "LabRoute", "LabStranger");
-    /** On the client that speaks gRPC with a proxy. */
-    private static final List<String> GRPC_NAMES = List.of("LabGrpcProducer");
 
     private Drivers() {}
 
     public static String mainClass(String name) {
-        if (!NAMES.contains(name) && !GRPC_NAMES.contains(name)) {
-            throw new IllegalArgumentException(name + " is not one of " + NAMES + " and " + GRPC_NAMES);
+        if (!NAMES.contains(name)) {
+            throw new IllegalArgumentException(name + " is not one of " + NAMES);
         }
         return PACKAGE + "." + name;
     }
 
     /** The version's class path with the compiled drivers in front. */
     public static String classPath(RocketmqVersion version) throws InterruptedException {
-        return classPath(version.number(), version.classPath(), NAMES);
-    }
-
-    /** The class path of the gRPC client with its compiled drivers in front. */
-    static String grpcClassPath() throws InterruptedException {
-        return classPath("grpc-client", LabPom.classPath("grpc-client"), GRPC_NAMES);
-    }
-
-    private static String classPath(String stockName, String stock, List<String> names) throws InterruptedException {
+        String stock = version.classPath();
         return BuildCache.alone(directory -> {
-            Map<String, String> sources = sources(names);
-            Path all = Files.createDirectories(directory.resolve(stockName + "-drivers"));
+            Map<String, String> sources = sources();
+            Path all = Files.createDirectories(directory.resolve(version.number() + "-drivers"));
             Path compiled = all.resolve(digest(sources, stock));
             if (!Files.exists(compiled)) {
                 Files.move(compile(sources, stock, all), compiled, StandardCopyOption.ATOMIC_MOVE);
@@ -63,9 +53,9 @@ public final class Drivers {
         });
     }
 
-    private static Map<String, String> sources(List<String> names) throws IOException {
+    private static Map<String, String> sources() throws IOException {
         Map<String, String> sources = new TreeMap<>();
-        for (String name : names) {
+        for (String name : NAMES) {
             String resource = "/rocketmq/drivers/" + name + ".java";
             try (InputStream text = Drivers.class.getResourceAsStream(resource)) {
                 if (text == null) {

@@ -2,7 +2,6 @@ package io.github.raftns.lab.rocketmq;
 
 import io.github.raftns.lab.process.ChildProcess;
 import io.github.raftns.lab.process.Lab;
-import io.github.raftns.rpc.model.HostPort;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -12,7 +11,6 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.ConcurrentSkipListSet;
-import java.util.function.Consumer;
 
 /**
  * Runs a stock producer in a process of its own that sends numbered messages; a send counts as failed if the client
@@ -25,13 +23,8 @@ public final class Producer {
     private final ConcurrentSkipListMap<Integer, String> failures = new ConcurrentSkipListMap<>();
     private final ChildProcess child;
 
-    /** How its process is started. */
-    private interface Launch {
-        ChildProcess with(Consumer<String> listener) throws InterruptedException;
-    }
-
-    private Producer(Launch launch) throws InterruptedException {
-        this.child = launch.with(this::note);
+    private Producer(Lab lab, RocketmqVersion version, List<String> arguments) throws InterruptedException {
+        this.child = Driver.start(lab, version, "LabProducer", arguments, this::note);
     }
 
     /**
@@ -43,7 +36,7 @@ public final class Producer {
             Lab lab, RocketmqVersion version, String nameServers, String topic, int count, int perSecond)
             throws InterruptedException {
         List<String> arguments = List.of(nameServers, topic, Integer.toString(count), Integer.toString(perSecond));
-        return new Producer(listener -> Driver.start(lab, version, "LabProducer", arguments, listener));
+        return new Producer(lab, version, arguments);
     }
 
     /**
@@ -60,13 +53,7 @@ public final class Producer {
                 Integer.toString(Integer.MAX_VALUE),
                 Integer.toString(perSecond),
                 credentials.toString());
-        return new Producer(listener -> Driver.start(lab, version, "LabProducer", arguments, listener));
-    }
-
-    /** Starts one that speaks gRPC with a proxy; the messages are numbered from 0. */
-    public static Producer startGrpc(Lab lab, HostPort proxy, String topic, int count) throws InterruptedException {
-        List<String> arguments = List.of(proxy.toString(), topic, Integer.toString(count));
-        return new Producer(listener -> Driver.startGrpc(lab, "LabGrpcProducer", arguments, listener));
+        return new Producer(lab, version, arguments);
     }
 
     private void note(String line) {

@@ -6,7 +6,7 @@ public enum SendMode {
     ASYNC,
     /** Each synchronous batch has one message. */
     BATCH,
-    /** With a queue selector, and asynchronous. */
+    /** With a queue selector, and asynchronous. With the gRPC client, these are FIFO messages. */
     ORDERED_ASYNC,
     /** With a queue selector, so the client never retries. */
     ORDERED,

@@ -28,6 +28,7 @@ public final class StockApplication {
 
     private final Queue<Send> sends = new ConcurrentLinkedQueue<>();
     private final Queue<Receipt> receipts = new ConcurrentLinkedQueue<>();
+    private final Queue<Receipt> unacknowledged = new ConcurrentLinkedQueue<>();
     private final Queue<String> agentLog = new ConcurrentLinkedQueue<>();
     private final Queue<Slice> slices = new ConcurrentLinkedQueue<>();
     private final Map<String, String> status = new ConcurrentHashMap<>();
@@ -74,7 +75,8 @@ public final class StockApplication {
         switch (words[0]) {
             case "SENT" -> sends.add(send(words, words[5], ""));
             case "FAILED" -> sends.add(send(words, "", words[5]));
-            case "RECEIVED" -> receipts.add(new Receipt(words[1], words[2], words[3], Long.parseLong(words[4])));
+            case "RECEIVED" -> receipts.add(receipt(words));
+            case "UNACKNOWLEDGED" -> unacknowledged.add(receipt(words));
             case "NAMESERVERS" ->
                 nameServers = Stream.of(line.split(" ")).skip(1).collect(Collectors.toUnmodifiableSet());
             case "SLICE" ->
@@ -90,6 +92,10 @@ public final class StockApplication {
                 }
             }
         }
+    }
+
+    private static Receipt receipt(String[] words) {
+        return new Receipt(words[1], words[2], words[3], Long.parseLong(words[4]));
     }
 
     private static Send send(String[] words, String broker, String failure) {
@@ -108,6 +114,11 @@ public final class StockApplication {
 
     public List<Receipt> receipts() {
         return List.copyOf(receipts);
+    }
+
+    /** Returns the deliveries whose acknowledgement has failed, which only a simple consumer learns. */
+    public List<Receipt> unacknowledged() {
+        return List.copyOf(unacknowledged);
     }
 
     public List<Slice> slices() {

@@ -92,11 +92,7 @@ public final class StockBroker {
         HostPort address = new HostPort(host, lab.freeBrokerPort());
         String name = "broker-" + spec.version().number() + "-" + spec.name() + "-" + spec.id() + "-" + address.port();
         Path home = lab.directory(name);
-        StockHome.addLogbackFiles(home);
-        Path config = PropertiesFile.write(home.resolve(CONFIG), properties(spec, address, home));
-        if (topics.isPresent()) {
-            writeTopics(home.resolve(TOPICS_FILE), topics.get());
-        }
+        Path config = writeFiles(home, spec, address, topics);
         List<String> flags = new ArrayList<>(StockHome.serverFlags(spec.version(), home, "384m"));
         flags.addAll(spec.flags());
         JavaProgram program = new JavaProgram(
@@ -108,6 +104,13 @@ public final class StockBroker {
         Map<String, String> environment = new TreeMap<>(StockHome.environment(home));
         environment.putAll(spec.environment());
         return new StockBroker(spec, address, home, new RestartableProcess(lab, name, home, program, environment));
+    }
+
+    /** Prepares the home directory of a broker, and returns its configuration file. */
+    static Path writeFiles(Path home, BrokerSpec spec, HostPort address, Optional<List<String>> topics) {
+        StockHome.addLogbackFiles(home);
+        topics.ifPresent(names -> writeTopics(home.resolve(TOPICS_FILE), names));
+        return PropertiesFile.write(home.resolve(CONFIG), properties(spec, address, home));
     }
 
     /** As the broker writes it itself. */

@@ -1,9 +1,8 @@
 package io.github.raftns.lab.rocketmq;
 
-import io.github.raftns.lab.process.ChildProcess;
-import io.github.raftns.lab.process.JavaProgram;
+import io.github.raftns.lab.process.TestJvm;
 import io.github.raftns.lab.process.Lab;
-import io.github.raftns.rpc.auth.Credentials;
+import io.github.raftns.lab.traffic.RawClient;
 import io.github.raftns.rpc.model.HostPort;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -11,79 +10,115 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 
 /**
- * Runs the unmodified RocketMQ 5.5.0 proxy in cluster mode, in front of the brokers of one cluster. Owned by the test
- * thread.
+ * Runs RocketMQ's unmodified proxy on loopback.
+ *
+ * @param remoting for clients of the remoting protocol, which take it for a NameServer and a broker in one
  */
-public final class StockProxy {
-    private static final Duration READY_TIMEOUT = Duration.ofMinutes(2);
+public record StockProxy(HostPort remoting, HostPort grpc, StockApplication process) {
+    private static final String LOOPBACK = "127.0.0.1";
+    private static final String GRPC_CLIENT = "5.0.8";
+    private static final Duration LOOKUP_TIMEOUT = Duration.ofSeconds(30);
+    private static final Duration START_TIMEOUT = Duration.ofMinutes(3);
+    private static final int STARTS_MAX = 5;
+    private static final Pattern SLOW_START =
+            Pattern.compile("Remoting(Timeout|Connect)Exception|create system broadcast topic");
+    private static final int SEND_MESSAGE = 10;
 
-    private final HostPort remoting;
-    private final HostPort grpc;
-    private final ChildProcess process;
-
-    private StockProxy(HostPort remoting, HostPort grpc, ChildProcess process) {
-        this.remoting = remoting;
-        this.grpc = grpc;
-        this.process = process;
-    }
-
-    /** Starts it on loopback; does not wait. It makes a topic for its own use on the cluster's brokers, so one must be there. */
-    public static StockProxy start(Lab lab, String nameServers, String brokerCluster) throws InterruptedException {
-        return launch(lab, nameServers, brokerCluster, "");
-    }
-
-    /** Does the same for a proxy that signs its requests. */
-    public static StockProxy start(Lab lab, String nameServers, String brokerCluster, Credentials key)
-            throws InterruptedException {
-        String signing = "\"enableAclRpcHookForClusterMode\": true, \"innerClientAuthenticationCredentials\": \"%s\","
-                .formatted(StockCredentials.json(key).replace("\"", "\\\""));
-        return launch(lab, nameServers, brokerCluster, signing);
-    }
-
-    private static StockProxy launch(Lab lab, String nameServers, String brokerCluster, String moreSettings)
-            throws InterruptedException {
-        HostPort remoting = new HostPort("127.0.0.1", lab.freePort());
-        HostPort grpc = new HostPort("127.0.0.1", lab.freePort());
+    /** Does not wait. In cluster mode it makes a topic for its own use on the cluster's brokers, so one must be there. */
+    public static StockProxy start(Lab lab, ProxySpec spec) throws InterruptedException {
+        HostPort remoting = new HostPort(LOOPBACK, lab.freePort());
+        HostPort grpc = new HostPort(LOOPBACK, lab.freePort());
         Path home = lab.directory("proxy-" + grpc.port());
-        String config = """
-                {
-                  %s
-                  "proxyMode": "CLUSTER",
-                  "rocketMQClusterName": "%s",
-                  "namesrvAddr": "%s",
-                  "localServeAddr": "127.0.0.1",
-                  "remotingListenPort": %d,
-                  "grpcServerPort": %d
-                }
-                """.formatted(moreSettings, brokerCluster, nameServers, remoting.port(), grpc.port());
-        Path file = home.resolve("rmq-proxy.json");
+        Path file = writeSettings(
+                home,
+                spec.with("localServeAddr", LOOPBACK)
+                        .with("remotingAccessAddr", LOOPBACK)
+                        .with("remotingListenPort", remoting.port())
+                        .with("grpcServerPort", grpc.port()));
+        ApplicationSpec process = spec.process()
+                .withFlags("-Xmx384m", "-Drocketmq.home.dir=" + home, "-DRMQ_PROXY_HOME=" + home)
+.withFlags("-Drmq.logback.configurationFile=" + TestJvm.projectDirectory().resolve("lab/src/application/proxy-logback.xml"))
+                .running(ApplicationBuild.PROXY_PROGRAM, "-pc", file.toString());
+        return new StockProxy(remoting, grpc, StockApplication.start(lab, process));
+    }
+
+    /** Waits until it runs. A proxy ends if one of its first requests takes 3 s, as on a loaded machine, and is then started again. */
+    public static StockProxy startReady(Lab lab, ProxySpec spec) throws InterruptedException {
+        for (int attempt = 1; attempt <= STARTS_MAX; attempt++) {
+            StockProxy proxy = start(lab, spec);
+            String outcome = proxy.process()
+                    .child()
+                    .awaitLine(
+                            "a started proxy",
+                            line -> line.equals("READY")
+                                    || SLOW_START.matcher(line).find(),
+                            START_TIMEOUT);
+            if (outcome.equals("READY")) {
+                return proxy;
+            }
+            proxy.process().child().kill();
+        }
+        throw new IllegalStateException("the proxy's first requests timed out at each start; see the logs of " + spec);
+    }
+
+    /** Starts it in local mode, with a broker of the proxy's own release in its process. Does not wait. */
+    public static StockProxy startWithBroker(Lab lab, ProxySpec spec, BrokerSpec broker, List<String> topics)
+            throws InterruptedException {
+        HostPort address = new HostPort(LOOPBACK, lab.freeBrokerPort());
+        Path config =
+                StockBroker.writeFiles(lab.directory("broker-" + address.port()), broker, address, Optional.of(topics));
+        return start(lab, spec.with("proxyMode", "local").with("brokerConfigPath", config));
+    }
+
+    /** The proxy also reads numbers and switches from strings. */
+    private static Path writeSettings(Path home, ProxySpec spec) {
+        String json = spec.settings().entrySet().stream()
+                .map(setting -> "\"%s\": \"%s\""
+                        .formatted(setting.getKey(), setting.getValue().replace("\"", "\\\"")))
+                .collect(Collectors.joining(",\n", "{", "}"));
         try {
-            Files.writeString(file, config);
+            Files.createDirectories(home.resolve("conf")); // 5.2 writes its empty ACL there
+            return Files.writeString(home.resolve("rmq-proxy.json"), json);
         } catch (IOException failure) {
             throw new UncheckedIOException(failure);
         }
-        JavaProgram program = new JavaProgram(
-                LabPom.classPath("5.5.0-proxy"),
-                StockHome.flags(RocketmqVersion.V5_5_0, home, "384m"),
-                "org.apache.rocketmq.proxy.ProxyStartup",
-                List.of("-pc", file.toString()));
-        return new StockProxy(remoting, grpc, lab.start("proxy", home, program, StockHome.environment(home)));
     }
 
     public void awaitReady() throws InterruptedException {
-        process.awaitLine(
-                "a started proxy", line -> line.contains("rocketmq-proxy startup successfully"), READY_TIMEOUT);
+        process.awaitReady();
     }
 
-    /** For clients that speak the remoting protocol; these take it for a NameServer and a broker in one. */
-    public HostPort remoting() {
-        return remoting;
+    /** Returns an application with the gRPC client that uses this proxy, and has no producer or consumer yet. */
+    public ApplicationSpec grpcApplication() {
+        return ApplicationSpec.of(GRPC_CLIENT, grpc.toString()).running(ApplicationBuild.GRPC_PROGRAM);
     }
 
-    /** For clients that speak gRPC. */
-    public HostPort grpc() {
-        return grpc;
+    /** Makes it cache a topic's message type, by a send of the remoting protocol that names no broker. */
+    public void cacheMessageType(String topic) throws IOException {
+        Map<String, String> fields = Map.of(
+                "producerGroup", "lab",
+                "topic", topic,
+                "defaultTopic", "TBW102",
+                "defaultTopicQueueNums", "4",
+                "queueId", "0",
+                "sysFlag", "0",
+                "bornTimestamp", "1",
+                "flag", "0");
+        RawClient.ask(remoting, SEND_MESSAGE, fields, new byte[1], LOOKUP_TIMEOUT);
+    }
+
+    /** Returns the route as its cache has it, which is empty for a topic without one. */
+    public String route(String topic) {
+        try {
+            return RawClient.route(remoting, topic, LOOKUP_TIMEOUT).body();
+        } catch (IOException failure) {
+            throw new UncheckedIOException(failure);
+        }
     }
 }

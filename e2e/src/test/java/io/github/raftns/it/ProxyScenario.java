@@ -1,0 +1,160 @@
+package io.github.raftns.it;
+
+import static io.github.raftns.it.AgentScenario.TIMEOUT;
+import static io.github.raftns.it.AgentScenario.awaitState;
+import static io.github.raftns.it.AgentScenario.sendsSince;
+import static io.github.raftns.it.BrokerScenario.createTopic;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.github.raftns.lab.node.RaftnsCluster;
+import io.github.raftns.lab.node.ReadyzLeaderLookup;
+import io.github.raftns.lab.process.Lab;
+import io.github.raftns.lab.rocketmq.BrokerSpec;
+import io.github.raftns.lab.rocketmq.ConsumeMode;
+import io.github.raftns.lab.rocketmq.ProxySpec;
+import io.github.raftns.lab.rocketmq.RocketmqVersion;
+import io.github.raftns.lab.rocketmq.Send;
+import io.github.raftns.lab.rocketmq.SendMode;
+import io.github.raftns.lab.rocketmq.StockApplication;
+import io.github.raftns.lab.rocketmq.StockBroker;
+import io.github.raftns.lab.rocketmq.StockProxy;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+/**
+ * Runs RocketMQ's proxy with the agent, in cluster mode. The nodes never fence, the proxy never refreshes its caches, and
+ * the gRPC producer never retries, so only the agent can bring a change.
+ */
+public final class ProxyScenario {
+    private static final String ORDINARY = "orders";
+    private static final String FIFO = "payments";
+    private static final String EXCLUDED = "excluded";
+    private static final String EXCLUDED_AND_NEW = "excluded-new";
+
+    /** The proxy by itself gives each broker four sends in a row. */
+    private static final int SENDS_IN_A_ROW = 20;
+
+    /** A gRPC client gives up after 3 s, so the sends that began this long before the latest have all ended. */
+    private static final Duration ALL_ENDED = Duration.ofSeconds(5);
+
+    private final RaftnsCluster cluster;
+    private final StockBroker a;
+    private final StockBroker b;
+    private final StockProxy proxy;
+    private final StockApplication application;
+
+    public ProxyScenario(Lab lab, String release, int nodes) throws InterruptedException, IOException {
+        cluster = RaftnsCluster.start(lab, nodes, new ReadyzLeaderLookup(), Map.of("raft.fenceAfter", "0s"));
+        cluster.awaitReady(TIMEOUT);
+        a = startBroker(lab, "broker-a");
+        b = startBroker(lab, "broker-b");
+        for (StockBroker broker : List.of(a, b)) {
+            BrokerScenario.createFifoTopic(BrokerScenario.awaitRegistered(broker, cluster), FIFO);
+        }
+        proxy = StockProxy.startReady(
+                lab,
+                ProxySpec.of(release, cluster.nameServers())
+                        .withoutTimers()
+                        .withProcess(process -> process.withAgent("exclude=excluded*")));
+        awaitState(
+                proxy.process(),
+                "the start line",
+                () -> !proxy.process().agentLog().isEmpty());
+        assertThat(proxy.process().agentLog().get(0)).contains("is active for RocketMQ proxy 5.", "in cluster mode");
+        application = StockApplication.start(
+                lab,
+                proxy.grpcApplication()
+                        .withoutRetries()
+                        .sending(SendMode.ASYNC, ORDINARY, 10)
+                        .sending(SendMode.ORDERED_ASYNC, FIFO, 5)
+                        .sending(SendMode.ASYNC, EXCLUDED, 5)
+                        .consuming(ConsumeMode.PUSH, ORDINARY, "lab-group"));
+    }
+
+    private StockBroker startBroker(Lab lab, String name) throws InterruptedException {
+        return StockBroker.startWithTopics(
+                lab,
+                BrokerSpec.master(RocketmqVersion.V5_5_0, name, cluster.nameServers())
+                        .forPopConsumers(),
+                List.of(EXCLUDED));
+    }
+
+    public RaftnsCluster cluster() {
+        return cluster;
+    }
+
+    public StockProxy proxy() {
+        return proxy;
+    }
+
+    /** This is the first step. */
+    public void aNewTopicAndANewBrokerReachTheProxy() throws IOException {
+        awaitFailure(ORDINARY);
+        proxy.cacheMessageType(ORDINARY);
+        assertThat(proxy.route(EXCLUDED_AND_NEW)).isEmpty();
+
+        createTopic(a, EXCLUDED_AND_NEW);
+        createTopic(a, ORDINARY);
+        awaitMessageFrom("broker-a");
+        createTopic(b, ORDINARY);
+        awaitMessageFrom("broker-b");
+
+        assertThat(proxy.route(EXCLUDED_AND_NEW)).isEmpty();
+    }
+
+    public void onlyOrdinarySendsAvoidAPausedBroker() throws InterruptedException {
+        awaitOnlySuccesses(List.of(ORDINARY, FIFO, EXCLUDED));
+        b.process().pause();
+        awaitOnlySuccesses(List.of(ORDINARY));
+        awaitFailure(FIFO, EXCLUDED);
+
+        b.process().resume();
+        awaitMessageFrom("broker-b");
+        assertThat(proxy.process().agentLog())
+                .anyMatch(line -> line.contains("avoids broker-b at " + b.address()))
+                .noneMatch(line -> line.contains("could not") && !line.contains("Timeout"));
+    }
+
+    private void awaitMessageFrom(String broker) {
+        long since = System.currentTimeMillis();
+        awaitState(application, "a new message from " + broker, () -> {
+            Set<String> sent = sendsSince(application, ORDINARY, since).stream()
+                    .map(Send::id)
+                    .collect(Collectors.toSet());
+            return application.receipts().stream()
+                    .anyMatch(receipt -> receipt.broker().equals(broker) && sent.contains(receipt.id()));
+        });
+    }
+
+    private void awaitFailure(String... topics) {
+        long since = System.currentTimeMillis();
+        for (String topic : topics) {
+            awaitState(
+                    application,
+                    "a failed send to " + topic,
+                    () -> sendsSince(application, topic, since).stream().anyMatch(Send::failed));
+        }
+    }
+
+    private void awaitOnlySuccesses(List<String> topics) {
+        long since = System.currentTimeMillis();
+        for (String topic : topics) {
+            awaitState(application, "sends to " + topic + " without a failure", () -> {
+                List<Send> sends = sendsSince(application, topic, since);
+                long latest = sends.stream().mapToLong(Send::startMillis).max().orElse(since);
+                return sends.stream()
+                                .filter(send -> send.startMillis() < latest - ALL_ENDED.toMillis())
+                                .sorted(Comparator.comparingLong(Send::startMillis)
+                                        .reversed())
+                                .takeWhile(send -> !send.failed())
+                                .count()
+                        >= SENDS_IN_A_ROW;
+            });
+        }
+    }
+}
