@@ -7,6 +7,8 @@ import static io.github.raftns.bench.report.Bound.timesStock;
 import io.github.raftns.bench.outage.Event;
 import io.github.raftns.bench.outage.MasterLoss;
 import io.github.raftns.bench.outage.Outage;
+import io.github.raftns.bench.outage.ProxyEvent;
+import io.github.raftns.bench.outage.ProxyOutage;
 import io.github.raftns.bench.report.Bound;
 import io.github.raftns.bench.report.CpuShareRow;
 import io.github.raftns.bench.report.OutageChart;
@@ -54,6 +56,8 @@ final class Catalog {
     private final List<Line> lines = new ArrayList<>();
     private final Map<String, List<Scenario>> selections = new HashMap<>();
     private final List<Outage> outages = new ArrayList<>();
+    private final List<ProxyOutage> proxyOutages =
+            Stream.of(ProxyEvent.values()).map(ProxyOutage::new).toList();
     private final int shrink;
 
     Catalog(Pace pace) {
@@ -98,9 +102,12 @@ final class Catalog {
     }
 
     List<OutageRow> outageRows(Map<String, Rounds> results) {
-        return measuredOutages(results)
-                .flatMap(outage -> OutageRows.of(outage, results.get(outage.name())).stream())
-                .toList();
+        Stream<List<OutageRow>> direct =
+                measuredOutages(results).map(outage -> OutageRows.of(outage, results.get(outage.name())));
+        Stream<List<OutageRow>> behindProxy = proxyOutages.stream()
+                .filter(outage -> results.containsKey(outage.name()))
+                .map(outage -> ProxyOutageRows.of(outage, results.get(outage.name())));
+        return Stream.concat(direct, behindProxy).flatMap(List::stream).toList();
     }
 
     /** Returns an SVG for each fault that was measured, by the name of the benchmark. */
@@ -120,6 +127,7 @@ final class Catalog {
         outages.add(new Outage(Event.BROKER_HANGS, true));
         outages.add(new Outage(Event.HOST_HANGS, true));
         outages.forEach(outage -> add(outage, "outage"));
+        proxyOutages.forEach(outage -> add(outage, "outage"));
     }
 
     private void addFloods() {

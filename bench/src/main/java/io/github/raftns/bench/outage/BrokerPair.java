@@ -59,10 +59,7 @@ final class BrokerPair implements AutoCloseable {
     private StockBroker start(String name) throws InterruptedException {
         boolean isAffected = name.equals(AFFECTED);
         Optional<LoopDisk> ownDisk = disk.filter(any -> isAffected);
-        BrokerSpec spec = BrokerSpec.master(release, name, joined(servers.addresses()))
-                // RocketMQ's defaults, which the lab raises for its tests
-                .with("waitTimeMillsInSendQueue", "200")
-                .with("osPageCacheBusyTimeOutMills", "1000");
+        BrokerSpec spec = master(servers, release, name);
         StockBroker broker = StockBroker.startWithTopics(
                 servers.lab(),
                 ownDisk.map(own ->
@@ -73,6 +70,13 @@ final class BrokerPair implements AutoCloseable {
                 ownDisk.map(LoopDisk::wrapper).orElse(List.of()));
         brokers.put(name, broker);
         return broker;
+    }
+
+    static BrokerSpec master(Server servers, StockRelease release, String name) {
+        return BrokerSpec.master(release, name, joined(servers.addresses()))
+                // RocketMQ's defaults, which the lab raises for its tests
+                .with("waitTimeMillsInSendQueue", "200")
+                .with("osPageCacheBusyTimeOutMills", "1000");
     }
 
     void awaitReady() throws InterruptedException {

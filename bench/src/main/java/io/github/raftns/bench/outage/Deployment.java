@@ -131,7 +131,7 @@ final class Deployment implements AutoCloseable {
 
     void applyEvent() throws InterruptedException {
         if (event == Event.HOST_HANGS) {
-            requireWorstCase();
+            requireAllOnFirstServer(servers, firstServer(), allApplications());
         }
         observation = new Observation(brokers.applyEvent(), limit);
         if (event.isFault() && !event.passes()) {
@@ -140,15 +140,15 @@ final class Deployment implements AutoCloseable {
     }
 
     /** A leader or an application that has moved during the start would make the fault milder than its title says. */
-    private void requireWorstCase() throws InterruptedException {
+    static void requireAllOnFirstServer(Server servers, String first, List<StockApplication> applications) {
         if (servers.hasNewLeader()) {
             throw new IllegalStateException(
-                    firstServer() + " stopped leading before the fault; repeat the run on an idle machine");
+                    first + " stopped leading before the fault; repeat the run on an idle machine");
         }
-        for (StockApplication application : allApplications()) {
+        for (StockApplication application : applications) {
             Set<String> used = application.nameServers();
-            if (!used.equals(Set.of(firstServer()))) {
-                throw new IllegalStateException("an application uses " + used + " instead of " + firstServer()
+            if (!used.equals(Set.of(first))) {
+                throw new IllegalStateException("an application uses " + used + " instead of " + first
                         + " before the fault; repeat the run on an idle machine");
             }
         }

@@ -103,12 +103,14 @@ record Observation(long eventMillis, Duration limit) {
                 .filter(send -> send.endMillis() >= eventMillis && send.startMillis() < limitMillis())
                 .toList();
         long failed = affected.stream().filter(Send::failed).count();
-        long slow = affected.stream()
-                .filter(send -> !send.failed() && send.endMillis() - send.startMillis() > SLOW.toMillis())
-                .count();
+        long slow = affected.stream().filter(Observation::isSlow).count();
         return figures.with(Figure.FAILED_SENDS, (double) failed)
                 .with(Figure.SLOW_SENDS, (double) slow)
                 .with(timeline(sends));
+    }
+
+    static boolean isSlow(Send send) {
+        return !send.failed() && send.endMillis() - send.startMillis() > SLOW.toMillis();
     }
 
     /** Leaves out the last seconds, of which only the successful sends are known yet. */

@@ -33,6 +33,8 @@ public enum Figure {
     FENCE_TIME("broker out of the routes", "s"),
     FAILED_SENDS("failed sends", ""),
     SLOW_SENDS("slow sends", ""),
+    UNCONSUMED("unconsumed messages", ""),
+    FAILED_ACKNOWLEDGEMENTS("failed acknowledgements to the healthy broker", ""),
     CONSUMER_DELAY("longest delay of a read", "s"),
     /** The time from the end of a fault until a send to that broker has succeeded. */
     USED_AGAIN("broker used again", "s"),

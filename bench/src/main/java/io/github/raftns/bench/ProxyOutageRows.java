@@ -1,0 +1,82 @@
+package io.github.raftns.bench;
+
+import io.github.raftns.bench.outage.ProxyEvent;
+import io.github.raftns.bench.outage.ProxyOutage;
+import io.github.raftns.bench.report.Bound;
+import io.github.raftns.bench.report.OutageRow;
+import io.github.raftns.bench.report.Row;
+import io.github.raftns.bench.scenario.Figure;
+import io.github.raftns.bench.scenario.Rounds;
+import io.github.raftns.bench.scenario.Side;
+import io.github.raftns.bench.scenario.Value;
+import java.util.EnumMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.stream.Stream;
+
+/** Makes the rows of one outage behind RocketMQ's proxy, and sets their bounds. */
+final class ProxyOutageRows {
+    private static final String SENDS = "gRPC: s until the last affected send (failed, slow)";
+    private static final String READS = "gRPC: unconsumed messages, failed acknowledgements";
+
+    /** The cycles of two proxies' caches differ by up to a second. */
+    private static final Bound NO_WORSE = Bound.stockPlus(1);
+
+    private static final Bound AFTER_PAUSE = Bound.stockPlus(3);
+
+    private final ProxyOutage outage;
+    private final Map<Side, Map<Figure, Value>> sides = new EnumMap<>(Side.class);
+
+    private ProxyOutageRows(ProxyOutage outage, Rounds rounds) {
+        this.outage = outage;
+        rounds.applications().forEach((kind, figures) -> sides.put(kind.side(), figures.values()));
+    }
+
+    static List<OutageRow> of(ProxyOutage outage, Rounds rounds) {
+        ProxyOutageRows rows = new ProxyOutageRows(outage, rounds);
+        return List.of(rows.sends(), rows.reads());
+    }
+
+    private OutageRow sends() {
+        Bound withAgent =
+                switch (outage.event()) {
+                    case ONLY_BROKER_PAUSES -> AFTER_PAUSE;
+                    case BROKER_HANGS, HOST_HANGS, DRAIN -> Bound.atMost(1);
+                    case MASTER_KILLED, NEW_TOPIC -> Bound.atMost(2);
+                };
+        Bound without = outage.event() == ProxyEvent.ONLY_BROKER_PAUSES ? AFTER_PAUSE : NO_WORSE;
+        return row(
+                SENDS,
+                side -> OutageRow.seconds(side.get(Figure.SLOWEST_RECOVERY)) + " (" + side.get(Figure.FAILED_SENDS)
+                        + ", " + side.get(Figure.SLOW_SENDS) + ")",
+                List.of(
+                        must(Side.RAFTNS, Figure.SLOWEST_RECOVERY, without),
+                        must(Side.RAFTNS_AND_AGENT, Figure.SLOWEST_RECOVERY, withAgent)));
+    }
+
+    private OutageRow reads() {
+        return row(
+                READS,
+                side -> side.get(Figure.UNCONSUMED) + ", " + side.get(Figure.FAILED_ACKNOWLEDGEMENTS),
+                Stream.of(Side.RAFTNS, Side.RAFTNS_AND_AGENT)
+                        .flatMap(side -> Stream.of(Figure.UNCONSUMED, Figure.FAILED_ACKNOWLEDGEMENTS)
+                                .map(figure -> must(side, figure, Bound.atMost(0))))
+                        .toList());
+    }
+
+    private OutageRow row(String table, Function<Map<Figure, Value>, String> text, List<Row> musts) {
+        Map<Side, String> cells = new EnumMap<>(Side.class);
+        sides.forEach((side, figures) -> cells.put(side, text.apply(figures)));
+        return new OutageRow(table, outage.title(), cells, musts);
+    }
+
+    private Row must(Side side, Figure figure, Bound bound) {
+        return new Row(side.title(), value(Side.STOCK, figure), value(side, figure), bound, Bound.NONE);
+    }
+
+    private Optional<Value> value(Side side, Figure figure) {
+        return Optional.ofNullable(sides.get(side)).map(figures -> figures.get(figure));
+    }
+}

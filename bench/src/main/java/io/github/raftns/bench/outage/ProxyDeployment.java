@@ -1,0 +1,196 @@
+package io.github.raftns.bench.outage;
+
+import static io.github.raftns.bench.outage.BrokerPair.AFFECTED;
+import static io.github.raftns.bench.outage.BrokerPair.HEALTHY;
+import static org.awaitility.Awaitility.await;
+
+import io.github.raftns.bench.cluster.Server;
+import io.github.raftns.bench.scenario.Figure;
+import io.github.raftns.bench.scenario.Figures;
+import io.github.raftns.bench.scenario.Side;
+import io.github.raftns.bench.scenario.Timeline;
+import io.github.raftns.bench.scenario.Value;
+import io.github.raftns.lab.process.DueTime;
+import io.github.raftns.lab.rocketmq.ApplicationSpec;
+import io.github.raftns.lab.rocketmq.ConsumeMode;
+import io.github.raftns.lab.rocketmq.ProxySpec;
+import io.github.raftns.lab.rocketmq.Receipt;
+import io.github.raftns.lab.rocketmq.Send;
+import io.github.raftns.lab.rocketmq.SendMode;
+import io.github.raftns.lab.rocketmq.StockApplication;
+import io.github.raftns.lab.rocketmq.StockProxy;
+import io.github.raftns.lab.rocketmq.StockRelease;
+import java.time.Duration;
+import java.util.EnumMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.BooleanSupplier;
+import java.util.stream.Collectors;
+
+/**
+ * Measures one event on one set of NameServers and brokers. Each side has a proxy, and behind it an application that sends
+ * to two topics and reads one with a simple consumer and one with a push consumer. All end with the NameServers' lab.
+ */
+final class ProxyDeployment {
+    private static final List<ConsumeMode> CONSUMERS = List.of(ConsumeMode.POP, ConsumeMode.PUSH);
+    private static final int SENDS_PER_SECOND = 10;
+    private static final Duration READY_TIMEOUT = Duration.ofMinutes(2);
+    private static final Duration CHECK_INTERVAL = Duration.ofMillis(250);
+
+    /** A message that a push consumer did not get stays invisible for a minute. */
+    private static final Duration CONSUMPTION_TIMEOUT = Duration.ofMinutes(3);
+
+    private final Server servers;
+    private final StockRelease release;
+    private final ProxyEvent event;
+    private final List<Side> sides;
+    private final ProxyBrokers brokers;
+    private final Map<Side, StockProxy> proxies = new EnumMap<>(Side.class);
+    private final Map<Side, StockApplication> applications = new EnumMap<>(Side.class);
+
+    ProxyDeployment(Server servers, StockRelease release, ProxyEvent event, List<Side> sides)
+            throws InterruptedException {
+        this.servers = servers;
+        this.release = release;
+        this.event = event;
+        this.sides = sides;
+        brokers = new ProxyBrokers(
+                servers,
+                release,
+                event,
+                sides.stream().flatMap(side -> topics(side).stream()).toList());
+    }
+
+    /** @param limit the time after the event, or after the pause, within which a recovery counts */
+    Map<Side, Figures> measure(Duration limit) throws InterruptedException {
+        start();
+        long eventMillis = brokers.applyEvent();
+        if (event == ProxyEvent.ONLY_BROKER_PAUSES) {
+            DueTime.after(ProxyEvent.PAUSE);
+            brokers.resume();
+        }
+        Observation recovery = new Observation(
+                event == ProxyEvent.ONLY_BROKER_PAUSES ? System.currentTimeMillis() : eventMillis, limit);
+        // A cache that is refreshed later may still bring failures, so this lasts at least one period.
+        DueTime.after(ProxyCacheCycle.PERIOD);
+        pollUntil(() -> recovery.isOver(System.currentTimeMillis())
+                || applications.values().stream()
+                        .noneMatch(each -> untilRecovered(each, recovery).cutShort()));
+        long endMillis = System.currentTimeMillis();
+        brokers.resume();
+        pollUntil(() -> System.currentTimeMillis() > endMillis + CONSUMPTION_TIMEOUT.toMillis()
+                || applications.values().stream().allMatch(each -> unconsumed(each, eventMillis, endMillis) == 0));
+
+        Observation whole = new Observation(eventMillis, limit.plusMillis(recovery.eventMillis() - eventMillis));
+        Map<Side, Figures> figures = new EnumMap<>(Side.class);
+        applications.forEach((side, application) -> figures.put(
+                side,
+                whole.figures(List.of(untilRecovered(application, recovery)), application.sends())
+                        .with(Figure.UNCONSUMED, (double) unconsumed(application, eventMillis, endMillis))
+                        .with(Figure.FAILED_ACKNOWLEDGEMENTS, (double) application.unacknowledged().stream()
+                                .filter(read -> read.broker().equals(HEALTHY) && read.millis() >= eventMillis)
+                                .count())));
+        return figures;
+    }
+
+    /** Returns when the event is due. */
+    private void start() throws InterruptedException {
+        brokers.awaitReady();
+        for (Side side : sides) {
+            proxies.put(side, StockProxy.start(servers.lab(), proxySpec(side)));
+        }
+        for (StockProxy proxy : proxies.values()) {
+            proxy.awaitReady();
+        }
+        ProxyCacheCycle cycle = new ProxyCacheCycle();
+        proxies.forEach((side, proxy) -> cycle.include(proxy, topics(side)));
+        for (Side side : sides) {
+            applications.put(side, StockApplication.start(servers.lab(), applicationSpec(side)));
+        }
+        await("every consumer to read from " + brokers.namesWithTopics())
+                .atMost(READY_TIMEOUT)
+                .until(() -> sides.stream().allMatch(this::isInUse));
+        cycle.awaitTimeForEvent();
+        if (event == ProxyEvent.HOST_HANGS) {
+            requireWorstCase();
+        }
+    }
+
+    private ProxySpec proxySpec(Side side) {
+        ProxySpec spec = ProxySpec.of(release.number(), BrokerPair.joined(servers.addresses()))
+                .withProcess(process -> process.startingOn(firstServer()));
+        return switch (side) {
+            case STOCK_AT_ITS_BEST -> spec.withStockRemedies();
+            case RAFTNS_AND_AGENT -> spec.withProcess(ApplicationSpec::withAgent);
+            default -> spec;
+        };
+    }
+
+    private ApplicationSpec applicationSpec(Side side) {
+        ApplicationSpec spec = proxies.get(side).grpcApplication();
+        for (String topic : topics(side)) {
+            spec = spec.sending(SendMode.ASYNC, topic, SENDS_PER_SECOND);
+        }
+        for (ConsumeMode mode : CONSUMERS) {
+            spec = spec.consuming(mode, topic(side, mode), topic(side, mode));
+        }
+        return spec;
+    }
+
+    private boolean isInUse(Side side) {
+        StockApplication application = applications.get(side);
+        return !application.sends().isEmpty()
+                && topics(side).stream()
+                        .allMatch(topic -> application.receipts().stream()
+                                .filter(receipt -> receipt.topic().equals(topic))
+                                .map(Receipt::broker)
+                                .collect(Collectors.toSet())
+                                .equals(brokers.namesWithTopics()));
+    }
+
+    private void requireWorstCase() {
+        Deployment.requireAllOnFirstServer(
+                servers,
+                firstServer(),
+                proxies.values().stream().map(StockProxy::process).toList());
+    }
+
+    private Value untilRecovered(StockApplication application, Observation observation) {
+        if (event == ProxyEvent.DRAIN) {
+            Set<String> atDrained = application.receipts().stream()
+                    .filter(receipt -> receipt.broker().equals(AFFECTED))
+                    .map(Receipt::id)
+                    .collect(Collectors.toSet());
+            return observation.untilLast(application.sends(), send -> atDrained.contains(send.id()));
+        }
+        return observation.untilLast(application.sends(), send -> send.failed() || Observation.isSlow(send));
+    }
+
+    /** A new consumer may skip what was sent before its start, so this begins only shortly before the event. */
+    private static long unconsumed(StockApplication application, long eventMillis, long endMillis) {
+        Set<String> read = application.receipts().stream().map(Receipt::id).collect(Collectors.toSet());
+        long beginMillis = eventMillis - Timeline.LEAD_IN.toMillis();
+        return application.sends().stream()
+                .filter(send -> !send.failed() && send.startMillis() >= beginMillis && send.startMillis() < endMillis)
+                .map(Send::id)
+                .filter(id -> !read.contains(id))
+                .count();
+    }
+
+    private static void pollUntil(BooleanSupplier condition) {
+        await().forever().pollInterval(CHECK_INTERVAL).until(condition::getAsBoolean);
+    }
+
+    private String firstServer() {
+        return servers.addresses().get(0).toString();
+    }
+
+    private static List<String> topics(Side side) {
+        return CONSUMERS.stream().map(mode -> topic(side, mode)).toList();
+    }
+
+    private static String topic(Side side, ConsumeMode mode) {
+        return side + "-" + mode;
+    }
+}
