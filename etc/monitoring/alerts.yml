@@ -317,7 +317,7 @@ groups:
         labels:
           severity: warning
         annotations:
-          summary: "{{ $labels.job }} hides {{ $value }} silent brokers from the routes."
+          summary: "{{ $labels.job }} has fenced {{ $value }} silent brokers."
           description: "`ns brokers` names them. Check whether they hang or have lost their host or network."
 
       - alert: RaftnsBrokersLost

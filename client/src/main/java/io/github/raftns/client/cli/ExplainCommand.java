@@ -78,7 +78,7 @@ final class ExplainCommand implements Callable<Integer> {
                 table.row(
                         entry.getBroker(),
                         entry.getCluster(),
-                        entry.getMasterAddress(),
+                        entry.getMasterAddress() + (entry.getMasterFenced() ? " (fenced)" : ""),
                         Permissions.text(Permission.of(entry.getPermission())),
                         entry.getReadQueues(),
                         entry.getWriteQueues());

@@ -11,7 +11,10 @@ import io.github.raftns.rpc.model.BrokerName;
 import io.github.raftns.rpc.model.EncodedBody;
 import io.github.raftns.rpc.model.HostPort;
 import io.github.raftns.rpc.model.ShellText;
+import io.github.raftns.rpc.wire.ExplainRequest;
 import io.github.raftns.rpc.wire.NodeStatus;
+import io.github.raftns.rpc.wire.RouteEntry;
+import io.github.raftns.rpc.wire.TopicExplanation;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -63,6 +66,7 @@ final class RouteCommand implements Callable<Integer> {
             Answer<NodeStatus> status = nodes.ask(answer.address(), NodeConnection::status);
             if (status.given()) {
                 ProvisionalNote.print(ns, answer.address(), status.value());
+                noteFencedMasters(nodes, answer.address(), status.value());
             }
         }
         EncodedBody body = answer.value()
@@ -82,6 +86,9 @@ final class RouteCommand implements Callable<Integer> {
         try (Nodes nodes = ns.connect()) {
             survey = Survey.take(nodes, ns.addresses());
             answers = nodes.askAll(survey.addresses(), node -> node.route(topic));
+            survey.present().stream()
+                    .findFirst()
+                    .ifPresent(node -> noteFencedMasters(nodes, node.address(), node.status()));
         }
         List<NodeFailure> failures = new ArrayList<>(survey.failures());
         List<String> silent = new ArrayList<>();
@@ -113,6 +120,21 @@ final class RouteCommand implements Callable<Integer> {
             ns.note("no topic '" + topic + "'" + hint());
         }
         return groups.size() == 1 && silent.isEmpty() && !groups.containsKey(Optional.empty()) ? 0 : 1;
+    }
+
+    /** A route does not show fences, so the node is asked to explain it, unless it would explain a provisional one. */
+    private void noteFencedMasters(Nodes nodes, HostPort address, NodeStatus status) {
+        if (status.getFencedBrokers() == 0 || status.getProvisionalRoutes()) {
+            return;
+        }
+        ExplainRequest request = ExplainRequest.newBuilder().setTopic(topic).build();
+        Answer<TopicExplanation> explanation = nodes.ask(address, node -> node.explain(request));
+        if (explanation.given()) {
+            explanation.value().getRouteList().stream()
+                    .filter(RouteEntry::getMasterFenced)
+                    .forEach(entry ->
+                            ns.note("warning: the route leads to the fenced master of " + entry.getBroker() + hint()));
+        }
     }
 
     private String hint() {

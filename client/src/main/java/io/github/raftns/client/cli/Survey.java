@@ -215,7 +215,7 @@ record Survey(List<Present> present, List<Absent> absent, List<Absent> nonMember
         return leader().map(Present::status)
                 .filter(status -> status.getFencedBrokers() > 0)
                 .map(status -> "warning: " + status.getFencedBrokers() + " of " + status.getBrokers()
-                        + " brokers fenced and left out of the routes; to see which, run: ns brokers");
+                        + " brokers fenced; to see which, run: ns brokers");
     }
 
     /** One line for each address that was asked in vain and is none of the cluster's. */

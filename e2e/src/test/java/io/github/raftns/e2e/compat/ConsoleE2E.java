@@ -152,7 +152,7 @@ final class ConsoleE2E {
     private void checkTopicsByKeyboard() throws Exception {
         browser.evaluate("document.getElementById('to-groups').focus()");
         browser.type(Browser.TAB + Browser.ENTER);
-        browser.awaitText("#topic-list", "of-billing-0 no route", "7 of 7 topics");
+        browser.awaitText("#topic-list", "of-billing-0 1 broker", "7 of 7 topics");
         browser.type("/ordres" + Browser.ENTER);
         browser.awaitText("#explanation", "no route", "never-reported", "Did you mean orders");
         browser.screenshot("topic-unknown");

@@ -130,7 +130,7 @@ final class NodeGauges {
         metrics.gauge("raftns.brokers", "Registered brokers", () -> views.view().brokerCount());
         metrics.gauge(
                 "raftns.brokers.fenced",
-                "Registered brokers that are hidden from routes because they are silent",
+                "Registered brokers that are fenced because they are silent",
                 () -> views.view().groups().stream()
                         .flatMap(group -> group.members().values().stream())
                         .filter(MemberRecord::isFenced)

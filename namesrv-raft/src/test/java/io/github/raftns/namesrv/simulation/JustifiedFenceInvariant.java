@@ -15,7 +15,7 @@ import java.util.Map;
 final class JustifiedFenceInvariant implements Invariant {
     private static final long HEARD = 9_700 * EventScheduler.MILLI;
     private static final long ANSWERED = 4_500 * EventScheduler.MILLI;
-    private static final long RECONNECTED = 39 * EventScheduler.SECOND;
+    static final long RECONNECTED = 39 * EventScheduler.SECOND;
 
     private final SimulatedCluster scene;
     private final Map<Command, String> wrong = new HashMap<>();
@@ -43,17 +43,12 @@ final class JustifiedFenceInvariant implements Invariant {
         if (silence < HEARD) {
             return "for " + silence / EventScheduler.MILLI + " ms only its leader ran as leader and did not hear it";
         }
-        if (cause == FenceCause.ADDRESS_SILENT && !broker.wasEverDialable()) {
-            return "its address has never answered anybody";
+        long unheard = scene.world().now() - scene.lastKnownSign(member.identity(), member.epoch(), leader);
+        if (cause == FenceCause.CHANNEL_SILENT && !broker.manner().isNative() && unheard >= RECONNECTED) {
+            return scene.answeredOnChannel(broker, member.identity(), leader, ANSWERED) ? "it is connected" : null;
         }
-        if (cause == FenceCause.CHANNEL_SILENT && !broker.manner().isNative()) {
-            long unheard = scene.world().now() - scene.lastKnownSign(member.identity(), member.epoch(), leader);
-            return unheard < RECONNECTED || scene.answeredOnChannel(broker, member.identity(), leader, ANSWERED)
-                    ? "it is connected, or has not missed a registration"
-                    : null;
-        }
-        if (cause == FenceCause.CHANNEL_SILENT && !broker.hasAnsweredOnChannel()) {
-            return "it has never answered on a channel";
+        if (!broker.wasEverDialable() && !(broker.manner().isNative() && broker.hasAnsweredOnChannel())) {
+            return "it has never answered on a path where probes recur";
         }
         if (!broker.identities().contains(member.identity())) {
             return null;

@@ -10,10 +10,11 @@ import java.util.HashMap;
 import java.util.Map;
 
 /**
- * Checks that the leader expires a broker for one of two reasons only. Either its lease ran out while the leader led
+ * Checks that the leader expires a broker for one of three reasons only. Either its lease ran out while the leader led
  * and ran, and no node in contact with the leader received anything from it. Or it closed all its connections and its
- * address answered no node during the grace period, which proves nothing about a running native broker. The check
- * applies at the moment of the proposal, since later events cannot be known.
+ * address answered no node during the grace period, which proves nothing about a running native broker. Or it is
+ * fenced for its silence, has missed a registration, and has no connection to the leader. The check applies
+ * at the moment of the proposal, since later events cannot be known.
  */
 final class JustifiedRemovalInvariant implements Invariant {
     private static final long TOLERANCE = 300 * EventScheduler.MILLI;
@@ -57,6 +58,11 @@ final class JustifiedRemovalInvariant implements Invariant {
             return null;
         }
         SimulatedBroker broker = scene.truth().owner(identity);
+        if (member.isFencedForSilence()
+                && now - sign >= JustifiedFenceInvariant.RECONNECTED
+                && !broker.hasChannelAt(leader, identity)) {
+            return null;
+        }
         for (SimulatedNode node : scene.nodes()) {
             if (node.isUp() && broker.hasChannelAt(node, identity)) {
                 return "n" + node.number() + " has a channel of it, and its last contact is "

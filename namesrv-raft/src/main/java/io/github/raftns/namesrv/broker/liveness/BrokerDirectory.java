@@ -35,7 +35,7 @@ public interface BrokerDirectory {
      * @param address where the broker listens
      * @param version the data version that it registered last
      * @param timeoutMillis the heartbeat timeout that it announced; 0 if none
-     * @param fence why routes leave it out, or null; it keeps its epoch and its lease, and a heartbeat unfences it
+     * @param fence why it is fenced, or null; it keeps its epoch and its lease, and a heartbeat unfences it
      */
     record Registered(
             BrokerKey broker,

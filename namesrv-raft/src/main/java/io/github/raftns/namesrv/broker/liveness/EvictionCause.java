@@ -17,6 +17,11 @@ enum EvictionCause {
     ADDRESS_TAKEN(Transition.HUNG_UP, "another broker has registered its address"),
     /** Removal: the broker closed its channels, answers no probe, and a successor claims its id. */
     REPLACED(Transition.HUNG_UP, "it closed its connections, and another broker claims its id"),
+    /**
+     * Removal: the broker was fenced as {@link #SILENT}, and has since become {@link #DISCONNECTED} or {@link #UNHEARD}.
+     * It must leave all routes, and a fence keeps its first cause.
+     */
+    GONE(Transition.HUNG_UP, "it was fenced, lost its connections and did not come back"),
     /** Fence: the broker closed its channels and has missed a registration, whatever answers at its address. */
     DISCONNECTED(Transition.FENCED, "it closed its connections and did not come back"),
     /** Fence: all nodes have restarted, and the broker has neither come back nor answered a probe. */
@@ -43,7 +48,7 @@ enum EvictionCause {
 
     /** Whether members must probe the broker themselves before they reply to the leader's query. */
     boolean needsProbe() {
-        return this != EXPIRED && this != DISCONNECTED;
+        return this != EXPIRED && this != DISCONNECTED && this != GONE;
     }
 
     boolean isFence() {

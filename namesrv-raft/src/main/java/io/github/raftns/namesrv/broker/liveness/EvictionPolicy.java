@@ -37,6 +37,7 @@ final class EvictionPolicy {
             EvictionCause.ADDRESS_TAKEN,
             EvictionCause.DISCONNECTED,
             EvictionCause.UNHEARD,
+            EvictionCause.GONE,
             EvictionCause.SILENT,
             EvictionCause.HUNG_UP,
             EvictionCause.REFUSED);
@@ -102,7 +103,7 @@ final class EvictionPolicy {
             case HUNG_UP, REFUSED ->
                 unconnected && !pending.answers() && (!pending.isReplyMissing() || state.refusing());
             case REPLACED -> unconnected && !pending.answers() && !lagged && !lacksReplyOfRunningMember(pending);
-            case DISCONNECTED, UNHEARD -> unconnected && !pending.answers() && !lagged;
+            case DISCONNECTED, UNHEARD, GONE -> unconnected && !pending.answers() && !lagged;
             case ADDRESS_TAKEN ->
                 !pending.answers()
                         && state.sinceAddressTaken(brokers.now())
@@ -145,11 +146,11 @@ final class EvictionPolicy {
         };
     }
 
-    /** The path on which the broker to be fenced stopped answering. */
+    /** Tells a broker that is merely silent from one that stock would have removed or forgotten. */
     FenceCause fenceCause(PendingEviction pending) {
-        return pending.cause() == EvictionCause.SILENT && reachability.path(pending.registered()) == ProbePath.ADDRESS
-                ? FenceCause.ADDRESS_SILENT
-                : FenceCause.CHANNEL_SILENT;
+        BrokerHeartbeatState state = brokers.get(pending.broker());
+        boolean seemsGone = state.hasClosed() || state.refusing() || isUnheardSinceRestart(state);
+        return seemsGone ? FenceCause.CHANNEL_SILENT : FenceCause.ADDRESS_SILENT;
     }
 
     /** The brokers that count towards self-preservation. */
@@ -193,18 +194,11 @@ final class EvictionPolicy {
         return switch (cause) {
             case EXPIRED -> state.lease().deadlineNanos() <= socketsReadUntil(now);
             case REPLACED -> state.hasClosed();
-            // The time counts only within this term: the previous leader may have had a channel after the close.
-            case DISCONNECTED ->
-                state.hasClosed()
-                        && Math.min(state.sinceClosed(now), state.sinceContact(now)) >= RECONNECT_MAX.toNanos()
-                        && mayFence(state, state.sinceContact(now));
-            case UNHEARD ->
-                afterStart
-                        && !state.wasHeard()
-                        && state.lease().timeoutNanos() <= limits.timeout().toNanos()
-                        && state.sinceContact(now) >= UNHEARD_MAX.toNanos()
-                        && mayFence(state, state.silence(now))
-                        && brokers.all().stream().anyMatch(other -> other.sinceHeard(now) < UNHEARD_MAX.toNanos());
+            case DISCONNECTED -> !state.registered().fenced() && hasStayedDisconnected(state, now);
+            case UNHEARD -> !state.registered().fenced() && hasStayedUnheard(state, now);
+            case GONE ->
+                state.registered().fence() == FenceCause.ADDRESS_SILENT
+                        && (hasStayedDisconnected(state, now) || hasStayedUnheard(state, now));
             // Some silence is needed too: a node to which the broker has just reconnected may not know its channel
             // yet.
             case HUNG_UP ->
@@ -230,11 +224,28 @@ final class EvictionPolicy {
         };
     }
 
+    /** The time counts only within this term: the previous leader may have had a channel after the close. */
+    private boolean hasStayedDisconnected(BrokerHeartbeatState state, long now) {
+        return state.hasClosed()
+                && Math.min(state.sinceClosed(now), state.sinceContact(now)) >= RECONNECT_MAX.toNanos()
+                && mayFence(state.sinceContact(now));
+    }
+
+    private boolean hasStayedUnheard(BrokerHeartbeatState state, long now) {
+        return isUnheardSinceRestart(state)
+                && state.lease().timeoutNanos() <= limits.timeout().toNanos()
+                && state.sinceContact(now) >= UNHEARD_MAX.toNanos()
+                && mayFence(state.silence(now))
+                && brokers.all().stream().anyMatch(other -> other.sinceHeard(now) < UNHEARD_MAX.toNanos());
+    }
+
+    private boolean isUnheardSinceRestart(BrokerHeartbeatState state) {
+        return afterStart && !state.wasHeard();
+    }
+
     /** No fence comes sooner than {@code raft.fenceAfter}, and that counts only within this term. */
-    private boolean mayFence(BrokerHeartbeatState state, long silentNanos) {
-        return limits.fences()
-                && !state.registered().fenced()
-                && silentNanos >= limits.fenceAfter().toNanos();
+    private boolean mayFence(long silentNanos) {
+        return limits.fences() && silentNanos >= limits.fenceAfter().toNanos();
     }
 
     /** Whether the broker is not fenced yet and ignores probes on a path that it has answered on before. */

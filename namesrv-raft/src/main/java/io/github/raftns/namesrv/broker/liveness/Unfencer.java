@@ -57,7 +57,7 @@ final class Unfencer {
 
     /**
      * Unfences a fenced broker that has sent a heartbeat or answered a probe since it fell silent. An answer at its
-     * address may be another process's, so it counts only if the silence of that address is all that spoke against it.
+     * address may be another process's, so it counts only if its silence is all that spoke against it.
      */
     void unfenceIfAlive(BrokerHeartbeatState state) {
         if (!state.registered().fenced() || !state.contacted()) {

@@ -75,12 +75,16 @@ final class StateCopy {
 
     /** Hides a member from {@link #withoutSilent}, or shows it again. */
     void setSilent(MemberRecord member, boolean silent, long nowMillis) {
-        if (!member.isFenced() && heard.view().member(member.key()).isFenced() != silent) {
-            MemberRecord.Fence fence =
-                    new MemberRecord.Fence(machine.applied().index(), nowMillis, FenceCause.CHANNEL_SILENT);
-            heard.publish(
-                    machine.applied(), List.of(new RouteChange.MemberPut(member.withFence(silent ? fence : null))));
+        MemberRecord.Fence fence =
+                new MemberRecord.Fence(machine.applied().index(), nowMillis, FenceCause.CHANNEL_SILENT);
+        MemberRecord shown = silent ? member.withFence(fence) : member;
+        if (isHidden(shown) != isHidden(heard.view().member(member.key()))) {
+            heard.publish(machine.applied(), List.of(new RouteChange.MemberPut(shown)));
         }
+    }
+
+    private static boolean isHidden(MemberRecord member) {
+        return member.isFenced() && !member.isFencedForSilence();
     }
 
     private Outcome apply(Command command) {

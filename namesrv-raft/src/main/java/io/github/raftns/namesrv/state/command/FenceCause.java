@@ -1,12 +1,19 @@
 package io.github.raftns.namesrv.state.command;
 
 /**
- * Says which probe a broker did not answer when it was fenced. The number is part of log and state and never reused.
+ * Says whether a fenced broker is merely silent or seems to be gone. The number is part of log and state and never
+ * reused, and the names appear in replies.
  */
 public enum FenceCause {
-    /** Its own listening address, which had answered before. */
+    /**
+     * It stopped answering probes, at its address or on a native client's connections, and nothing else speaks against
+     * it. A master stays in the routes that have no other writable master.
+     */
     ADDRESS_SILENT(1),
-    /** Its own connections, which are silent or closed. An answer at its address does not lift this fence. */
+    /**
+     * It has closed its connections, refuses new ones, or has not connected since all nodes restarted. No route shows
+     * it, and an answer at its address does not lift this fence.
+     */
     CHANNEL_SILENT(2);
 
     private final int number;

@@ -78,6 +78,11 @@ public record MemberRecord(
         return fence != null;
     }
 
+    /** Returns whether it is fenced for its silence alone, so that stock would still route to it. */
+    public boolean isFencedForSilence() {
+        return fence != null && fence.cause() == FenceCause.ADDRESS_SILENT;
+    }
+
     /** @param changed null to lift it */
     public MemberRecord withFence(Fence changed) {
         return with(dataVersion, changed);
@@ -108,7 +113,7 @@ public record MemberRecord(
     }
 
     /**
-     * The broker is registered and hangs: answers leave it out as if it had been removed.
+     * The broker is registered and hangs: answers leave it out, as far as its {@link FenceCause} says.
      *
      * @param since index of the entry that fenced it
      * @param sinceMillis wall clock of the leader then, for display only

@@ -168,6 +168,15 @@ final class Findings {
                 "Check whether the broker hangs or is cut off. It returns to the route as soon as it answers.");
     }
 
+    Finding fencedInRoute(MemberRecord master) {
+        return finding(
+                "fenced",
+                List.of(master.key().name()),
+                fenceOrigin(master),
+                fence(master) + " The route still leads to it, because no other writable master is left.",
+                "Check whether the broker hangs or is cut off. Clients can use it as soon as it answers.");
+    }
+
     /** @param master null unless it is fenced */
     Finding noMaster(BrokerName name, MemberRecord master) {
         Event last = facts.masterChanges.get(name);

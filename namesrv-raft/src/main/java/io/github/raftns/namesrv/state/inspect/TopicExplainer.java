@@ -41,6 +41,7 @@ public final class TopicExplainer {
     private final Findings words;
     private final List<RouteEntry> route;
     private final Optional<OrderConfiguration> order;
+    private final Map<BrokerName, MemberRecord> fencedMasters = new TreeMap<>(); // those that the route shows
     private final List<Finding> findings = new ArrayList<>();
 
     private TopicExplainer(TopicFacts facts) {
@@ -88,7 +89,7 @@ public final class TopicExplainer {
             explanation.addAllNearNames(NearNames.of(topic.value(), known, NEAR_NAMES_MAX));
         }
         long writable = route.stream().filter(this::isWritable).count();
-        long readable = route.stream().filter(TopicExplainer::isReadable).count();
+        long readable = route.stream().filter(this::isReadable).count();
         return explanation
                 .setTopic(topic.value())
                 .setZone(facts.zone == null ? "" : facts.zone)
@@ -101,11 +102,16 @@ public final class TopicExplainer {
                 .addAllFindings(findings);
     }
 
-    private static List<RouteEntry> entries(TopicRoute route) {
+    private List<RouteEntry> entries(TopicRoute route) {
         List<RouteEntry> entries = new ArrayList<>();
         for (int i = 0; i < route.groups().size(); i++) {
             RouteGroup group = route.groups().get(i);
             RouteQueues queues = route.queues().get(i);
+            MemberRecord master =
+                    view.memberByAddress(group.name(), group.addresses().get(BrokerId.MASTER));
+            if (master != null && master.isFenced()) {
+                fencedMasters.put(group.name(), master);
+            }
             entries.add(RouteEntry.newBuilder()
                     .setCluster(group.cluster().value())
                     .setBroker(group.name().value())
@@ -113,6 +119,7 @@ public final class TopicExplainer {
                             group.hasMaster()
                                     ? group.addresses().get(BrokerId.MASTER).value()
                                     : "")
+                    .setMasterFenced(fencedMasters.containsKey(group.name()))
                     .setReadQueues(queues.readQueues())
                     .setWriteQueues(queues.writeQueues())
                     .setPermission(queues.permission().bits())
@@ -124,18 +131,23 @@ public final class TopicExplainer {
     /** A stock producer skips a broker name without a master. */
     private boolean isWritable(RouteEntry entry) {
         return !entry.getMasterAddress().isEmpty()
+                && !entry.getMasterFenced()
                 && order.map(configuration -> configuration.names(entry.getBroker()))
                         .orElse(Permission.of(entry.getPermission()).isWritable() && entry.getWriteQueues() > 0);
     }
 
-    private static boolean isReadable(RouteEntry entry) {
-        return Permission.of(entry.getPermission()).isReadable() && entry.getReadQueues() > 0;
+    private boolean isReadable(RouteEntry entry) {
+        return view.group(new BrokerName(entry.getBroker())).hasLiveMember()
+                && Permission.of(entry.getPermission()).isReadable()
+                && entry.getReadQueues() > 0;
     }
 
     /** Finds all that restricts a broker name that has the topic, so that mending one cause reveals no other. */
     private void examineHolder(GroupView group, boolean routed) {
         MemberRecord master = group.members().get(BrokerId.MASTER);
-        if (!group.hasLiveMember()) {
+        if (fencedMasters.containsKey(group.name())) {
+            findings.add(words.fencedInRoute(fencedMasters.get(group.name())));
+        } else if (!group.hasLiveMember()) {
             findings.add(words.fenced(group.members().get(group.members().firstKey())));
         } else if (group.lacksMaster()) {
             findings.add(words.noMaster(group.name(), master != null && master.isFenced() ? master : null));

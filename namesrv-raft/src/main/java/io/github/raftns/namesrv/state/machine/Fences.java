@@ -8,7 +8,7 @@ import java.util.Optional;
 
 /**
  * Applies the commands that fence and unfence a broker. A fenced broker is one that seems to hang: it stays registered
- * but is left out of routes. Only the member's row and its group's revision change; its topics, permission mask and
+ * but loses its traffic. Only the member's row and its group's revision change; its topics, permission mask and
  * epoch are kept for its return. A registration lifts a fence too ({@link BrokerRegistry}). Called by
  * {@link CommandApplier}; stateless.
  */

@@ -7,6 +7,7 @@ import io.github.raftns.rpc.model.ActingMaster;
 import io.github.raftns.rpc.model.BrokerAddress;
 import io.github.raftns.rpc.model.BrokerId;
 import io.github.raftns.rpc.model.ClusterName;
+import io.github.raftns.rpc.model.TopicConfig;
 import java.util.Collections;
 import java.util.List;
 import java.util.SortedMap;
@@ -15,14 +16,14 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
- * Holds the part of a broker group that replies show; fenced members are left out. When a group's rows change in a way
+ * Holds the part of a broker group that replies show of some of its members. When a group's rows change in a way
  * that replies do not show, the group keeps the same summary instance and every body encoded from it stays valid. That
  * is the usual case: most registrations change only a data version or a revision.
  *
- * @param group with at least one live member
+ * @param group with at least one member
  * @param masked write permission is wiped
- * @param clusters those that its live members registered for; sorted, unmodifiable
- * @param filterServers of the live members that have some; sorted, unmodifiable
+ * @param clusters those that these members registered for; sorted, unmodifiable
+ * @param filterServers of the members that have some; sorted, unmodifiable
  */
 record BrokerGroupSummary(
         RouteGroup group,
@@ -31,7 +32,7 @@ record BrokerGroupSummary(
         SortedMap<BrokerAddress, List<String>> filterServers) {
 
     /**
-     * @param members the live ones, not empty; the one with the lowest id decides the group's zone and acting-master
+     * @param members those to show, not empty; the one with the lowest id decides the group's zone and acting-master
      *     flag, and its cluster if none of them is in the row's
      */
     static BrokerGroupSummary of(GroupRecord row, SortedMap<BrokerId, MemberRecord> members) {
@@ -55,6 +56,15 @@ record BrokerGroupSummary(
                 row.mask() != null,
                 Collections.unmodifiableSortedSet(clusters),
                 Collections.unmodifiableSortedMap(filterServers));
+    }
+
+    boolean hasMasterOrActingMaster() {
+        return group.hasMaster() || group.actingMaster();
+    }
+
+    /** Whether producers can send to its master, for a topic with these settings. */
+    boolean isWritable(TopicConfig topic) {
+        return group.hasMaster() && !masked && topic.permission().isWritable() && topic.writeQueues() > 0;
     }
 
     /** Masked by an operator, or led by a slave that stands in for its master and takes no messages. */

@@ -109,7 +109,7 @@ final class GroupEdit {
      * @throws IllegalStateException when rows of the name are left without the row of the group: the changes are not
      *     those of a whole number of entries
      */
-    GroupView freeze(Optional<FailoverGroup.Master> elected) {
+    GroupView freeze(FailoverGroup failover) {
         TopicSet topics = replacedChunks.isEmpty()
                 ? topicsBefore
                 : TopicSet.ofChunks(Stream.concat(
@@ -129,19 +129,52 @@ final class GroupEdit {
             tombstones.values().forEach(this::noteAge);
         }
         SortedMap<BrokerId, MemberRecord> frozen = Collections.unmodifiableSortedMap(members);
-        return new GroupView(row, frozen, topics, tombstones, oldestTombstone, summary(elected));
+        SortedMap<BrokerId, MemberRecord> shown = liveMembers(failover.routedMaster());
+        BrokerGroupSummary summary = summarize(shown, before == null ? null : before.summary());
+        BrokerGroupSummary fallback = summary;
+        Optional<MemberRecord> silent = latestMaster(failover).filter(MemberRecord::isFencedForSilence);
+        if (silent.isPresent() && (summary == null || !summary.hasMasterOrActingMaster())) {
+            shown.put(BrokerId.MASTER, silent.get());
+            fallback = summarize(shown, before == null ? null : before.fallback());
+        }
+        return new GroupView(row, frozen, topics, tombstones, oldestTombstone, summary, fallback);
     }
 
-    private BrokerGroupSummary summary(Optional<FailoverGroup.Master> elected) {
+    /** Returns the members that are not fenced, by the ids that replies show. */
+    private SortedMap<BrokerId, MemberRecord> liveMembers(Optional<FailoverGroup.Master> elected) {
         TreeMap<BrokerId, MemberRecord> live = new TreeMap<>(members);
         live.values().removeIf(MemberRecord::isFenced);
-        if (live.isEmpty()) {
+        elected.filter(master -> !live.isEmpty() && live.values().stream().noneMatch(master::isOlderThan))
+                .ifPresent(master -> showAsMaster(master, live));
+        return live;
+    }
+
+    /** Returns the former instance if it is equal, so that the bodies encoded from it stay cached. */
+    private BrokerGroupSummary summarize(SortedMap<BrokerId, MemberRecord> shown, BrokerGroupSummary former) {
+        if (shown.isEmpty()) {
             return null;
         }
-        elected.filter(master -> live.values().stream().noneMatch(master::isOlderThan))
-                .ifPresent(master -> showAsMaster(master, live));
-        BrokerGroupSummary fresh = BrokerGroupSummary.of(row, live);
-        return before != null && fresh.equals(before.summary()) ? before.summary() : fresh;
+        BrokerGroupSummary fresh = BrokerGroupSummary.of(row, shown);
+        return fresh.equals(former) ? former : fresh;
+    }
+
+    /**
+     * Returns the master, fenced or not, unless an election may have deposed it. The state version of a member shows
+     * the latest election that it knows, also one by DLedger or by stock's controller.
+     */
+    private Optional<MemberRecord> latestMaster(FailoverGroup failover) {
+        Optional<FailoverGroup.Master> elected = failover.routedMaster()
+                .filter(master -> members.values().stream().noneMatch(master::isOlderThan));
+        if (elected.isPresent()) {
+            return members.values().stream()
+                    .filter(elected.get()::isRegisteredAs)
+                    .findFirst();
+        }
+        return Optional.ofNullable(members.get(BrokerId.MASTER))
+                .filter(master -> !failover.exists() || failover.masterAddress().equals(Optional.of(master.address())))
+                .filter(master -> members.values().stream()
+                        .noneMatch(other -> other.dataVersion().stateVersion()
+                                > master.dataVersion().stateVersion()));
     }
 
     /**

@@ -26,6 +26,7 @@ public final class GroupView {
     private final PSortedMap<TopicName, Tombstone> tombstones;
     private final LogIndex oldestTombstone; // null when there is none
     private final BrokerGroupSummary summary;
+    private final BrokerGroupSummary fallback;
 
     GroupView(
             GroupRecord row,
@@ -33,13 +34,15 @@ public final class GroupView {
             TopicSet topics,
             PSortedMap<TopicName, Tombstone> tombstones,
             LogIndex oldestTombstone,
-            BrokerGroupSummary summary) {
+            BrokerGroupSummary summary,
+            BrokerGroupSummary fallback) {
         this.row = row;
         this.members = members;
         this.topics = topics;
         this.tombstones = tombstones;
         this.oldestTombstone = oldestTombstone;
         this.summary = summary;
+        this.fallback = fallback;
     }
 
     public BrokerName name() {
@@ -106,19 +109,19 @@ public final class GroupView {
                 || members.values().stream().anyMatch(member -> member.cluster().equals(cluster));
     }
 
-    /** Whether the group has a member that is not fenced; replies show only those. */
+    /** Whether the group has a member that is not fenced. */
     public boolean hasLiveMember() {
         return summary != null;
     }
 
-    /** Returns the member that routes show as the master, which after an election may have another id yet; or null. */
+    /** Returns the live member that is shown as the master, which after an election may have another id yet; or null. */
     public MemberRecord routedMaster() {
         return summary == null
                 ? null
                 : memberByAddress(summary.group().addresses().get(BrokerId.MASTER));
     }
 
-    /** Whether routes show only slaves of the name. */
+    /** Whether only slaves of the name are live. */
     public boolean lacksMaster() {
         return summary != null && !summary.group().hasMaster();
     }
@@ -159,6 +162,14 @@ public final class GroupView {
     /** Null when there is no live member. */
     BrokerGroupSummary summary() {
         return summary;
+    }
+
+    /**
+     * Returns what a route without a live writable master shows: the {@link #summary}, and with it the master if that
+     * is merely silent and has not been replaced. Null when there is neither.
+     */
+    BrokerGroupSummary fallback() {
+        return fallback;
     }
 
     PSortedMap<TopicName, Tombstone> tombstones() {

@@ -12,8 +12,6 @@ import io.github.raftns.rpc.model.BrokerName;
 import io.github.raftns.rpc.model.ClusterName;
 import io.github.raftns.rpc.model.EncodedBody;
 import io.github.raftns.rpc.model.ReportedTopic;
-import java.util.HashSet;
-import java.util.Set;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
@@ -46,21 +44,15 @@ final class Listings {
 
     /** Answers {@code ALL_TOPICS} (code 206): every topic. */
     static EncodedBody topics(RouteView view) {
-        return names(view.topicIndex().topics(view::isRouted));
+        return names(view.routedTopics(any -> true));
     }
 
     /**
-     * Answers {@code CLUSTER_TOPICS} (code 224): topics of the broker names that have a live member of this cluster; a
-     * name that two clusters share shows in both.
+     * Answers {@code CLUSTER_TOPICS} (code 224): topics of the broker names that have a live member or a silent master
+     * of this cluster; a name that two clusters share shows in both.
      */
     static EncodedBody topicsOfCluster(RouteView view, ClusterName cluster) {
-        Set<BrokerName> names = new HashSet<>();
-        view.groupMap().forEach((name, group) -> {
-            if (group.summary() != null && group.summary().clusters().contains(cluster)) {
-                names.add(name);
-            }
-        });
-        return names(view.topicIndex().topics(names::contains));
+        return names(view.routedTopics(group -> group.clusters().contains(cluster)));
     }
 
     /**
@@ -68,8 +60,7 @@ final class Listings {
      * flags; here it is the first by name.
      */
     static EncodedBody unitTopics(RouteView view, UnitTopicsRequest.Kind kind) {
-        return names(view.topicIndex()
-                .topics(view::isRouted)
+        return names(view.routedTopics(any -> true)
                 .filter(topic -> kind.matches(topic.config().systemFlags())));
     }
 

@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Predicate;
+import java.util.stream.IntStream;
 
 /**
  * Builds the route of a topic from what its brokers reported, by these rules:
@@ -21,6 +22,8 @@ import java.util.function.Predicate;
  * <ul>
  *   <li>A broker name counts when it has the topic and at least one live member; one whose members are all fenced is as
  *       one without any.
+ *   <li>A fence only moves traffic. If the route, or its part in the client's zone, has no live writable master, it
+ *       keeps the masters that are merely silent ({@link GroupView#fallback}).
  *   <li>Permission is as reported, without write when the group's summary clears it: wiped by an operator, or acting
  *       master without a master.
  *   <li>An acting master stands under the master's number, and the topic's order configuration is shown, where the
@@ -39,6 +42,15 @@ final class RouteAssembly {
     static TopicRoute inZone(
             List<TopicReport> reports, BrokerGroupSummary[] summaries, RouteOptions options, String zone) {
         return route(reports, summaries, options, summary -> summary.servesZone(zone, options));
+    }
+
+    /** @param zone null for the whole route */
+    static boolean hasWritableMaster(
+            List<TopicReport> reports, BrokerGroupSummary[] summaries, RouteOptions options, String zone) {
+        return IntStream.range(0, summaries.length)
+                .anyMatch(i -> summaries[i] != null
+                        && summaries[i].isWritable(reports.get(i).topic().config())
+                        && (zone == null || summaries[i].servesZone(zone, options)));
     }
 
     private static TopicRoute route(

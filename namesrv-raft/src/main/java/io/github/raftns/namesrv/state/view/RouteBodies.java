@@ -2,8 +2,11 @@ package io.github.raftns.namesrv.state.view;
 
 import io.github.raftns.rpc.codec.BodyDialect;
 import io.github.raftns.rpc.codec.RouteBody;
+import io.github.raftns.rpc.message.TopicRoute;
+import io.github.raftns.rpc.model.BrokerName;
 import io.github.raftns.rpc.model.EncodedBody;
 import io.github.raftns.rpc.model.TopicName;
+import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
@@ -25,6 +28,7 @@ final class RouteBodies {
 
     private final List<TopicReport> reports;
     private final BrokerGroupSummary[] summaries;
+    private final BrokerGroupSummary[] fallbacks; // the same array unless a master is silent
     private final RouteOptions options;
     /**
      * Last basis that was seen to give these summaries and options. Readers of different views may set it in turn; each
@@ -40,7 +44,12 @@ final class RouteBodies {
 
     RouteBodies(TopicName topic, List<TopicReport> reports, RouteView view) {
         this.reports = reports;
-        this.summaries = view.summaries(reports);
+        this.summaries =
+                reports.stream().map(report -> view.summary(report.broker())).toArray(BrokerGroupSummary[]::new);
+        BrokerGroupSummary[] withSilent = reports.stream()
+                .map(report -> view.fallback(report.broker(), topic))
+                .toArray(BrokerGroupSummary[]::new);
+        this.fallbacks = Arrays.equals(summaries, withSilent) ? summaries : withSilent;
         this.options = view.configuration().routeOptions(topic);
         this.basis = view.routeBasis();
     }
@@ -61,7 +70,8 @@ final class RouteBodies {
             return true;
         }
         for (int i = 0; i < summaries.length; i++) {
-            if (summaries[i] != view.summary(reports.get(i).broker())) {
+            BrokerName broker = reports.get(i).broker();
+            if (summaries[i] != view.summary(broker) || fallbacks[i] != view.fallback(broker, topic)) {
                 return false;
             }
         }
@@ -70,6 +80,19 @@ final class RouteBodies {
         }
         basis = view.routeBasis();
         return true;
+    }
+
+    /** @param zone null for the whole route */
+    TopicRoute describe(String zone) {
+        return zone == null
+                ? RouteAssembly.whole(reports, shownIn(null), options)
+                : RouteAssembly.inZone(reports, shownIn(zone), options, zone);
+    }
+
+    private BrokerGroupSummary[] shownIn(String zone) {
+        return fallbacks == summaries || RouteAssembly.hasWritableMaster(reports, summaries, options, zone)
+                ? summaries
+                : fallbacks;
     }
 
     /** Empty when none of the topic's broker names has a member. */
@@ -102,7 +125,7 @@ final class RouteBodies {
     Optional<EncodedBody> body(BodyDialect dialect, String zone) {
         String seen = FOREIGN_ZONE;
         boolean anyLeftOut = false;
-        for (BrokerGroupSummary summary : summaries) {
+        for (BrokerGroupSummary summary : shownIn(zone)) {
             if (summary == null) {
                 continue;
             }
@@ -118,7 +141,7 @@ final class RouteBodies {
         String variant = dialect.name() + ' ' + seen;
         EncodedBody known = zoned.get(variant);
         if (known == null) {
-            known = RouteBody.encode(RouteAssembly.inZone(reports, summaries, options, zone), dialect);
+            known = RouteBody.encode(describe(zone), dialect);
             Map<String, EncodedBody> more = new TreeMap<>(zoned);
             more.put(variant, known);
             zoned = more;
@@ -127,9 +150,7 @@ final class RouteBodies {
     }
 
     private Optional<EncodedBody> encoded(BodyDialect dialect) {
-        return !anySummary()
-                ? Optional.empty()
-                : Optional.of(RouteBody.encode(RouteAssembly.whole(reports, summaries, options), dialect));
+        return !anySummary() ? Optional.empty() : Optional.of(RouteBody.encode(describe(null), dialect));
     }
 
     private Optional<EncodedBody> encode(BodyDialect dialect) {
@@ -142,7 +163,7 @@ final class RouteBodies {
     }
 
     private boolean anySummary() {
-        for (BrokerGroupSummary summary : summaries) {
+        for (BrokerGroupSummary summary : fallbacks) {
             if (summary != null) {
                 return true;
             }

@@ -27,8 +27,11 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.pcollections.PSortedMap;
 import org.pcollections.TreePMap;
@@ -106,7 +109,7 @@ public final class RouteView {
      *
      * @param zone null for a client that did not ask for its zone only; the filtered body follows the client's dialect,
      *     where stock falls back to the legacy one
-     * @return empty when the topic is unknown or none of its broker names has a live member
+     * @return empty when the topic is unknown or none of its broker names has a live member or a silent master
      */
     public Optional<EncodedBody> route(TopicName topic, boolean standardJson, String zone) {
         RouteBodies bodies = topics.bucketOf(topic).route(topic, this);
@@ -124,10 +127,7 @@ public final class RouteView {
             return new TopicRoute(
                     List.of(), List.of(), Collections.emptySortedMap(), Collections.emptySortedMap(), null);
         }
-        RouteOptions options = configuration.routeOptions(topic);
-        return zone == null
-                ? RouteAssembly.whole(reports, summaries(reports), options)
-                : RouteAssembly.inZone(reports, summaries(reports), options, zone);
+        return new RouteBodies(topic, reports, this).describe(zone);
     }
 
     /**
@@ -188,7 +188,7 @@ public final class RouteView {
         return topicList.isEncoded();
     }
 
-    /** Returns the addresses that routes show for a broker name, by id; none if the name is unknown. */
+    /** Returns the addresses of the live members of a broker name, by id; none if the name is unknown. */
     public SortedMap<BrokerId, BrokerAddress> memberGroup(BrokerName name) {
         BrokerGroupSummary summary = summary(name);
         return summary == null ? Collections.emptySortedMap() : summary.group().addresses();
@@ -196,12 +196,22 @@ public final class RouteView {
 
     /** Whether {@link #route} finds one. */
     public boolean hasRoute(TopicName topic) {
-        return topics.bucketOf(topic).has(topic, this::isRouted);
+        return topics.bucketOf(topic).has(topic, name -> fallback(name, topic) != null);
     }
 
     /** All topics that have a route, in no particular order. Walks over all topics. */
     public List<TopicName> routedTopics() {
-        return topics.topics(this::isRouted).map(ReportedTopic::name).toList();
+        return routedTopics(any -> true).map(ReportedTopic::name).toList();
+    }
+
+    /** Returns the topics of the selected groups that have a route. That of a member group needs a live member. */
+    Stream<ReportedTopic> routedTopics(Predicate<BrokerGroupSummary> selected) {
+        Set<BrokerName> names = groups.values().stream()
+                .filter(group -> group.fallback() != null && selected.test(group.fallback()))
+                .map(GroupView::name)
+                .collect(Collectors.toSet());
+        return topics.topics(names::contains)
+                .filter(topic -> !Configuration.isMemberGroupTopic(topic.name()) || hasRoute(topic.name()));
     }
 
     /** Every topic that a broker name has, with or without a route, in no particular order. */
@@ -348,14 +358,16 @@ public final class RouteView {
         return group == null ? null : group.summary();
     }
 
-    /** Returns the summary of each report's broker name, or null in its place. */
-    BrokerGroupSummary[] summaries(List<TopicReport> reports) {
-        return reports.stream().map(report -> summary(report.broker())).toArray(BrokerGroupSummary[]::new);
-    }
-
-    /** Returns whether the broker name has a live member, so that clients see its topics. */
-    boolean isRouted(BrokerName name) {
-        return summary(name) != null;
+    /**
+     * Returns the group's {@link GroupView#fallback} for this topic, or null. A slave that looks up its own group must
+     * not find a silent master there, or it would never act for it.
+     */
+    BrokerGroupSummary fallback(BrokerName name, TopicName topic) {
+        GroupView group = groups.get(name);
+        if (group == null) {
+            return null;
+        }
+        return Configuration.isMemberGroupTopic(topic) ? group.summary() : group.fallback();
     }
 
     RouteBasis routeBasis() {

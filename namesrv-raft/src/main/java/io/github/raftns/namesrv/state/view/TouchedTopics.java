@@ -82,9 +82,18 @@ public final class TouchedTopics implements RouteChange.Visitor {
 
     private void touch(BrokerKey key, MemberRecord member) {
         MemberRecord former = before.member(key);
-        if (!showsAlike(former, member) || showsLaterElection(former) != showsLaterElection(member)) {
+        if (hadSilentMember(key.name())
+                || (member != null && member.isFencedForSilence())
+                || !showsAlike(former, member)
+                || showsLaterElection(former) != showsLaterElection(member)) {
             groups.add(key.name());
         }
+    }
+
+    /** Any change of such a group's members or roles may decide whether its silent master is shown. */
+    private boolean hadSilentMember(BrokerName name) {
+        GroupView group = before.group(name);
+        return group != null && group.members().values().stream().anyMatch(MemberRecord::isFencedForSilence);
     }
 
     private boolean showsLaterElection(MemberRecord member) {
@@ -177,7 +186,8 @@ public final class TouchedTopics implements RouteChange.Visitor {
     @Override
     public void on(RouteChange.FailoverGroupPut change) {
         FailoverGroup row = change.group();
-        if (!before.failoverGroup(row.name()).routedMaster().equals(row.routedMaster())) {
+        if (hadSilentMember(row.name())
+                || !before.failoverGroup(row.name()).routedMaster().equals(row.routedMaster())) {
             groups.add(row.name());
         }
     }

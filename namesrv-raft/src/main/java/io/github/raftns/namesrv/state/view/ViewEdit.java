@@ -13,7 +13,6 @@ import io.github.raftns.rpc.model.TopicName;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Optional;
 import org.pcollections.PSortedMap;
 
 /**
@@ -156,13 +155,17 @@ final class ViewEdit implements RouteChange.Visitor {
         boolean presenceChanged = topicNamesChanged;
         for (GroupEdit edit : groups.values()) {
             GroupView old = edit.before();
-            GroupView fresh = edit.freeze(
-                    Optional.ofNullable(failoverGroups.get(edit.name())).flatMap(FailoverGroup::routedMaster));
+            GroupView fresh = edit.freeze(Objects.requireNonNullElseGet(
+                    failoverGroups.get(edit.name()), () -> FailoverGroup.absent(edit.name())));
             nextGroups = fresh == null ? nextGroups.minus(edit.name()) : nextGroups.plus(edit.name(), fresh);
             BrokerGroupSummary oldSummary = old == null ? null : old.summary();
             BrokerGroupSummary freshSummary = fresh == null ? null : fresh.summary();
-            summariesChanged |= !Objects.equals(oldSummary, freshSummary);
-            presenceChanged |= (oldSummary == null) != (freshSummary == null);
+            BrokerGroupSummary oldFallback = old == null ? null : old.fallback();
+            BrokerGroupSummary freshFallback = fresh == null ? null : fresh.fallback();
+            summariesChanged |=
+                    !Objects.equals(oldSummary, freshSummary) || !Objects.equals(oldFallback, freshFallback);
+            presenceChanged |=
+                    (oldSummary == null) != (freshSummary == null) || (oldFallback == null) != (freshFallback == null);
             brokerCount += (fresh == null ? 0 : fresh.members().size())
                     - (old == null ? 0 : old.members().size());
             weight += (fresh == null ? 0 : fresh.weightBytes()) - (old == null ? 0 : old.weightBytes());

@@ -26,7 +26,7 @@ import {
 const STATES = {
   live: { tone: "good", meaning: "In the routes, and not suspected" },
   suspect: { tone: "warn", meaning: "Still in the routes, but the leader doubts that it is alive" },
-  fenced: { tone: "bad", meaning: "Registered, but left out of the routes until it answers again" },
+  fenced: { tone: "bad", meaning: "Registered, but its traffic goes to other brokers until it answers again" },
   "no-master": { tone: "bad", meaning: "A slave whose master is not in the routes" },
   drained: { tone: "warn", meaning: "Not writable until it is undrained" },
   wiped: { tone: "warn", meaning: "Not writable until the permission is restored or the master restarts" },

@@ -144,6 +144,7 @@ export interface RouteEntry {
   cluster: string;
   broker: string;
   masterAddress: string;
+  masterFenced: boolean;
   readQueues: number;
   writeQueues: number;
   permission: number;

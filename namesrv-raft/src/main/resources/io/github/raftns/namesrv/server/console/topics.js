@@ -125,7 +125,10 @@ function routeRow(entry) {
     cells: [
       brokerLink(entry.broker),
       name(entry.cluster),
-      entry.masterAddress ? name(entry.masterAddress) : badge("bad", "none"),
+      [
+        entry.masterAddress ? name(entry.masterAddress) : badge("bad", "none"),
+        entry.masterFenced && [" ", badge("bad", "fenced")],
+      ],
       number(entry.readQueues),
       number(entry.writeQueues),
       rights.filter(Boolean).join(", ") || "none",

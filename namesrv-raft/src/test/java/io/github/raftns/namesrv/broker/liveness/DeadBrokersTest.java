@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.github.raftns.namesrv.broker.probe.ProbeResult;
 import io.github.raftns.namesrv.metrics.Transition;
 import io.github.raftns.namesrv.replication.leadership.HeartbeatReport;
+import io.github.raftns.namesrv.state.command.FenceBroker;
+import io.github.raftns.namesrv.state.command.FenceCause;
 import io.github.raftns.namesrv.testing.Nodes;
 import io.github.raftns.rpc.model.Epoch;
 import java.util.List;
@@ -75,6 +77,64 @@ class DeadBrokersTest {
         world.pass(42_000);
 
         assertThat(world.isFenced("a")).isTrue();
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "true, false, SILENT, ADDRESS_SILENT",
+        "true, true, SILENT, CHANNEL_SILENT",
+        "true, false, REFUSED, CHANNEL_SILENT",
+        "false, false, SILENT, CHANNEL_SILENT"
+    })
+    void aFenceRecordsWhetherMoreThanSilenceSpeaksAgainstTheBroker(
+            boolean heardSinceRestart, boolean closes, ProbeResult address, FenceCause cause) {
+        Epoch epoch = world.proven("a");
+        world.membersAreGone();
+        world.behaves("a", address);
+        if (closes) {
+            world.connect("a", epoch).close();
+        } else if (heardSinceRestart) {
+            world.heartbeat("a", epoch);
+        }
+
+        world.passAnswering(15_000);
+
+        assertThat(world.livenessCommands())
+                .singleElement()
+                .isInstanceOfSatisfying(
+                        FenceBroker.class, fence -> assertThat(fence.cause()).isEqualTo(cause));
+    }
+
+    @Test
+    void aSilentBrokerThatClosesAfterItsFenceIsRemovedWhateverAnswersAtItsAddress() {
+        Epoch epoch = world.proven("a");
+        world.heartbeat("a", epoch);
+        world.behaves("a", ProbeResult.SILENT);
+        world.pass(15_000);
+        LivenessWorld.Channel channel = world.new Channel();
+        world.service.opened(LivenessWorld.of("a").identity().key(), epoch, channel.id, channel);
+        channel.close();
+        world.behaves("a", ProbeResult.ANSWERED);
+
+        world.passAnswering(39_000);
+        assertThat(world.isFenced("a")).isTrue();
+        world.passAnswering(3_000);
+        assertThat(world.isRegistered("a")).isFalse();
+    }
+
+    @Test
+    void aBrokerThatWasFencedBeforeARestartIsRemovedIfNoNodeHearsIt() {
+        Epoch epoch = world.registered("a");
+        Epoch other = world.registered("other");
+        world.behaves("a", ProbeResult.SILENT);
+        world.log.append(new FenceBroker(
+                LivenessWorld.of("a").identity().key(), epoch, world.log.term(), FenceCause.ADDRESS_SILENT, 1));
+
+        world.pass(69_000);
+        world.connect("other", other);
+        assertThat(world.isFenced("a")).isTrue();
+        world.pass(4_000);
+        assertThat(world.isRegistered("a")).isFalse();
     }
 
     @Test

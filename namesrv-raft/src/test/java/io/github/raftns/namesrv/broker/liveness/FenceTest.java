@@ -79,7 +79,7 @@ class FenceTest {
         assertThat(world.livenessCommands())
                 .singleElement()
                 .isInstanceOfSatisfying(
-                        FenceBroker.class, fence -> assertThat(fence.cause()).isEqualTo(FenceCause.CHANNEL_SILENT));
+                        FenceBroker.class, fence -> assertThat(fence.cause()).isEqualTo(FenceCause.ADDRESS_SILENT));
         line = ChannelProbe.Result.ANSWERED;
         world.pass(2_000);
         assertThat(world.isFenced("a")).isFalse();
@@ -238,7 +238,7 @@ class FenceTest {
 
     @Test
     void anAnswerLiftsAFenceAtOnce() {
-        world.proven("a");
+        world.heartbeat("a", world.proven("a"));
         world.behaves("a", ProbeResult.SILENT);
         world.pass(20_300); // between two ticks
         assertThat(world.isFenced("a")).isTrue();
@@ -302,7 +302,7 @@ class FenceTest {
 
     @Test
     void aNewLeaderLiftsAFenceOfABrokerThatAnswersItToo() {
-        world.proven("a");
+        world.heartbeat("a", world.proven("a"));
         world.behaves("a", ProbeResult.SILENT);
         world.pass(20_000);
         world.log.nextTerm();

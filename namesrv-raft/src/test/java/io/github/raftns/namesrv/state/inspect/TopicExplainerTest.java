@@ -93,7 +93,12 @@ class TopicExplainerTest {
         Finding finding = only("Orders", "fenced");
         assertThat(finding.getTimeMillis()).isEqualTo(InspectedNode.LEADER.timeMillis());
         assertThat(finding.getRequester()).isEqualTo("node 1");
-        assertThat(cluster.explain("Orders").getSummary()).isEqualTo("Topic Orders has no route.");
+        assertThat(finding.getDetail()).contains("The route still leads to it");
+        assertThat(cluster.explain("Orders").getSummary())
+                .endsWith("Producers can send to none, and consumers can read from none.");
+
+        cluster.register(broker("broker-b").with("Orders"));
+        assertThat(only("Orders", "fenced").getDetail()).contains("left out of the route");
     }
 
     @Test
@@ -164,7 +169,14 @@ class TopicExplainerTest {
         cluster.register(A);
         cluster.register(broker("broker-a", 1));
         cluster.fence(A);
+        cluster.register(broker("broker-b").with("Orders"));
         assertThat(only("Orders", "no-master").getDetail()).contains(A.address() + " is fenced");
+    }
+
+    @Test
+    void aNameWhoseMasterUnregisteredCanOnlyBeRead() {
+        cluster.register(A);
+        cluster.register(broker("broker-a", 1));
         cluster.unregister(A);
         assertThat(only("Orders", "no-master").getDetail()).contains(A.address() + " unregistered");
         assertThat(cluster.explain("Orders").getWritable()).isFalse();

@@ -44,8 +44,8 @@ import net.jqwik.api.Property;
 import net.jqwik.api.Tag;
 
 /**
- * A fence against its twin: a second log of the same entries in which the broker is removed where it is fenced in the
- * first. Every answer is compared byte for byte.
+ * Compares the fence of a broker that seems to be gone with its removal, in a second log of otherwise equal entries.
+ * Every answer is compared byte for byte. {@link SilentMasterTest} covers a broker that is merely silent.
  */
 class FencedAnswersTest {
     private static final long TIME = 7;
@@ -235,7 +235,7 @@ class FencedAnswersTest {
 
     private static Command fence(InMemoryLog log, MemberRecord member) {
         MemberRecord now = now(log, member.key());
-        return new FenceBroker(now.key(), now.epoch(), log.term(), FenceCause.ADDRESS_SILENT, TIME);
+        return new FenceBroker(now.key(), now.epoch(), log.term(), FenceCause.CHANNEL_SILENT, TIME);
     }
 
     private static Command unfence(InMemoryLog log, MemberRecord member) {

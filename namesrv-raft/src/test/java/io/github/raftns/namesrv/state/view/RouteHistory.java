@@ -162,8 +162,8 @@ final class RouteHistory {
         }
         RouteChange.MemberPut put = (RouteChange.MemberPut) sketch.put(random.nextInt(3));
         if (random.nextInt(4) == 0) {
-            put = new RouteChange.MemberPut(
-                    put.member().withFence(new MemberRecord.Fence(new LogIndex(1), 7, FenceCause.ADDRESS_SILENT)));
+            put = new RouteChange.MemberPut(put.member()
+                    .withFence(new MemberRecord.Fence(new LogIndex(1), 7, pick(List.of(FenceCause.values())))));
         }
         members.put(put.member().key(), put.member());
         batch.add(put);

@@ -167,12 +167,16 @@ final class Rows {
         }
 
         RouteChange put(long version) {
+            return put(new DataVersion(0, version, 0));
+        }
+
+        RouteChange put(DataVersion version) {
             return new RouteChange.MemberPut(new MemberRecord(
                     new BrokerKey(new BrokerName(name), new BrokerId(id)),
                     new ClusterName(cluster),
                     new BrokerAddress(address),
                     new Epoch(1),
-                    new DataVersion(0, version, 0),
+                    version,
                     null,
                     0,
                     actingMaster,

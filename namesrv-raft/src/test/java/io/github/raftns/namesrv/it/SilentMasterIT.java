@@ -1,0 +1,49 @@
+package io.github.raftns.namesrv.it;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.github.raftns.namesrv.testing.ListeningBroker;
+import io.github.raftns.rpc.message.ResponseCode;
+import io.github.raftns.rpc.model.EncodedBody;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Checks what clients and operators see of a master that hangs. */
+@Timeout(120)
+class SilentMasterIT {
+    @Test
+    void aTopicOnAHungBrokerAloneKeepsItsRouteAndTheOperatorIsTold(@TempDir Path directory) throws IOException {
+        try (Cluster cluster =
+                        Cluster.start(directory, 1, Map.of("raft.probeAfter", "1s", "raft.fenceAfter", "3100ms"));
+                ListeningBroker port = new ListeningBroker().answeringWith(ResponseCode.SUCCESS)) {
+            assertThat(cluster.broker("hung")
+                            .at(port.address())
+                            .holds("orders", "alone")
+                            .register(1)
+                            .code())
+                    .isZero();
+            assertThat(cluster.broker("healthy")
+                            .at("127.255.255.255:1")
+                            .holds("orders")
+                            .register(1)
+                            .code())
+                    .isZero();
+            EncodedBody before = cluster.route("alone");
+            Cluster.await(Cluster.PATIENCE).until(() -> port.pending().size() > 2); // probes recur after an answer
+            port.answering(false);
+            Cluster.await(Cluster.PATIENCE).until(() -> cluster.status(1).getFencedBrokers() == 1);
+
+            Operator operator = new Operator(cluster);
+            assertThat(cluster.route("alone")).isEqualTo(before);
+            assertThat(operator.run("route", "orders")).contains("healthy").doesNotContain("hung");
+            assertThat(operator.run("route", "alone")).contains("the route leads to the fenced master of hung");
+            assertThat(operator.run("route", "alone", "--all")).contains("the fenced master of hung");
+            assertThat(operator.fail("explain", "alone")).contains(port.address() + " (fenced)");
+            assertThat(cluster.page(1, "/api/explain?topic=alone")).contains("\"masterFenced\":true");
+        }
+    }
+}

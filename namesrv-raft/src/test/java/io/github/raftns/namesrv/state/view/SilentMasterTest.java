@@ -1,0 +1,171 @@
+package io.github.raftns.namesrv.state.view;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.github.raftns.namesrv.state.command.FailoverGroup;
+import io.github.raftns.namesrv.state.command.FenceCause;
+import io.github.raftns.namesrv.state.command.MemberRecord;
+import io.github.raftns.namesrv.state.command.RouteChange;
+import io.github.raftns.rpc.codec.BodyDialect;
+import io.github.raftns.rpc.codec.RouteBody;
+import io.github.raftns.rpc.message.TopicRoute;
+import io.github.raftns.rpc.model.ActingMaster;
+import io.github.raftns.rpc.model.BrokerAddress;
+import io.github.raftns.rpc.model.BrokerId;
+import io.github.raftns.rpc.model.BrokerName;
+import io.github.raftns.rpc.model.ClusterName;
+import io.github.raftns.rpc.model.DataVersion;
+import io.github.raftns.rpc.model.EncodedBody;
+import io.github.raftns.rpc.model.LogIndex;
+import io.github.raftns.rpc.model.TopicName;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** Checks in which routes the master of the broker name b stays while it is fenced for its silence. */
+class SilentMasterTest {
+    private static final TopicName ORDERS = new TopicName("orders");
+    private static final BrokerName B = new BrokerName("b");
+    private static final Rows.MemberSketch MASTER = Rows.member("b", 0, "b:1").zone("east");
+    private static final Rows.MemberSketch SLAVE = Rows.member("b", 2, "b:2");
+    private static final Rows.MemberSketch OTHER = Rows.member("a", 0, "a:1").zone("west");
+
+    private final RouteViewHolder views = new RouteViewHolder();
+
+    @BeforeEach
+    void fenceTheMaster() {
+        apply(Rows.group("b"), Rows.topic("b", "orders"), silent(MASTER));
+    }
+
+    @Test
+    void aTopicOnThatBrokerAloneKeepsItsRouteToTheByte() {
+        String fenced = views.view().routeTag(ORDERS);
+        apply(MASTER.put());
+        assertThat(views.view().routeTag(ORDERS)).isEqualTo(fenced);
+    }
+
+    @Test
+    void itIsShownOnlyWhileNoOtherMasterIsWritable() {
+        addOtherBroker();
+        assertThat(route(null)).containsExactly("0=a:1");
+        apply(Rows.group("a", "CL", 2, true));
+        assertThat(route(null)).containsExactly("0=a:1", "0=b:1");
+        apply(Rows.group("a"), Rows.topic("a", "orders", 4, 4));
+        assertThat(route(null)).containsExactly("0=a:1", "0=b:1");
+        apply(Rows.topic("a", "orders", 0, 6));
+        assertThat(route(null)).containsExactly("0=a:1", "0=b:1");
+        apply(Rows.topic("a", "orders"), silent(OTHER));
+        assertThat(route(null)).containsExactly("0=a:1", "0=b:1");
+        apply(OTHER.put());
+        assertThat(route(null)).containsExactly("0=a:1");
+    }
+
+    @Test
+    void aWritableMasterInAnotherZoneDoesNotReplaceIt() {
+        addOtherBroker();
+        assertThat(route("east")).containsExactly("0=b:1");
+        assertThat(route("west")).containsExactly("0=a:1");
+        assertThat(route("north")).isEmpty();
+    }
+
+    @Test
+    void itStaysBesideASlaveUnlessThatActsForIt() {
+        apply(SLAVE.put());
+        assertThat(route(null)).containsExactly("0=b:1", "2=b:2");
+        apply(SLAVE.acting(ActingMaster.ENABLED).put());
+        assertThat(route(null)).containsExactly("2=b:2");
+        apply(silent(SLAVE.acting(ActingMaster.ENABLED)));
+        assertThat(route(null)).containsExactly("0=b:1");
+    }
+
+    @Test
+    void itsOwnGroupDoesNotFindIt() {
+        TopicName ofGroup = new TopicName("rmq_sys_SYNC_BROKER_MEMBER_b");
+        apply(Rows.topic("b", ofGroup.value()));
+        assertThat(views.view().route(ofGroup, true, null)).isEmpty();
+        assertThat(views.view().routedTopics()).containsExactly(ORDERS);
+
+        apply(SLAVE.put());
+        assertThat(views.view().memberGroup(B)).containsOnlyKeys(new BrokerId(2));
+        assertThat(text(views.view().route(ofGroup, true, null).orElseThrow())).doesNotContain("b:1");
+    }
+
+    @Test
+    void itsTopicsAreListedUntilItIsRemoved() {
+        assertThat(text(views.view().topicList())).contains("orders");
+        assertThat(text(views.view().topicsOfCluster(new ClusterName("CL")))).contains("orders");
+        assertThat(text(views.view().clusterInfo())).doesNotContain("b:1");
+
+        apply(Rows.memberGone("b", 0));
+        assertThat(text(views.view().topicList())).doesNotContain("orders");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"1, false, true", "1, true, true", "2, false, false", "2, true, false"})
+    void underFailoverItStaysOnlyIfItIsTheElectedMaster(long master, boolean held, boolean stays) {
+        apply(election(master, held));
+        assertThat(views.view().hasRoute(ORDERS)).isEqualTo(stays);
+    }
+
+    @Test
+    void aSuccessorThatHangsBeforeItRegistersItsRoleIsShownInItsPlace() {
+        apply(silent(SLAVE), election(2, false));
+        assertThat(route(null)).containsExactly("0=b:2");
+    }
+
+    @Test
+    void itLeavesWhenASlaveKnowsOfALaterElection() {
+        apply(SLAVE.put());
+        assertThat(route(null)).contains("0=b:1");
+        apply(SLAVE.put(new DataVersion(1, 1, 0)));
+        assertThat(route(null)).containsExactly("2=b:2");
+    }
+
+    private void addOtherBroker() {
+        apply(Rows.group("a"), Rows.topic("a", "orders"), OTHER.put());
+    }
+
+    private static RouteChange silent(Rows.MemberSketch member) {
+        MemberRecord.Fence fence = new MemberRecord.Fence(new LogIndex(1), 7, FenceCause.ADDRESS_SILENT);
+        return new RouteChange.MemberPut(
+                ((RouteChange.MemberPut) member.put()).member().withFence(fence));
+    }
+
+    private static RouteChange election(long master, boolean held) {
+        return new RouteChange.FailoverGroupPut(FailoverGroup.absent(B)
+                .withAddress(1, new BrokerAddress("b:1"))
+                .withAddress(2, new BrokerAddress("b:2"))
+                .with(new FailoverGroup.Roles(master, 1, new TreeSet<>(Set.of(master)), 1))
+                .with(new FailoverGroup.Status(held, false, "", 0)));
+    }
+
+    /** Also checks that no cached body outlives the changes, and that watchers learn of a changed route. */
+    private void apply(RouteChange... changes) {
+        RouteView before = views.view();
+        String tag = before.routeTag(ORDERS);
+        views.publish(Rows.at(before.at().index().value() + 1), List.of(changes));
+        RouteView after = views.view();
+        assertThat(after.routeTag(ORDERS)).isEqualTo(Rows.rebuilt(after).routeTag(ORDERS));
+        if (!after.routeTag(ORDERS).equals(tag)) {
+            assertThat(TouchedTopics.between(before, List.of(changes), after)).contains(ORDERS);
+        }
+    }
+
+    private List<String> route(String zone) {
+        TopicRoute route = views.view().describeRoute(ORDERS, zone);
+        assertThat(views.view().route(ORDERS, true, zone)).contains(RouteBody.encode(route, BodyDialect.STANDARD));
+        return route.groups().stream()
+                .flatMap(group -> group.addresses().entrySet().stream())
+                .map(member -> member.getKey().value() + "=" + member.getValue().value())
+                .toList();
+    }
+
+    private static String text(EncodedBody body) {
+        return new String(body.toByteArray(), StandardCharsets.UTF_8);
+    }
+}
