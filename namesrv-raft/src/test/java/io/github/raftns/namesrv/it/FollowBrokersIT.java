@@ -6,13 +6,19 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.github.raftns.client.NameServerClient;
 import io.github.raftns.rpc.client.RpcException;
 import io.github.raftns.rpc.message.HeaderForm;
+import io.github.raftns.rpc.message.IncomingResponse;
+import io.github.raftns.rpc.message.RequestCode;
+import io.github.raftns.rpc.model.HostPort;
 import io.github.raftns.testkit.FreePorts;
 import io.github.raftns.testkit.Group;
 import java.io.IOException;
+import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Map;
+import java.util.TreeMap;
+import java.util.concurrent.Callable;
 import java.util.concurrent.CompletionException;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.AfterEach;
@@ -25,6 +31,8 @@ import org.junit.jupiter.api.io.TempDir;
 /** Checks the provisional routes of node 1 after the other two nodes are lost. */
 @Timeout(240)
 class FollowBrokersIT {
+    private static final int V4_9_7 = 407;
+
     private Cluster cluster;
     private Operator operator;
 
@@ -81,6 +89,34 @@ class FollowBrokersIT {
         });
         cluster.healAndVerify();
         assertThat(cluster.knows(2, "new")).isTrue();
+    }
+
+    @Test
+    void theProxyGivesProvisionalRoutesAndThenTheCommittedOnesAgain() throws IOException {
+        Broker old = registered(broker("old").holds("orders"));
+        try (NameServerClient client = NameServerClient.connect(cluster.addresses())) {
+            HostPort proxy = new HostPort("127.0.0.1", FreePorts.one());
+            client.serveStockClients(new InetSocketAddress(proxy.host(), proxy.port()));
+            awaitRoute(() -> routeAt(proxy, "orders"), "old");
+            loseQuorum();
+
+            Broker fresh = broker("fresh");
+            for (int topic = 0; topic < 50; topic++) { // the copy applies more entries than the log will have
+                registered(fresh.holds("orders", "new-" + topic));
+            }
+            old.unregister(1);
+            awaitRoute(() -> routeAt(proxy, "orders"), "fresh");
+            awaitRoute(() -> routeAt(proxy, "new-49"), "fresh");
+            assertThatThrownBy(() -> routeAt(proxy, "unknown")).isInstanceOf(IOException.class);
+            assertThat(client.lookup("orders").value().toString()).doesNotContain("fresh");
+
+            fresh.unregister(1);
+            cluster.others(1).forEach(cluster::start);
+            Broker later = broker("later").holds("audit");
+            Cluster.await(Cluster.PATIENCE).until(() -> old.unregister(1).isSuccess() && !isProvisional());
+            Cluster.await(Cluster.PATIENCE).until(() -> later.register(1).isSuccess());
+            awaitRoute(() -> routeAt(proxy, "audit"), "later");
+        }
     }
 
     @Test
@@ -154,12 +190,25 @@ class FollowBrokersIT {
                 .toString();
     }
 
+    private static String routeAt(HostPort proxy, String topic) throws IOException {
+        try (StockConnection connection = new StockConnection(proxy)) {
+            IncomingResponse reply = connection.ask(
+                    RequestCode.LOOKUP_ROUTE, V4_9_7, new TreeMap<>(Map.of("topic", topic)), new byte[0]);
+            return StandardCharsets.UTF_8.decode(reply.body().buffer()).toString();
+        }
+    }
+
     private void awaitRoute(String topic, String broker) {
+        awaitRoute(() -> route(topic), broker);
+    }
+
+    private static void awaitRoute(Callable<String> route, String broker) {
         Pattern name = Pattern.compile("\"brokerName\":\"(\\w+)");
         Cluster.await(Cluster.PATIENCE)
-                .ignoreExceptionsInstanceOf(CompletionException.class)
+                .ignoreExceptionsMatching(
+                        closed -> closed instanceof CompletionException || closed instanceof IOException)
                 .untilAsserted(
-                        () -> assertThat(name.matcher(route(topic)).results().map(found -> found.group(1)))
+                        () -> assertThat(name.matcher(route.call()).results().map(found -> found.group(1)))
                                 .containsOnly(broker));
     }
 }

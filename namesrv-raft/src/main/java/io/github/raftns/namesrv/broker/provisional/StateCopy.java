@@ -28,25 +28,28 @@ import java.util.List;
 /**
  * Runs the state machine on a copy of the committed state in memory. It has two views of it: one with all brokers, and
  * one in which the silent ones are fenced. One thread changes it, and any may read the views.
+ *
+ * <p>The views keep the index at which the copy was made. Replies name it, and a client that had seen an index that no
+ * log has would take every node for being behind.
  */
 final class StateCopy {
     private final RouteViewHolder all = new RouteViewHolder();
     private final RouteViewHolder heard = new RouteViewHolder();
     private final StateMachine machine;
-    private final LogIndex copiedAt;
+    private final AppliedPoint copiedAt;
 
     StateCopy(Reads committed) {
         MemoryStore store = new MemoryStore();
         FirstState rows = new FirstState(store);
         rows.putAll(committed);
         machine = rows.machine();
-        copiedAt = machine.applied().index();
+        copiedAt = machine.applied();
         all.reset(machine.applied(), sink -> StateRows.forEach(store, sink));
         heard.reset(machine.applied(), all.view()::forEachRow);
     }
 
     LogIndex copiedAt() {
-        return copiedAt;
+        return copiedAt.index();
     }
 
     RouteView view() {
@@ -66,7 +69,7 @@ final class StateCopy {
                     EventKind.REPLICAS_CHANGED,
                     machine.applied().term()));
         }
-        return apply(new RegisterBroker(registration, null, true, nowMillis, BrokerProcess.SAME, copiedAt));
+        return apply(new RegisterBroker(registration, null, true, nowMillis, BrokerProcess.SAME, copiedAt()));
     }
 
     void remove(MemberRecord member) {
@@ -79,7 +82,7 @@ final class StateCopy {
                 new MemberRecord.Fence(machine.applied().index(), nowMillis, FenceCause.CHANNEL_SILENT);
         MemberRecord shown = silent ? member.withFence(fence) : member;
         if (isHidden(shown) != isHidden(heard.view().member(member.key()))) {
-            heard.publish(machine.applied(), List.of(new RouteChange.MemberPut(shown)));
+            heard.publish(copiedAt, List.of(new RouteChange.MemberPut(shown)));
         }
     }
 
@@ -92,8 +95,8 @@ final class StateCopy {
         Batch batch = machine.begin();
         Outcome outcome = batch.apply(new LogIndex(before.index().value() + 1), before.term(), command);
         AppliedBatch applied = batch.commit();
-        all.publish(applied.applied(), applied.changes());
-        heard.publish(applied.applied(), applied.changes());
+        all.publish(copiedAt, applied.changes());
+        heard.publish(copiedAt, applied.changes());
         return outcome;
     }
 }

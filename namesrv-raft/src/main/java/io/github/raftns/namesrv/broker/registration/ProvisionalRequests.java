@@ -64,9 +64,12 @@ public final class ProvisionalRequests {
         this.addresses = addresses;
     }
 
-    /** Returns where a stock client's read of routes finds its view, or empty if a request reads the committed state. */
+    /**
+     * Returns where a stock client's read of routes finds its view, also if {@code ns proxy} relays it. Returns empty if
+     * a request reads the committed state.
+     */
     public Optional<Supplier<RouteView>> viewFor(Call call) {
-        if (!routes.isInUse() || call.header().marked()) {
+        if (!routes.isInUse() || (call.header().marked() && !call.isRelayed())) {
             return Optional.empty();
         }
         Request request = call.request();
