@@ -102,7 +102,7 @@ final class ClientsCommand implements Callable<Integer> {
         for (ClientGroup group : clients.getGroupsList()) {
             table.row(
                     group.getHost(),
-                    group.getKind(),
+                    ClientLists.shownKind(group),
                     group.getLanguage(),
                     group.getVersion(),
                     group.getAgent(),

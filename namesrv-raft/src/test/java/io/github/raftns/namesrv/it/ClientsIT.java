@@ -84,6 +84,33 @@ class ClientsIT {
     }
 
     @Test
+    void aProxyIsKnownByItsSyncerTopicOrByItsAgent() throws Exception {
+        cluster = Cluster.start(directory, 1, Map.of());
+        String syncerTopic = "'topic':'DefaultHeartBeatSyncerTopic'";
+        String ofAgent = TOPIC + ",'raftns':'1','raftnsAgent':'0.4.0','raftnsProxy':";
+        RawConnection withoutAgent = connect("127.0.1.1", 1);
+        send(withoutAgent, RequestCode.LOOKUP_ROUTE, "JAVA", 407, syncerTopic);
+        lookUp(withoutAgent, "JAVA", 407);
+        lookUp(connect("127.0.1.1", 1), "JAVA", 407);
+        send(connect("127.0.1.2", 1), RequestCode.LOOKUP_ROUTE, "JAVA", 407, ofAgent + "'local'");
+        send(connect("127.0.1.3", 1), RequestCode.LOOKUP_ROUTE, "JAVA", 407, ofAgent + "'unknown'");
+        send(connect("127.0.1.4", 1), RequestCode.LOOKUP_ROUTE, "JAVA", 407, syncerTopic + ",'raftns':'1'");
+
+        assertThat(rows())
+                .containsExactly(
+                        "127.0.1.1 application JAVA 4.9.7 - 1 1 -",
+                        "127.0.1.1 proxy/cluster JAVA 4.9.7 - 1 1 -",
+                        "127.0.1.2 proxy/local JAVA 4.9.7 0.4.0 1 1 -",
+                        "127.0.1.3 application JAVA 4.9.7 0.4.0 1 1 -",
+                        "127.0.1.4 raftns JAVA - - 1 1 -");
+        assertThat(new Operator(cluster)
+                        .run("clients", "--json", "--search", "proxy")
+                        .replace('"', '\''))
+                .contains("'kind':'application'", "'proxy':'cluster'", "'proxy':'local'")
+                .doesNotContain("127.0.1.3");
+    }
+
+    @Test
     void theAgentsVersionIsCutAndShownAsText() throws Exception {
         cluster = Cluster.start(directory, 1, Map.of());
         check(connect("127.0.1.1", 1), "\\u001b" + "x".repeat(30) + "\\ud83d\\ude00" + "y".repeat(400));

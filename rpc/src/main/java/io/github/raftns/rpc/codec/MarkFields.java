@@ -23,7 +23,15 @@ final class MarkFields {
         Long topics = fields.has(Marker.TOPICS) ? number(fields, Marker.TOPICS, 0) : null;
         Long timestamp = fields.has(Marker.TIMESTAMP) ? fields.number(Marker.TIMESTAMP) : null;
         Marks marks = new Marks(
-                freshness, tag, epoch, cluster, topics, timestamp, fields.text(Marker.AGENT), brokers(fields));
+                freshness,
+                tag,
+                epoch,
+                cluster,
+                topics,
+                timestamp,
+                fields.text(Marker.AGENT),
+                brokers(fields),
+                fields.text(Marker.PROXY));
         return marks.equals(Marks.PLAIN) ? Marks.PLAIN : marks;
     }
 

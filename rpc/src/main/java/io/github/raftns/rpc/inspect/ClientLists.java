@@ -27,7 +27,8 @@ public final class ClientLists {
             .thenComparing(ClientGroup::getHost)
             .thenComparing(ClientGroup::getLanguage)
             .thenComparing(ClientGroup::getVersion)
-            .thenComparing(ClientGroup::getAgent);
+            .thenComparing(ClientGroup::getAgent)
+            .thenComparing(ClientGroup::getProxy);
 
     private static final int AVOIDED_BROKERS_MAX = 8;
 
@@ -40,6 +41,11 @@ public final class ClientLists {
                 .limit(limit)
                 .map(ClientGroup.Builder::build)
                 .toList();
+    }
+
+    /** Returns the kind as {@code ns} and the console show it, which tells RocketMQ's proxy from other applications. */
+    public static String shownKind(ClientGroup group) {
+        return group.getProxy().isEmpty() ? group.getKind() : "proxy/" + group.getProxy();
     }
 
     /** Adds connections to a group, and returns it. */

@@ -95,6 +95,9 @@ public final class Marker {
     /** In a request: the version of the Java agent, which sends it on the connection of a stock client. */
     public static final String AGENT = "raftnsAgent";
 
+    /** Beside {@link #AGENT}: the mode of RocketMQ's proxy, {@code cluster} or {@code local}, if the agent runs in one. */
+    public static final String PROXY = "raftnsProxy";
+
     /** In a request of the agent: the {@linkplain BrokerUse broker names} that its application sends to. */
     public static final String BROKERS = "raftnsBrokers";
 

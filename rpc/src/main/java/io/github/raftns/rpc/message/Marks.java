@@ -15,6 +15,7 @@ import java.util.Objects;
  * @param timestamp of the data version of the registration that the broker closes; null when it does not say
  * @param agent the version of the Java agent that sends the request; null for any other sender
  * @param brokers what that agent reports; null when it reports nothing
+ * @param proxy the mode of RocketMQ's proxy in which that agent runs; null in any other program
  */
 public record Marks(
         ReadFreshness freshness,
@@ -24,7 +25,8 @@ public record Marks(
         Long topics,
         Long timestamp,
         String agent,
-        BrokerUse brokers) {
+        BrokerUse brokers,
+        String proxy) {
     /** The mark alone. */
     public static final Marks PLAIN = new Marks(ReadFreshness.LOCAL, null, null, null);
 
@@ -32,7 +34,7 @@ public record Marks(
         Objects.requireNonNull(freshness, "freshness");
     }
 
-    /** Marks without a report of brokers. */
+    /** Marks of an application that reports no brokers. */
     public Marks(
             ReadFreshness freshness,
             String tag,
@@ -41,7 +43,7 @@ public record Marks(
             Long topics,
             Long timestamp,
             String agent) {
-        this(freshness, tag, epoch, cluster, topics, timestamp, agent, null);
+        this(freshness, tag, epoch, cluster, topics, timestamp, agent, null, null);
     }
 
     /** Marks of a sender other than the Java agent. */

@@ -2,6 +2,7 @@ package io.github.raftns.namesrv.server.handler;
 
 import io.github.raftns.namesrv.state.inspect.ClientProfile;
 import io.github.raftns.rpc.message.BrokerUse;
+import io.github.raftns.rpc.message.Request;
 import io.github.raftns.rpc.message.RequestHeader;
 import io.github.raftns.rpc.server.Peer;
 import java.util.List;
@@ -20,12 +21,12 @@ public final class ConnectedClients {
     }
 
     @SuppressWarnings("ReferenceEquality") // an unchanged profile is the same object
-    void requestReceived(Peer peer, RequestHeader request) {
+    void requestReceived(Peer peer, RequestHeader header, Request request) {
         ClientProfile known = profiles.get(peer);
         if (known == null) {
             return; // the connection is not open
         }
-        ClientProfile next = known.after(peer.announcedHost(), request);
+        ClientProfile next = known.after(peer.announcedHost(), header, request);
         if (next != known) {
             profiles.put(peer, next);
         }

@@ -128,7 +128,7 @@ public final class RequestRouter implements RequestHandler {
 
     @Override
     public void handle(Call call) {
-        clients.requestReceived(call.peer(), call.header());
+        clients.requestReceived(call.peer(), call.header(), call.request());
         Decision decision = access.decide(call, registered);
         // A cluster command has rules of its own, which the AdminGateway applies.
         if (decision.refusal().isPresent() && call.header().code() != RequestCode.ADMINISTER_CLUSTER) {

@@ -2,8 +2,11 @@ package io.github.raftns.namesrv.state.inspect;
 
 import io.github.raftns.rpc.message.BrokerUse;
 import io.github.raftns.rpc.message.Language;
+import io.github.raftns.rpc.message.LookupRouteRequest;
+import io.github.raftns.rpc.message.Request;
 import io.github.raftns.rpc.message.RequestCode;
 import io.github.raftns.rpc.message.RequestHeader;
+import io.github.raftns.rpc.model.TopicName;
 import io.github.raftns.rpc.wire.ClientGroup;
 
 /**
@@ -13,6 +16,7 @@ import io.github.raftns.rpc.wire.ClientGroup;
  * @param language of the first request; null until there is one
  * @param version the number in the header of the first request
  * @param agent the version of the Java agent; empty if no request has named one
+ * @param proxy the mode of RocketMQ's proxy; empty if no request has shown it to be one
  * @param broker it has sent a request that only brokers send
  * @param extended it has sent a marked or a native request, which no stock program does by itself
  * @param brokers the latest report of its agent
@@ -22,36 +26,55 @@ public record ClientProfile(
         Language language,
         int version,
         String agent,
+        String proxy,
         boolean broker,
         boolean extended,
         BrokerUse brokers) {
     /** Describes a connection that has sent no request. */
-    public static final ClientProfile UNUSED = new ClientProfile("", null, 0, "", false, false, BrokerUse.NONE);
+    public static final ClientProfile UNUSED = new ClientProfile("", null, 0, "", "", false, false, BrokerUse.NONE);
 
     private static final int AGENT_LENGTH_MAX = 32;
+    private static final String CLUSTER_MODE = "cluster";
+    private static final String LOCAL_MODE = "local";
+
+    /** Proxies in cluster mode share the heartbeats of their consumers through this topic. */
+    private static final TopicName PROXY_TOPIC = new TopicName("DefaultHeartBeatSyncerTopic");
 
     /** Returns the profile after one more request. That is this very object unless the request shows something new. */
-    public ClientProfile after(String from, RequestHeader request) {
+    public ClientProfile after(String from, RequestHeader request, Request content) {
         if (isUnused()) {
-            return new ClientProfile(from, request.language(), request.version(), "", false, false, BrokerUse.NONE)
-                    .after(from, request);
+            return new ClientProfile(from, request.language(), request.version(), "", "", false, false, BrokerUse.NONE)
+                    .after(from, request, content);
         }
         String nextAgent = agent.isEmpty() ? agentOf(request) : agent;
+        String nextProxy = proxyAfter(request, content);
         boolean nextBroker = broker || isFromBroker(request.code());
         // Nodes send each other native requests without the mark. NODE_STATUS has the lowest native code.
         boolean nextExtended = extended || request.marked() || request.code() >= RequestCode.NODE_STATUS;
-        return nextAgent.equals(agent) && nextBroker == broker && nextExtended == extended
+        return nextAgent.equals(agent) && nextProxy.equals(proxy) && nextBroker == broker && nextExtended == extended
                 ? this
-                : new ClientProfile(host, language, version, nextAgent, nextBroker, nextExtended, brokers);
+                : new ClientProfile(host, language, version, nextAgent, nextProxy, nextBroker, nextExtended, brokers);
     }
 
     public ClientProfile withBrokers(BrokerUse report) {
-        return new ClientProfile(host, language, version, agent, broker, extended, report);
+        return new ClientProfile(host, language, version, agent, proxy, broker, extended, report);
     }
 
     private static String agentOf(RequestHeader request) {
         String named = request.marked() ? request.marks().agent() : null;
         return named == null ? "" : named.substring(0, Math.min(named.length(), AGENT_LENGTH_MAX));
+    }
+
+    private String proxyAfter(RequestHeader request, Request content) {
+        if (request.marked()) {
+            String mode = request.marks().proxy();
+            return CLUSTER_MODE.equals(mode) || LOCAL_MODE.equals(mode) ? mode : proxy;
+        }
+        return proxy.isEmpty()
+                        && content instanceof LookupRouteRequest lookup
+                        && lookup.topic().equals(PROXY_TOPIC)
+                ? CLUSTER_MODE
+                : proxy;
     }
 
     private static boolean isFromBroker(int code) {
@@ -90,6 +113,7 @@ public record ClientProfile(
                 // Every release of raftns sends the same number.
                 .setVersion(isRaftns() ? "" : ClientVersions.name(language, version))
                 .setAgent(agent)
+                .setProxy(isApplication() ? proxy : "")
                 .setStaysOnHungNode(staysOnHungNode())
                 .build();
     }

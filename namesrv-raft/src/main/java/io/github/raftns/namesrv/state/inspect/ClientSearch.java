@@ -51,7 +51,13 @@ public final class ClientSearch {
     }
 
     private boolean matches(ClientGroup group) {
-        return Stream.of(group.getHost(), group.getKind(), group.getLanguage(), group.getVersion(), group.getAgent())
+        return Stream.of(
+                        group.getHost(),
+                        group.getKind(),
+                        ClientLists.shownKind(group),
+                        group.getLanguage(),
+                        group.getVersion(),
+                        group.getAgent())
                 .anyMatch(field -> field.toLowerCase(Locale.ROOT).contains(text));
     }
 

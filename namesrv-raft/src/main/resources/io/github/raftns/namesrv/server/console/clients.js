@@ -21,13 +21,18 @@ export function clientTiles({ clients, nodes }) {
   ];
 }
 
+/** @param {ClientsReply["clients"]["groups"][number]} group */
+function kind(group) {
+  return group.proxy ? `proxy/${group.proxy}` : group.kind;
+}
+
 /** @param {ClientsReply} reply */
 export function clientList({ clients, missing }) {
   const rows = clients.groups.map((group) => ({
-    key: JSON.stringify([group.host, group.kind, group.language, group.version, group.agent, group.staysOnHungNode]),
+    key: JSON.stringify([group.host, kind(group), group.language, group.version, group.agent, group.staysOnHungNode]),
     cells: [
       name(group.host),
-      group.kind,
+      kind(group),
       group.language,
       [group.version || "–", group.staysOnHungNode && [" ", badge("warn", "stays on a hung node")]],
       [group.agent ? name(group.agent) : "–", group.avoidedBrokers.map((one) => [" ", badge("warn", `avoids ${one}`)])],

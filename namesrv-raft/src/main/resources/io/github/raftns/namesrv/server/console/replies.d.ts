@@ -195,6 +195,7 @@ export interface ClientGroup {
   language: string;
   version: string;
   agent: string;
+  proxy: string;
   staysOnHungNode: boolean;
   avoidedBrokers: string[];
   connections: number;
