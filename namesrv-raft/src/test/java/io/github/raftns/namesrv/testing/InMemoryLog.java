@@ -20,6 +20,7 @@ import io.github.raftns.namesrv.state.view.RouteView;
 import io.github.raftns.namesrv.state.view.RouteViewHolder;
 import io.github.raftns.rpc.model.LogIndex;
 import io.github.raftns.rpc.model.Term;
+import io.github.raftns.store.Reads;
 import io.github.raftns.store.memory.MemoryStore;
 import java.nio.ByteBuffer;
 import java.util.ArrayDeque;
@@ -167,6 +168,10 @@ public final class InMemoryLog implements Proposer {
 
     public EventHistory events() {
         return new StoredEvents(store.snapshot());
+    }
+
+    public Reads reads() {
+        return store;
     }
 
     /** Every row by its key, both as text, save the applied point: what two logs are compared by. */
