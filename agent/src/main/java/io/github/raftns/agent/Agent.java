@@ -127,7 +127,7 @@ final class Agent {
                 InstanceTracker.awaitNextPoll();
             }
             ClientLibrary library = new ClientLibrary(loader, ClientLibrary.STOCK_PACKAGE);
-            library.addProxy(proxy, work -> log.guard("choose a queue", work));
+            library.addProxy(proxy, log::guard);
             serve(library, loader);
         } catch (UnsupportedClientException unsupported) {
             log.inactive(unsupported.getMessage());

@@ -5,6 +5,7 @@ import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -23,6 +24,7 @@ final class WatchProtocol {
 
     // The nodes' limits for a WatchRequest.
     private static final int TOPICS_MAX = 1_024;
+    private static final int NAME_LENGTH_MAX = 512;
     private static final int BYTES_MAX = 128 * 1_024;
 
     // Wire types, and the keys that consist of a field number and a wire type.
@@ -51,8 +53,15 @@ final class WatchProtocol {
         }
     }
 
+    /** A node refuses a whole watch for one such name, and a proxy caches whatever name its clients ask for. */
+    private static boolean isRefused(String topic) {
+        return topic.length() > NAME_LENGTH_MAX || topic.chars().allMatch(Character::isWhitespace);
+    }
+
     /** On the wire no topics mean all. So too many topics are sent as none, and none as one that is not in use. */
-    static byte[] encodeWatch(Set<String> topics, long afterIndex) {
+    static byte[] encodeWatch(Set<String> wanted, long afterIndex) {
+        Set<String> topics = new HashSet<>(wanted);
+        topics.removeIf(WatchProtocol::isRefused);
         byte[] named =
                 watchRequest(topics.isEmpty() ? Collections.singleton(ServerCheck.UNUSED_NAME) : topics, afterIndex);
         return topics.size() <= TOPICS_MAX && named.length <= BYTES_MAX

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.google.protobuf.UnknownFieldSet;
+import io.github.raftns.rpc.model.Names;
 import io.github.raftns.rpc.wire.RoutesChanged;
 import io.github.raftns.rpc.wire.TopicChange;
 import io.github.raftns.rpc.wire.WatchEnd;
@@ -37,6 +38,15 @@ final class WatchProtocolTest {
         assertThat(watch.getTopicsList()).hasSameElementsAs(topics);
         assertThat(watch.getAfterIndex()).isEqualTo(1L << 40);
         assertThat(WatchEnd.parseFrom(WatchProtocol.encodeEnd()).getWatch()).isEqualTo(watch.getWatch());
+    }
+
+    @Test
+    void namesThatANodeRefusesAreLeftOut() throws IOException {
+        String longest = "x".repeat(Names.LENGTH_MAX);
+
+        byte[] watch = WatchProtocol.encodeWatch(Set.of("", " \t", longest, longest + "x"), 0);
+
+        assertThat(WatchRequest.parseFrom(watch).getTopicsList()).containsExactly(longest);
     }
 
     @ParameterizedTest

@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentMap;
-import java.util.concurrent.Executor;
+import java.util.function.BiConsumer;
 
 /** Finds the client instances of one loaded copy of RocketMQ's client, in the table of its {@code MQClientManager}. */
 public final class ClientLibrary {
@@ -43,9 +43,9 @@ public final class ClientLibrary {
     /**
      * Adds a proxy that has started on this copy of the client. Call it before {@link #listen}.
      *
-     * @param guard runs the agent's part on the proxy's threads, and keeps faults from the proxy
+     * @param guard runs the work of a named action, and logs what that throws
      */
-    public void addProxy(ProxyParts parts, Executor guard) {
+    public void addProxy(ProxyParts parts, BiConsumer<String, Runnable> guard) {
         proxy = Optional.of(new ProxyInstance(members, version, parts, guard));
     }
 

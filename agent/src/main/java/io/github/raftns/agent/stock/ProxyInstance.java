@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.Executor;
+import java.util.function.BiConsumer;
 import java.util.stream.Collectors;
 
 /**
@@ -29,9 +29,10 @@ final class ProxyInstance extends Client {
     private final Map<String, Object> views;
     private final Object cachePolicy;
     private final Map<String, Object> topicConfigs;
+    private final BiConsumer<String, Runnable> guard;
     private final ProxySends sends;
 
-    ProxyInstance(ClientMembers members, ClientVersion version, ProxyParts parts, Executor guard) {
+    ProxyInstance(ClientMembers members, ClientVersion version, ProxyParts parts, BiConsumer<String, Runnable> guard) {
         super(members, version);
         this.parts = parts;
         this.proxy = parts.members;
@@ -41,7 +42,8 @@ final class ProxyInstance extends Client {
         this.topicConfigs = parts.isInClusterMode()
                 ? call(proxy.topicConfigCacheAsMap, get(proxy.topicConfigCache, parts.metadataService()))
                 : Collections.emptyMap();
-        this.sends = new ProxySends(members.sends, proxy, guard);
+        this.sends = new ProxySends(members.sends, proxy, work -> guard.accept("choose a queue", work));
+        this.guard = guard;
     }
 
     /** Returns {@code cluster} or {@code local}. */
@@ -93,7 +95,12 @@ final class ProxyInstance extends Client {
         if (!present.isPresent() || present.equals(route(topic))) {
             return false;
         }
-        views.replace(topic, call(proxy.buildMessageQueueView, parts.routeService(), topic, present.get()));
+        // The proxy fails on an order configuration that names an absent broker. Repeating that would delay other
+        // topics.
+        guard.accept(
+                "give the proxy the route of " + topic,
+                () -> views.replace(
+                        topic, call(proxy.buildMessageQueueView, parts.routeService(), topic, present.get())));
         if (!former.isPresent()) {
             maintain(Collections.singleton(topic)); // at once, since a gRPC client keeps the type for 30 s
         }
