@@ -94,7 +94,7 @@ final class EvictionPolicy {
         if (state == null || !isDue(state, pending.cause(), brokers.now())) {
             return false;
         }
-        boolean unconnected = !pending.isConnected() && channels.open(broker, epoch) == 0;
+        boolean unconnected = !isConnected(pending);
         // If this node has lagged, a request or an answer may be waiting unread.
         boolean lagged = lag.wasBehindSince(brokers.clockTime(state.evictionStartedNanos()));
         return switch (pending.cause()) {
@@ -111,6 +111,11 @@ final class EvictionPolicy {
                         && !(pending.isConnected() && lagged);
             case SILENT -> !pending.answers() && !selfPreservation.protects(broker) && !lagged;
         };
+    }
+
+    private boolean isConnected(PendingEviction pending) {
+        return pending.isConnected()
+                || channels.open(pending.broker(), pending.registered().epoch()) > 0;
     }
 
     /** A member that still sends reports is not down, so the broker may have a channel there. */
@@ -149,7 +154,9 @@ final class EvictionPolicy {
     /** Tells a broker that is merely silent from one that stock would have removed or forgotten. */
     FenceCause fenceCause(PendingEviction pending) {
         BrokerHeartbeatState state = brokers.get(pending.broker());
-        boolean seemsGone = state.hasClosed() || state.refusing() || isUnheardSinceRestart(state);
+        boolean seemsGone = state.hasClosed()
+                || (state.refusing() && !isConnected(pending))
+                || (isUnheardSinceRestart(state) && (pending.cause() == EvictionCause.UNHEARD || !state.contacted()));
         return seemsGone ? FenceCause.CHANNEL_SILENT : FenceCause.ADDRESS_SILENT;
     }
 

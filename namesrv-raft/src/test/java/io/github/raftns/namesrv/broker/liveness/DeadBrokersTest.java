@@ -106,6 +106,20 @@ class DeadBrokersTest {
     }
 
     @Test
+    void aConnectedBrokerWhosePortRefusesIsMerelySilent() {
+        world.heartbeat("a", world.proven("a"));
+        world.membersReply(1, false, -1);
+        world.behaves("a", ProbeResult.REFUSED);
+
+        world.passAnswering(15_000);
+
+        assertThat(world.livenessCommands())
+                .singleElement()
+                .isInstanceOfSatisfying(
+                        FenceBroker.class, fence -> assertThat(fence.cause()).isEqualTo(FenceCause.ADDRESS_SILENT));
+    }
+
+    @Test
     void aSilentBrokerThatClosesAfterItsFenceIsRemovedWhateverAnswersAtItsAddress() {
         Epoch epoch = world.proven("a");
         world.heartbeat("a", epoch);

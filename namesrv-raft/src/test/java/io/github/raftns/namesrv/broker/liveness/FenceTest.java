@@ -238,7 +238,8 @@ class FenceTest {
 
     @Test
     void anAnswerLiftsAFenceAtOnce() {
-        world.heartbeat("a", world.proven("a"));
+        world.proven("a");
+        world.pass(4_000); // it answers a probe, but has not registered with these nodes yet
         world.behaves("a", ProbeResult.SILENT);
         world.pass(20_300); // between two ticks
         assertThat(world.isFenced("a")).isTrue();
