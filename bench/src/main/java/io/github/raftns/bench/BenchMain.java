@@ -55,13 +55,30 @@ public final class BenchMain {
         Run run = Run.of(scenarios, new Setup(launcher, options.pace(), options.withStock(), progress));
         settings.put("took", Run.minutes(run.took()));
 
-        Report report = new Report(
+        Report report = report(catalog, run, settings);
+        out.print(report.text());
+        for (Options part : scenarios.stream()
+                .map(Scenario::name)
+                .map(options::partOf)
+                .distinct()
+                .toList()) {
+            writeResults(catalog, run.only(name -> options.partOf(name).equals(part)), settings, part);
+        }
+        writeCharts(catalog.charts(run.results()), options, progress);
+        return !run.failures().isEmpty() || (options.check() && report.missesAMust()) ? FAILED : 0;
+    }
+
+    private static Report report(Catalog catalog, Run run, SortedMap<String, String> settings) {
+        return new Report(
                 catalog.rows(run.results()),
                 catalog.outageRows(run.results()),
                 catalog.cpuShares(run.results()),
                 run.failures(),
                 settings);
-        out.print(report.text());
+    }
+
+    private static void writeResults(Catalog catalog, Run run, SortedMap<String, String> settings, Options options)
+            throws IOException {
         Path root = TestJvm.projectDirectory();
         if (options.resultFile().isPresent()) {
             JsonResult.write(
@@ -70,14 +87,14 @@ public final class BenchMain {
                     root.resolve("bench/results").resolve(options.resultFile().get()));
         }
         if (options.writesPage()) {
-            writePage(report.forPage(PageRows.of(run.results())), options, root.resolve("docs"));
+            writePage(
+                    report(catalog, run, settings).forPage(PageRows.of(run.results())), options, root.resolve("docs"));
         }
-        writeCharts(catalog.charts(run.results()), options, progress);
-        return !run.failures().isEmpty() || (options.check() && report.missesAMust()) ? FAILED : 0;
     }
 
     private static void writePage(Report page, Options options, Path docs) throws IOException {
-        page.writeInto(docs.resolve("performance.md"), options.isOutage() ? "bin/bench outage" : "bin/bench");
+        page.writeInto(
+                docs.resolve("performance.md"), options.isOutage() ? "bin/bench " + options.command() : "bin/bench");
         if (!page.rows().isEmpty()) {
             Files.writeString(docs.resolve("images/beside-stock.svg"), RatioChart.svg(page.rows()));
         }

@@ -2,6 +2,7 @@ package io.github.raftns.bench;
 
 import io.github.raftns.bench.outage.MasterLoss;
 import io.github.raftns.bench.outage.Outage;
+import io.github.raftns.bench.outage.ProxyOutage;
 import io.github.raftns.bench.scenario.Pace;
 import io.github.raftns.bench.scenario.Scenario;
 import io.github.raftns.lab.rocketmq.RocketmqVersion;
@@ -82,19 +83,46 @@ record Options(
         return subcommand.equals("outage");
     }
 
+    /** Returns the words that select this run, if it has a {@link #resultFile}. */
+    String command() {
+        return isProxyPart() ? subcommand + " " + pattern : subcommand;
+    }
+
+    /** The outages behind RocketMQ's proxy have their own tables and result file, so they can be measured alone. */
+    Options partOf(String benchmark) {
+        return isOutage() && pattern.isEmpty() && benchmark.contains(ProxyOutage.WORD)
+                ? new Options(
+                        subcommand,
+                        ProxyOutage.WORD,
+                        quick,
+                        check,
+                        rounds,
+                        withStock,
+                        stock,
+                        nodes,
+                        nodeFlags,
+                        commit,
+                        installation)
+                : this;
+    }
+
+    private boolean isProxyPart() {
+        return isOutage() && pattern.equals(ProxyOutage.WORD);
+    }
+
     /** Returns the name of the file in {@code bench/results}. A partial or altered run has none. */
     Optional<String> resultFile() {
-        if (!pattern.isEmpty() || rounds.isPresent() || !withStock || !nodeFlags.isEmpty()) {
+        if (!(pattern.isEmpty() || isProxyPart()) || rounds.isPresent() || !withStock || !nodeFlags.isEmpty()) {
             return Optional.empty();
         }
-        return Optional.of(subcommand + (hasStock() ? "-" + stock.number() : "")
+        return Optional.of(command().replace(' ', '-') + (hasStock() ? "-" + stock.number() : "")
                 + (nodes == USUAL_NODES ? "" : "-nodes-" + nodes) + (quick ? "-quick" : "") + ".json");
     }
 
     /** Tells whether this is one of the runs that the performance page describes. */
     boolean writesPage() {
         return resultFile()
-                .filter(Set.of("all-5.5.0.json", "outage-5.5.0.json")::contains)
+                .filter(Set.of("all-5.5.0.json", "outage-5.5.0.json", "outage-proxy-5.5.0.json")::contains)
                 .isPresent();
     }
 }

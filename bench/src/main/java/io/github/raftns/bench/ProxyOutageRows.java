@@ -19,7 +19,8 @@ import java.util.stream.Stream;
 /** Makes the rows of one outage behind RocketMQ's proxy, and sets their bounds. */
 final class ProxyOutageRows {
     private static final String SENDS = "gRPC: s until the last affected send (failed, slow)";
-    private static final String READS = "gRPC: unconsumed messages, failed acknowledgements";
+    private static final String UNCONSUMED = "gRPC: messages that were never consumed";
+    private static final String READS = "gRPC, healthy broker: longest delay of a read, s (failed acknowledgements)";
 
     /** The cycles of two proxies' caches differ by up to a second. */
     private static final Bound NO_WORSE = Bound.stockPlus(1);
@@ -36,7 +37,9 @@ final class ProxyOutageRows {
 
     static List<OutageRow> of(ProxyOutage outage, Rounds rounds) {
         ProxyOutageRows rows = new ProxyOutageRows(outage, rounds);
-        return List.of(rows.sends(), rows.reads());
+        return outage.event().hasHealthyBroker()
+                ? List.of(rows.sends(), rows.unconsumed(), rows.reads())
+                : List.of(rows.sends(), rows.unconsumed());
     }
 
     private OutageRow sends() {
@@ -56,14 +59,22 @@ final class ProxyOutageRows {
                         must(Side.RAFTNS_AND_AGENT, Figure.SLOWEST_RECOVERY, withAgent)));
     }
 
+    private OutageRow unconsumed() {
+        return row(UNCONSUMED, side -> side.get(Figure.UNCONSUMED).toString(), mustBeZero(Figure.UNCONSUMED));
+    }
+
     private OutageRow reads() {
         return row(
                 READS,
-                side -> side.get(Figure.UNCONSUMED) + ", " + side.get(Figure.FAILED_ACKNOWLEDGEMENTS),
-                Stream.of(Side.RAFTNS, Side.RAFTNS_AND_AGENT)
-                        .flatMap(side -> Stream.of(Figure.UNCONSUMED, Figure.FAILED_ACKNOWLEDGEMENTS)
-                                .map(figure -> must(side, figure, Bound.atMost(0))))
-                        .toList());
+                side -> OutageRow.seconds(side.get(Figure.CONSUMER_DELAY)) + " ("
+                        + side.get(Figure.FAILED_ACKNOWLEDGEMENTS) + ")",
+                mustBeZero(Figure.FAILED_ACKNOWLEDGEMENTS));
+    }
+
+    private List<Row> mustBeZero(Figure figure) {
+        return Stream.of(Side.RAFTNS, Side.RAFTNS_AND_AGENT)
+                .map(side -> must(side, figure, Bound.atMost(0)))
+                .toList();
     }
 
     private OutageRow row(String table, Function<Map<Figure, Value>, String> text, List<Row> musts) {

@@ -11,6 +11,7 @@ import java.util.Deque;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Predicate;
 
 /**
  * Runs benchmarks one after another and holds their results. One that fails does not keep the others from running.
@@ -47,6 +48,13 @@ record Run(Map<String, Rounds> results, List<String> failures, Duration took) {
             }
         }
         return new Run(results, failures, since(begun));
+    }
+
+    /** Returns the results of the benchmarks with these names, and all failures. */
+    Run only(Predicate<String> names) {
+        Map<String, Rounds> chosen = new LinkedHashMap<>(results);
+        chosen.keySet().removeIf(names.negate());
+        return new Run(chosen, failures, took);
     }
 
     private static List<Step> steps(List<Scenario> scenarios) {

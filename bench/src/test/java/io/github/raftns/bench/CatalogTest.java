@@ -100,12 +100,25 @@ final class CatalogTest {
     @Test
     void outagesAreARunOfTheirOwnWithOneRound() {
         assertThat(catalog.selection("outage"))
-                .hasSize(11)
+                .hasSize(17)
                 .contains(Catalog.PICTURED)
                 .doesNotContainAnyElementsOf(catalog.selection("all"));
         assertThat(options("subcommand=outage").pace().rounds()).isOne();
         assertThat(options("subcommand=outage").writesPage()).isTrue();
         assertThat(options("subcommand=outage", "quick=true").writesPage()).isFalse();
+    }
+
+    @Test
+    void theOutagesBehindAProxyHaveTheirOwnResultsWhetherTheyRunAloneOrNot() {
+        Options all = options("subcommand=outage");
+        Options alone = options("subcommand=outage", "pattern=proxy");
+
+        assertThat(all.partOf("outage-drain")).isEqualTo(all);
+        assertThat(all.partOf("outage-proxy-drain")).isEqualTo(alone);
+        assertThat(alone.resultFile()).contains("outage-proxy-5.5.0.json");
+        assertThat(alone.writesPage()).isTrue();
+        assertThat(options("subcommand=outage", "pattern=proxy-drain").writesPage())
+                .isFalse();
     }
 
     @Test

@@ -73,7 +73,7 @@ final class VersusE2E {
         Launcher launcher = new Launcher(Installation.ofThisJvm(), RocketmqVersion.V5_5_0, 3);
 
         Run run = Run.of(
-                BenchMain.matching(catalog.selection("outage"), "host-hangs-5s|new-topic"),
+                BenchMain.matching(catalog.selection("outage"), "host-hangs-5s|outage-new-topic"),
                 new Setup(launcher, Pace.MOMENT, true, System.out));
 
         assertThat(run.failures()).isEmpty();

@@ -94,7 +94,7 @@ public final class ProxyScenario {
 
     /** This is the first step. */
     public void aNewTopicAndANewBrokerReachTheProxy() throws IOException {
-        awaitFailure(ORDINARY);
+        awaitFailures(ORDINARY);
         proxy.cacheMessageType(ORDINARY);
         assertThat(proxy.route(EXCLUDED_AND_NEW)).isEmpty();
 
@@ -111,13 +111,13 @@ public final class ProxyScenario {
         awaitOnlySuccesses(List.of(ORDINARY, FIFO, EXCLUDED));
         b.process().pause();
         awaitOnlySuccesses(List.of(ORDINARY));
-        awaitFailure(FIFO, EXCLUDED);
+        awaitFailures(FIFO, EXCLUDED);
 
         b.process().resume();
         awaitMessageFrom("broker-b");
         assertThat(proxy.process().agentLog())
                 .anyMatch(line -> line.contains("avoids broker-b at " + b.address()))
-                .noneMatch(line -> line.contains("could not") && !line.contains("Timeout"));
+                .noneMatch(line -> line.contains("could not") && !line.contains("remoting.exception."));
     }
 
     private void awaitMessageFrom(String broker) {
@@ -131,13 +131,17 @@ public final class ProxyScenario {
         });
     }
 
-    private void awaitFailure(String... topics) {
+    /** The trials of an avoided broker would be far fewer than a quarter. */
+    private void awaitFailures(String... topics) {
         long since = System.currentTimeMillis();
         for (String topic : topics) {
             awaitState(
                     application,
-                    "a failed send to " + topic,
-                    () -> sendsSince(application, topic, since).stream().anyMatch(Send::failed));
+                    "failed sends to " + topic, () -> {
+                List<Send> sends = sendsSince(application, topic, since);
+                long failed = sends.stream().filter(Send::failed).count();
+                return failed >= 10 && failed * 4 >= sends.size();
+            });
         }
     }
 

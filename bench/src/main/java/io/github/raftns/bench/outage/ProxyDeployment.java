@@ -84,14 +84,34 @@ final class ProxyDeployment {
 
         Observation whole = new Observation(eventMillis, limit.plusMillis(recovery.eventMillis() - eventMillis));
         Map<Side, Figures> figures = new EnumMap<>(Side.class);
-        applications.forEach((side, application) -> figures.put(
-                side,
-                whole.figures(List.of(untilRecovered(application, recovery)), application.sends())
-                        .with(Figure.UNCONSUMED, (double) unconsumed(application, eventMillis, endMillis))
-                        .with(Figure.FAILED_ACKNOWLEDGEMENTS, (double) application.unacknowledged().stream()
-                                .filter(read -> read.broker().equals(HEALTHY) && read.millis() >= eventMillis)
-                                .count())));
+        applications.forEach((side, application) -> {
+            Figures own = whole.figures(List.of(untilRecovered(application, recovery)), application.sends())
+                    .with(Figure.UNCONSUMED, (double) unconsumed(application, eventMillis, endMillis));
+            figures.put(side, event.hasHealthyBroker() ? withReadsOfHealthyBroker(own, application, whole) : own);
+        });
         return figures;
+    }
+
+    private static Figures withReadsOfHealthyBroker(
+            Figures figures, StockApplication application, Observation observation) {
+        long unacknowledged = application.unacknowledged().stream()
+                .filter(read -> read.broker().equals(HEALTHY) && read.millis() >= observation.eventMillis())
+                .count();
+        return figures.with(Figure.FAILED_ACKNOWLEDGEMENTS, (double) unacknowledged)
+                .with(
+                        Figure.CONSUMER_DELAY,
+                        observation.longestDelay(sendsWithBrokers(application), application.receipts(), HEALTHY));
+    }
+
+    /** Only the consumer learns which broker has stored a message. */
+    private static List<Send> sendsWithBrokers(StockApplication application) {
+        Map<String, Set<String>> brokers = application.receipts().stream()
+                .collect(Collectors.groupingBy(Receipt::id, Collectors.mapping(Receipt::broker, Collectors.toSet())));
+        return application.sends().stream()
+                .flatMap(send -> brokers.getOrDefault(send.id(), Set.of()).stream()
+                        .map(broker -> new Send(
+                                send.id(), send.topic(), send.startMillis(), send.endMillis(), broker, send.failure())))
+                .toList();
     }
 
     /** Returns when the event is due. */
@@ -158,11 +178,8 @@ final class ProxyDeployment {
 
     private Value untilRecovered(StockApplication application, Observation observation) {
         if (event == ProxyEvent.DRAIN) {
-            Set<String> atDrained = application.receipts().stream()
-                    .filter(receipt -> receipt.broker().equals(AFFECTED))
-                    .map(Receipt::id)
-                    .collect(Collectors.toSet());
-            return observation.untilLast(application.sends(), send -> atDrained.contains(send.id()));
+            return observation.untilLast(
+                    sendsWithBrokers(application), send -> send.broker().equals(AFFECTED));
         }
         return observation.untilLast(application.sends(), send -> send.failed() || Observation.isSlow(send));
     }

@@ -4,7 +4,7 @@ import java.time.Duration;
 
 /** Lists the faults and changes that {@code bin/bench outage} applies behind RocketMQ's proxy. */
 public enum ProxyEvent {
-    ONLY_BROKER_PAUSES("a topic's only broker pauses for 25 s"),
+    ONLY_BROKER_PAUSES("a topic's only broker resumes after 25 s"),
     BROKER_HANGS("one of two brokers hangs"),
     HOST_HANGS("it hangs with the proxy's NameServer"),
     MASTER_KILLED("a master is killed under failover"),
@@ -17,6 +17,11 @@ public enum ProxyEvent {
 
     ProxyEvent(String title) {
         this.title = title;
+    }
+
+    /** Tells whether the topics are on a broker that no fault affects. */
+    public boolean hasHealthyBroker() {
+        return this != ONLY_BROKER_PAUSES && this != MASTER_KILLED;
     }
 
     String title() {

@@ -21,6 +21,9 @@ import java.util.Map;
  * proxies with their clients would overload a small machine.
  */
 public record ProxyOutage(ProxyEvent event) implements Scenario {
+    /** The names of all these benchmarks contain this word, and no others do. */
+    public static final String WORD = "proxy";
+
     private static final String HEAP = "512m";
 
     /** This covers a fence, a lookup that times out, and the next refresh of the proxy's cache. */
@@ -28,7 +31,7 @@ public record ProxyOutage(ProxyEvent event) implements Scenario {
 
     @Override
     public String name() {
-        return "outage-proxy-" + event.name().toLowerCase(Locale.ROOT).replace('_', '-');
+        return "outage-" + WORD + "-" + event.name().toLowerCase(Locale.ROOT).replace('_', '-');
     }
 
     @Override

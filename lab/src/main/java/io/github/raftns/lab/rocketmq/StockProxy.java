@@ -1,7 +1,7 @@
 package io.github.raftns.lab.rocketmq;
 
-import io.github.raftns.lab.process.TestJvm;
 import io.github.raftns.lab.process.Lab;
+import io.github.raftns.lab.process.TestJvm;
 import io.github.raftns.lab.traffic.RawClient;
 import io.github.raftns.rpc.model.HostPort;
 import java.io.IOException;
@@ -43,7 +43,8 @@ public record StockProxy(HostPort remoting, HostPort grpc, StockApplication proc
                         .with("grpcServerPort", grpc.port()));
         ApplicationSpec process = spec.process()
                 .withFlags("-Xmx384m", "-Drocketmq.home.dir=" + home, "-DRMQ_PROXY_HOME=" + home)
-.withFlags("-Drmq.logback.configurationFile=" + TestJvm.projectDirectory().resolve("lab/src/application/proxy-logback.xml"))
+                .withFlags("-Drmq.logback.configurationFile="
+                        + TestJvm.projectDirectory().resolve("lab/src/application/proxy-logback.xml"))
                 .running(ApplicationBuild.PROXY_PROGRAM, "-pc", file.toString());
         return new StockProxy(remoting, grpc, StockApplication.start(lab, process));
     }
