@@ -135,9 +135,7 @@ public final class ProxyScenario {
     private void awaitFailures(String... topics) {
         long since = System.currentTimeMillis();
         for (String topic : topics) {
-            awaitState(
-                    application,
-                    "failed sends to " + topic, () -> {
+            awaitState(application, "failed sends to " + topic, () -> {
                 List<Send> sends = sendsSince(application, topic, since);
                 long failed = sends.stream().filter(Send::failed).count();
                 return failed >= 10 && failed * 4 >= sends.size();

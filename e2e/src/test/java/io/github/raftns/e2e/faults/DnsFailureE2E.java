@@ -68,7 +68,8 @@ final class DnsFailureE2E {
                 beatsUntil(cluster, begun + outage.toNanos());
                 assertThat(routes.since(begun)).as("left a route").noneMatch(change -> !change.in());
                 // The route of its only topic would not show a fence.
-                assertThat(cluster.awaitLeader(READY_TIMEOUT).meters().removals()).isZero();
+                assertThat(cluster.awaitLeader(READY_TIMEOUT).meters().removals())
+                        .isZero();
             }
         }
     }
