@@ -86,9 +86,9 @@ final class ClientDetector implements ClassFileTransformer {
         try {
             if (!found.await(NOTHING_FOUND_AFTER.toMillis(), TimeUnit.MILLISECONDS)
                     && agent.options().isEnabled()) {
-                agent.log.write(
-                        Agent.VERSION + " has found neither RocketMQ's remoting client nor its proxy in this"
-                                + " process, and does nothing until one starts. For a gRPC client, give the flag to the proxy.");
+                agent.log.write(Agent.VERSION + " has found neither RocketMQ's remoting client nor its proxy in this"
+                        + " process, and does nothing until one starts."
+                        + " For a gRPC client, give the flag to the proxy.");
             }
         } catch (InterruptedException stopped) {
             Thread.currentThread().interrupt();

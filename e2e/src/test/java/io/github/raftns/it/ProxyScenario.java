@@ -5,6 +5,7 @@ import static io.github.raftns.it.AgentScenario.awaitState;
 import static io.github.raftns.it.AgentScenario.sendsSince;
 import static io.github.raftns.it.BrokerScenario.createTopic;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import io.github.raftns.lab.node.RaftnsCluster;
 import io.github.raftns.lab.node.ReadyzLeaderLookup;
@@ -18,6 +19,7 @@ import io.github.raftns.lab.rocketmq.SendMode;
 import io.github.raftns.lab.rocketmq.StockApplication;
 import io.github.raftns.lab.rocketmq.StockBroker;
 import io.github.raftns.lab.rocketmq.StockProxy;
+import io.github.raftns.lab.traffic.RawClient;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Comparator;
@@ -35,6 +37,8 @@ public final class ProxyScenario {
     private static final String FIFO = "payments";
     private static final String EXCLUDED = "excluded";
     private static final String EXCLUDED_AND_NEW = "excluded-new";
+
+    private static final int TOPIC_NOT_EXIST = 17;
 
     /** The proxy by itself gives each broker four sends in a row. */
     private static final int SENDS_IN_A_ROW = 20;
@@ -96,7 +100,11 @@ public final class ProxyScenario {
     public void aNewTopicAndANewBrokerReachTheProxy() throws IOException {
         awaitFailures(ORDINARY);
         proxy.cacheMessageType(ORDINARY);
-        assertThat(proxy.route(EXCLUDED_AND_NEW)).isEmpty();
+        await("the proxy to cache that there is no route")
+                .atMost(TIMEOUT)
+                .until(() -> RawClient.route(proxy.remoting(), EXCLUDED_AND_NEW, TIMEOUT)
+                                .code()
+                        == TOPIC_NOT_EXIST);
 
         createTopic(a, EXCLUDED_AND_NEW);
         createTopic(a, ORDINARY);

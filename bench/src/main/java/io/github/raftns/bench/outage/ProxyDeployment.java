@@ -133,7 +133,10 @@ final class ProxyDeployment {
                 .until(() -> sides.stream().allMatch(this::isInUse));
         cycle.awaitTimeForEvent();
         if (event == ProxyEvent.HOST_HANGS) {
-            requireWorstCase();
+            Deployment.requireAllOnFirstServer(
+                    servers,
+                    firstServer(),
+                    proxies.values().stream().map(StockProxy::process).toList());
         }
     }
 
@@ -167,13 +170,6 @@ final class ProxyDeployment {
                                 .map(Receipt::broker)
                                 .collect(Collectors.toSet())
                                 .equals(brokers.namesWithTopics()));
-    }
-
-    private void requireWorstCase() {
-        Deployment.requireAllOnFirstServer(
-                servers,
-                firstServer(),
-                proxies.values().stream().map(StockProxy::process).toList());
     }
 
     private Value untilRecovered(StockApplication application, Observation observation) {

@@ -39,6 +39,9 @@ import org.junit.jupiter.params.provider.ValueSource;
 final class AgentInProxyE2E {
     private static final String TOPIC = "orders";
 
+    /** Every broker has this group. In local mode, 5.5.1 starts no consumer of one that does not exist yet. */
+    private static final String EXISTING_GROUP = "TOOLS_CONSUMER";
+
     private final Lab lab = Lab.open("agent-in-proxy");
 
     @AfterEach
@@ -70,7 +73,7 @@ final class AgentInProxyE2E {
                 lab,
                 proxy.grpcApplication()
                         .sending(SendMode.ASYNC, TOPIC, 10)
-                        .consuming(ConsumeMode.POP, TOPIC, "lab-group"));
+                        .consuming(ConsumeMode.POP, TOPIC, EXISTING_GROUP));
         awaitState(application, "a message", () -> !application.receipts().isEmpty());
 
         StockBroker.startWithTopics(lab, master("broker-b", cluster), List.of(TOPIC));

@@ -49,7 +49,10 @@ public record StockProxy(HostPort remoting, HostPort grpc, StockApplication proc
         return new StockProxy(remoting, grpc, StockApplication.start(lab, process));
     }
 
-    /** Waits until it runs. A proxy ends if one of its first requests takes 3 s, as on a loaded machine, and is then started again. */
+    /**
+     * Waits until it runs. A proxy ends if one of its first requests takes 3 s, as on a loaded machine, and is then
+     * started again.
+     */
     public static StockProxy startReady(Lab lab, ProxySpec spec) throws InterruptedException {
         for (int attempt = 1; attempt <= STARTS_MAX; attempt++) {
             StockProxy proxy = start(lab, spec);
