@@ -66,7 +66,7 @@ public final class AvoidedBrokers {
                 .setAdvice((byMost
                                 ? "Check the broker's disk, load and log."
                                 : "Check the network between it and the hosts that \"ns clients\" marks.")
-                        + " Routes are unchanged, and the agents use it again when it has recovered.")
+                        + " Avoiding changes no route, and the agents use it again when it has recovered.")
                 .build();
     }
 }
