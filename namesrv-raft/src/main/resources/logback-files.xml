@@ -17,7 +17,10 @@
       <charset>UTF-8</charset>
     </encoder>
   </appender>
-  <root>
+  <appender name="QUEUE" class="io.github.raftns.namesrv.node.NonBlockingAppender">
     <appender-ref ref="FILES"/>
+  </appender>
+  <root>
+    <appender-ref ref="QUEUE"/>
   </root>
 </included>

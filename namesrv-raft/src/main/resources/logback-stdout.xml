@@ -6,7 +6,10 @@
       <pattern>${LINE}</pattern>
     </encoder>
   </appender>
-  <root>
+  <appender name="QUEUE" class="io.github.raftns.namesrv.node.NonBlockingAppender">
     <appender-ref ref="STDOUT"/>
+  </appender>
+  <root>
+    <appender-ref ref="QUEUE"/>
   </root>
 </included>

@@ -122,8 +122,7 @@ public final class NodeMain implements Callable<Integer> {
                 System.err.println("mqnamesrv: the argument " + name + " is no option; " + HOW_TO_SET);
                 return EXIT_USAGE;
             }
-            System.err.println(
-                    "mqnamesrv: warning: the argument " + name + " is ignored, as by the stock command; " + HOW_TO_SET);
+            ProcessOutput.print(System.err, "mqnamesrv: warning: the argument " + name + " is ignored, as by the stock command; " + HOW_TO_SET);
         }
         ProcessInputs inputs = new ProcessInputs(
                 options,
@@ -139,16 +138,16 @@ public final class NodeMain implements Callable<Integer> {
                 return 0;
             }
             if (configFile != null) {
-                System.out.println("load config properties file OK, " + configFile);
+                ProcessOutput.print(System.out, "load config properties file OK, " + configFile);
             }
             if (config.log().isPresent()) {
                 Path file = LogFiles.select(config.log().get(), config.self().id(), System.getProperties());
-                System.out.println("logging to " + file);
+                ProcessOutput.print(System.out, "logging to " + file);
             }
             NodeProcess.run(config);
             return 0;
         } catch (ConfigFault | StartRefused refused) {
-            System.err.println("mqnamesrv: " + refused.getMessage());
+            ProcessOutput.print(System.err, "mqnamesrv: " + refused.getMessage());
             return NodeProcess.EXIT_REFUSED;
         }
     }

@@ -32,6 +32,18 @@ final class NodeProcess {
 
     /** Returns after a clean stop. */
     static void run(NodeConfig config) throws StartRefused {
+        boolean ran = false;
+        try {
+            startAndWait(config);
+            ran = true;
+        } finally {
+            if (!ran) {
+                ProcessOutput.closeLog(); // otherwise the shutdown hook does
+            }
+        }
+    }
+
+    private static void startAndWait(NodeConfig config) throws StartRefused {
         cacheNamesBriefly();
         Optional<String> unfitForFirstStart = config.errors().firstStartRefusal();
         if (unfitForFirstStart.isPresent() && !DataDirectory.holdsData(config.dataDirectory())) {
@@ -77,9 +89,10 @@ final class NodeProcess {
         NameServerNode node = NameServerNode.start(config, NodeProcess::endWithFault);
         Supervisor manager = Supervisor.of(System.getenv(), node);
         stopAtExit(node, manager, stopped);
-        node.serving()
-                .thenRun(() -> System.out.println("The Name Server boot success. serializeType=JSON, address "
-                        + config.bindAddress() + ":" + config.self().remoting().port()));
+        if (node.serving().handle((open, closed) -> closed == null).toCompletableFuture().join()) {
+            ProcessOutput.print(System.out, "The Name Server boot success. serializeType=JSON, address "
+                        + config.bindAddress() + ":" + config.self().remoting().port());
+        }
         try {
             stopped.await();
         } catch (InterruptedException interrupted) {
@@ -119,8 +132,9 @@ final class NodeProcess {
                             } catch (InterruptedException interrupted) {
                                 Thread.currentThread().interrupt();
                             }
+                            ProcessOutput.closeLog();
                             if (stop.isAlive()) {
-                                System.err.println(
+                                ProcessOutput.print(System.err, 
                                         "mqnamesrv: not stopped within " + STOP_MAX.toSeconds() + " s; exiting now");
                                 Runtime.getRuntime().halt(EXIT_FAULT);
                             }
@@ -130,11 +144,11 @@ final class NodeProcess {
 
     private static void endWithFault(String reason, Throwable cause) {
         if (cause instanceof StartRefused) {
-            System.err.println("mqnamesrv: " + reason);
+            ProcessOutput.print(System.err, "mqnamesrv: " + reason);
             System.exit(EXIT_REFUSED);
         }
         LOG.error("event=fault reason=\"{}\"", reason, cause);
-        System.err.println("mqnamesrv: this node cannot go on: " + reason);
+        ProcessOutput.print(System.err, "mqnamesrv: this node cannot go on: " + reason);
         System.exit(EXIT_FAULT);
     }
 }
