@@ -1,5 +1,6 @@
 package io.github.raftns.rpc.server;
 
+import java.util.function.IntSupplier;
 import io.github.raftns.rpc.tls.ServerTls;
 import io.github.raftns.rpc.tls.TlsDetector;
 import io.github.raftns.rpc.transport.EventLoops;
@@ -55,11 +56,19 @@ public final class RpcServer implements AutoCloseable {
     public static RpcServer bind(
             InetSocketAddress address, RequestHandler handler, ServerLimits limits, EventLoops loops, ServerTls tls)
             throws IOException {
-        ServerConnections connections = new ServerConnections(limits);
+        return bind(address, handler, limits, loops, tls, limits::connectionsMax);
+    }
+
+    /** The same, with a bound on connections that may change while the server runs. It is asked for each new one. */
+    public static RpcServer bind(
+            InetSocketAddress address, RequestHandler handler, ServerLimits limits, EventLoops loops, ServerTls tls, IntSupplier connectionsMax)
+            throws IOException {
+        ServerConnections connections = new ServerConnections(limits, connectionsMax);
         ReceiveBudget budget = new ReceiveBudget(limits.frame(), limits.hostSharePercent());
         ServerBootstrap bootstrap = new ServerBootstrap()
                 .group(loops.acceptors(), loops.workers())
                 .channel(loops.serverChannel())
+                .handler(new AcceptLimiter(connections))
                 .option(ChannelOption.SO_BACKLOG, limits.backlog())
                 .option(ChannelOption.SO_REUSEADDR, true)
                 .childOption(ChannelOption.TCP_NODELAY, true)

@@ -90,7 +90,7 @@ final class ServerConnection extends SimpleChannelInboundHandler<Frame> implemen
     private boolean networkFailed;
     private boolean overInFlight;
     private int inFlight;
-    private Object attachment;
+    private volatile Object attachment; // written on the event loop
     private List<String> certificateNames; // null until they are asked for
 
     ServerConnection(

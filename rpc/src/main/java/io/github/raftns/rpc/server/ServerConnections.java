@@ -1,5 +1,10 @@
 package io.github.raftns.rpc.server;
 
+import java.util.Comparator;
+import java.util.function.IntSupplier;
+import java.util.Optional;
+import java.util.TreeSet;
+import java.util.NavigableSet;
 import io.github.raftns.rpc.transport.HostShares;
 import io.netty.channel.EventLoop;
 import java.util.ArrayList;
@@ -10,23 +15,32 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Tracks the open connections of one server and refuses new ones above the limit or a host's share.
- * Connections come and go on their event loops; closing may be asked for by any thread; so all of it is under one lock, taken once or twice in a
- * connection's life.
+ * Tracks the open connections of one server, and keeps them within its limit and each host's share.
+ *
+ * <p>At the limit, a new connection takes the place of a recent one. So established clients stay, and a newcomer has
+ * time for a request. A connection with an {@linkplain Peer#attachment attachment}, which on a node is a broker's, never
+ * loses its place.
+ *
+ * <p>Any thread. All of it is under one lock, which is taken a few times in a connection's life.
  */
 final class ServerConnections {
     private static final Logger LOG = LoggerFactory.getLogger(ServerConnections.class);
 
-    private final int max;
+    /** The newest eighth of the connections counts as recent. */
+    private static final int RECENT_SHARE = 8;
+
+    private static final int RECENT_MAX = 256;
+
+    private final IntSupplier max;
     private final HostShares shares;
     private final ClosingLog log = new ClosingLog();
     private final UnreadReplies unread;
-    private final Set<ServerConnection> open = new HashSet<>();
+    private final NavigableSet<ServerConnection> open = new TreeSet<>(Comparator.comparingLong(ServerConnection::connectionId));
     private boolean closed;
 
-    ServerConnections(ServerLimits limits) {
-        this.max = limits.connectionsMax();
-        this.shares = HostShares.percentOf(max, limits.hostSharePercent(), 1);
+    ServerConnections(ServerLimits limits, IntSupplier max) {
+        this.max = max;
+        this.shares = HostShares.percentOf(max.getAsInt(), limits.hostSharePercent(), 1);
         this.unread = new UnreadReplies(limits.unreadBytesMax());
     }
 
@@ -44,12 +58,6 @@ final class ServerConnections {
         if (closed) {
             return false;
         }
-        if (open.size() >= max) {
-            if (log.shouldLog(ClosingLog.Kind.CROWDED, loop)) {
-                LOG.warn("{} connections are open, the most accepted; further ones are closed until one ends", max);
-            }
-            return false;
-        }
         if (!shares.tryTake(connection.host(), 1)) {
             if (log.shouldLog(ClosingLog.Kind.SHARE, loop)) {
                 LOG.warn(
@@ -59,8 +67,32 @@ final class ServerConnections {
             }
             return false;
         }
+        if (open.size() >= max() && !closeRecent(loop)) {
+            shares.release(connection.host(), 1);
+            return false;
+        }
         open.add(connection);
         return true;
+    }
+
+    /** Closes the oldest of the recent connections, and returns false if there is none. */
+    private boolean closeRecent(EventLoop loop) {
+        if (log.shouldLog(ClosingLog.Kind.CROWDED, loop)) {
+            LOG.warn("{} connections are open, the most accepted, so recent ones are closed; check the limit on open files, or add servers", open.size());
+        }
+        Optional<ServerConnection> recent = open.descendingSet().stream()
+                .filter(connection -> connection.attachment() == null)
+                .limit(Math.min(max() / RECENT_SHARE, RECENT_MAX))
+                .reduce((newer, older) -> older);
+        recent.ifPresent(connection -> {
+            open.remove(connection);
+            connection.execute(connection::closeNow);
+        });
+        return recent.isPresent();
+    }
+
+    int max() {
+        return max.getAsInt();
     }
 
     synchronized void leave(ServerConnection connection) {

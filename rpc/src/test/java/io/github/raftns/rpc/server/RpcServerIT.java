@@ -503,6 +503,30 @@ class RpcServerIT {
     }
 
     @Test
+    void atTheLimitANewConnectionReplacesARecentOneThatIsNoBrokers() throws IOException {
+        start(ServerLimits.defaults().withConnectionsMax(8));
+        handler.inlineReply = Response.ok();
+        List<RawPeer> peers = new ArrayList<>();
+        for (int number = 0; number < 9; number++) {
+            peers.add(RawPeer.connect(server.port()));
+            peers.get(number).send(lookup(1));
+            peers.get(number).read();
+            if (number == 7) {
+                handler.opened.get(number).attach("a broker");
+            }
+        }
+
+        try (RawPeer replaced = peers.remove(6)) {
+            assertThat(replaced.readsEnd()).isTrue();
+        }
+        for (RawPeer kept : peers) {
+            kept.send(lookup(2));
+            assertThat(kept.read().headerText()).contains("\"opaque\":2");
+            kept.close();
+        }
+    }
+
+    @Test
     void whoHasNotReadForLongestMakesRoomForOthers() throws IOException {
         int replyBytes = 1 << 20;
         int requests = 100; // far more replies than sockets hold

@@ -36,7 +36,7 @@ class ServerConnectionTest {
     private final ServerConnection connection = new ServerConnection(
             1,
             channel,
-            new ServerConnections(ServerLimits.defaults()),
+            new ServerConnections(ServerLimits.defaults(), () -> 1),
             handler,
             ServerLimits.defaults(),
             ServerTls.disabled());
