@@ -1,5 +1,6 @@
 package io.github.raftns.rpc.client;
 
+import io.github.raftns.rpc.time.ThreadPool;
 import io.github.raftns.rpc.time.Futures;
 import io.github.raftns.rpc.time.Timers;
 import io.netty.util.NetUtil;
@@ -26,7 +27,6 @@ import java.util.concurrent.TimeUnit;
 @SuppressWarnings("FutureReturnValueIgnored") // outcomes go to futures that others hold
 public final class HostResolver implements AutoCloseable {
     private static final int THREADS = 4;
-    private static final long THREAD_IDLE_SECONDS = 30;
     /** Names whose last answer is kept; the one not asked for longest goes first. */
     private static final int KEPT_MAX = 256;
 
@@ -59,13 +59,7 @@ public final class HostResolver implements AutoCloseable {
     public HostResolver(Timers timers, int waitingMax, LookUp lookUp) {
         this.timers = timers;
         this.lookUp = lookUp;
-        threads = new ThreadPoolExecutor(
-                THREADS,
-                THREADS,
-                THREAD_IDLE_SECONDS,
-                TimeUnit.SECONDS,
-                new LinkedBlockingQueue<>(waitingMax),
-                new DefaultThreadFactory("rpc-resolve", true));
+        threads = new ThreadPool(THREADS, THREADS, new LinkedBlockingQueue<>(waitingMax), new DefaultThreadFactory("rpc-resolve", true));
         threads.allowCoreThreadTimeOut(true);
     }
 

@@ -16,6 +16,15 @@ public final class DaemonThreads {
         };
     }
 
+    /** Runs a task on a new thread, or on this one if the process may start no more. */
+    public static void startOrRun(String name, Runnable task) {
+        try {
+            named(name).newThread(task).start();
+        } catch (OutOfMemoryError noThread) {
+            task.run();
+        }
+    }
+
     /** For a pool: {@code name-1}, {@code name-2} and so on. */
     public static ThreadFactory numbered(String name) {
         AtomicInteger count = new AtomicInteger();

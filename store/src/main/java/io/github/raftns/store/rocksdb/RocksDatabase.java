@@ -66,7 +66,7 @@ final class RocksDatabase implements AutoCloseable {
         RocksLibrary.load();
         NativeObjects natives = new NativeObjects();
         try {
-            DBOptions options = natives.own(new DBOptions()).setWalRecoveryMode(WALRecoveryMode.PointInTimeRecovery);
+            DBOptions options = RocksTuning.opening(natives);
             ColumnFamilyOptions family = natives.own(new ColumnFamilyOptions());
             List<ColumnFamilyDescriptor> families = List.of(
                     new ColumnFamilyDescriptor(RocksDB.DEFAULT_COLUMN_FAMILY, family),

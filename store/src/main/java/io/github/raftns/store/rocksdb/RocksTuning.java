@@ -18,12 +18,19 @@ final class RocksTuning {
 
     private RocksTuning() {}
 
-    static DBOptions database(RocksSettings settings, NativeObjects owner) {
+    /** Returns the options that every opening needs, also one that only reads. */
+    static DBOptions opening(NativeObjects owner) {
         return owner.own(new DBOptions())
-                .setCreateIfMissing(true)
-                .setCreateMissingColumnFamilies(true)
                 // after a power failure the content is that of a prefix: replay ends at the first hole
                 .setWalRecoveryMode(WALRecoveryMode.PointInTimeRecovery)
+                // RocksDB would start 15 threads, and abort the process if it may not
+                .setMaxFileOpeningThreads(1);
+    }
+
+    static DBOptions database(RocksSettings settings, NativeObjects owner) {
+        return opening(owner)
+                .setCreateIfMissing(true)
+                .setCreateMissingColumnFamilies(true)
                 .setParanoidChecks(true)
                 .setMaxTotalWalSize(settings.walBytesMax())
                 .setDbWriteBufferSize(settings.memtableBytes() * settings.memtablesMax())

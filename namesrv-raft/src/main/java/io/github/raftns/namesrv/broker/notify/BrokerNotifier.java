@@ -1,5 +1,6 @@
 package io.github.raftns.namesrv.broker.notify;
 
+import io.github.raftns.rpc.time.ThreadPool;
 import io.github.raftns.namesrv.metrics.NodeMetrics;
 import io.github.raftns.namesrv.metrics.NoticeResult;
 import io.github.raftns.namesrv.replication.leadership.LeadershipWatch;
@@ -70,13 +71,7 @@ public final class BrokerNotifier implements AutoCloseable {
         this.metrics = metrics;
         this.limits = limits;
         this.connections = new NotifierConnections(client, clock, limits.addressesMax());
-        this.thread = new ThreadPoolExecutor(
-                1,
-                1,
-                0,
-                TimeUnit.SECONDS,
-                new ArrayBlockingQueue<>(limits.unsentMax()),
-                DaemonThreads.named("raftns-notify"));
+        this.thread = ThreadPool.started(1, new ArrayBlockingQueue<>(limits.unsentMax()), DaemonThreads.named("raftns-notify"));
     }
 
     /**

@@ -44,9 +44,7 @@ public final class FaultReporter {
         }
         StateListener listener = pendingListener.getAndSet(null);
         if (listener != null) {
-            DaemonThreads.named("replication-fault")
-                    .newThread(() -> listener.failed(fault.reason(), fault.cause()))
-                    .start();
+            DaemonThreads.startOrRun("replication-fault", () -> listener.failed(fault.reason(), fault.cause()));
         }
     }
 }

@@ -18,6 +18,7 @@ final class LogStorageOptions {
     static {
         DBOptions database = StorageOptionsFactory.getDefaultRocksDBOptions();
         database.setMaxTotalWalSize(WAL_BYTES_MAX);
+        database.setMaxFileOpeningThreads(1); // RocksDB aborts the process if it cannot start a thread
         database.setKeepLogFileNum(LOG_FILES_MAX);
         StorageOptionsFactory.registerRocksDBOptions(RocksDBLogStorage.class, database);
         ColumnFamilyOptions family = StorageOptionsFactory.getDefaultRocksDBColumnFamilyOptions();

@@ -32,7 +32,7 @@ final class StoredLog implements AutoCloseable {
 
     private final Path directory;
     private final ColumnFamilyOptions familyOptions = new ColumnFamilyOptions();
-    private final DBOptions options = new DBOptions();
+    private final DBOptions options = new DBOptions().setMaxFileOpeningThreads(1);
     private final List<ColumnFamilyHandle> families = new ArrayList<>();
     private RocksDB db;
     private long firstIndex;

@@ -1,5 +1,6 @@
 package io.github.raftns.namesrv.replication.peer;
 
+import io.github.raftns.rpc.time.ThreadPool;
 import io.github.raftns.rpc.time.DaemonThreads;
 import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.ExecutorService;
@@ -10,8 +11,6 @@ import java.util.concurrent.TimeUnit;
 
 /** Creates the thread pools that replication uses besides JRaft's own. Any thread. */
 public final class ThreadPools {
-    private static final long IDLE_SECONDS = 60;
-
     private ThreadPools() {}
 
     /**
@@ -20,32 +19,18 @@ public final class ThreadPools {
      * dropped.
      */
     public static ExecutorService completing(String name) {
-        return new ThreadPoolExecutor(
-                1,
-                1,
-                0,
-                TimeUnit.SECONDS,
-                new LinkedBlockingQueue<>(),
-                DaemonThreads.numbered(name),
-                (task, ended) -> task.run());
+        ThreadPool pool = ThreadPool.started(1, new LinkedBlockingQueue<>(), DaemonThreads.numbered(name));
+        pool.setRejectedExecutionHandler((task, ended) -> task.run());
+        return pool;
     }
 
     /** Some threads and a bounded queue; rejects what exceeds it. */
     public static ExecutorService bounded(String name, int threads, int queued) {
-        ThreadPoolExecutor pool = new ThreadPoolExecutor(
-                threads,
-                threads,
-                IDLE_SECONDS,
-                TimeUnit.SECONDS,
-                new ArrayBlockingQueue<>(queued),
-                DaemonThreads.numbered(name));
-        pool.allowCoreThreadTimeOut(true);
-        return pool;
+        return ThreadPool.started(threads, new ArrayBlockingQueue<>(queued), DaemonThreads.numbered(name));
     }
 
-    /** Some threads and no queue: what no thread is free for is rejected. */
-    static ExecutorService direct(String name, int threads) {
-        return new ThreadPoolExecutor(
-                0, threads, IDLE_SECONDS, TimeUnit.SECONDS, new SynchronousQueue<>(), DaemonThreads.numbered(name));
+    /** Some threads and no queue: what no thread is free for is rejected. It keeps one thread once it has had one. */
+    public static ExecutorService direct(String name, int threads) {
+        return new ThreadPool(1, threads, new SynchronousQueue<>(), DaemonThreads.numbered(name));
     }
 }

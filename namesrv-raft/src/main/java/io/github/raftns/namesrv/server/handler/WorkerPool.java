@@ -1,5 +1,6 @@
 package io.github.raftns.namesrv.server.handler;
 
+import io.github.raftns.rpc.time.ThreadPool;
 import io.github.raftns.rpc.time.DaemonThreads;
 import java.time.Duration;
 import java.util.concurrent.ArrayBlockingQueue;
@@ -16,8 +17,7 @@ public final class WorkerPool implements Executor, AutoCloseable {
     private final ThreadPoolExecutor executor;
 
     public WorkerPool(String name, int threads, int queued) {
-        executor = new ThreadPoolExecutor(
-                threads, threads, 0, TimeUnit.SECONDS, new ArrayBlockingQueue<>(queued), DaemonThreads.numbered(name));
+        executor = ThreadPool.started(threads, new ArrayBlockingQueue<>(queued), DaemonThreads.numbered(name));
     }
 
     @Override

@@ -1,5 +1,6 @@
 package io.github.raftns.namesrv.server.http;
 
+import io.github.raftns.rpc.time.ThreadPool;
 import io.github.raftns.rpc.time.DaemonThreads;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -10,10 +11,8 @@ import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 
-/** Runs the handlers of some routes on one thread, which ends while no request comes, and limits their requests. */
+/** Runs the handlers of some routes on one thread, and limits their requests. */
 final class Worker implements AutoCloseable {
-    private static final long IDLE_SECONDS = 90;
-
     private final String name;
     private final Semaphore permits;
     private final ThreadPoolExecutor thread;
@@ -22,14 +21,8 @@ final class Worker implements AutoCloseable {
         this.name = name;
         permits = new Semaphore(inFlightMax);
         // The permits bound the queue. Tasks are discarded only after the port has closed.
-        thread = new ThreadPoolExecutor(
-                0,
-                1,
-                IDLE_SECONDS,
-                TimeUnit.SECONDS,
-                new LinkedBlockingQueue<>(),
-                DaemonThreads.named("raftns-http-" + name),
-                new ThreadPoolExecutor.DiscardPolicy());
+        thread = ThreadPool.started(1, new LinkedBlockingQueue<>(), DaemonThreads.named("raftns-http-" + name));
+        thread.setRejectedExecutionHandler(new ThreadPoolExecutor.DiscardPolicy());
     }
 
     /** A request counts until its handler has answered, even if its client has left. */
