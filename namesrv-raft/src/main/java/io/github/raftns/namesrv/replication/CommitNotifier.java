@@ -25,7 +25,7 @@ import org.slf4j.LoggerFactory;
  * entry and the follower has acknowledged it, whichever happens last. A node that does not lead has no replicators, and
  * sends nothing. Thread-safe; callers never block.
  */
-final class CommitNotifier implements AppendListener {
+final class CommitNotifier {
     private static final Logger LOG = LoggerFactory.getLogger(CommitNotifier.class);
 
     private final Supplier<LogIndex> applied;
@@ -40,13 +40,11 @@ final class CommitNotifier implements AppendListener {
         this.worker = worker;
     }
 
-    @Override
-    public void started(ReplicatorGroup group) {
+    void started(ReplicatorGroup group) {
         replicators = group::listReplicators;
     }
 
-    @Override
-    public void appendAnswered() {
+    void appendAnswered() {
         schedule();
     }
 

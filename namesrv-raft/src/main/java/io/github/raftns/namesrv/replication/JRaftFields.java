@@ -1,5 +1,14 @@
 package io.github.raftns.namesrv.replication;
 
+import java.util.List;
+import java.util.stream.Stream;
+import java.util.concurrent.ThreadPoolExecutor;
+import com.alipay.sofa.jraft.rpc.impl.AbstractClientService;
+import com.alipay.sofa.jraft.rpc.RpcUtils;
+import com.alipay.sofa.jraft.util.ThreadPoolsFactory;
+import com.alipay.sofa.jraft.util.timer.Timer;
+import java.time.Duration;
+import com.alipay.sofa.jraft.util.RepeatedTimer;
 import com.alipay.sofa.jraft.core.NodeImpl;
 import com.alipay.sofa.jraft.entity.LogId;
 import com.alipay.sofa.jraft.storage.LogManager;
@@ -27,6 +36,16 @@ final class JRaftFields {
     }
 
     /**
+     * Makes a candidate wait for votes, and a follower for a leader, for the election timeout and this much longer from
+     * now. A leader's next call takes the allowance away. The caller holds the node's lock.
+     */
+    static void restartElectionTimers(NodeImpl node, Duration allowance) {
+        int millis = Math.toIntExact(allowance.toMillis());
+        ((RepeatedTimer) read(node, "voteTimer")).reset(node.getOptions().getElectionTimeoutMs() + millis);
+        write(node, "lastLeaderTimestamp", Utils.monotonicMs() + millis);
+    }
+
+    /**
      * In a group of one voter, JRaft starts every node with its whole log counted as committed, and tells the state
      * machine only of later commits. After this, the leader's next heartbeat is such a commit.
      */
@@ -35,24 +54,57 @@ final class JRaftFields {
         Lock lock = ((StampedLock) read(ballots, "stampedLock")).asWriteLock();
         lock.lock();
         try {
-            field(ballots, "lastCommittedIndex").setLong(ballots, 0);
-        } catch (ReflectiveOperationException changed) {
-            throw missing("lastCommittedIndex", changed);
+            write(ballots, "lastCommittedIndex", 0);
         } finally {
             lock.unlock();
         }
     }
 
+    /** Returns the pools without a queue that all nodes of the process share. */
+    static List<ThreadPoolExecutor> closurePools() {
+        return Stream.concat(
+                        Stream.of(ThreadPoolsFactory.class.getDeclaredClasses())
+                                .filter(nested -> nested.getSimpleName().endsWith("Holder"))
+                                .map(holder -> read(holder, null, "INSTANCE")),
+                        Stream.of(read(RpcUtils.class, null, "RPC_CLOSURE_EXECUTOR")))
+                .map(ThreadPoolExecutor.class::cast)
+                .toList();
+    }
+
+    /** Returns the pool that takes the replies of peers, except those to appends. */
+    static ThreadPoolExecutor replyPool(NodeImpl node) {
+        return (ThreadPoolExecutor) read(AbstractClientService.class, node.getRpcService(), "rpcExecutor");
+    }
+
+    static List<Timer> timers(NodeImpl node) {
+        return Stream.of("electionTimer", "voteTimer", "stepDownTimer", "snapshotTimer")
+                .map(name -> (Timer) read(RepeatedTimer.class, read(node, name), "timer"))
+                .toList();
+    }
+
     private static Object read(Object owner, String name) {
+        return read(owner.getClass(), owner, name);
+    }
+
+    /** @param owner null for a static field */
+    private static Object read(Class<?> type, Object owner, String name) {
         try {
-            return field(owner, name).get(owner);
+            return field(type, name).get(owner);
         } catch (ReflectiveOperationException changed) {
             throw missing(name, changed);
         }
     }
 
-    private static Field field(Object owner, String name) throws NoSuchFieldException {
-        Field field = owner.getClass().getDeclaredField(name);
+    private static void write(Object owner, String name, long value) {
+        try {
+            field(owner.getClass(), name).setLong(owner, value);
+        } catch (ReflectiveOperationException changed) {
+            throw missing(name, changed);
+        }
+    }
+
+    private static Field field(Class<?> type, String name) throws NoSuchFieldException {
+        Field field = type.getDeclaredField(name);
         field.setAccessible(true);
         return field;
     }

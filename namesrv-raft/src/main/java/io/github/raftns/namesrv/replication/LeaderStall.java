@@ -1,5 +1,7 @@
 package io.github.raftns.namesrv.replication;
 
+import java.util.concurrent.atomic.AtomicInteger;
+import com.alipay.sofa.jraft.error.RaftError;
 import com.alipay.sofa.jraft.Status;
 import io.github.raftns.namesrv.metrics.StallDetector;
 import io.github.raftns.namesrv.metrics.WatchedSection;
@@ -18,12 +20,11 @@ import org.slf4j.LoggerFactory;
 /**
  * Transfers the leadership away from a leader whose disk or apply thread is stuck. When proposals are waiting and one
  * log write or one entry has been in progress for the stall timeout, it starts a transfer to the most up-to-date
- * live voter, and repeats that after each further timeout.
+ * live voter that would do better, and repeats that after each further timeout.
  *
  * <p>It reports a fatal fault, since this replica would block the group, in two cases: a transfer cannot even start
  * within the timeout, because JRaft holds its lock during the stuck write; or {@value #TRANSFERS_MAX} transfers have
- * failed. The number is high because the followers may be stuck too, for example on the disks of one host, and that is
- * given time to pass.
+ * failed. While no voter would do better, as when all disks are slow or hang, it neither transfers nor counts.
  *
  * <p>A leader that is merely busy keeps its leadership however long its queue is, and so does one whose followers are
  * slow: another leader would be no faster.
@@ -44,12 +45,13 @@ final class LeaderStall {
     private final Executor worker;
     private final Duration stallTimeout;
 
-    private int transfers;
-    /** The worker writes this too. */
+    /** The worker writes this and the next field too. */
+    private final AtomicInteger transfers = new AtomicInteger();
+
     private volatile boolean transferring;
 
     /**
-     * @param transfer starts a leadership transfer; may block
+     * @param transfer starts a leadership transfer, or answers {@code ENOENT} if no voter would do better; may block
      * @param waiting how many proposals JRaft holds
      * @param works whatever a proposal must pass here
      * @param worker one thread that may be held up
@@ -86,7 +88,7 @@ final class LeaderStall {
         long longest = works.stream().mapToLong(Work::stalledNanos).max().orElse(0);
         if (waiting.getAsInt() == 0 || longest == 0) {
             restartClocks();
-            transfers = 0;
+            transfers.set(0);
         } else if (!node.isLeader()) {
             restartClocks(); // perhaps transferring; if that fails the node leads again and the count continues
         } else if (longest >= stallTimeout.toNanos()) {
@@ -100,18 +102,16 @@ final class LeaderStall {
             faults.report(
                     "a write on this leader is stuck, and a leadership transfer could not start within " + stallTimeout,
                     null);
-        } else if (transfers == TRANSFERS_MAX) {
+        } else if (transfers.get() == TRANSFERS_MAX) {
             faults.report(
                     "a write on this leader is stuck, and a leadership transfer failed " + TRANSFERS_MAX + " times",
                     null);
         } else {
-            transfers++;
             startTransfer();
         }
     }
 
     private void startTransfer() {
-        LOG.warn("one write has been in progress for {} while others wait: handing the leadership over", stallTimeout);
         transferring = true;
         try {
             worker.execute(this::transfer);
@@ -123,6 +123,11 @@ final class LeaderStall {
     private void transfer() {
         try {
             Status status = transfer.get();
+            if (status.getRaftError() == RaftError.ENOENT) {
+                return;
+            }
+            transfers.incrementAndGet();
+            LOG.warn("one write has been in progress for {} while others wait: handing the leadership over", stallTimeout);
             if (!status.isOk()) {
                 LOG.warn("the leadership stays here: {}", status.getErrorMsg());
             }

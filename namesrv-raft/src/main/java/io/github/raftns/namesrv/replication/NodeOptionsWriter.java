@@ -1,5 +1,6 @@
 package io.github.raftns.namesrv.replication;
 
+import io.github.raftns.namesrv.replication.config.JvmSettings;
 import com.alipay.sofa.jraft.StateMachine;
 import com.alipay.sofa.jraft.option.ApplyTaskMode;
 import com.alipay.sofa.jraft.option.RaftOptions;
@@ -46,6 +47,7 @@ final class NodeOptionsWriter {
         options.setSharedVoteTimer(true);
         options.setSharedStepDownTimer(true);
         options.setSharedSnapshotTimer(true);
+        options.setTimerPoolSize(JvmSettings.TIMER_THREADS);
         options.setEnableMetrics(true);
         options.setApplyTaskMode(ApplyTaskMode.NonBlocking); // a full queue answers at once
         options.setRaftOptions(raftOptions(config));

@@ -1,5 +1,7 @@
 package io.github.raftns.namesrv.replication;
 
+import java.util.function.Predicate;
+import com.alipay.sofa.jraft.util.Endpoint;
 import com.alipay.sofa.jraft.Closure;
 import com.alipay.sofa.jraft.Status;
 import com.alipay.sofa.jraft.conf.ConfigurationEntry;
@@ -127,7 +129,13 @@ public final class RaftGroup {
      * alive, so in an idle group it may pick a dead one.
      */
     Status transferLeadership() {
+        return transferLeadershipToOneOf(voter -> true);
+    }
+
+    /** Does the same among the voters that pass the test. The answer is {@code ENOENT} if there is none. */
+    Status transferLeadershipToOneOf(Predicate<Endpoint> fit) {
         return transfer(() -> node.listAlivePeers().stream()
+                .filter(peer -> fit.test(peer.getEndpoint()))
                 .filter(peer -> !peer.equals(node.getNodeId().getPeerId()))
                 .filter(peer -> node.getRpcService().isConnected(peer.getEndpoint()))
                 .max(Comparator.comparingLong(metrics::matchIndex)));

@@ -100,6 +100,8 @@ public final class RaftReplication implements AutoCloseable {
     private final WatchedWork work = WatchedWork.begin();
     private final LatencyHistogram commitDurations = new LatencyHistogram();
     private final LatencyHistogram fsyncDurations = new LatencyHistogram();
+    private final AppendTimes appendTimes;
+    private final WatchedStorages storages;
     private final NodeImpl node;
     private final RaftMetrics raftMetrics;
     private final LiveNode live;
@@ -137,6 +139,8 @@ public final class RaftReplication implements AutoCloseable {
         this.clock = clock;
         this.timers = timers;
         this.node = new NodeImpl(config.group(), PeerIds.of(config.peer()));
+        this.appendTimes = new AppendTimes(clock, config.timing().stallTimeout());
+        this.storages = new WatchedStorages(work.logWrites(), fsyncDurations, appendTimes, newElectionTimers(), clock);
         this.raftMetrics = new RaftMetrics(node);
         this.live = new LiveNode(node);
         this.indexes = new AppliedIndexes(completion, timers, config.limits().waitersMax());
@@ -151,9 +155,17 @@ public final class RaftReplication implements AutoCloseable {
                 config.timing().electionTimeout().multipliedBy(2));
         this.sender = network.newSender(config.timing().connectTimeout());
         toClose.push(sender::close);
+        toClose.push(this::stopCompletion);
+        List.of(commitWorker, snapshotWorker, stallWorker).forEach(worker -> toClose.push(worker::shutdown));
         this.forwarder = new PeerForwarder(sender, config, gate, completion, contact);
         this.group = new RaftGroup(node, live, raftMetrics, timers, completion);
         this.leadership = new LeadershipEvents(watch, addresses, config.self());
+    }
+
+    private ElectionTimers newElectionTimers() {
+        ElectionTimers elections = new ElectionTimers(allowance -> JRaftFields.restartElectionTimers(node, allowance), clock);
+        watch.onChange(changed -> changed.leader().ifPresent(leader -> elections.leaderKnown()));
+        return elections;
     }
 
     /**
@@ -186,7 +198,6 @@ public final class RaftReplication implements AutoCloseable {
 
     /** Shows the stored state to the listener instead of starting. It writes nothing, and takes no part in Raft. */
     public void startReadOnly(StateListener listener) {
-        toClose.push(this::stopCompletion);
         KeyValueStore store = stores.openReadOnly(StateDirectory.currentGeneration(config.stateDirectory()));
         toClose.push(store::close);
         snapshotsOfState = store::snapshot;
@@ -200,14 +211,17 @@ public final class RaftReplication implements AutoCloseable {
         live.close();
     }
 
+    /** Returns whether the directory lacks an entry or a vote that this member has saved. Call {@link #halt} first. */
+    public boolean directoryLacksWrites() {
+        return storages.lacksWrites();
+    }
+
     private void begin(
             StateListener listener,
             ControllerApi controller,
             LivenessQueryHandler queryHandler,
             FailoverPeers.Handler failover)
             throws IOException, ReplicationNotStarted {
-        toClose.push(this::stopCompletion);
-        toClose.push(commitWorker::shutdown);
         Files.createDirectories(config.logDirectory());
         Files.createDirectories(config.metaDirectory());
         Files.createDirectories(config.snapshotDirectory());
@@ -247,8 +261,8 @@ public final class RaftReplication implements AutoCloseable {
             ApplyLoop loop, ControllerApi controller, LivenessQueryHandler queryHandler, FailoverPeers.Handler failover)
             throws ReplicationNotStarted {
         PeerNodeOptions options = NodeOptionsWriter.write(
-                config, new WatchedApply(loop, work.applying()), network.newPeerClient(addresses, commits));
-        options.setServiceFactory(new WatchedStorages(work.logWrites(), fsyncDurations, clock));
+                config, new WatchedApply(loop, work.applying()), network.newPeerClient(addresses, new AppendEvents(commits, appendTimes)));
+        options.setServiceFactory(storages);
 
         NodeManager.getInstance().addAddress(PeerIds.endpointOf(config.peer()));
         toClose.push(() -> NodeManager.getInstance().removeAddress(PeerIds.endpointOf(config.peer())));
@@ -260,6 +274,7 @@ public final class RaftReplication implements AutoCloseable {
             throw new ReplicationNotStarted(
                     "node " + config.self().id() + " cannot start: " + fault.reason(), fault.cause());
         }
+        JRaftThreads.start(node);
         if (!group.configuration().voters().contains(config.peer())
                 && group.configuration().voters().size() == 1) {
             JRaftFields.forgetCommitIndex(node);
@@ -331,7 +346,7 @@ public final class RaftReplication implements AutoCloseable {
     private void watchForStalls() {
         LeaderStall stall = new LeaderStall(
                 live,
-                group::transferLeadership,
+                () -> group.transferLeadershipToOneOf(appendTimes::wouldLeadBetter),
                 proposer::inFlight,
                 List.of(work.logWrites(), work.applying()),
                 faults,

@@ -19,13 +19,15 @@ final class WatchedLog implements LogStorage {
     private final LogStorage log;
     private final WatchedSection writes;
     private final LatencyHistogram appends;
+    private final AppendTimes times;
     private final MonotonicClock clock;
     private final LastReadEntry lastRead;
 
-    WatchedLog(LogStorage log, WatchedSection writes, LatencyHistogram appends, MonotonicClock clock) {
+    WatchedLog(LogStorage log, WatchedSection writes, LatencyHistogram appends, AppendTimes times, MonotonicClock clock) {
         this.log = log;
         this.writes = writes;
         this.appends = appends;
+        this.times = times;
         this.clock = clock;
         this.lastRead = new LastReadEntry(log::getEntry);
     }
@@ -89,7 +91,9 @@ final class WatchedLog implements LogStorage {
 
     private <T> T appending(Supplier<T> append) {
         long startNanos = clock.nanoTime();
+        Runnable ended = times.beginOwn();
         T result = writing(append);
+        ended.run();
         appends.record(clock.nanoTime() - startNanos);
         return result;
     }

@@ -1,5 +1,6 @@
 package io.github.raftns.namesrv.replication;
 
+import java.util.function.BooleanSupplier;
 import com.alipay.sofa.jraft.option.RaftOptions;
 import com.alipay.sofa.jraft.storage.LogStorage;
 import io.github.raftns.namesrv.metrics.LatencyHistogram;
@@ -7,20 +8,29 @@ import io.github.raftns.namesrv.metrics.WatchedSection;
 import io.github.raftns.namesrv.replication.disk.DurableStorages;
 import io.github.raftns.rpc.time.MonotonicClock;
 
-/** Creates JRaft's storages, but wraps the log in a {@link WatchedLog}. */
+/** Creates JRaft's storages, and measures their writes. */
 final class WatchedStorages extends DurableStorages {
     private final WatchedSection logWrites;
     private final LatencyHistogram logAppends;
+    private final AppendTimes appendTimes;
+    private final ElectionTimers elections;
     private final MonotonicClock clock;
 
-    WatchedStorages(WatchedSection logWrites, LatencyHistogram logAppends, MonotonicClock clock) {
+    WatchedStorages(WatchedSection logWrites, LatencyHistogram logAppends, AppendTimes appendTimes, ElectionTimers elections, MonotonicClock clock) {
         this.logWrites = logWrites;
         this.logAppends = logAppends;
+        this.appendTimes = appendTimes;
+        this.elections = elections;
         this.clock = clock;
     }
 
     @Override
     public LogStorage createLogStorage(String uri, RaftOptions options) {
-        return new WatchedLog(super.createLogStorage(uri, options), logWrites, logAppends, clock);
+        return new WatchedLog(super.createLogStorage(uri, options), logWrites, logAppends, appendTimes, clock);
+    }
+
+    @Override
+    protected boolean saveTerm(BooleanSupplier save, boolean withVote) {
+        return elections.around(save, withVote);
     }
 }

@@ -1,5 +1,6 @@
 package io.github.raftns.namesrv.replication;
 
+import com.alipay.sofa.jraft.error.RaftError;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.alipay.sofa.jraft.Node;
@@ -29,6 +30,8 @@ class LeaderStallTest {
     private final AtomicReference<Executor> worker = new AtomicReference<>(Runnable::run);
     private final FaultReporter faults = new FaultReporter();
 
+    private Status answer = Status.OK();
+
     @BeforeEach
     void watch() {
         LiveNode node = new LiveNode(node());
@@ -37,7 +40,7 @@ class LeaderStallTest {
                         node,
                         () -> {
                             handed.incrementAndGet();
-                            return Status.OK();
+                            return answer;
                         },
                         waiting::get,
                         List.of(logWrites, applying),
@@ -72,6 +75,17 @@ class LeaderStallTest {
         time.advance(TIMEOUT);
         assertThat(handed).hasValue(LeaderStall.TRANSFERS_MAX);
         assertThat(faults.first()).isPresent();
+    }
+
+    @Test
+    void aStallIsNoFaultWhileNoVoterWouldDoBetter() {
+        answer = new Status(RaftError.ENOENT, "all are as slow");
+        waiting.set(1);
+        logWrites.enter();
+
+        time.advance(TIMEOUT.multipliedBy(LeaderStall.TRANSFERS_MAX * 2L));
+
+        assertThat(faults.first()).isEmpty();
     }
 
     @Test

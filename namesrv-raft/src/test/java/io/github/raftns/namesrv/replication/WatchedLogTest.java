@@ -1,5 +1,6 @@
 package io.github.raftns.namesrv.replication;
 
+import java.time.Duration;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -31,6 +32,7 @@ class WatchedLogTest {
                     (proxy, method, arguments) -> record(method)),
             writes,
             appends,
+            new AppendTimes(() -> 0, Duration.ZERO),
             () -> TimeUnit.SECONDS.toNanos(called.size()));
 
     private Object record(Method method) {

@@ -1,5 +1,6 @@
 package io.github.raftns.namesrv.replication.config;
 
+import java.util.List;
 import java.nio.file.Path;
 import java.util.Map;
 
@@ -8,16 +9,14 @@ import java.util.Map;
  * load. A property that the operator has set is left alone.
  */
 public final class JvmSettings {
+    /** For each of JRaft's timers, whose default is one thread for each core. */
+    public static final int TIMER_THREADS = 2;
+
     private JvmSettings() {}
 
     /** @param dumps where JRaft writes what a SIGUSR2 asks for */
     public static void apply(Path dumps) {
         Map<String, String> settings = Map.of(
-                // where this pool rejects, heartbeats to a follower end for good
-                "jraft.rpc.closure.threadpool.size.max",
-                "512",
-                "jraft.closure.threadpool.size.max",
-                "256",
                 // JRaft needs this, and warns when it has to set it
                 "bolt.rpc.dispatch-msg-list-in-default-executor",
                 "false",
@@ -33,5 +32,8 @@ public final class JvmSettings {
                 "jraft.signal.thread.pool.metrics.dir",
                 dumps.toString());
         settings.forEach(System.getProperties()::putIfAbsent);
+        for (String timer : List.of("election", "vote", "step_down", "snapshot")) {
+            System.getProperties().putIfAbsent("jraft.timer.global_" + timer + "_timer_workers", Integer.toString(TIMER_THREADS));
+        }
     }
 }

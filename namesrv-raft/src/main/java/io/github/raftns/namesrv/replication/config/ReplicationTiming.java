@@ -1,5 +1,7 @@
 package io.github.raftns.namesrv.replication.config;
 
+import java.util.List;
+import java.util.Collections;
 import java.time.Duration;
 
 /**
@@ -8,7 +10,7 @@ import java.time.Duration;
  * @param electionTimeout silence of the leader after which a follower stands for election
  * @param electionDelayMax the random part on top of it
  * @param connectTimeout how long a forwarded write or a liveness message waits for a connection
- * @param rpcTimeout of a message to a peer
+ * @param rpcTimeout of a message to a peer, without the syncs that its answer waits for
  * @param proposalTimeout after which the outcome of a proposal is reported as unknown. For a registration it
  *     starts when JRaft gets the entry
  * @param stallTimeout how long one write of the log, or the applying of one entry, may take a leader while proposals
@@ -23,6 +25,15 @@ public record ReplicationTiming(
         Duration proposalTimeout,
         Duration stallTimeout,
         Duration snapshotInterval) {
+    /** The longest time for one sync of a disk with which writes and elections succeed. */
+    private static final Duration SYNC_MAX = Duration.ofSeconds(2);
+
+    /** How long the disk may delay the answer to an append: the entries may wait for the sync before their own. */
+    public static final Duration APPEND_MAX = SYNC_MAX.multipliedBy(2);
+
+    /** The same for a vote. The voter finishes a write to its log, and saves the term and the vote with two syncs each. */
+    public static final Duration VOTE_MAX = SYNC_MAX.multipliedBy(5);
+
     public static final ReplicationTiming DEFAULT = electing(Duration.ofSeconds(1));
 
     /** @throws IllegalArgumentException naming the first wait that makes no sense */
@@ -39,14 +50,14 @@ public record ReplicationTiming(
         }
     }
 
-    /** All waits in proportion to an election timeout. */
+    /** Derives all waits from an election timeout. */
     public static ReplicationTiming electing(Duration electionTimeout) {
         return new ReplicationTiming(
                 electionTimeout,
                 electionTimeout.dividedBy(2),
                 electionTimeout.dividedBy(5),
                 electionTimeout.multipliedBy(3),
-                electionTimeout.multipliedBy(5),
+                Collections.max(List.of(electionTimeout.multipliedBy(5), APPEND_MAX.plusSeconds(1))),
                 electionTimeout.multipliedBy(2),
                 Duration.ofMinutes(20));
     }

@@ -19,7 +19,7 @@ final class DurableLog extends RocksDBLogStorage {
     private static final Logger LOG = LoggerFactory.getLogger(DurableLog.class);
 
     private final Path directory;
-    private LastSyncedFile lastSynced; // null unless the log is open
+    private volatile LastSyncedFile lastSynced; // null unless the log is open
 
     DurableLog(Path directory, RaftOptions options) {
         super(directory.toString(), options);
@@ -95,6 +95,12 @@ final class DurableLog extends RocksDBLogStorage {
             logFailedWrite(failed);
         }
         lastSynced = null;
+    }
+
+    /** Returns whether the directory records every entry that was synced, which an earlier copy does not. Any thread. */
+    boolean matchesFile() throws Damage {
+        LastSyncedFile open = lastSynced;
+        return open == null || open.position().compareTo(LastSyncedFile.read(directory)) <= 0;
     }
 
     private void logFailedWrite(IOException failed) {

@@ -20,14 +20,14 @@ import org.slf4j.LoggerFactory;
  * Stores Raft's current term and vote in a file with a checksum; JRaft's own file has none. JRaft calls it under the
  * node's lock.
  */
-final class DurableVote implements RaftMetaStorage {
+class DurableVote implements RaftMetaStorage {
     private static final Logger LOG = LoggerFactory.getLogger(DurableVote.class);
     private static final String NAME = "term-and-vote";
 
     private final Path directory;
     private NodeImpl node;
-    private long term;
-    private PeerId votedFor = PeerId.emptyPeer();
+    private volatile long term;
+    private volatile PeerId votedFor = PeerId.emptyPeer();
     private volatile boolean open;
 
     DurableVote(Path directory) {
@@ -39,7 +39,7 @@ final class DurableVote implements RaftMetaStorage {
     }
 
     static void write(Path directory, long term, PeerId votedFor) {
-        ChecksummedFile.write(path(directory), "term=" + term, "votedFor=" + (votedFor.isEmpty() ? "" : votedFor));
+        ChecksummedFile.write(path(directory), "term=" + term, "votedFor=" + text(votedFor));
     }
 
     static long readTerm(Path directory) throws Damage {
@@ -66,6 +66,16 @@ final class DurableVote implements RaftMetaStorage {
             LOG.error("cannot open {}", path(directory), failed);
             return false;
         }
+    }
+
+    /** Returns whether the file has the term and the vote that were saved last. No save may be in progress. */
+    boolean matchesFile() throws Damage {
+        Map<String, String> values = ChecksummedFile.read(path(directory));
+        return Long.toString(term).equals(values.get("term")) && text(votedFor).equals(values.get("votedFor"));
+    }
+
+    private static String text(PeerId vote) {
+        return vote.isEmpty() ? "" : vote.toString();
     }
 
     @Override

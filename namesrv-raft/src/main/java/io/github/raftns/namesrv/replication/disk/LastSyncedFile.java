@@ -24,7 +24,7 @@ final class LastSyncedFile implements AutoCloseable {
     private static final int BYTES = POSITION_BYTES + Integer.BYTES;
 
     private final RandomAccessFile file; // an interrupt would close a FileChannel
-    private LogPosition position;
+    private volatile LogPosition position;
 
     private LastSyncedFile(RandomAccessFile file, LogPosition position) {
         this.file = file;
@@ -60,6 +60,11 @@ final class LastSyncedFile implements AutoCloseable {
         }
         LogPosition position = read(logDirectory);
         return new LastSyncedFile(new RandomAccessFile(path(logDirectory).toFile(), "rw"), position);
+    }
+
+    /** Returns what was written last. Any thread. */
+    LogPosition position() {
+        return position;
     }
 
     /** Called after the entry was synced. */

@@ -1,5 +1,8 @@
 package io.github.raftns.namesrv.replication.peer;
 
+import io.github.raftns.namesrv.replication.config.ReplicationTiming;
+import com.alipay.sofa.jraft.rpc.RpcRequests.AppendEntriesResponse;
+import com.alipay.sofa.jraft.rpc.RpcRequests.RequestVoteRequest;
 import com.alipay.remoting.Connection;
 import com.alipay.remoting.ConnectionPool;
 import com.alipay.remoting.DefaultConnectionManager;
@@ -80,6 +83,11 @@ final class PeerClient implements RpcClient {
             try {
                 return !isDialling(socket) && bolt.checkConnection(socket, dial);
             } catch (LifeCycleException shutDown) {
+                return false;
+            } catch (OutOfMemoryError noThread) {
+                // Bolt would take the dial for begun, and never dial again.
+                connections().getConnPools().remove(socket.toString());
+                LOG.debug("no thread could be started to dial {}", socket, noThread);
                 return false;
             }
         });
@@ -164,7 +172,15 @@ final class PeerClient implements RpcClient {
             throws InterruptedException, RemotingException {
         Endpoint socket = connection(peer, true).orElseThrow(() -> notConnected(peer));
         boolean hasEntries = request instanceof AppendEntriesRequest append && append.getEntriesCount() > 0;
-        bolt.invokeAsync(socket, request, context, new LinkedCallback(peer, callback, hasEntries), timeoutMs);
+        bolt.invokeAsync(socket, request, context, new LinkedCallback(peer, callback, hasEntries), timeoutMs + timeForSyncs(request, hasEntries).toMillis());
+    }
+
+    /** JRaft's timeouts leave no time for a slow disk, and it drops an answer that comes later. */
+    private static Duration timeForSyncs(Object request, boolean hasEntries) {
+        if (request instanceof RequestVoteRequest vote && !vote.getPreVote()) {
+            return ReplicationTiming.VOTE_MAX;
+        }
+        return hasEntries ? ReplicationTiming.APPEND_MAX : Duration.ZERO;
     }
 
     private static InvokeTimeoutException notConnected(Endpoint peer) {
@@ -176,15 +192,20 @@ final class PeerClient implements RpcClient {
         private final Endpoint peer;
         private final InvokeCallback callback;
         private final boolean hasEntries;
+        private final Runnable answered;
 
         LinkedCallback(Endpoint peer, InvokeCallback callback, boolean hasEntries) {
             this.peer = peer;
             this.callback = callback;
             this.hasEntries = hasEntries;
+            this.answered = hasEntries ? appends.appendSent(peer) : () -> {};
         }
 
         @Override
         public void complete(Object result, Throwable failure) {
+            if (result instanceof AppendEntriesResponse) {
+                answered.run();
+            }
             if (failure == null && address(peer).isEmpty()) {
                 callback.complete(null, notConnected(peer));
             } else if (result instanceof Throwable refused) {

@@ -1,0 +1,52 @@
+package io.github.raftns.namesrv.replication;
+
+import java.util.function.Consumer;
+import java.util.function.BooleanSupplier;
+import io.github.raftns.rpc.time.MonotonicClock;
+import java.util.OptionalLong;
+import java.time.Duration;
+import io.github.raftns.namesrv.replication.config.ReplicationTiming;
+/**
+ * Lengthens JRaft's election timers by the time that the disks need. A candidate saves its term and vote once, and a
+ * voter twice. JRaft counts those saves against one election timeout, so with slow disks every term would fail.
+ *
+ * <p>A node's timers start again when it has saved its vote, and run for an allowance longer. The allowance covers a
+ * voter whose disk is like this node's. In case that one is slower, it is at least as long as the failed terms since
+ * the last leader have taken. With fast disks it is a few milliseconds. The time to notice a dead leader never changes.
+ *
+ * <p>JRaft saves under the node's lock. {@link #leaderKnown} may be called on any thread.
+ */
+final class ElectionTimers {
+    /** The voter's two saves, and one more as a margin. */
+    private static final int SAVES_ALLOWED = 3;
+
+    private final Consumer<Duration> restart;
+    private final MonotonicClock clock;
+    private volatile OptionalLong firstVoteNanos = OptionalLong.empty();
+
+    /** @param restart starts the timers of a candidate and of a voter again, with this allowance */
+    ElectionTimers(Consumer<Duration> restart, MonotonicClock clock) {
+        this.restart = restart;
+        this.clock = clock;
+    }
+
+    /** Runs a save of the term, with or without a vote, and returns whether it has succeeded. */
+    boolean around(BooleanSupplier save, boolean withVote) {
+        long begun = clock.nanoTime();
+        restart.accept(ReplicationTiming.VOTE_MAX); // so that no timer expires during the save
+        boolean saved = save.getAsBoolean();
+        restart.accept(withVote ? allowance(begun) : Duration.ZERO);
+        return saved;
+    }
+
+    private Duration allowance(long saveBegunNanos) {
+        long firstVote = firstVoteNanos.orElse(saveBegunNanos);
+        firstVoteNanos = OptionalLong.of(firstVote);
+        long needed = Math.max(SAVES_ALLOWED * (clock.nanoTime() - saveBegunNanos), saveBegunNanos - firstVote);
+        return Duration.ofNanos(Math.min(needed, ReplicationTiming.VOTE_MAX.toNanos()));
+    }
+
+    void leaderKnown() {
+        firstVoteNanos = OptionalLong.empty();
+    }
+}

@@ -1,0 +1,51 @@
+package io.github.raftns.namesrv.replication;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import java.util.concurrent.atomic.AtomicLong;
+import com.alipay.sofa.jraft.util.Endpoint;
+import org.junit.jupiter.api.Test;
+import java.time.Duration;
+import java.util.List;
+class AppendTimesTest {
+    private static final Endpoint FOLLOWER = new Endpoint("follower", 1);
+
+    private final AtomicLong millis = new AtomicLong();
+    private final AppendTimes times = new AppendTimes(() -> millis.get() * 1_000_000, Duration.ofMillis(600));
+
+    @Test
+    void aFollowerThatIsAsSlowWouldNotLeadBetterDuringTheFirstSlowWriteOrAfterIt() {
+        times.beginAt(FOLLOWER).run();
+        Runnable synced = times.beginOwn();
+        Runnable answered = times.beginAt(FOLLOWER);
+
+        millis.set(700);
+        assertThat(times.wouldLeadBetter(FOLLOWER)).isFalse();
+        millis.set(1_900);
+        answered.run();
+        assertThat(times.wouldLeadBetter(FOLLOWER)).isFalse();
+        millis.set(2_000);
+        synced.run();
+        assertThat(times.wouldLeadBetter(FOLLOWER)).isFalse();
+    }
+
+    @Test
+    void aSlowFollowerWouldLeadBetterThanALeaderWhoseDiskHangs() {
+        var unused = times.beginOwn();
+        Runnable answered = times.beginAt(FOLLOWER);
+        millis.set(2_000);
+        answered.run();
+
+        millis.set(5_000);
+
+        assertThat(times.wouldLeadBetter(FOLLOWER)).isTrue();
+    }
+
+    @Test
+    void anyFollowerWouldLeadBetterIfTheDiskDoesNotExplainTheStall() {
+        List<Runnable> appends = List.of(times.beginOwn(), times.beginAt(FOLLOWER));
+        millis.set(5);
+        appends.forEach(Runnable::run);
+
+        assertThat(times.wouldLeadBetter(FOLLOWER)).isTrue();
+    }
+}

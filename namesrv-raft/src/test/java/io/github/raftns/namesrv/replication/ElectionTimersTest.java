@@ -1,0 +1,40 @@
+package io.github.raftns.namesrv.replication;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import org.junit.jupiter.api.Test;
+import java.time.Duration;
+class ElectionTimersTest {
+    private final ManualTimers time = new ManualTimers();
+    private Duration allowance = Duration.ZERO;
+    private final ElectionTimers timers = new ElectionTimers(next -> allowance = next, time);
+
+    @Test
+    void aCandidateWaitsForTheTwoSavesOfAVoterWithTheSameDisk() {
+        assertThat(save(Duration.ofSeconds(4), true)).isBetween(Duration.ofSeconds(9), Duration.ofSeconds(10));
+    }
+
+    @Test
+    void aTermWithoutAVoteDelaysNoElection() {
+        assertThat(save(Duration.ofSeconds(4), false)).isZero();
+    }
+
+    @Test
+    void withAFastDiskTheAllowanceGrowsOnlyWhileTermsFail() {
+        assertThat(save(Duration.ofMillis(1), true)).isLessThan(Duration.ofMillis(5));
+
+        time.advance(Duration.ofSeconds(8));
+        assertThat(save(Duration.ofMillis(1), true)).isGreaterThan(Duration.ofSeconds(8));
+
+        timers.leaderKnown();
+        assertThat(save(Duration.ofMillis(1), true)).isLessThan(Duration.ofMillis(5));
+    }
+
+    private Duration save(Duration taken, boolean withVote) {
+        timers.around(() -> {
+            assertThat(allowance).as("during the save").isGreaterThan(taken);
+            time.advance(taken);
+            return true;
+        }, withVote);
+        return allowance;
+    }
+}
