@@ -283,6 +283,21 @@ tests:
         exp_samples:
           - {labels: '{alertname="RaftnsOverloaded",cluster="a",instance="n1"}', value: 1}
 
+  - name: an idle node's disk is slow, and another node drops log lines
+    interval: 1m
+    input_series:
+      - {series: 'raftns_disk_sync_seconds{cluster="a",instance="n1"}', values: '0.001+0x5 0.3+0x20'}
+      - {series: 'raftns_log_lines_dropped_total{cluster="a",instance="n2"}', values: '0+0x5 10+10x20'}
+    promql_expr_test:
+      - expr: *firing
+        eval_time: 5m
+        exp_samples: []
+      - expr: *firing
+        eval_time: 10m
+        exp_samples:
+          - {labels: '{alertname="RaftnsSlowDisk",cluster="a",instance="n1"}', value: 1}
+          - {labels: '{alertname="RaftnsLogLinesDropped",cluster="a",instance="n2"}', value: 1}
+
   - name: half of the log writes are slow
     interval: 1m
     input_series:

@@ -206,6 +206,26 @@ groups:
             Look for a client or broker that floods the node. Otherwise give it more CPU, and more heap if it rejects
             registrations.
 
+      - alert: RaftnsSlowDisk
+        expr: raftns_disk_sync_seconds >= 0.15
+        for: 2m
+        labels:
+          severity: warning
+        annotations:
+          summary: Every fsync of {{ $labels.instance }} takes at least {{ $value | humanizeDuration }}.
+          description: >-
+            An election needs seven, and may fail beyond 2 s for each. Check whether the volume is throttled, or move
+            the data directory to a faster disk.
+
+      - alert: RaftnsLogLinesDropped
+        expr: increase(raftns_log_lines_dropped_total[10m]) > 0
+        labels:
+          severity: warning
+        annotations:
+          summary: The node {{ $labels.instance }} drops log lines, which may include audit lines.
+          description: >-
+            Check the program that reads its standard output, or the disk of raft.logDir.
+
       - alert: RaftnsSlowFsync
         expr: histogram_quantile(0.99, rate(raftns_log_fsync_duration_seconds_bucket[5m])) > 0.25
         for: 10m

@@ -1,5 +1,7 @@
 package io.github.raftns.namesrv.metrics;
 
+import java.util.function.DoubleSupplier;
+import io.micrometer.core.instrument.binder.system.FileDescriptorMetrics;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.binder.jvm.ClassLoaderMetrics;
@@ -42,6 +44,7 @@ public final class MetricsRegistry implements AutoCloseable {
         new JvmMemoryMetrics().bindTo(registry);
         new JvmThreadMetrics().bindTo(registry);
         new ProcessorMetrics().bindTo(registry);
+        new FileDescriptorMetrics().bindTo(registry);
         new UptimeMetrics().bindTo(registry);
         collections.bindTo(registry);
     }
@@ -80,6 +83,11 @@ public final class MetricsRegistry implements AutoCloseable {
     public <E extends Enum<E>> void gauges(
             String name, String help, String label, E[] keys, ToDoubleFunction<E> value) {
         gauges(name, help, () -> List.of(keys), key -> Map.of(label, NodeMetrics.labelValue(key)), value);
+    }
+
+    /** Exports a counter. Its name gets the suffix {@code _total}. */
+    public void counter(String name, String help, DoubleSupplier value) {
+        export(() -> new CounterSnapshot(metadata(name, help), List.of(CounterDataPointSnapshot.builder().value(value.getAsDouble()).build())));
     }
 
     /** Exports a counter with one time series for each key. Its name gets the suffix {@code _total}. */

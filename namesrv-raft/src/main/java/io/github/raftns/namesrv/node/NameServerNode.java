@@ -1,5 +1,6 @@
 package io.github.raftns.namesrv.node;
 
+import io.github.raftns.namesrv.replication.disk.WriteTrial;
 import io.github.raftns.namesrv.metrics.Health;
 import io.github.raftns.namesrv.node.config.NodeConfig;
 import io.github.raftns.namesrv.replication.config.ReplicationLimits;
@@ -210,7 +211,7 @@ public final class NameServerNode implements AutoCloseable {
                     new InetSocketAddress(config.bindAddress(), config.httpPort()),
                     Stream.concat(nodeRoutes().stream(), consoleRoutes().stream())
                             .toList(),
-                    HttpLimits.DEFAULT,
+                    HttpLimits.DEFAULT.withConnections(OpenFiles.ofProcess().httpConnections()),
                     context.security().http());
             toClose.push(http::close);
         } catch (IOException taken) {
@@ -371,26 +372,23 @@ public final class NameServerNode implements AutoCloseable {
 
     /** Reports on a thread of its own, because the handler closes the node and that waits for the lifecycle's thread. */
     static void end(FatalErrorHandler fatal, String reason, Throwable cause) {
-        DaemonThreads.named("raftns-fault")
-                .newThread(() -> fatal.fault(reason, cause))
-                .start();
+        DaemonThreads.startOrRun("raftns-fault", () -> fatal.fault(reason, cause));
     }
 
     private final class Host implements NodeHost {
         @Override
         public Replica start(DiskState disk) throws CannotRun {
-            DirectoryInUse directory = new DirectoryInUse(config.dataDirectory());
-            Optional<String> full = directory.whyNoSpaceFor(0);
-            if (full.isEmpty()) {
+            WriteTrial trial = new WriteTrial(config.dataDirectory());
+            Optional<String> unwritable = trial.whyUnwritable(0);
+            if (unwritable.isEmpty()) {
                 try {
                     restoreOwnFiles();
-                    return start(disk, full);
+                    return start(disk, unwritable);
                 } catch (CannotRun failed) {
-                    full = Optional.of(
-                            StorageWatch.whyFull(directory, failed.getMessage()).orElseThrow(() -> failed));
+                    unwritable = Optional.of(trial.explain(failed.getMessage()).orElseThrow(() -> failed));
                 }
             }
-            return start(disk, full);
+            return start(disk, unwritable);
         }
 
         /** The directory may have been lost and healed since the process started. */

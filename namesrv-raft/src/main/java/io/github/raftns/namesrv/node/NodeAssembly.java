@@ -1,5 +1,10 @@
 package io.github.raftns.namesrv.node;
 
+import io.github.raftns.namesrv.replication.lifecycle.LifecycleStatus;
+import io.github.raftns.namesrv.state.cluster.ClusterMember;
+import io.github.raftns.namesrv.replication.disk.WriteTrial;
+import io.github.raftns.namesrv.request.health.DiskSyncMonitor;
+import io.github.raftns.namesrv.replication.lifecycle.StorageState;
 import io.github.raftns.namesrv.broker.address.AddressVerifier;
 import io.github.raftns.namesrv.broker.address.SenderTable;
 import io.github.raftns.namesrv.broker.controller.Controller;
@@ -153,6 +158,7 @@ final class NodeAssembly {
     final EventLoopLagMonitor loopLag;
     final Watchdog watchdog;
     final DiskSpaceMonitor space;
+    final DiskSyncMonitor syncs;
     final IsolationMonitor isolation;
     final PauseDetector pauses;
 
@@ -241,7 +247,8 @@ final class NodeAssembly {
         pauses = new PauseDetector(time);
         watches = newWatchManager();
         deletions = new DeletionHolds(time);
-        storage = new StorageWatch(context, diskTime, replication::halt);
+        storage = newStorageWatch();
+        syncs = new DiskSyncMonitor(new WriteTrial(config.dataDirectory())::whyNotSynced, time);
         provisional = config.lifecycle().followsBrokers()
                 ? Optional.of(new ProvisionalRoutes(
                         new ProvisionalRoutes.Ports(
@@ -333,6 +340,14 @@ final class NodeAssembly {
                 SubmitLimits.DEFAULT);
     }
 
+    private StorageWatch newStorageWatch() {
+        RestartDelay restart = new RestartDelay(
+                config.self().id(),
+                () -> members.membership().voters().stream().map(ClusterMember::id).toList(),
+                () -> memberState.status().leaderReachable());
+        return new StorageWatch(context, disk, replication, restart);
+    }
+
     private DiskSpaceMonitor newDiskSpaceMonitor() {
         return new DiskSpaceMonitor(
                 new DiskSpaceMonitor.Ports(
@@ -378,7 +393,8 @@ final class NodeAssembly {
                 HandlerWiring.createRouter(dependencies(requestMetrics, access), handlerLimits(), clients),
                 ConfiguredLimits.server(config),
                 loops,
-                security.remoting);
+                security.remoting,
+ this::connectionsMax);
     }
 
     RpcServer bindController(int port) throws IOException {
@@ -387,7 +403,13 @@ final class NodeAssembly {
                 HandlerWiring.createControllerRouter(dependencies(metrics, security.access), handlerLimits(), failover),
                 ConfiguredLimits.server(config),
                 loops,
-                security.remoting);
+                security.remoting,
+                () -> OpenFiles.ofProcess().controllerConnections());
+    }
+
+    /** Returns how many connections the remoting port may have now. */
+    int connectionsMax() {
+        return OpenFiles.ofProcess().remotingConnections(views.view().brokerCount(), config.failover().isOn());
     }
 
     private HandlerLimits handlerLimits() {
@@ -470,13 +492,17 @@ final class NodeAssembly {
                 notReady.isEmpty() && health.live(),
                 hasProvisionalRoutes(),
                 troubles,
-                Stream.concat(memberState.status().warnings().stream(), security.warnings().stream())
+                Stream.of(memberState.status().warnings().stream(), security.warnings().stream(), syncs.warning().filter(line -> storage.state() instanceof StorageState.Writable).stream()).flatMap(lines -> lines)
                         .toList(),
                 security.summary());
     }
 
     /** Returns why clients should not be sent to this node although its remoting port is open. */
     Optional<String> whyNotReady() {
+        if (storage.state() instanceof StorageState.Lost lost) {
+            LifecycleStatus status = memberState.status(); // from the next round on, it also says what to do
+            return Optional.of(status.isActiveMember() ? lost.why() : status.waitingFor());
+        }
         return storage.whyUnwritable().or(space::whyNotReady).or(memberState::whyNotReady);
     }
 

@@ -240,6 +240,10 @@ final class NodeGauges {
                 parts.space::freeBytes);
         metrics.gauge(
                 "raftns.space.least.bytes", "The value of raft.minFreeBytes", parts.config.health()::minFreeBytes);
+        metrics.gauge(
+                "raftns.disk.sync.seconds",
+                "Time of the fastest of the last three trial writes with an fsync in the data directory",
+                () -> parts.syncs.syncTime().toNanos() / 1e9);
         Supplier<Number> certificateExpiry = () ->
                 parts.security.remoting.notAfter().map(Instant::getEpochSecond).orElse(0L);
         metrics.gauge(
@@ -282,6 +286,8 @@ final class NodeGauges {
     private static void registerLoad(NodeMetrics metrics, NodeAssembly parts) {
         metrics.gauge(
                 "raftns.watched.topics", "Topics named by watches, plus one for each watch", parts.watches::weight);
+        metrics.gauge("raftns.connections.limit", "Connections that the remoting port may have, by the limit on open files", parts::connectionsMax);
+        parts.registry.counter("raftns.log.lines.dropped", "Log lines that were dropped because the output did not take them", NonBlockingAppender::droppedLines);
         metrics.gauge("raftns.workers.queued", "Tasks waiting for a worker thread", parts.workers::queued);
         metrics.gauge(
                 "raftns.registrations.in.flight",

@@ -1,5 +1,8 @@
 package io.github.raftns.namesrv.node;
 
+import io.github.raftns.store.StoreSnapshot;
+import io.github.raftns.namesrv.request.health.DiskSyncMonitor;
+import io.github.raftns.store.StoreFault;
 import io.github.raftns.namesrv.node.config.NodeConfig;
 import io.github.raftns.namesrv.replication.RaftGroup;
 import io.github.raftns.namesrv.replication.ReplicationNotStarted;
@@ -110,6 +113,7 @@ final class NodeReplica implements Replica {
         toClose.push(startup.start()::cancel);
         toClose.push(parts.diskTime.every(SPACE_CHECK_INTERVAL, parts.space::check)::cancel);
         toClose.push(parts.diskTime.every(StorageWatch.INTERVAL, parts.storage::check)::cancel);
+        toClose.push(parts.diskTime.every(DiskSyncMonitor.INTERVAL, parts.syncs::check)::cancel);
         // The watchdog starts last and stops first, so that it never reports a closing component as stuck.
         toClose.push(parts.watchdog.start(parts.watchdogTime)::cancel);
         watched = true;
@@ -201,6 +205,16 @@ final class NodeReplica implements Replica {
     @Override
     public StorageState storage() {
         return parts.storage.state();
+    }
+
+    @Override
+    public Optional<String> saveState(String damage) {
+        try (StoreSnapshot rows = parts.replication.stateSnapshot()) {
+            parts.context.directory().saveState(damage, rows);
+            return Optional.empty();
+        } catch (StoreFault failed) {
+            return Optional.of(failed.getMessage());
+        }
     }
 
     @Override

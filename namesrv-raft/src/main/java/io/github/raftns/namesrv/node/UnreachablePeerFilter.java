@@ -8,7 +8,7 @@ import java.util.List;
 import org.slf4j.Marker;
 
 /**
- * Drops the lines that JRaft logs at every attempt to reach a peer that is down, several times a second. The lifecycle
+ * Drops the lines that JRaft logs at every attempt to reach a peer that is down or has halted, several times a second. The lifecycle
  * logs {@code event=peer-down} once a minute instead. With JRaft's logger at INFO they are kept. {@code logback.xml}
  * names this class.
  */
@@ -22,6 +22,7 @@ public final class UnreachablePeerFilter extends TurboFilter {
             "Fail to start replicator",
             "Fail to add a replicator",
             "Fail to add a learner replicator",
+            "Node {} is not in active state",
             "Node {} channel init failed",
             "Node {} PreVote to {} error",
             "Node {} RequestVote to {} error");

@@ -1,5 +1,7 @@
 package io.github.raftns.namesrv.it;
 
+import io.github.raftns.store.Disk;
+import java.util.stream.Stream;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -22,6 +24,8 @@ import org.junit.jupiter.api.io.TempDir;
 /** Checks directories that pass the checks of a start, but were rolled back, or are lost or damaged later. */
 @Timeout(240)
 class UntrustedDirectoryIT {
+    private static final String LAST_SYNCED = "raft/log/last-synced";
+
     @TempDir
     Path directory;
 
@@ -115,14 +119,69 @@ class UntrustedDirectoryIT {
     @Test
     @Tag(Group.SLOW)
     void aNodeWhoseWriteAheadLogIsDeletedHeals() throws IOException {
-        try (DirectoryStream<Path> logs =
-                Files.newDirectoryStream(cluster.dataDirectory(2).resolve("raft/log"), "*.log")) {
-            for (Path log : logs) {
-                Files.delete(log);
-            }
-        }
+        deleteLogs(2);
 
         awaitHealed(2);
+    }
+
+    @Test
+    void nodesThatAllLoseTheirLogsGoOnAnsweringAndARecoveryLosesNothing() throws IOException {
+        String history = cluster.history(1);
+        items.healAndVerify();
+
+        for (int node : cluster.numbers()) {
+            deleteLogs(node);
+        }
+
+        for (int node : cluster.numbers()) {
+            awaitReason(node, "has saved its state");
+            items.assertAllOn(node);
+            assertThat(cluster.leads(node)).isFalse();
+        }
+        new Operator(cluster).run("recover", "--confirm", history);
+        items.healAndVerify();
+    }
+
+    @Test
+    @Tag(Group.SLOW)
+    void newInodeNumbersAloneAreNoDamage() throws IOException {
+        items.healAndVerify();
+        int node = cluster.followers().get(0);
+
+        exchange(node, "identity.properties", Files.readAllBytes(cluster.dataDirectory(node).resolve("identity.properties")));
+        exchange(node, LAST_SYNCED, Files.readAllBytes(cluster.dataDirectory(node).resolve(LAST_SYNCED)));
+
+        awaitReason(node, "another inode number");
+        items.put(cluster.leader(), "afterwards");
+        items.healAndVerify();
+        assertThat(cluster.disk(node).setAside()).isEmpty();
+    }
+
+    @Test
+    @Tag(Group.SLOW)
+    void aFileThatIsExchangedForAnEarlierCopyIsDamage() throws IOException {
+        byte[] earlier = Files.readAllBytes(cluster.dataDirectory(1).resolve(LAST_SYNCED));
+        writeUntilAllHaveStoredIt("second");
+
+        exchange(1, LAST_SYNCED, earlier);
+
+        awaitHealed(1);
+    }
+
+    private void exchange(int node, String name, byte[] content) {
+        Disk.replace(cluster.dataDirectory(node).resolve(name), content);
+    }
+
+    private void deleteLogs(int node) throws IOException {
+        for (String folder : List.of("raft/log", "state")) {
+            try (Stream<Path> files = Files.walk(cluster.dataDirectory(node).resolve(folder))) {
+                files.filter(file -> file.toString().endsWith(".log")).toList().forEach(Disk::deleteTree);
+            }
+        }
+    }
+
+    private void awaitReason(int node, String part) {
+        Cluster.await(Cluster.PATIENCE).until(() -> cluster.readiness(node).why(), why -> why.contains(part));
     }
 
     private void awaitHealed(int node) throws IOException {

@@ -1,5 +1,8 @@
 package io.github.raftns.namesrv.replication.disk;
 
+import io.github.raftns.namesrv.state.command.AppliedPoint;
+import io.github.raftns.store.Reads;
+import io.github.raftns.namesrv.state.machine.StateRows;
 import io.github.raftns.namesrv.replication.backup.BackupFile;
 import io.github.raftns.namesrv.replication.backup.BackupHeader;
 import io.github.raftns.namesrv.replication.backup.BackupUnreadable;
@@ -222,12 +225,40 @@ public final class DataDirectory implements NodeStorage, AutoCloseable {
 
     @Override
     public synchronized void markDamaged(String reason) {
-        requireOpen();
         DiskState before = state();
-        lockAgain();
-        Disk.replace(layout.damageMark(), (reason + "\n").getBytes(StandardCharsets.UTF_8));
+        writeDamageMark(reason);
         String damage = Inspection.markedDamage(layout, reason).getMessage();
         state = changed(before, Condition.DAMAGED, before.incarnation(), before.promise(), damage);
+    }
+
+    /**
+     * Marks the directory as damaged, and saves the applied state of the replica that runs on it. From now on
+     * {@link #state} describes these rows, also if they cannot be written.
+     */
+    public synchronized void saveState(String damage, Reads rows) {
+        DiskState before = state();
+        AppliedPoint applied = StateRows.appliedPoint(rows);
+        state = new DiskState(
+                Condition.DAMAGED,
+                before.clusterId(),
+                before.history(),
+                before.incarnation(),
+                new LogPosition(applied.term().number(), applied.index().value()),
+                StateRows.membership(rows),
+                0,
+                before.promise(),
+                damage);
+        writeDamageMark(damage);
+        if (Files.notExists(layout.identity())) { // a recovery after a restart needs the history
+            new Identity(before.clusterId().orElseThrow(), options.node(), before.incarnation(), before.history().orElseThrow())
+                    .write(layout.identity());
+        }
+        SavedState.write(layout, rows, stores);
+    }
+
+    private void writeDamageMark(String reason) {
+        lockAgain();
+        Disk.replace(layout.damageMark(), (reason + "\n").getBytes(StandardCharsets.UTF_8));
     }
 
     @Override
@@ -264,8 +295,9 @@ public final class DataDirectory implements NodeStorage, AutoCloseable {
         }
     }
 
-    /** The directory may have been deleted or exchanged, and its lock with it. */
-    private void lockAgain() {
+    /** Takes the lock anew, since the directory may have been deleted or exchanged, and its lock with it. */
+    public synchronized void lockAgain() {
+        requireOpen();
         try {
             if (!Files.exists(layout.root())) {
                 Files.createDirectories(layout.root(), Layout.PRIVATE);

@@ -1,5 +1,7 @@
 package io.github.raftns.namesrv.replication.disk;
 
+import java.util.UUID;
+import io.github.raftns.store.StoreFault;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -14,30 +16,50 @@ import java.util.stream.Stream;
  * nothing else would fail. Any thread; every method may wait for the disk.
  */
 public final class DirectoryInUse {
-    /** What RocksDB may need to open the log and the state, and to go on for a while. */
-    public static final long FREE_BYTES_MIN = 32L << 20;
-
     private final Layout layout;
+    private final UUID incarnation;
 
     /** The files and folders that a replica never replaces, each with what identifies it to the file system. */
     private final Map<Path, Optional<Object>> kept = new LinkedHashMap<>();
 
     /** @param directory is intact */
-    public DirectoryInUse(Path directory) {
+    public DirectoryInUse(Path directory, UUID incarnation) {
+        this.incarnation = incarnation;
         layout = new Layout(directory);
-        Stream.of(layout.identity(), layout.log(), LastSyncedFile.path(layout.log()), layout.meta(), layout.state())
+        Stream.of(layout.log(), LastSyncedFile.path(layout.log()), layout.meta(), layout.state())
                 .forEach(path -> kept.put(path, fileKey(path)));
     }
 
-    /** Returns what was deleted or exchanged since the replica started. */
+    /** Returns what was deleted since the replica started, or belongs to another incarnation now. */
     public Optional<String> whyLost() {
         return Stream.concat(
-                        kept.keySet().stream().filter(this::isGoneOrExchanged),
-                        Stream.of(DurableVote.path(layout.meta()), layout.log().resolve("CURRENT"))
-                                .filter(Files::notExists))
+                        kept.keySet().stream(),
+                        Stream.of(DurableVote.path(layout.meta()), layout.log().resolve("CURRENT")))
+                .filter(Files::notExists)
                 .findFirst()
+                .or(() -> Optional.of(layout.identity()).filter(file -> lacksIdentity()))
                 .or(() -> Optional.of(layout.log().resolve("*.log")).filter(pattern -> lacksWriteAheadLog()))
                 .map(path -> path + " was deleted or exchanged while the node ran");
+    }
+
+    /**
+     * Returns a path whose inode number has changed. That is no damage: some file systems renumber their files, and a
+     * copy may be complete. But the replica's open files may no longer be those at their paths.
+     */
+    public Optional<Path> renumbered() {
+        return kept.keySet().stream().filter(this::isRenumbered).findFirst();
+    }
+
+    private boolean lacksIdentity() {
+        try {
+            return Files.notExists(layout.identity())
+                    || (Files.exists(layout.identity())
+                            && !Identity.read(layout.identity()).incarnation().equals(Optional.of(incarnation)));
+        } catch (Damage | DirectoryRefused changed) {
+            return true;
+        } catch (StoreFault provesNothing) {
+            return false;
+        }
     }
 
     /** Jobs that clean up old logs take RocksDB's for one. */
@@ -46,28 +68,9 @@ public final class DirectoryInUse {
         return names != null && names.length == 0;
     }
 
-    /** Returns why the directory has no space for so many bytes. It tries a write, as a quota shows in no number. */
-    public Optional<String> whyNoSpaceFor(long bytes) {
-        Path trial = layout.meta().resolve("write-trial");
-        try {
-            long free = Files.getFileStore(layout.root()).getUsableSpace();
-            if (free < bytes) {
-                return Optional.of("the disk is full");
-            }
-            try {
-                Files.write(trial, new byte[8 << 10]);
-            } finally {
-                Files.deleteIfExists(trial);
-            }
-            return Optional.empty();
-        } catch (IOException failed) {
-            return Optional.of(failed.toString());
-        }
-    }
-
-    private boolean isGoneOrExchanged(Path path) {
+    private boolean isRenumbered(Path path) {
         Optional<Object> now = fileKey(path);
-        return Files.notExists(path) || (now.isPresent() && kept.get(path).isPresent() && !now.equals(kept.get(path)));
+        return now.isPresent() && kept.get(path).isPresent() && !now.equals(kept.get(path));
     }
 
     private static Optional<Object> fileKey(Path path) {

@@ -106,6 +106,9 @@ final class Inspection implements AutoCloseable {
         snapshotRows()
                 .ifPresent(rows -> candidates.add(
                         Replay.of(Optional.of(rows), snapshot.orElseThrow().position())));
+        SavedState.newest(layout)
+                .flatMap(folder -> read(() -> StoredState.verify(folder)))
+                .ifPresent(rows -> candidates.add(Replay.of(Optional.of(rows), rows.position())));
         candidates.add(Replay.of(Optional.empty(), LogPosition.NONE));
         return candidates.stream()
                 .map(replay -> log.map(replay::extendedBy).orElse(replay))

@@ -48,6 +48,11 @@ record Layout(Path root) {
         return root.resolve("raft/snapshot");
     }
 
+    /** Within {@code raft}, so that every release sets it aside with the rest. */
+    Path savedState() {
+        return root.resolve("raft/saved-state");
+    }
+
     Path state() {
         return root.resolve("state");
     }

@@ -22,7 +22,9 @@ final class Ownership {
             throw new DirectoryRefused("data directory " + path + " is not a directory");
         }
         if (!Files.isReadable(path) || !Files.isWritable(path)) {
-            throw new DirectoryRefused("data directory " + path + " cannot be read and written by this user");
+            throw new DirectoryRefused("data directory " + path + (isReadOnly(path)
+                    ? " is on a read-only file system; repair that, or mount it for writing"
+                    : " cannot be read and written by this user"));
         }
         Layout layout = new Layout(path);
         Path file = new Replacement(layout, () -> {}).futureIdentity();
@@ -42,6 +44,14 @@ final class Ownership {
             throw new DirectoryRefused("data directory " + path + " belongs to cluster "
                     + identity.get().clusterId() + ", not to cluster " + clusterId.get()
                     + "; check raft.clusterId and raft.dataDir");
+        }
+    }
+
+    private static boolean isReadOnly(Path path) {
+        try {
+            return Files.getFileStore(path).isReadOnly();
+        } catch (IOException unknown) {
+            return false; // the directory is refused either way
         }
     }
 

@@ -76,6 +76,7 @@ public final class NodeLifecycle implements PeerCallHandler, AutoCloseable {
     private volatile Optional<NodeReport> report = Optional.empty();
     private volatile LifecycleStatus status = LifecycleStatus.busy("checking the data directory");
     private volatile boolean closed;
+    private Optional<LostFiles> lostFiles = Optional.empty(); // present while such a replica runs
     private long digestIndex; // the applied index of the round before, which the others have most likely reached
 
     private record Running(Replica replica, MembershipController controller, DigestCheck digests) {}
@@ -210,6 +211,10 @@ public final class NodeLifecycle implements PeerCallHandler, AutoCloseable {
 
     private void endRound(Hello hello, Map<HostPort, HelloReply> replies, List<AdminCommands.Call> calls)
             throws CannotRun {
+        StorageState storage = storage();
+        if (storage instanceof StorageState.Lost lost) {
+            keepState(lost.why());
+        }
         Survey survey = surveyor.conclude(publishReport(), replies);
         ports.storage().rememberHeldByPeers(RollbackRules.heldByPeers(survey));
         Optional<String> diverged = running.flatMap(now -> now.digests()
@@ -229,9 +234,10 @@ public final class NodeLifecycle implements PeerCallHandler, AutoCloseable {
                             .filter(replica -> survey.self().raft().isPresent()));
             recovery = recovery.or(() -> ordered);
         }
-        StorageState storage = storage();
         if (surveyor.whyCopy().isPresent()) {
             take(new Step.Wait(surveyor.whyCopy().get()), survey);
+        } else if (lostFiles.isPresent()) {
+            takeWithLostFiles(recovery.isPresent() ? new Step.Found(recovery.get()) : rules.next(survey), survey);
         } else if (storage instanceof StorageState.Lost lost) {
             take(new Step.MarkDamaged(lost.why()), survey);
         } else if (recovery.isPresent()) {
@@ -251,6 +257,30 @@ public final class NodeLifecycle implements PeerCallHandler, AutoCloseable {
             wake();
         }
         rounds.ended();
+    }
+
+    /** A state whose digest differs from another node's is neither served nor saved. */
+    private void keepState(String damage) {
+        Running now = running.orElseThrow();
+        if (lostFiles.isEmpty() && now.digests().alarms().isEmpty()) {
+            logDamage(damage);
+            lostFiles = Optional.of(new LostFiles(now.replica(), damage, ports.clock()));
+        }
+        lostFiles.ifPresent(LostFiles::saveIfDue);
+    }
+
+    private void takeWithLostFiles(Step forDamaged, Survey survey) throws CannotRun {
+        Step step = lostFiles.orElseThrow().adjust(forDamaged, survey);
+        if (step instanceof Step.Wait wait) {
+            answerLookupsOnly(wait.why(), survey);
+        } else {
+            take(step, survey);
+        }
+    }
+
+    private void answerLookupsOnly(String why, Survey survey) {
+        publish(LifecycleStatus.waiting(why, survey));
+        running.orElseThrow().replica().update(status);
     }
 
     private void take(Step step, Survey survey) throws CannotRun {
@@ -323,8 +353,7 @@ public final class NodeLifecycle implements PeerCallHandler, AutoCloseable {
         }
         Running now = running.orElseThrow();
         if (storage() instanceof StorageState.Unwritable unwritable) {
-            publish(LifecycleStatus.waiting(unwritable.why(), survey));
-            now.replica().update(status);
+            answerLookupsOnly(unwritable.why(), survey);
             return;
         }
         History history = survey.self().disk().history().orElseThrow();
@@ -358,6 +387,7 @@ public final class NodeLifecycle implements PeerCallHandler, AutoCloseable {
         }
         Replica replica = running.get().replica();
         running = Optional.empty();
+        lostFiles = Optional.empty();
         digestIndex = 0;
         status = LifecycleStatus.busy("restarting the Raft node");
         // Keep answering: a recovery that took this node for lost meanwhile could choose a second source.
@@ -370,8 +400,12 @@ public final class NodeLifecycle implements PeerCallHandler, AutoCloseable {
         ports.storage().inspect();
         DiskState disk = ports.storage().state();
         if (disk.condition() == DiskState.Condition.DAMAGED) {
-            LOG.error("event=damaged node={} reason=\"{}\"", settings.self().id(), quotable(disk.damage()));
+            logDamage(disk.damage());
         }
+    }
+
+    private void logDamage(String damage) {
+        LOG.error("event=damaged node={} reason=\"{}\"", settings.self().id(), quotable(damage));
     }
 
     private NodeReport publishReport() {
@@ -384,7 +418,7 @@ public final class NodeLifecycle implements PeerCallHandler, AutoCloseable {
                 settings.listed().stream().map(Member::id).sorted().toList(),
                 disk.condition() == DiskState.Condition.EMPTY ? founding.backupChecksum() : Optional.empty(),
                 disk,
-                running.map(now -> now.replica().status()),
+                running.filter(now -> lostFiles.isEmpty()).map(now -> now.replica().status()),
                 status.waitingFor(),
                 ports.storage().heldByPeers());
         report = Optional.of(storage() instanceof StorageState.Writable ? own : own.stopped(disk, status.waitingFor()));

@@ -17,6 +17,14 @@ public interface Replica {
     /** Does no I/O. */
     StorageState storage();
 
+    /**
+     * Marks a directory that has lost files as damaged, and saves the applied state in it. {@link NodeStorage#state}
+     * then describes that state, also after a failure.
+     *
+     * @return why it could not be saved
+     */
+    Optional<String> saveState(String damage);
+
     /** Returns the state digest at a recent index. Any thread. */
     Optional<StateDigest> digestAt(long index);
 

@@ -5,12 +5,15 @@ public sealed interface StorageState {
     /** Nothing is known to be wrong. */
     record Writable() implements StorageState {}
 
-    /** It takes no writes, as when it is full. The replica takes no part in Raft, and answers lookups. */
+    /** It takes no writes for now, as when it is full. The replica takes no part in Raft, and answers lookups. */
     record Unwritable(String why) implements StorageState {}
 
     /** The replica must stop, so that the directory is verified and a new one can start on it. */
     record NeedsRestart(String why) implements StorageState {}
 
-    /** Its files were deleted or exchanged, so it may lack what this node has acknowledged. */
+    /**
+     * Its files were deleted or exchanged, so it may lack what this node has acknowledged. The replica never takes part
+     * in Raft again, and answers lookups.
+     */
     record Lost(String why) implements StorageState {}
 }

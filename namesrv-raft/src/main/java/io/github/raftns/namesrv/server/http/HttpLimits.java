@@ -21,4 +21,9 @@ public record HttpLimits(int connections, int inFlight, long unsentBytes, Durati
     static final int HEADER_BYTES = 32 << 10;
 
     static final int BODY_BYTES = 64 << 10;
+
+    /** Returns these limits for another number of connections, with the requests in flight in the same proportion. */
+    public HttpLimits withConnections(int max) {
+        return new HttpLimits(max, Math.max(1, inFlight * max / connections), unsentBytes, clientTimeout);
+    }
 }

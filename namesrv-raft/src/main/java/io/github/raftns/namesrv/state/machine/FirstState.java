@@ -123,7 +123,8 @@ public final class FirstState {
         return point;
     }
 
-    private void flush() {
+    /** Writes the rows that were added so far into the store. */
+    public void flush() {
         if (!batch.isEmpty()) {
             store.write(batch);
             batch = new WriteBatch();

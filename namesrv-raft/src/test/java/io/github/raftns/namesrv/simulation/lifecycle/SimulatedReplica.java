@@ -293,6 +293,11 @@ final class SimulatedReplica implements Replica {
     }
 
     @Override
+    public Optional<String> saveState(String damage) {
+        throw new IllegalStateException("the simulation deletes no files under a running replica");
+    }
+
+    @Override
     public RaftStatus status() {
         return new RaftStatus(
                 leads(),

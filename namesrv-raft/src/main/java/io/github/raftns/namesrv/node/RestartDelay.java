@@ -1,0 +1,53 @@
+package io.github.raftns.namesrv.node;
+
+import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
+import java.util.List;
+import java.util.Collections;
+import io.github.raftns.namesrv.state.cluster.NodeId;
+/**
+ * Decides when a replica whose directory took no writes restarts, by counting the checks of {@link StorageWatch}. A
+ * restart closes the remoting port until there is a leader. If all directories recover at once, the last voter waits
+ * for the others, so that some node answers lookups at all times. Thread-safe.
+ */
+final class RestartDelay {
+    /** The directory must have been writable for this many checks in a row. */
+    private static final int CHECKS = 3;
+
+    /** If a write failed although trials succeed, the next attempt may fail too, and comes after a minute. */
+    private static final int CHECKS_IF_NO_TRIAL_FAILED = 30;
+
+    /** The last voter waits no longer than this for a leader, since the others may need its vote. */
+    private static final int CHECKS_FOR_THE_OTHERS = 10;
+
+    private final NodeId self;
+    private final Supplier<List<NodeId>> voters;
+    private final BooleanSupplier leaderAnswers;
+    private int checksLeft = CHECKS;
+    private int checksWithLeader;
+
+    RestartDelay(NodeId self, Supplier<List<NodeId>> voters, BooleanSupplier leaderAnswers) {
+        this.self = self;
+        this.voters = voters;
+        this.leaderAnswers = leaderAnswers;
+    }
+
+    /** Notes that a write has failed although trials succeed. */
+    synchronized void lengthen() {
+        checksLeft = CHECKS_IF_NO_TRIAL_FAILED;
+    }
+
+    /** Counts one check, and returns whether the replica should restart now. */
+    synchronized boolean isOver(boolean writable) {
+        checksLeft = writable ? checksLeft - 1 : CHECKS;
+        checksWithLeader = leaderAnswers.getAsBoolean() ? checksWithLeader + 1 : 0;
+        boolean waitsForOthers = isLastVoter() && checksWithLeader < CHECKS;
+        return checksLeft + (waitsForOthers ? CHECKS_FOR_THE_OTHERS : 0) <= 0;
+    }
+
+    /** Of fewer than three voters, none can be spared. */
+    private boolean isLastVoter() {
+        List<NodeId> ids = voters.get();
+        return ids.size() >= 3 && Collections.max(ids).equals(self);
+    }
+}

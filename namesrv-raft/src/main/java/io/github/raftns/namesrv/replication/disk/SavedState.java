@@ -1,0 +1,63 @@
+package io.github.raftns.namesrv.replication.disk;
+
+import java.util.stream.Stream;
+import java.util.Comparator;
+import java.nio.file.Files;
+import io.github.raftns.store.Reads;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.util.Optional;
+import io.github.raftns.store.KeyValueStore;
+import io.github.raftns.store.StoreOpener;
+import java.io.IOException;
+import io.github.raftns.namesrv.state.machine.FirstState;
+import io.github.raftns.store.Disk;
+/**
+ * Saves the applied state of a replica whose files were deleted, so that a recovery can continue from it. The rows are
+ * copied one by one, because a checkpoint of the live store would link to files that no longer exist.
+ *
+ * <p>Each save is a numbered folder. The former one is deleted only when the next is complete.
+ */
+final class SavedState {
+    private SavedState() {}
+
+    static void write(Layout layout, Reads rows, StoreOpener stores) {
+        Path work = layout.savedState().resolve("work");
+        Path store = work.resolve("store");
+        Path checkpoint = work.resolve("checkpoint");
+        Disk.deleteTree(work);
+        try {
+            Stream.of(layout.savedState().getParent(), layout.savedState(), work, store)
+                    .filter(Files::notExists)
+                    .forEachOrdered(Disk::createDirectory);
+            try (KeyValueStore copy = stores.open(store, () -> {})) {
+                FirstState first = new FirstState(copy);
+                first.putAll(rows);
+                first.flush();
+                copy.checkpoint(checkpoint); // it has all rows in table files, which no cleaner takes for logs
+            }
+            Optional<Path> former = newest(layout);
+            long number = former.map(SavedState::numberOf).orElse(0L) + 1;
+            Files.move(checkpoint, layout.savedState().resolve(Long.toString(number)), StandardCopyOption.ATOMIC_MOVE);
+            Disk.sync(layout.savedState());
+            former.ifPresent(Disk::deleteTree);
+        } catch (IOException failed) {
+            throw Disk.fault("rename", checkpoint, failed);
+        } finally {
+            Disk.deleteTree(work);
+        }
+    }
+
+    /** Returns the folder of the latest complete save. */
+    static Optional<Path> newest(Layout layout) {
+        return Files.isDirectory(layout.savedState())
+                ? Disk.list(layout.savedState()).stream()
+                        .filter(path -> path.getFileName().toString().matches("[0-9]{1,18}"))
+                        .max(Comparator.comparingLong(SavedState::numberOf))
+                : Optional.empty();
+    }
+
+    private static long numberOf(Path folder) {
+        return Long.parseLong(folder.getFileName().toString());
+    }
+}

@@ -1,0 +1,70 @@
+package io.github.raftns.namesrv.replication.lifecycle;
+
+import org.slf4j.Logger;
+import io.github.raftns.rpc.time.MonotonicClock;
+import io.github.raftns.rpc.model.Printable;
+import org.slf4j.LoggerFactory;
+import java.util.Optional;
+import java.time.Duration;
+/**
+ * Looks after a replica whose files were deleted while it ran. Its memory may hold the last copy of acknowledged writes,
+ * and the other nodes may have lost their files too. So it goes on answering lookups until a leader can heal it, and
+ * its applied state is saved for a recovery. Runs on the lifecycle's thread.
+ */
+final class LostFiles {
+    private static final Logger LOG = LoggerFactory.getLogger(LostFiles.class);
+    private static final Duration RETRY_INTERVAL = Duration.ofSeconds(10);
+
+    /** A leader that looks healthy may have lost its files at the same time, and needs some seconds to notice. */
+    private static final Duration HEALING_DELAY = Duration.ofSeconds(5);
+
+    private final Replica replica;
+    private final String damage;
+    private final MonotonicClock clock;
+    private final long lostNanos;
+    private long triedIndex = -1;
+    private long triedNanos;
+    private Optional<String> failure = Optional.empty();
+
+    LostFiles(Replica replica, String damage, MonotonicClock clock) {
+        this.replica = replica;
+        this.damage = damage;
+        this.clock = clock;
+        this.lostNanos = clock.nanoTime();
+    }
+
+    /** Call it in each round: entries that were committed before Raft halted may be applied after a save. */
+    void saveIfDue() {
+        if (replica.status().appliedIndex() != triedIndex
+                || (failure.isPresent() && clock.nanoTime() - triedNanos >= RETRY_INTERVAL.toNanos())) {
+            save();
+        }
+    }
+
+    /** Returns the step to take in place of the one for a damaged directory. The replica outlives a wait. */
+    Step adjust(Step step, Survey survey) {
+        if (step instanceof Step.Found) {
+            save(); // whatever deleted the files may have deleted the saved state since
+            return failure.isEmpty() ? step : waiting("the recovery has not begun, and must be repeated");
+        }
+        if (step instanceof Step.Join
+                && (survey.leaders().isEmpty() || clock.nanoTime() - lostNanos < HEALING_DELAY.toNanos())) {
+            return waiting(damage + "; waiting for a leader to heal from");
+        }
+        return step instanceof Step.Wait wait ? waiting(wait.why()) : step;
+    }
+
+    private Step waiting(String why) {
+        return new Step.Wait(why + ". Until then this node answers lookups from memory, so do not restart it. "
+                + failure.map(cause -> "It cannot save its state: " + cause).orElse("It has saved its state"));
+    }
+
+    private void save() {
+        triedIndex = replica.status().appliedIndex();
+        failure = replica.saveState(damage);
+        triedNanos = clock.nanoTime();
+        failure.ifPresentOrElse(
+                cause -> LOG.error("event=state-not-saved reason={}", Printable.quoted(cause)),
+                () -> LOG.info("event=state-saved index={}", triedIndex));
+    }
+}

@@ -1,0 +1,37 @@
+package io.github.raftns.namesrv.replication.disk;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import java.nio.file.Path;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.ParameterizedTest;
+import java.nio.file.Files;
+import java.io.IOException;
+class WriteTrialTest {
+    @TempDir
+    Path directory;
+
+    @ParameterizedTest
+    @CsvSource({
+        "No space left on device, the disk is full",
+        "Disk quota exceeded, the disk quota",
+        "Read-only file system, read-only",
+        "Too many open files, ulimit -n",
+        "Too many open files in system, fs.file-max"
+    })
+    void eachErrorIsNamedForWhatItIs(String error, String reason) throws IOException {
+        Files.createDirectories(new Layout(directory).meta());
+        WriteTrial trial = new WriteTrial(directory);
+
+        assertThat(trial.explain("cannot write 000012.sst: " + error).orElseThrow()).contains(reason);
+        assertThat(trial.explain("cannot decode entry 12")).isEmpty();
+    }
+
+    @Test
+    void anUnknownErrorIsNotTakenForAFullDisk() throws IOException {
+        Files.createFile(directory.resolve("raft"));
+
+        assertThat(new WriteTrial(directory).whyUnwritable(0).orElseThrow()).contains("write-trial").doesNotContain("full");
+    }
+}
