@@ -1,5 +1,6 @@
 package io.github.raftns.lab.network;
 
+import java.io.RandomAccessFile;
 import io.github.raftns.lab.process.Command;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -48,8 +49,16 @@ public final class HostNames {
         move(pipe);
     }
 
-    void recover() {
-        write(good);
+    /** From now on the names are known again. Lookups that hang fail, as when a resolver gives up. */
+    public void recover() {
+        // Whoever waits to read from the pipe goes on when a writer has come and gone.
+        try {
+            RandomAccessFile former = new RandomAccessFile(file.toFile(), "rw");
+            write(good);
+            former.close();
+        } catch (IOException failure) {
+            throw new UncheckedIOException(failure);
+        }
     }
 
     private void write(String text) {

@@ -31,6 +31,11 @@ public record NodePlace(String host, String name, List<String> wrapper, Optional
         return new NodePlace(LOOPBACK.host(), LOOPBACK.name(), disk.wrapper(), Optional.of(disk.directory()));
     }
 
+    /** The same place, with the JVM run by this command. */
+    public NodePlace within(String... command) {
+        return new NodePlace(host, name, List.of(command), data);
+    }
+
     /** On a host of its own. */
     public static NodePlace on(LabNetwork.Host host) {
         return new NodePlace(host.address(), host.address(), host.wrapper(), Optional.empty());

@@ -1,0 +1,167 @@
+package io.github.raftns.e2e.faults;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import java.util.Map;
+import java.io.IOException;
+import java.time.Duration;
+import io.github.raftns.lab.node.NodePlace;
+import io.github.raftns.lab.process.Lab;
+import org.junit.jupiter.api.AfterEach;
+import java.nio.file.Files;
+import java.util.Optional;
+import java.util.List;
+import org.junit.jupiter.params.provider.CsvSource;
+import io.github.raftns.lab.network.RootAccess;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.params.ParameterizedTest;
+import io.github.raftns.e2e.Lifecycle;
+import java.nio.file.Path;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Tag;
+import io.github.raftns.lab.node.RaftnsNode;
+import java.util.ArrayList;
+import io.github.raftns.testkit.Group;
+import io.github.raftns.lab.node.Ns;
+import io.github.raftns.lab.process.Command;
+import static io.github.raftns.e2e.Lifecycle.PATIENCE;
+/** Troubles the disks of all three nodes at once. Mounts are in the nodes' own namespaces, and need root. */
+@Tag(Group.FAULTS)
+@Timeout(600)
+final class DiskTroubleE2E {
+    /** Files that are open take writes without an inode and below a read-only mount, but a snapshot needs new ones. */
+    private static final Map<String, String> FREQUENT_SNAPSHOTS = Map.of("raft.snapshotInterval", "3s");
+
+    private final Lab lab = Lab.open("disk-trouble");
+
+    @AfterEach
+    void close() throws IOException {
+        lab.close();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"steady, 2000", "fast, 2000", "fast, 300"})
+    void withSlowSyncsTheLeaderStaysAndItsSuccessorIsElected(String profile, int millis) throws Exception {
+        try (TroubledCluster nodes = startWithDelayableSyncs(profile)) {
+            for (RaftnsNode node : nodes.cluster.nodes()) {
+                delaySyncs(node, millis);
+            }
+            nodes.awaitAll("the warning", node -> nodes.hasLogged(node, "slow-disk"));
+            nodes.writes.awaitMore(2);
+            assertThat(Lifecycle.ns(lab, nodes.cluster, "status")).contains("node 1: the disk is slow");
+            assertThat(nodes.cluster.nodes().get(0).meters().values().get("raftns_disk_sync_seconds"))
+                    .isGreaterThanOrEqualTo(millis / 1e3);
+
+            RaftnsNode former = nodes.killLeader();
+            nodes.cluster.awaitLeader(Duration.ofMinutes(1));
+            nodes.writes.awaitMore(2);
+
+            assertThat(former.process().current().output().lines()).noneMatch(line -> line.contains("handing the leadership over"));
+            nodes.assertEveryNodeHasAnswered();
+            for (RaftnsNode node : nodes.cluster.nodes()) {
+                delaySyncs(node, 0);
+            }
+            nodes.assertWholeAgain();
+        }
+    }
+
+    @Test
+    void aLeaderWithTheOnlySlowDiskHandsOverAndCanStillVote() throws Exception {
+        try (TroubledCluster nodes = startWithDelayableSyncs("fast")) {
+            RaftnsNode slow = nodes.cluster.awaitLeader(PATIENCE);
+            delaySyncs(slow, 2_000);
+            nodes.cluster.without(slow).awaitLeader(PATIENCE);
+            nodes.writes.awaitMore(5);
+
+            nodes.killLeader();
+
+            nodes.cluster.awaitLeader(Duration.ofMinutes(1));
+            nodes.writes.awaitMore(2);
+            assertThat(nodes.writes.lost(nodes.cluster)).isEmpty();
+        }
+    }
+
+    @Test
+    void onReadOnlyFileSystemsAllAnswerLookupsAndResume() throws Exception {
+        outlast("mount --bind -o ro \"$0\" \"$0\"", "umount -l \"$0\"", "the file system is read-only");
+    }
+
+    @Test
+    void withoutInodesAllAnswerLookupsAndResume() throws Exception {
+        outlast(
+                "mkdir -p \"$0/other\"; n=0; while true > \"$0/other/$n\"; do n=$((n + 1)); done",
+                "rm -r \"$0/other\"",
+                "no inodes");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"*.log, false", "*.log, true", "*, true"})
+    void afterACleanerAllAnswerLookupsAndARecoveryLosesNothing(String files, boolean restarted) throws Exception {
+        try (TroubledCluster nodes = new TroubledCluster(lab, id -> NodePlace.LOOPBACK, Map.of())) {
+            String history = Lifecycle.awaitVoters(nodes.cluster).getHistoryId();
+            List<String> cleaner = new ArrayList<>(List.of("find"));
+            nodes.cluster.nodes().forEach(node -> cleaner.add(node.dataDirectory().toString()));
+            cleaner.addAll(List.of("-ignore_readdir_race", "-type", "f", "-name", files, "-delete"));
+
+            Command.run(cleaner);
+
+            nodes.awaitAll("the saved state", node -> node.readiness().contains("has saved its state"));
+            nodes.awaitAll("the loss of the leader", node -> nodes.hasLogged(node, "isolated"));
+            nodes.assertEveryNodeHasAnswered();
+            assertThat(Ns.run(lab, nodes.cluster, "status").output()).contains("was deleted", "ns recover");
+            if (restarted) {
+                nodes.cluster.killAll();
+                nodes.cluster.restartAll();
+                nodes.awaitAll("the inspection", node -> node.readiness().contains("ns recover"));
+            }
+            Lifecycle.ns(lab, nodes.cluster, "recover", "--confirm", history, "--http", nodes.cluster.nodes().get(0).addressServer());
+            nodes.cluster.awaitReady(PATIENCE);
+            nodes.writes.awaitMore(5);
+            assertThat(nodes.writes.lost(nodes.cluster)).isEmpty();
+            Lifecycle.verifyDeep(lab, nodes.cluster);
+        }
+    }
+
+    /** The two scripts get the mount point as {@code $0}. The first is repeated, since a node also deletes files. */
+    private void outlast(String begin, String end, String reason) throws Exception {
+        String disk = RootAccess.require("mount namespaces", () -> lab.directory("disk").toString());
+        NodePlace place = new NodePlace("127.0.0.1", "127.0.0.1", List.of(), Optional.of(Path.of(disk, "data")))
+                .within("unshare", "-m", "--propagation", "private", "sh", "-c",
+                        "mount -t tmpfs -o size=2g,nr_inodes=500 tmpfs \"$0\" && exec \"$@\"", disk);
+        try (TroubledCluster nodes = new TroubledCluster(lab, id -> place, FREQUENT_SNAPSHOTS)) {
+            nodes.awaitAll("the loss of the leader", node -> {
+                runAtAll(nodes, "[ ! -w \"$0\" ] || { " + begin + "; }", disk);
+                return nodes.hasLogged(node, "isolated");
+            });
+
+            assertThat(Ns.run(lab, nodes.cluster, "status").output()).contains("takes no writes", reason).doesNotContain("disk is full");
+            nodes.assertEveryNodeHasAnswered();
+
+            runAtAll(nodes, end, disk);
+            nodes.assertWholeAgain();
+        }
+    }
+
+    private static void runAtAll(TroubledCluster nodes, String script, String disk) throws InterruptedException {
+        for (RaftnsNode node : nodes.cluster.nodes()) {
+            Command.run("nsenter", "-t", Long.toString(node.pid()), "-m", "sh", "-c", script, disk);
+        }
+    }
+
+    private TroubledCluster startWithDelayableSyncs(String profile) throws Exception {
+        Path library = lab.directory("syncs").resolve("slow-sync.so");
+        Path source = Path.of(DiskTroubleE2E.class.getResource("/slow-sync.c").toURI());
+        Command.run("cc", "-Wall", "-Wextra", "-Werror", "-shared", "-fPIC", "-o", library.toString(), source.toString());
+        return new TroubledCluster(
+                lab,
+                id -> NodePlace.LOOPBACK.within("env", "LD_PRELOAD=" + library, "SLOW_SYNC=" + delayFile(id)),
+                Map.of("raft.profile", profile));
+    }
+
+    private void delaySyncs(RaftnsNode node, int millis) throws IOException {
+        Files.write(delayFile(node.id()), new byte[millis]);
+    }
+
+    private Path delayFile(int node) {
+        return lab.directory("syncs").resolve("delay-" + node);
+    }
+}

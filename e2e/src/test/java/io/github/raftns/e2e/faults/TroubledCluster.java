@@ -1,0 +1,171 @@
+package io.github.raftns.e2e.faults;
+
+import java.util.ArrayList;
+import static org.awaitility.Awaitility.await;
+import static org.assertj.core.api.Assertions.assertThat;
+import java.util.Map;
+import io.github.raftns.lab.process.ChildProcess;
+import java.util.stream.IntStream;
+import io.github.raftns.lab.node.ReadyzLeaderLookup;
+import io.github.raftns.lab.traffic.RawClient;
+import java.util.concurrent.Executors;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.IntFunction;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import io.github.raftns.lab.node.RaftnsNode;
+import io.github.raftns.lab.process.JavaProgram;
+import java.util.concurrent.TimeUnit;
+import java.io.IOException;
+import java.util.concurrent.ScheduledExecutorService;
+import java.time.Duration;
+import io.github.raftns.lab.process.TestJvm;
+import io.github.raftns.lab.node.NodePlace;
+import io.github.raftns.lab.process.Lab;
+import io.github.raftns.lab.node.RaftnsCluster;
+import java.util.Set;
+import java.util.List;
+import java.util.concurrent.atomic.AtomicInteger;
+import io.github.raftns.lab.process.RestartableProcess;
+import java.util.Queue;
+import io.github.raftns.e2e.Lifecycle;
+import io.github.raftns.lab.traffic.SimulatedBrokers;
+import io.github.raftns.rpc.message.ResponseCode;
+import static io.github.raftns.e2e.Lifecycle.PATIENCE;
+/**
+ * Runs three nodes with a simulated broker, a writer and lookups at every node, while a test troubles their hosts. Owned
+ * by the test thread.
+ */
+final class TroubledCluster implements AutoCloseable {
+    static final String TOPIC = "of-First-0";
+
+    /** As long as a stock client waits for a route. */
+    static final Duration LOOKUP_TIMEOUT = Duration.ofSeconds(3);
+
+    private static final Duration WHOLE_WITHIN = Duration.ofMinutes(1);
+
+    final RaftnsCluster cluster;
+    final AcknowledgedWrites writes;
+
+    private final Lab lab;
+    private final ScheduledExecutorService thread = Executors.newSingleThreadScheduledExecutor();
+    private final Set<RaftnsNode> killed = ConcurrentHashMap.newKeySet();
+    private final Queue<String> failedLookups = new ConcurrentLinkedQueue<>();
+    private final AtomicInteger rounds = new AtomicInteger();
+    private final AtomicInteger roundsWithoutAnswer = new AtomicInteger();
+    private final long begunNanos = System.nanoTime();
+
+    TroubledCluster(Lab lab, IntFunction<NodePlace> placeOfNode, Map<String, String> settings) throws InterruptedException {
+        this(lab, placeOfNode, settings, List.of());
+    }
+
+    TroubledCluster(Lab lab, IntFunction<NodePlace> placeOfNode, Map<String, String> settings, List<String> flags)
+            throws InterruptedException {
+        this.lab = lab;
+        List<NodePlace> places = IntStream.rangeClosed(1, 3).mapToObj(placeOfNode).toList();
+        List<String> withShippedLog = new ArrayList<>(flags);
+        withShippedLog.add("-Dlogback.configurationFile=logback.xml");
+        cluster = RaftnsCluster.start(lab, places, new ReadyzLeaderLookup(), settings, withShippedLog);
+        cluster.awaitReady(PATIENCE);
+        startBroker("First");
+        writes = new AcknowledgedWrites(cluster.nameServers());
+        writes.awaitMore(5);
+        var unused = thread.scheduleWithFixedDelay(this::lookUp, 0, 100, TimeUnit.MILLISECONDS);
+    }
+
+    /** Starts the only broker of a new broker cluster, and waits until every node has acknowledged it. */
+    ChildProcess startBroker(String brokerCluster) throws InterruptedException {
+        List<String> arguments = List.of(cluster.nameServers(), "1", Integer.toString(lab.freePort()), brokerCluster);
+        JavaProgram program = new JavaProgram(TestJvm.classPath(), List.of("-Xmx32m"), SimulatedBrokers.class.getName(), arguments);
+        ChildProcess broker = lab.start(brokerCluster, lab.directory(brokerCluster), program, Map.of());
+        broker.awaitLine("its registration", "READY"::equals, PATIENCE);
+        return broker;
+    }
+
+    /** Checks that a new broker gets into the routes, and leaves them when it is killed. */
+    void assertRoutesFollowBroker(String brokerCluster) throws InterruptedException {
+        ChildProcess broker = startBroker(brokerCluster);
+        awaitAll("the new route", node -> codeOf(node, "of-" + brokerCluster + "-0") == ResponseCode.SUCCESS);
+        broker.kill();
+        awaitAll("the removal", node -> codeOf(node, "of-" + brokerCluster + "-0") == ResponseCode.TOPIC_NOT_EXIST);
+    }
+
+    private static int codeOf(RaftnsNode node, String topic) throws IOException {
+        return RawClient.route(node.address(), topic, LOOKUP_TIMEOUT).code();
+    }
+
+    private void lookUp() {
+        int answers = 0;
+        for (RaftnsNode node : cluster.nodes()) {
+            // A node that has lost its leader closes its clients' connections once.
+            Optional<String> failure = whyNoRoute(node).flatMap(first -> whyNoRoute(node));
+            if (failure.isEmpty()) {
+                answers++;
+            } else if (!killed.contains(node)) {
+                failedLookups.add("node " + node.id() + ": " + failure.get());
+            }
+        }
+        roundsWithoutAnswer.addAndGet(answers == 0 ? 1 : 0);
+        rounds.incrementAndGet();
+    }
+
+    private static Optional<String> whyNoRoute(RaftnsNode node) {
+        try {
+            return Optional.of(codeOf(node, TOPIC)).filter(code -> code != ResponseCode.SUCCESS).map(code -> "code " + code);
+        } catch (IOException failure) {
+            return Optional.of(failure.toString());
+        }
+    }
+
+    RaftnsNode killLeader() throws InterruptedException {
+        RaftnsNode leader = cluster.awaitLeader(PATIENCE);
+        killed.add(leader);
+        leader.process().kill();
+        return leader;
+    }
+
+    /** Says whether something holds for a node. */
+    interface Condition {
+        boolean holdsFor(RaftnsNode node) throws IOException, InterruptedException;
+    }
+
+    void awaitAll(String what, Condition condition) {
+        for (RaftnsNode node : cluster.nodes()) {
+            await(what + " at node " + node.id())
+                    .atMost(PATIENCE)
+                    .ignoreExceptionsInstanceOf(IOException.class)
+                    .until(() -> condition.holdsFor(node));
+        }
+    }
+
+    boolean hasLogged(RaftnsNode node, String event) {
+        return node.events().since(begunNanos).stream().anyMatch(logged -> logged.name().equals(event));
+    }
+
+    /** Waits for some more lookups, and checks that each node has answered all so far, unless the test killed it. */
+    void assertEveryNodeHasAnswered() {
+        int wanted = rounds.get() + 10;
+        await("more lookups").atMost(PATIENCE).until(() -> rounds.get() >= wanted);
+        assertThat(failedLookups).isEmpty();
+    }
+
+    /** Call it when the trouble has ended. It starts the nodes that the test has killed, and nothing else. */
+    void assertWholeAgain() throws InterruptedException {
+        long ended = System.nanoTime();
+        killed.stream().map(RaftnsNode::process).filter(process -> !process.isRunning()).forEach(RestartableProcess::restart);
+        cluster.awaitReady(PATIENCE);
+        writes.awaitMore(5);
+        long applied = cluster.awaitLeader(PATIENCE).meters().appliedIndex();
+        awaitAll("the latest writes", node -> node.meters().appliedIndex() >= applied);
+        assertThat(Duration.ofNanos(System.nanoTime() - ended)).isLessThan(WHOLE_WITHIN);
+        assertThat(roundsWithoutAnswer).as("times at which no node answered a lookup").hasValue(0);
+        assertThat(writes.lost(cluster)).isEmpty();
+        Lifecycle.verifyDeep(lab, cluster);
+    }
+
+    @Override
+    public void close() {
+        thread.shutdownNow();
+        writes.close();
+    }
+}
