@@ -18,7 +18,7 @@ import java.util.stream.Stream;
 
 /**
  * Gives one test a directory and a block of ports for its child processes, and kills them all when it is closed. Log
- * files and flight recordings stay in the build directory, everything else goes.
+ * files, TSV files and flight recordings stay in the build directory, everything else goes.
  *
  * <p>Owned by the test thread.
  */
@@ -182,6 +182,7 @@ public final class Lab implements AutoCloseable {
         try (Stream<Path> all = Files.walk(directory)) {
             for (Path path : all.sorted(Comparator.reverseOrder()).toList()) {
                 boolean kept = path.toString().endsWith(".log")
+                        || path.toString().endsWith(".tsv")
                         || path.toString().endsWith(".jfr")
                         || (Files.isDirectory(path) && !isEmpty(path));
                 if (!kept) {

@@ -5,8 +5,11 @@ import static org.awaitility.Awaitility.await;
 import io.github.raftns.lab.process.Lab;
 import io.github.raftns.lab.traffic.RawClient;
 import io.github.raftns.lab.traffic.RawResponse;
+import io.github.raftns.rpc.auth.Credentials;
+import io.github.raftns.rpc.auth.RequestSigner;
 import io.github.raftns.rpc.codec.ReplicasInfoBody;
 import io.github.raftns.rpc.message.ControllerCode;
+import io.github.raftns.rpc.message.OutgoingRequest;
 import io.github.raftns.rpc.model.EncodedBody;
 import io.github.raftns.rpc.model.HostPort;
 import io.github.raftns.rpc.wire.FailoverStatus;
@@ -16,6 +19,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -25,11 +29,16 @@ import java.util.stream.Collectors;
  * acknowledged once all replicas in sync have it. Owned by the test thread.
  *
  * @param name of the brokers, and of the topic that they alone have
+ * @param signer signs the requests for the group's status
  */
-public record ControlledGroup(String name, List<StockBroker> brokers, List<HostPort> controllers) {
+public record ControlledGroup(String name, List<StockBroker> brokers, List<HostPort> controllers, RequestSigner signer) {
     private static final Duration TIMEOUT = Duration.ofMinutes(4);
     private static final Duration ASK_TIMEOUT = Duration.ofSeconds(3);
     private static final Duration POLL = Duration.ofMillis(250);
+
+    public ControlledGroup(String name, List<StockBroker> brokers, List<HostPort> controllers) {
+        this(name, brokers, controllers, RequestSigner.NONE);
+    }
 
     /** Does not wait. */
     public static ControlledGroup start(Lab lab, BrokerSpec master, int size, List<HostPort> controllers)
@@ -59,7 +68,12 @@ public record ControlledGroup(String name, List<StockBroker> brokers, List<HostP
 
     /** Returns the same brokers, about which other controllers are asked. */
     public ControlledGroup under(List<HostPort> others) {
-        return new ControlledGroup(name, brokers, others);
+        return new ControlledGroup(name, brokers, others, signer);
+    }
+
+    /** Returns the same brokers, whose status is asked for with this key of an operator. */
+    public ControlledGroup signingWith(Credentials key) {
+        return new ControlledGroup(name, brokers, controllers, RequestSigner.stock(key));
     }
 
     /** Waits until all brokers are alive and in sync. */
@@ -112,12 +126,10 @@ public record ControlledGroup(String name, List<StockBroker> brokers, List<HostP
         if (leader.isEmpty()) {
             return Optional.empty();
         }
+        OutgoingRequest request = signer.sign(OutgoingRequest.of(
+                ControllerCode.GET_SYNC_STATE_DATA, new TreeMap<>(), ReplicasInfoBody.names(List.of(name))));
         RawResponse list = RawClient.ask(
-                leader.get(),
-                ControllerCode.GET_SYNC_STATE_DATA,
-                Map.of(),
-                ReplicasInfoBody.names(List.of(name)).toByteArray(),
-                ASK_TIMEOUT);
+                leader.get(), request.code(), request.extFields(), request.body().toByteArray(), ASK_TIMEOUT);
         return list.code() == 0
                 ? ReplicasInfoBody.decode(EncodedBody.utf8(list.body())).stream()
                         .findFirst()

@@ -26,7 +26,9 @@ public final class RawMessageClient implements AutoCloseable {
     private static final int SEND_MESSAGE = 10;
     private static final int PULL_MESSAGE = 11;
     private static final int UPDATE_AND_CREATE_TOPIC = 17;
+    private static final int GET_ALL_TOPIC_CONFIG = 21;
     private static final int GET_ROUTEINFO_BY_TOPIC = 105;
+    private static final int DELETE_TOPIC_IN_BROKER = 215;
     private static final int SUCCESS = 0;
     private static final int PULL_NOT_FOUND = 19;
 
@@ -58,6 +60,14 @@ public final class RawMessageClient implements AutoCloseable {
                 "topicSysFlag", "0",
                 "order", "false");
         return ask(broker, UPDATE_AND_CREATE_TOPIC, fields, "").code() == SUCCESS;
+    }
+
+    /** Returns whether the broker has deleted the topic, or did not have it. */
+    public boolean deleteTopic(HostPort broker) throws IOException {
+        // A broker of 5.5.1 without its timer deletes the topic and then answers with an error.
+        ask(broker, DELETE_TOPIC_IN_BROKER, Map.of(), "");
+        RawResponse topics = ask(broker, GET_ALL_TOPIC_CONFIG, Map.of(), "");
+        return topics.code() == SUCCESS && !topics.body().contains("\"" + topic + "\"");
     }
 
     /** Returns the address that the topic's route has under id 0 of this broker name. */

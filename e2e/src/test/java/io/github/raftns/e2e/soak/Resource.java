@@ -1,0 +1,48 @@
+package io.github.raftns.e2e.soak;
+
+/**
+ * Lists the resources of a node that must level off, and by how much the last third of a run may exceed the middle one.
+ * The first third is for warming up: in it, every node leads twice, and what is kept for ten minutes begins to expire.
+ */
+enum Resource {
+    /**
+     * Some bounded structures fill late: JRaft's pooled buffers and metric samples, and the deleted topics that a node
+     * remembers for its watchers. A third of an hour has about 2,000 each of writes, topics and agents, so this
+     * finds a leak of over 1 KiB for each of one kind.
+     */
+    HEAP("heap_kib", 2 << 10),
+
+    /** Pools start threads on demand. One thread for each client, snapshot or minute would be 20 or more. */
+    THREADS("threads", 10),
+
+    /** Clients move between nodes, and the number of RocksDB's files varies. A leak would again be 20 or more. */
+    DESCRIPTORS("descriptors", 15),
+
+    /**
+     * RocksDB lets the write-ahead log of the Raft log grow to 64 MiB whatever was truncated, and then deletes it. At 2.8
+     * MiB a minute that cycle takes 23 minutes, and longer on a busy machine, so thirds cannot be compared. Instead it
+     * must have shrunk once, and never exceed that limit by more than a memtable of 16 MiB.
+     */
+    WAL("wal_kib", 80 << 10),
+
+    /**
+     * These are the other files of the Raft log. The entries of one memtable may wait for a compaction. A log that is
+     * never truncated would grow by 56 MiB in a third of an hour.
+     */
+    LOG("log_kib", 16 << 10),
+
+    /**
+     * This is the rest of the data directory. Each snapshot flushes the state, whose write-ahead log has 1 MiB by then.
+     * Up to four table files of 0.4 MiB wait for a compaction, and the events grow to about 1 MiB in an hour. Both
+     * count again in the snapshot. Snapshots or table files that are never deleted would add over 20 MiB.
+     */
+    STATE("state_kib", 6 << 10);
+
+    final String column;
+    final long tolerance;
+
+    Resource(String column, long tolerance) {
+        this.column = column;
+        this.tolerance = tolerance;
+    }
+}

@@ -1,0 +1,198 @@
+package io.github.raftns.e2e.soak;
+
+import static io.github.raftns.e2e.soak.Activities.PATIENCE;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import io.github.raftns.client.NameServerClient;
+import io.github.raftns.e2e.Lifecycle;
+import io.github.raftns.it.AgentScenario;
+import io.github.raftns.lab.node.RaftnsCluster;
+import io.github.raftns.lab.node.RaftnsNode;
+import io.github.raftns.lab.node.ScrapedMetrics;
+import io.github.raftns.lab.process.Lab;
+import io.github.raftns.lab.rocketmq.ApplicationSpec;
+import io.github.raftns.lab.rocketmq.ConsumeMode;
+import io.github.raftns.lab.rocketmq.ControlledGroup;
+import io.github.raftns.lab.rocketmq.Send;
+import io.github.raftns.lab.rocketmq.SendMode;
+import io.github.raftns.lab.rocketmq.StockApplication;
+import io.github.raftns.lab.rocketmq.StockBroker;
+import io.github.raftns.lab.rocketmq.StockCredentials;
+import io.github.raftns.testkit.Group;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Collections;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+import org.assertj.core.api.SoftAssertions;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Runs five secured nodes under writes, churn, broker failovers and changes of the leader. No acknowledged write or
+ * message may be lost. With {@code -Draftns.soak.minutes=60} or more, each {@link Resource} must also level off.
+ */
+@Tag(Group.SCALE)
+@Timeout(value = 7, unit = TimeUnit.DAYS)
+final class SoakE2E {
+    private static final Logger LOG = LoggerFactory.getLogger(SoakE2E.class);
+    private static final Duration LENGTH =
+            Duration.ofMinutes(Long.parseLong(System.getProperty("raftns.soak.minutes", "1")));
+    private static final String TOPIC = "orders";
+    private static final int SENDS_PER_SECOND = 2;
+
+    private Lab lab;
+    private SecuredCluster secured;
+    private RaftnsCluster cluster;
+    private ControlledGroup group;
+    private StockApplication application;
+
+    @BeforeEach
+    void start() throws Exception {
+        lab = Lab.open("soak", LENGTH.plusHours(1));
+        secured = SecuredCluster.start(lab);
+        cluster = secured.cluster();
+        cluster.awaitReady(PATIENCE);
+        group = ControlledGroup.start(lab, secured.broker(TOPIC), 2, cluster.controllers())
+                .signingWith(SecuredCluster.OBSERVER);
+        awaitBrokersInSync();
+        application = AgentScenario.startReady(
+                lab,
+                secured.application()
+                        .sending(SendMode.SYNC, TOPIC, SENDS_PER_SECOND)
+                        .consuming(ConsumeMode.PUSH, TOPIC, "steady"));
+        awaitSend();
+    }
+
+    @AfterEach
+    void close() throws IOException {
+        lab.close();
+    }
+
+    @Test
+    void resourcesLevelOffAndNoAcknowledgedWriteIsLost() throws Exception {
+        long firstTerm = cluster.awaitTerm(PATIENCE);
+        try (NameServerClient client = secured.newClient();
+                Activities activities = new Activities(LENGTH)) {
+            Levels levels = new Levels(lab.directory("levels"), LENGTH);
+            KvWrites writes = new KvWrites(client);
+            Churn churn = new Churn(secured, client, TOPIC, lab.freePort());
+            // The nodes take turns, so that their collections do not pause a majority.
+            Duration samplePeriod = period(Duration.ofMinutes(1), 3).dividedBy(cluster.nodes().size());
+            activities.start("samples", samplePeriod, round -> levels.sample(secured.nodeFor(round)));
+            activities.start("writes", KvWrites.PERIOD, writes::write);
+            // These periods do not divide a minute, or the samples of one node would always meet the same activity.
+            activities.start("topics", Duration.ofSeconds(7), churn::replaceTopic);
+            activities.start("clients", Duration.ofSeconds(13), churn::runClient);
+            activities.start("agents", Duration.ofSeconds(11), churn::runAgents);
+            activities.start("transfers", period(Duration.ofMinutes(2), 2), this::transferLeadership);
+            activities.runToEnd("failovers", period(Duration.ofMinutes(5), 1), round -> failOver());
+
+            SoftAssertions softly = new SoftAssertions();
+            activities.check(softly);
+            softly.assertThat(writes.losses()).as("lost writes").isEmpty();
+            for (RaftnsNode node : cluster.nodes()) {
+                List<String> misses = levels.compare(node);
+                if (LENGTH.toHours() >= 1) {
+                    softly.assertThat(misses).as("resources that have not levelled off").isEmpty();
+                }
+                softly.assertThatCode(() -> writes.awaitAllOn(node)).doesNotThrowAnyException();
+                softly.assertThatCode(() -> checkMetrics(node, firstTerm)).doesNotThrowAnyException();
+            }
+            softly.assertThatCode(this::checkSteadyConsumer).doesNotThrowAnyException();
+            softly.assertThatCode(this::checkLateConsumer).doesNotThrowAnyException();
+            softly.assertThatCode(this::checkEqualStates).doesNotThrowAnyException();
+            softly.assertThat(application.agentLog()).anyMatch(line -> line.contains("is active"));
+            softly.assertAll();
+        }
+    }
+
+    /** Shortens a period if the run would have fewer rounds than these. */
+    private static Duration period(Duration usual, int roundsMin) {
+        return Collections.min(List.of(usual, LENGTH.dividedBy(roundsMin)));
+    }
+
+    private void transferLeadership(int round) {
+        boolean leads = cluster.awaitLeader(PATIENCE).id() == secured.nodeFor(round).id();
+        cluster.transferLeadership(secured.nodeFor(leads ? round + 1 : round), Lifecycle.PATIENCE);
+    }
+
+    private void failOver() throws InterruptedException {
+        awaitBrokersInSync();
+        StockBroker master = group.masterIn(group.awaitInSync());
+        LOG.info("killing the master {}", master.address());
+        master.process().kill();
+        try {
+            awaitSend();
+            LOG.info("the other broker has acknowledged a message");
+        } finally {
+            master.process().restart();
+        }
+        awaitBrokersInSync();
+    }
+
+    /** A stock broker exits if its start fails, which a timeout on a busy machine can cause. */
+    private void awaitBrokersInSync() {
+        await("both brokers to be in sync")
+                .atMost(PATIENCE)
+                .pollInSameThread()
+                .pollInterval(Duration.ofSeconds(1))
+                .ignoreExceptionsInstanceOf(IOException.class)
+                .until(() -> {
+                    for (StockBroker broker : group.brokers()) {
+                        if (!broker.process().isRunning()) {
+                            LOG.warn("restarting a broker that has ended by itself: {}", broker.process().current());
+                            broker.process().restart();
+                        }
+                    }
+                    return group.isInSync();
+                });
+    }
+
+    private void awaitSend() {
+        long since = System.currentTimeMillis();
+        AgentScenario.awaitState(application, "an acknowledged message", () ->
+                AgentScenario.sendsSince(application, TOPIC, since).stream().anyMatch(send -> !send.failed()));
+    }
+
+    private static void checkMetrics(RaftnsNode node, long firstTerm) throws InterruptedException {
+        ScrapedMetrics metrics = node.meters();
+        LOG.info(
+                "node {}: {} new terms with the transfers, {} elections of a master, {} refusals of access",
+                node.id(),
+                metrics.term() - firstTerm,
+                metrics.of("raftns_failover_elections_total"),
+                metrics.of("raftns_access_refusals_total{result=\"refused\"}"));
+        assertThat(metrics.of("raftns_access_mode{mode=\"enforce\"}")).as("an enforced policy").isOne();
+        assertThat(metrics.snapshotIndex()).as("the snapshot of node %d", node.id()).isPositive();
+    }
+
+    private void checkSteadyConsumer() {
+        List<Send> sends = application.sends();
+        long failed = sends.stream().filter(Send::failed).count();
+        LOG.info("messages: {} acknowledged, {} failed", sends.size() - failed, failed);
+        AgentScenario.awaitAllConsumed(application, application);
+    }
+
+    /** The steady consumer may have read a message before a failover lost it. */
+    private void checkLateConsumer() throws InterruptedException {
+        ApplicationSpec late = secured.application().consuming(ConsumeMode.PUSH, TOPIC, "late");
+        AgentScenario.awaitAllConsumed(application, AgentScenario.startReady(lab, late));
+    }
+
+    /** It tries again, because an election can fail the command, while a difference would stay. */
+    private void checkEqualStates() {
+        Path key = StockCredentials.write(SecuredCluster.OBSERVER, secured.files().resolve("observer.yml"));
+        await("equal states")
+                .atMost(PATIENCE)
+                .pollInSameThread()
+                .untilAsserted(() -> Lifecycle.ns(lab, cluster, "verify", "--deep", "--credentials", key.toString()));
+    }
+}
