@@ -134,6 +134,9 @@ final class RouteCommand implements Callable<Integer> {
                     .filter(RouteEntry::getMasterFenced)
                     .forEach(entry ->
                             ns.note("warning: the route leads to the fenced master of " + entry.getBroker() + hint()));
+        } else {
+            ns.note("warning: the route may lead to a fenced master, and " + address + " could not explain it: "
+                    + explanation.problem() + "; to see the fenced brokers, run: ns brokers");
         }
     }
 

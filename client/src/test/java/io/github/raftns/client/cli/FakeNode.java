@@ -102,7 +102,9 @@ final class FakeNode implements RequestHandler, AutoCloseable {
     volatile Function<AdminRequest, AdminReply> admin = request ->
             AdminReply.newBuilder().setResult(AdminResult.NOT_AUTHORIZED).build();
 
+    /** Null stands for a release that does not know the request. */
     volatile Function<ExplainRequest, TopicExplanation> explain = request -> TopicExplanation.getDefaultInstance();
+
     volatile Function<DrainRequest, DrainReply> drain = request -> DrainReply.getDefaultInstance();
 
     volatile Function<FailoverRequest, FailoverReply> failover = request -> FailoverReply.getDefaultInstance();
@@ -226,7 +228,10 @@ final class FakeNode implements RequestHandler, AutoCloseable {
                     clients == null
                             ? Response.error(ResponseCode.REQUEST_CODE_NOT_SUPPORTED, "not supported")
                             : ok(clients);
-                case RequestCode.EXPLAIN_TOPIC -> ok(explain.apply(ExplainRequest.parseFrom(body(call))));
+                case RequestCode.EXPLAIN_TOPIC ->
+                    explain == null
+                            ? Response.error(ResponseCode.REQUEST_CODE_NOT_SUPPORTED, "not supported")
+                            : ok(explain.apply(ExplainRequest.parseFrom(body(call))));
                 case RequestCode.DRAIN_BROKER -> ok(drain.apply(DrainRequest.parseFrom(body(call))));
                 case RequestCode.OPERATE_FAILOVER, RequestCode.ADMINISTER_FAILOVER ->
                     ok(failover.apply(FailoverRequest.parseFrom(body(call))));

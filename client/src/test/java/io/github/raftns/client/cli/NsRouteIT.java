@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.github.raftns.client.testing.AddressPage;
 import io.github.raftns.client.testing.Waits;
 import java.io.IOException;
+import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -34,6 +35,20 @@ class NsRouteIT {
                         "BROKER  CLUSTER  ID  ADDRESS         PERM  READ  WRITE",
                         "b1      CL       0   10.0.0.1:10911  rw    8     4",
                         "b1      CL       2   10.0.0.3:10911  rw    8     4");
+    }
+
+    @Test
+    void aWarningSaysWhenTheRouteCouldNotBeCheckedForFencedMasters() {
+        for (FakeNode node : cluster.all()) {
+            node.status = node.status.toBuilder().setFencedBrokers(1).build();
+            node.explain = null;
+        }
+
+        for (Ns ns : List.of(Ns.ask(cluster.all(), "route", "T"), Ns.ask(cluster.all(), "route", "T", "--all"))) {
+            assertThat(ns.code()).isZero();
+            assertThat(ns.out()).contains("10.0.0.1:10911");
+            assertThat(ns.err()).contains("the route may lead to a fenced master", "run: ns brokers");
+        }
     }
 
     @Test

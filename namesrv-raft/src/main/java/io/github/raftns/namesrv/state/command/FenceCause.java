@@ -11,8 +11,9 @@ public enum FenceCause {
      */
     ADDRESS_SILENT(1),
     /**
-     * It has closed its connections, refuses new ones, or has not connected since all nodes restarted. No route shows
-     * it, and an answer at its address does not lift this fence.
+     * It has closed its connections, has none and refuses new ones, or has not connected since all nodes restarted. A
+     * broker that refuses while it is still connected is merely silent. No route shows a broker with this fence, and an
+     * answer at its address does not lift it.
      */
     CHANNEL_SILENT(2);
 
