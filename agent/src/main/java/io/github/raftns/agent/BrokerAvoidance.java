@@ -42,6 +42,7 @@ final class BrokerAvoidance {
         this.instance = instance;
         this.senders = senders;
         this.workers = workers;
+        instance.interceptSends();
         BrokerMonitor monitor = agent.brokers;
         for (RemotingClient remoting : senders) {
             sendTables.add(new SendTable(

@@ -63,8 +63,7 @@ final class ManagedInstance {
         refresher = new RouteRefresher(instance, task("look up a route"), agent.nanoClock);
         watch = new RouteWatch(this::routePushed, task("watch routes"), log, agent.nanoClock);
         producersAndConsumers = instance instanceof ClientInstance
-                ? Optional.of(
-                        new ProducersAndConsumers(agent, (ClientInstance) instance, remoting, task("send a heartbeat")))
+                ? Optional.of(new ProducersAndConsumers(agent, (ClientInstance) instance, remoting, this::task))
                 : Optional.empty();
         nextScan = new Deadline(agent.nanoClock);
         nextRoutePoll = new Deadline(agent.nanoClock);
@@ -119,11 +118,14 @@ final class ManagedInstance {
     }
 
     private void scan() {
-        producersAndConsumers.ifPresent(ProducersAndConsumers::scan);
-        Set<String> all = instance.topics();
+        Set<String> all = instance.requestedTopics();
+        producersAndConsumers.ifPresent(present -> {
+            present.scan();
+            all.addAll(present.subscribedTopics());
+        });
         all.removeIf(topic -> !isServed(topic));
         topics = all;
-        instance.maintain(topics);
+        instance.forgetAbsence(topics);
         if (!agent.options().avoids()) {
             avoidance.ifPresent(BrokerAvoidance::close);
             avoidance = Optional.empty();

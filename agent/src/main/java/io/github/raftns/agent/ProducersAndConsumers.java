@@ -5,6 +5,7 @@ import io.github.raftns.agent.stock.ClientInstance;
 import io.github.raftns.agent.stock.RemotingClient;
 import java.util.Collections;
 import java.util.Set;
+import java.util.function.Function;
 
 /** Does the part of a {@link ManagedInstance} that a proxy has no use for: producers retry, and consumers rebalance. */
 final class ProducersAndConsumers {
@@ -15,11 +16,17 @@ final class ProducersAndConsumers {
 
     private Set<String> subscribedTopics = Collections.emptySet();
 
-    ProducersAndConsumers(Agent agent, ClientInstance instance, RemotingClient remoting, BackgroundTask heartbeats) {
+    /** @param tasks makes a task for the action that it is given */
+    ProducersAndConsumers(
+            Agent agent, ClientInstance instance, RemotingClient remoting, Function<String, BackgroundTask> tasks) {
         this.agent = agent;
         this.instance = instance;
         this.busyRetry = instance.newBusyRetry(remoting);
-        this.rebalancer = new Rebalancer(instance, heartbeats, agent.nanoClock);
+        this.rebalancer = new Rebalancer(
+                instance,
+                tasks.apply("send a heartbeat"),
+                new PopRebalancer(instance, tasks.apply("ask for a pop consumer's queues"), agent.nanoClock),
+                agent.nanoClock);
     }
 
     /** Finds new producers and subscriptions. */
@@ -29,8 +36,14 @@ final class ProducersAndConsumers {
         } else {
             busyRetry.disable();
         }
+        instance.keepBroadcastOffsets();
         subscribedTopics = instance.subscribedTopics();
         subscribedTopics.removeIf(agent.options()::excludes);
+    }
+
+    /** Returns those of the last scan that are not excluded. */
+    Set<String> subscribedTopics() {
+        return subscribedTopics;
     }
 
     void poll() {

@@ -15,7 +15,8 @@ import java.util.function.LongSupplier;
  * so only every 20 s.
  *
  * <p>A rebalance asks any broker of the route for the group's members, and a new broker knows none, so it gets a heartbeat
- * first. The client reports no failure of either step, so both are repeated once.
+ * first. The client reports no failure of either step, so both are repeated once. A second rebalance could take a
+ * new broker away from a pop consumer, so {@link PopRebalancer} repeats theirs only where that is needed.
  *
  * <p>A rebalance also raises the version of a subscription, which brokers learn from heartbeats. Those go to one broker
  * after another, and wait for a hung one. So pulls carry their subscription from a change until a later heartbeat.
@@ -30,6 +31,7 @@ final class Rebalancer {
     private final ClientInstance instance;
     private final PushConsumers consumers;
     private final BackgroundTask task;
+    private final PopRebalancer pops;
     private final Deadline nextRound;
     private final Deadline settled;
 
@@ -39,10 +41,11 @@ final class Rebalancer {
     private int heartbeatsDue;
     private boolean isLastHeartbeatDue;
 
-    Rebalancer(ClientInstance instance, BackgroundTask task, LongSupplier nanoClock) {
+    Rebalancer(ClientInstance instance, BackgroundTask task, PopRebalancer pops, LongSupplier nanoClock) {
         this.instance = instance;
         this.consumers = instance.newPushConsumers();
         this.task = task;
+        this.pops = pops;
         this.nextRound = new Deadline(nanoClock);
         this.settled = new Deadline(nanoClock);
     }
@@ -58,7 +61,10 @@ final class Rebalancer {
             if (nextRound.hasPassed() && (heartbeatsDue == 0 || task.isIdle())) {
                 startRound();
             }
-        } else if (settled.hasPassed() && task.isIdle()) {
+            return;
+        }
+        pops.poll(subscribedTopics);
+        if (settled.hasPassed() && task.isIdle()) {
             settle();
         }
     }
@@ -69,6 +75,7 @@ final class Rebalancer {
 
     private void routesChanged(Set<String> topics) {
         consumers.postSubscriptions();
+        pops.routesChanged();
         settled.reset(SETTLED_AFTER);
         isLastHeartbeatDue = true;
         Set<String> present = new HashSet<>();
@@ -82,15 +89,18 @@ final class Rebalancer {
     }
 
     private void startRound() {
+        boolean rebalances = rebalancesDue == ROUNDS || !instance.hasOnlyPopConsumers();
         if (heartbeatsDue > 0) {
             start(() -> {
                 instance.sendHeartbeat();
-                instance.rebalance();
+                if (rebalances) {
+                    instance.rebalance();
+                }
             });
             heartbeatsDue--;
         } else if (rebalancesDue == ROUNDS && task.isIdle()) {
             start(instance::rebalanceDuringHeartbeat);
-        } else {
+        } else if (rebalances) {
             instance.rebalance();
         }
         rebalancesDue--;

@@ -32,11 +32,11 @@ public abstract class Client {
     /** Returns the remoting clients that carry its sends, which may include the given one. */
     public abstract List<RemotingClient> senders(RemotingClient ofLookups);
 
-    /** Returns a new set of the topics whose routes it needs, with their namespaces. */
-    public abstract Set<String> topics();
+    /** Returns a new set of the topics that its producers or a proxy's clients have asked for, with their namespaces. */
+    public abstract Set<String> requestedTopics();
 
-    /** Corrects what a change of these topics' routes leaves wrong in its other state. Call it regularly. */
-    public abstract void maintain(Set<String> topics);
+    /** Forgets what it has cached about these topics while they had no route, if they have one now. */
+    public abstract void forgetAbsence(Set<String> topics);
 
     /** Looks the topic up and returns whether its cached route changed. It waits for the server, and maybe a lock. */
     public abstract boolean updateRoute(String topic);
@@ -46,6 +46,9 @@ public abstract class Client {
 
     /** Returns whether the cached route looks like that of the default topic, which a producer uses for an unknown one. */
     public abstract boolean hasDefaultRoute(String topic);
+
+    /** Prepares for {@link #topicQueues}. Until then the path of a send stays as it is. A second call does nothing. */
+    public abstract void interceptSends();
 
     /** Returns a new list of the present queues of the topics that it sends to. */
     public abstract List<TopicQueues> topicQueues();

@@ -64,6 +64,10 @@ public final class ClientInstance extends Client {
         return new PushConsumers(members, values(members.consumerTable));
     }
 
+    /** Producers list their topics themselves. */
+    @Override
+    public void interceptSends() {}
+
     /** The application's producers mostly share a topic's queues. */
     @Override
     public List<TopicQueues> topicQueues() {
@@ -103,8 +107,8 @@ public final class ClientInstance extends Client {
     }
 
     @Override
-    public Set<String> topics() {
-        Set<String> topics = subscribedTopics();
+    public Set<String> requestedTopics() {
+        Set<String> topics = new HashSet<>();
         values(members.producerTable).forEach(producer -> topics.addAll(call(members.getPublishTopicList, producer)));
         return topics;
     }
@@ -147,12 +151,33 @@ public final class ClientInstance extends Client {
         return false;
     }
 
-    /** Applies {@link BroadcastOffsets} to the present consumers. */
+    /** A client does not cache that a topic has no route. */
     @Override
-    public void maintain(Set<String> topics) {
+    public void forgetAbsence(Set<String> topics) {}
+
+    /** Applies {@link BroadcastOffsets} to the present consumers. */
+    public void keepBroadcastOffsets() {
         if (version.isBefore(5, 2)) {
             values(members.consumerTable).forEach(consumer -> BroadcastOffsets.keep(members, consumer));
         }
+    }
+
+    /** Returns a new list of the present assignments of its pop consumers. */
+    public List<PopAssignment> popAssignments() {
+        List<PopAssignment> all = new ArrayList<>();
+        values(members.consumerTable).forEach(consumer -> all.addAll(popAssignmentsOf(consumer)));
+        return all;
+    }
+
+    /** Returns whether every consumer has a {@link PopAssignment}. */
+    public boolean hasOnlyPopConsumers() {
+        return values(members.consumerTable).stream()
+                .map(this::popAssignmentsOf)
+                .noneMatch(List::isEmpty);
+    }
+
+    private List<PopAssignment> popAssignmentsOf(Object consumer) {
+        return members.pops.map(pops -> PopAssignment.of(pops, consumer)).orElse(Collections.emptyList());
     }
 
     /** Wakes the instance's own rebalance thread. */

@@ -93,6 +93,7 @@ final class ClientMembers {
     final Method waitResponse;
 
     final SendMembers sends;
+    final Optional<PopMembers> pops;
 
     ClientMembers(ClientClasses classes) throws ReflectiveOperationException {
         Class<?> manager = classes.type("client.impl.MQClientManager");
@@ -191,6 +192,7 @@ final class ClientMembers {
         waitResponse = method(future, "waitResponse", long.class);
 
         sends = new SendMembers(classes);
+        pops = PopMembers.find(classes);
     }
 
     /** Each kind of consumer declares this field itself. */

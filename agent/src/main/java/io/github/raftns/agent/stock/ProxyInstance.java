@@ -71,28 +71,29 @@ final class ProxyInstance extends Client {
     }
 
     @Override
-    public Set<String> topics() {
+    public Set<String> requestedTopics() {
         return new HashSet<>(views.keySet());
     }
 
     /** The proxy also caches that a topic without a route has no message type, and would go on refusing its messages. */
     @Override
-    public void maintain(Set<String> topics) {
-        topicConfigs.forEach((topic, config) -> {
-            if (config == get(proxy.emptyTopicConfig, null)
-                    && topics.contains(topic)
-                    && view(topic).isPresent()) {
-                topicConfigs.remove(topic, config);
-            }
-        });
+    public void forgetAbsence(Set<String> topics) {
+        topics.forEach(this::forgetEmptyConfig);
+    }
+
+    /** Removing an entry by its value does not count as a use of it. */
+    private void forgetEmptyConfig(String topic) {
+        if (topicConfigs.containsKey(topic) && view(topic).isPresent()) {
+            topicConfigs.remove(topic, get(proxy.emptyTopicConfig, null));
+        }
     }
 
     /** Like a client, the proxy keeps the last route of a topic that has none, here until its own next lookup. */
     @Override
     public boolean updateRoute(String topic) {
-        Optional<Object> former = route(topic);
         Optional<Object> present = lookUp(topic);
-        if (!present.isPresent() || present.equals(route(topic))) {
+        Optional<Object> former = route(topic);
+        if (!present.isPresent() || present.equals(former)) {
             return false;
         }
         // The proxy fails on an order configuration that names an absent broker. Repeating that would delay other
@@ -101,10 +102,8 @@ final class ProxyInstance extends Client {
                 "give the proxy the route of " + topic,
                 () -> views.replace(
                         topic, call(proxy.buildMessageQueueView, parts.routeService(), topic, present.get())));
-        if (!former.isPresent()) {
-            maintain(Collections.singleton(topic)); // at once, since a gRPC client keeps the type for 30 s
-        }
-        return true;
+        forgetEmptyConfig(topic); // at once, since a gRPC client keeps the type for 30 s
+        return !route(topic).equals(former);
     }
 
     private Optional<Object> lookUp(String topic) {
@@ -134,12 +133,15 @@ final class ProxyInstance extends Client {
         return false;
     }
 
-    /** The first call begins to watch for such topics, so the path of a send stays as it is under {@code avoid=false}. */
     @Override
-    public List<TopicQueues> topicQueues() {
+    public void interceptSends() {
         if (parts.isInClusterMode()) {
             sends.intercept(parts.sendMessageActivity());
         }
+    }
+
+    @Override
+    public List<TopicQueues> topicQueues() {
         return sends.topicQueues(this::view);
     }
 

@@ -49,6 +49,10 @@ final class ProxyQueues implements TopicQueues {
         }
     }
 
+    boolean hasChoice() {
+        return newChoice != null;
+    }
+
     /** Makes the other methods describe this view. */
     void follow(Object view) {
         queuesOf(view);

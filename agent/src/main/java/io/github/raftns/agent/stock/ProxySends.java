@@ -15,7 +15,8 @@ import java.util.function.Function;
 
 /**
  * Lets the agent choose the queue of a gRPC send. The proxy passes each send to its {@code MessagingProcessor} with a
- * {@code QueueSelector}, and this class wraps that selector unless the message's queue follows from a key.
+ * {@code QueueSelector}, and this class wraps that selector unless the message's queue follows from a key. It does
+ * so for a topic's first send, which shows its queues, and for all once a broker has been sick.
  */
 final class ProxySends {
     /** The proxy hashes these properties to a queue: the group of a FIFO message, and from 5.5 on a lite topic. */
@@ -71,10 +72,12 @@ final class ProxySends {
 
     private Object selectorFor(List<?> batch, Object stock) {
         Object message = batch.get(0);
-        if (KEYS.stream().anyMatch(key -> call(messages.getProperty, message, key) != null)) {
+        String topic = call(messages.getTopic, message);
+        ProxyQueues known = topics.get(topic);
+        if ((known != null && !known.hasChoice())
+                || KEYS.stream().anyMatch(key -> call(messages.getProperty, message, key) != null)) {
             return stock;
         }
-        String topic = call(messages.getTopic, message);
         return Reflection.implement(members.queueSelectorType, (proxy, method, arguments) -> {
             AtomicReference<Object> chosen = new AtomicReference<>();
             if (method.equals(members.select)) {
