@@ -57,12 +57,11 @@ public final class BenchMain {
 
         Report report = report(catalog, run, settings);
         out.print(report.text());
-        for (Options part : scenarios.stream()
-                .map(Scenario::name)
-                .map(options::partOf)
-                .distinct()
-                .toList()) {
-            writeResults(catalog, run.only(name -> options.partOf(name).equals(part)), settings, part);
+        Map<Options, List<String>> parts = scenarios.stream()
+                .collect(Collectors.groupingBy(
+                        options::partOf, Collectors.mapping(Scenario::name, Collectors.toList())));
+        for (Map.Entry<Options, List<String>> part : parts.entrySet()) {
+            writeResults(catalog, run.only(part.getValue()::contains), settings, part.getKey());
         }
         writeCharts(catalog.charts(run.results()), options, progress);
         return !run.failures().isEmpty() || (options.check() && report.missesAMust()) ? FAILED : 0;

@@ -88,26 +88,18 @@ record Options(
         return isProxyPart() ? subcommand + " " + pattern : subcommand;
     }
 
-    /** The outages behind RocketMQ's proxy have their own tables and result file, so they can be measured alone. */
-    Options partOf(String benchmark) {
-        return isOutage() && pattern.isEmpty() && benchmark.contains(ProxyOutage.WORD)
-                ? new Options(
-                        subcommand,
-                        ProxyOutage.WORD,
-                        quick,
-                        check,
-                        rounds,
-                        withStock,
-                        stock,
-                        nodes,
-                        nodeFlags,
-                        commit,
-                        installation)
-                : this;
+    /** Returns the options under which a benchmark's results are written, as if its part had been run alone. */
+    Options partOf(Scenario scenario) {
+        return pattern.isEmpty() ? scenario.part().map(this::withPattern).orElse(this) : this;
+    }
+
+    private Options withPattern(String other) {
+        return new Options(
+                subcommand, other, quick, check, rounds, withStock, stock, nodes, nodeFlags, commit, installation);
     }
 
     private boolean isProxyPart() {
-        return isOutage() && pattern.equals(ProxyOutage.WORD);
+        return isOutage() && pattern.equals(ProxyOutage.PART);
     }
 
     /** Returns the name of the file in {@code bench/results}. A partial or altered run has none. */

@@ -93,9 +93,7 @@ final class OutageRows {
     }
 
     private OutageRow row(String table, String title, Function<Figures, String> text, List<Row> musts) {
-        Map<Side, String> cells = new EnumMap<>(Side.class);
-        sides.forEach((side, figures) -> cells.put(side, text.apply(figures)));
-        return new OutageRow(table, title, cells, musts);
+        return OutageRow.of(table, title, sides, text, musts);
     }
 
     private Row must(Side side, Figure figure, double most) {

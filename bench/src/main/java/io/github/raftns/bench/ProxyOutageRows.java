@@ -78,9 +78,7 @@ final class ProxyOutageRows {
     }
 
     private OutageRow row(String table, Function<Map<Figure, Value>, String> text, List<Row> musts) {
-        Map<Side, String> cells = new EnumMap<>(Side.class);
-        sides.forEach((side, figures) -> cells.put(side, text.apply(figures)));
-        return new OutageRow(table, outage.title(), cells, musts);
+        return OutageRow.of(table, outage.title(), sides, text, musts);
     }
 
     private Row must(Side side, Figure figure, Bound bound) {

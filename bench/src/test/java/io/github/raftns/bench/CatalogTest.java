@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
 import io.github.raftns.bench.outage.MasterLoss;
+import io.github.raftns.bench.outage.ProxyEvent;
+import io.github.raftns.bench.outage.ProxyOutage;
 import io.github.raftns.bench.report.Report;
 import io.github.raftns.bench.report.Row;
 import io.github.raftns.bench.scenario.ApplicationKind;
@@ -113,8 +115,8 @@ final class CatalogTest {
         Options all = options("subcommand=outage");
         Options alone = options("subcommand=outage", "pattern=proxy");
 
-        assertThat(all.partOf("outage-drain")).isEqualTo(all);
-        assertThat(all.partOf("outage-proxy-drain")).isEqualTo(alone);
+        assertThat(all.partOf(Catalog.PICTURED)).isEqualTo(all);
+        assertThat(all.partOf(new ProxyOutage(ProxyEvent.DRAIN))).isEqualTo(alone);
         assertThat(alone.resultFile()).contains("outage-proxy-5.5.0.json");
         assertThat(alone.writesPage()).isTrue();
         assertThat(options("subcommand=outage", "pattern=proxy-drain").writesPage())

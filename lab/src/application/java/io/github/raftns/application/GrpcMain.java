@@ -5,6 +5,7 @@ import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CountDownLatch;
@@ -19,6 +20,7 @@ import org.apache.rocketmq.client.apis.consumer.SimpleConsumer;
 import org.apache.rocketmq.client.apis.message.MessageBuilder;
 import org.apache.rocketmq.client.apis.message.MessageView;
 import org.apache.rocketmq.client.apis.producer.Producer;
+import org.apache.rocketmq.client.apis.producer.ProducerBuilder;
 import org.apache.rocketmq.client.java.message.MessageViewImpl;
 
 /**
@@ -29,13 +31,16 @@ public final class GrpcMain {
     private static final ClientServiceProvider CLIENTS = ClientServiceProvider.loadService();
     private static final ClientConfiguration PROXY = ClientConfiguration.newBuilder()
             .setEndpoints(System.getProperty("lab.nameServers"))
-            .enableSsl(false)
+            .enableSsl(Boolean.getBoolean("lab.grpcTls"))
             .build();
     private static final ScheduledExecutorService TIMER = Executors.newSingleThreadScheduledExecutor();
     private static final Map<String, CountDownLatch> FIRST_MESSAGE = new ConcurrentHashMap<>();
 
     private static final int STARTS_MAX = 10;
     private static final int MESSAGE_GROUPS = 16;
+
+    /** Receives take the queues in turn and wait at an empty one, so there is one for each queue of two brokers. */
+    private static final int RECEIVES_IN_FLIGHT = 8;
 
     /** The shortest times that a proxy accepts. */
     private static final Duration RECEIVE_WAIT = Duration.ofSeconds(5);
@@ -49,10 +54,11 @@ public final class GrpcMain {
 
     public static void main(String[] roles) throws Exception {
         Report.endWithParent();
-        Producer producer = CLIENTS.newProducerBuilder()
+        ProducerBuilder builder = CLIENTS.newProducerBuilder()
                 .setClientConfiguration(PROXY)
-                .setMaxAttempts(Integer.getInteger("lab.attempts", 3))
-                .build();
+                .setMaxAttempts(Integer.getInteger("lab.attempts", 3));
+        Optional.ofNullable(System.getProperty("lab.firstTopic")).ifPresent(builder::setTopics);
+        Producer producer = started(builder::build);
         for (String role : roles) {
             String[] parts = role.split(":");
             if (parts[0].equals("send")) {
@@ -91,11 +97,14 @@ public final class GrpcMain {
     private static void startConsumer(String mode, String topic, String group) throws Exception {
         Map<String, FilterExpression> subscription = Collections.singletonMap(topic, FilterExpression.SUB_ALL);
         if (mode.equals("POP")) {
-            receive(started(CLIENTS.newSimpleConsumerBuilder()
+            SimpleConsumer consumer = started(CLIENTS.newSimpleConsumerBuilder()
                     .setClientConfiguration(PROXY)
                     .setConsumerGroup(group)
                     .setSubscriptionExpressions(subscription)
-                    .setAwaitDuration(RECEIVE_WAIT)::build));
+                    .setAwaitDuration(RECEIVE_WAIT)::build);
+            for (int i = 0; i < RECEIVES_IN_FLIGHT; i++) {
+                receive(consumer);
+            }
         } else {
             started(CLIENTS.newPushConsumerBuilder()
                     .setClientConfiguration(PROXY)
@@ -108,7 +117,7 @@ public final class GrpcMain {
         }
     }
 
-    /** A consumer gives its first requests three seconds, which a loaded machine may need. */
+    /** A client gives its first requests three seconds, which a loaded machine may need. */
     private static <T> T started(Callable<T> start) throws Exception {
         for (int attempt = 1; attempt < STARTS_MAX; attempt++) {
             try {

@@ -2,6 +2,7 @@ package io.github.raftns.bench.cluster;
 
 import io.github.raftns.lab.process.Lab;
 import io.github.raftns.lab.process.RestartableProcess;
+import io.github.raftns.lab.rocketmq.StockBroker;
 import io.github.raftns.lab.traffic.RawClient;
 import io.github.raftns.lab.traffic.RawResponse;
 import io.github.raftns.rpc.message.ResponseCode;
@@ -12,6 +13,7 @@ import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -68,6 +70,14 @@ public abstract sealed class Server implements AutoCloseable permits RaftnsServe
 
     public final RestartableProcess process(int position) {
         return processes().get(position);
+    }
+
+    /** Waits until the brokers have started and every process knows them. */
+    public final void awaitRegistered(Collection<StockBroker> brokers) throws InterruptedException {
+        for (StockBroker broker : brokers) {
+            broker.awaitReady();
+            addresses().forEach(broker::awaitKnownTo);
+        }
     }
 
     /** Stops the first process with SIGSTOP, so that it keeps its connections and answers nothing. */

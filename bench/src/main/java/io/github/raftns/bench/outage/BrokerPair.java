@@ -80,10 +80,7 @@ final class BrokerPair implements AutoCloseable {
     }
 
     void awaitReady() throws InterruptedException {
-        for (StockBroker broker : brokers.values()) {
-            broker.awaitReady();
-            servers.addresses().forEach(broker::awaitKnownTo);
-        }
+        servers.awaitRegistered(brokers.values());
         if (event == Event.NEW_BROKER) {
             BrokerRequests.storeMessage(brokers.get(HEALTHY).address(), topics.get(0));
         }

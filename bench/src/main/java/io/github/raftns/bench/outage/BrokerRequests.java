@@ -1,13 +1,13 @@
 package io.github.raftns.bench.outage;
 
 import io.github.raftns.bench.cluster.Server;
+import io.github.raftns.lab.rocketmq.SendRequest;
 import io.github.raftns.rpc.model.HostPort;
 import java.nio.charset.StandardCharsets;
 import java.util.Map;
 
 /** Sends requests straight to a broker, so that neither a lookup nor the start of a tool adds to a measured time. */
 final class BrokerRequests {
-    private static final int SEND_MESSAGE = 10;
     private static final int UPDATE_AND_CREATE_TOPIC = 17;
 
     private BrokerRequests() {}
@@ -25,15 +25,6 @@ final class BrokerRequests {
     }
 
     static void storeMessage(HostPort broker, String topic) {
-        Map<String, String> fields = Map.of(
-                "producerGroup", "bench",
-                "topic", topic,
-                "defaultTopic", "TBW102",
-                "defaultTopicQueueNums", "4",
-                "queueId", "0",
-                "sysFlag", "0",
-                "bornTimestamp", Long.toString(System.currentTimeMillis()),
-                "flag", "0");
-        Server.request(broker, SEND_MESSAGE, fields, "first".getBytes(StandardCharsets.UTF_8));
+        Server.request(broker, SendRequest.CODE, SendRequest.fields(topic), "first".getBytes(StandardCharsets.UTF_8));
     }
 }

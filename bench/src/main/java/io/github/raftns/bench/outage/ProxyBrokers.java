@@ -56,10 +56,7 @@ final class ProxyBrokers {
     }
 
     void awaitReady() throws InterruptedException {
-        for (StockBroker broker : brokers) {
-            broker.awaitReady();
-            servers.addresses().forEach(broker::awaitKnownTo);
-        }
+        servers.awaitRegistered(brokers);
         replicas.ifPresent(ControlledGroup::awaitInSync);
     }
 

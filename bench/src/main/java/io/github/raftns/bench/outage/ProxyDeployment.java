@@ -123,15 +123,15 @@ final class ProxyDeployment {
         for (StockProxy proxy : proxies.values()) {
             proxy.awaitReady();
         }
-        ProxyCacheCycle cycle = new ProxyCacheCycle();
-        proxies.forEach((side, proxy) -> cycle.include(proxy, topics(side)));
+        proxies.forEach((side, proxy) -> topics(side).forEach(proxy::route)); // so that their cycles begin together
         for (Side side : sides) {
             applications.put(side, StockApplication.start(servers.lab(), applicationSpec(side)));
         }
         await("every consumer to read from " + brokers.namesWithTopics())
                 .atMost(READY_TIMEOUT)
                 .until(() -> sides.stream().allMatch(this::isInUse));
-        cycle.awaitTimeForEvent();
+        DueTime.after(Timeline.LEAD_IN);
+        ProxyCacheCycle.awaitTimeForEvent(this::routeAges);
         if (event == ProxyEvent.HOST_HANGS) {
             Deployment.requireAllOnFirstServer(
                     servers,
@@ -140,13 +140,19 @@ final class ProxyDeployment {
         }
     }
 
+    /** Only the side with the proxy's default settings and no agent depends on the cycle. */
+    private List<Long> routeAges() {
+        Side side = sides.contains(Side.STOCK) ? Side.STOCK : Side.RAFTNS;
+        return topics(side).stream().map(proxies.get(side)::routeAgeSeconds).toList();
+    }
+
     private ProxySpec proxySpec(Side side) {
         ProxySpec spec = ProxySpec.of(release.number(), BrokerPair.joined(servers.addresses()))
                 .withProcess(process -> process.startingOn(firstServer()));
         return switch (side) {
             case STOCK_AT_ITS_BEST -> spec.withStockRemedies();
             case RAFTNS_AND_AGENT -> spec.withProcess(ApplicationSpec::withAgent);
-            default -> spec;
+            default -> spec.reportingRouteAges();
         };
     }
 
@@ -164,12 +170,11 @@ final class ProxyDeployment {
     private boolean isInUse(Side side) {
         StockApplication application = applications.get(side);
         return !application.sends().isEmpty()
-                && topics(side).stream()
-                        .allMatch(topic -> application.receipts().stream()
-                                .filter(receipt -> receipt.topic().equals(topic))
-                                .map(Receipt::broker)
-                                .collect(Collectors.toSet())
-                                .equals(brokers.namesWithTopics()));
+                && topics(side).stream().allMatch(topic -> application.receipts().stream()
+                        .filter(receipt -> receipt.topic().equals(topic))
+                        .map(Receipt::broker)
+                        .collect(Collectors.toSet())
+                        .equals(brokers.namesWithTopics()));
     }
 
     private Value untilRecovered(StockApplication application, Observation observation) {

@@ -15,14 +15,15 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 
 /**
  * Measures one event with gRPC clients behind RocketMQ's proxy. Stock NameServers and raftns take turns, since four
  * proxies with their clients would overload a small machine.
  */
 public record ProxyOutage(ProxyEvent event) implements Scenario {
-    /** The names of all these benchmarks contain this word, and no others do. */
-    public static final String WORD = "proxy";
+    /** As a pattern, this selects all these benchmarks and no others. */
+    public static final String PART = "proxy";
 
     private static final String HEAP = "512m";
 
@@ -31,12 +32,17 @@ public record ProxyOutage(ProxyEvent event) implements Scenario {
 
     @Override
     public String name() {
-        return "outage-" + WORD + "-" + event.name().toLowerCase(Locale.ROOT).replace('_', '-');
+        return "outage-" + PART + "-" + event.name().toLowerCase(Locale.ROOT).replace('_', '-');
     }
 
     @Override
     public String title() {
         return event.title();
+    }
+
+    @Override
+    public Optional<String> part() {
+        return Optional.of(PART);
     }
 
     @Override

@@ -2,9 +2,11 @@ package io.github.raftns.bench.report;
 
 import io.github.raftns.bench.scenario.Side;
 import io.github.raftns.bench.scenario.Value;
+import java.util.EnumMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -16,6 +18,14 @@ import java.util.stream.Stream;
  * @param musts the bounds on those figures, each under the title of its side
  */
 public record OutageRow(String table, String title, Map<Side, String> figures, List<Row> musts) {
+    /** Makes a row with the text of each side's figures. */
+    public static <T> OutageRow of(
+            String table, String title, Map<Side, T> sides, Function<T, String> text, List<Row> musts) {
+        Map<Side, String> cells = new EnumMap<>(Side.class);
+        sides.forEach((side, figures) -> cells.put(side, text.apply(figures)));
+        return new OutageRow(table, title, cells, musts);
+    }
+
     static List<String> columns(String table) {
         return Stream.of(Stream.of(table), Stream.of(Side.values()).map(Side::title), Stream.of("must"))
                 .flatMap(part -> part)

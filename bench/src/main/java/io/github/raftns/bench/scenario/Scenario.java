@@ -1,5 +1,7 @@
 package io.github.raftns.bench.scenario;
 
+import java.util.Optional;
+
 /** Measures one benchmark, on servers that it starts and ends itself. */
 public interface Scenario {
     /** Returns the name by which the command line selects it. */
@@ -7,6 +9,11 @@ public interface Scenario {
 
     /** Returns the words with which its rows in the table begin. */
     String title();
+
+    /** Names the part of its subcommand that it belongs to, if that part has its own tables and result file. */
+    default Optional<String> part() {
+        return Optional.empty();
+    }
 
     Rounds run(Setup setup) throws InterruptedException;
 }

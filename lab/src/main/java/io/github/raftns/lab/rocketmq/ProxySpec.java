@@ -38,6 +38,11 @@ public record ProxySpec(ApplicationSpec process, Map<String, String> settings) {
                 .with("innerClientAuthenticationCredentials", StockCredentials.json(key));
     }
 
+    /** Makes {@link StockProxy#routeAgeSeconds} work. */
+    public ProxySpec reportingRouteAges() {
+        return withProcess(spec -> spec.withFlags("-Dlab.routeAges=true"));
+    }
+
     /** Lets its caches keep an entry for an hour, so that only the agent can bring a change. */
     public ProxySpec withoutTimers() {
         return refreshingAfter(3_600);

@@ -10,7 +10,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -28,7 +27,6 @@ public record StockProxy(HostPort remoting, HostPort grpc, StockApplication proc
     private static final int STARTS_MAX = 5;
     private static final Pattern SLOW_START =
             Pattern.compile("Remoting(Timeout|Connect)Exception|create system broadcast topic");
-    private static final int SEND_MESSAGE = 10;
 
     /** Does not wait. In cluster mode it makes a topic for its own use on the cluster's brokers, so one must be there. */
     public static StockProxy start(Lab lab, ProxySpec spec) throws InterruptedException {
@@ -103,18 +101,23 @@ public record StockProxy(HostPort remoting, HostPort grpc, StockApplication proc
         return ApplicationSpec.of(GRPC_CLIENT, grpc.toString()).running(ApplicationBuild.GRPC_PROGRAM);
     }
 
+    /** The same with TLS, which is that client's default. Its producer connects and looks this topic up as it starts. */
+    public ApplicationSpec grpcApplicationWithTls(String topic) {
+        return grpcApplication().withFlags("-Dlab.grpcTls=true", "-Dlab.firstTopic=" + topic);
+    }
+
+    /**
+     * Returns the whole seconds since it looked the topic up, or the largest number while a lookup is due. This needs
+     * {@link ProxySpec#reportingRouteAges}.
+     */
+    public long routeAgeSeconds(String topic) {
+        String age = process.status("age-of-" + topic);
+        return age.isEmpty() ? Long.MAX_VALUE : Long.parseLong(age);
+    }
+
     /** Makes it cache a topic's message type, by a send of the remoting protocol that names no broker. */
     public void cacheMessageType(String topic) throws IOException {
-        Map<String, String> fields = Map.of(
-                "producerGroup", "lab",
-                "topic", topic,
-                "defaultTopic", "TBW102",
-                "defaultTopicQueueNums", "4",
-                "queueId", "0",
-                "sysFlag", "0",
-                "bornTimestamp", "1",
-                "flag", "0");
-        RawClient.ask(remoting, SEND_MESSAGE, fields, new byte[1], LOOKUP_TIMEOUT);
+        RawClient.ask(remoting, SendRequest.CODE, SendRequest.fields(topic), new byte[1], LOOKUP_TIMEOUT);
     }
 
     /** Returns the route as its cache has it, which is empty for a topic without one. */
