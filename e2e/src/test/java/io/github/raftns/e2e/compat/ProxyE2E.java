@@ -16,6 +16,7 @@ import io.github.raftns.lab.rocketmq.Producer;
 import io.github.raftns.lab.rocketmq.ProxySpec;
 import io.github.raftns.lab.rocketmq.PushConsumer;
 import io.github.raftns.lab.rocketmq.RocketmqVersion;
+import io.github.raftns.lab.rocketmq.Send;
 import io.github.raftns.lab.rocketmq.SendMode;
 import io.github.raftns.lab.rocketmq.StockApplication;
 import io.github.raftns.lab.rocketmq.StockBroker;
@@ -32,6 +33,8 @@ import java.util.Map;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** The stock proxy in cluster mode finds its brokers through a cluster of ours, and serves producers that know nothing of either. */
 @Tag(Group.COMPAT)
@@ -73,15 +76,19 @@ final class ProxyE2E {
                     Producer.start(lab, RocketmqVersion.V5_5_0, proxy.remoting().toString(), BY_REMOTING, MESSAGES, 0));
             StockApplication byGrpc = AgentScenario.startReady(
                     lab,
-                    proxy.grpcApplication()
+                    proxy.grpcApplicationWithTls(BY_GRPC)
                             .sending(SendMode.ASYNC, BY_GRPC, 20)
                             .consuming(ConsumeMode.PUSH, BY_GRPC, "lab-group"));
+            AgentScenario.awaitState(
+                    byGrpc, MESSAGES + " sends", () -> byGrpc.sends().size() >= MESSAGES);
             AgentScenario.awaitAllConsumed(byGrpc, byGrpc);
+            assertThat(byGrpc.sends()).noneMatch(Send::failed);
         }
     }
 
-    @Test
-    void aProxyWithAReadersKeyWorksWhereAnonymousCallersMayDoNothing() throws Exception {
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aProxyWithAReadersKeyWorksWhereAnonymousCallersMayDoNothing(boolean withAgent) throws Exception {
         try (Lab lab = Lab.open("signing-proxy")) {
             Path policy = lab.directory("security").resolve("access.properties");
             writePolicy(policy, "audit");
@@ -107,7 +114,8 @@ final class ProxyE2E {
                     lab,
                     ProxySpec.of("5.5.0", cluster.nameServers())
                             .signingWith(PROXY)
-                            .withProcess(process -> process.withAgent().readingMBean()));
+                            .withProcess(
+                                    process -> withAgent ? process.withAgent().readingMBean() : process));
             proxy.awaitReady();
             Producer producer =
                     Producer.start(lab, RocketmqVersion.V5_5_0, proxy.remoting().toString(), BY_REMOTING, MESSAGES, 0);
@@ -116,9 +124,12 @@ final class ProxyE2E {
 
             assertThat(producer.failures()).isEmpty();
             assertThat(producer.sent()).hasSize(MESSAGES);
-            await("a watch of the proxy's routes and one of its consumer's, signed by their key")
-                    .atMost(READY_TIMEOUT)
-                    .until(() -> proxy.process().status("InstancesWithPushes").equals("2"));
+            if (withAgent) {
+                await("a watch of the proxy's routes and one of its consumer's, signed by their key")
+                        .atMost(READY_TIMEOUT)
+                        .until(() ->
+                                proxy.process().status("InstancesWithPushes").equals("2"));
+            }
         }
     }
 
