@@ -165,6 +165,27 @@ class FollowBrokersIT {
         awaitRoute("own", "returns");
     }
 
+    @Test
+    @Tag(Group.SLOW)
+    void aBrokerThatTheMajorityRemovedStaysRoutedAtTheNodeThatHeardIt() throws IOException {
+        Broker broker = registered(broker("near").holds("orders"));
+        cluster.stabilise();
+        cluster.isolate(1);
+        Cluster.await(Cluster.PATIENCE).until(() -> broker.heartbeat(1).isSuccess() && isProvisional());
+        int leader = cluster.leaderOtherThan(1);
+        Cluster.await(Cluster.PATIENCE).until(() -> broker.register(leader).isSuccess());
+        Cluster.await(Cluster.PATIENCE).until(() -> broker.unregister(leader).isSuccess());
+        Broker far = broker("far").holds("audit");
+        Cluster.await(Cluster.PATIENCE).until(() -> far.register(leader).isSuccess());
+        assertThat(broker.heartbeat(1).isSuccess()).isTrue();
+
+        cluster.heal();
+        awaitRoute("audit", "far");
+
+        assertThat(route("orders")).contains("near");
+        Cluster.await(Cluster.PATIENCE).until(() -> broker.register(1).isSuccess() && !isProvisional());
+    }
+
     private Broker broker(String name) {
         return cluster.broker(name).at("127.0.0.1:" + FreePorts.one());
     }

@@ -21,6 +21,7 @@ import io.github.raftns.namesrv.state.view.RouteViewHolder;
 import io.github.raftns.rpc.model.LogIndex;
 import io.github.raftns.rpc.model.Term;
 import io.github.raftns.store.Reads;
+import io.github.raftns.store.StoreSnapshot;
 import io.github.raftns.store.memory.MemoryStore;
 import java.nio.ByteBuffer;
 import java.util.ArrayDeque;
@@ -168,6 +169,10 @@ public final class InMemoryLog implements Proposer {
 
     public EventHistory events() {
         return new StoredEvents(store.snapshot());
+    }
+
+    public StoreSnapshot snapshot() {
+        return store.snapshot();
     }
 
     public Reads reads() {

@@ -1,27 +1,28 @@
 package io.github.raftns.namesrv.broker.provisional;
 
-import io.github.raftns.namesrv.broker.controller.RegistrationDifference;
 import io.github.raftns.namesrv.request.BrokerSender;
 import io.github.raftns.namesrv.state.command.MemberRecord;
 import io.github.raftns.namesrv.state.command.Outcome;
 import io.github.raftns.namesrv.state.command.Refusal;
 import io.github.raftns.namesrv.state.view.RouteView;
 import io.github.raftns.namesrv.state.view.RouteViewHolder;
+import io.github.raftns.rpc.model.BrokerAddress;
 import io.github.raftns.rpc.model.BrokerIdentity;
+import io.github.raftns.rpc.model.BrokerKey;
 import io.github.raftns.rpc.model.Registration;
-import io.github.raftns.rpc.model.TopicTable;
 import io.github.raftns.rpc.time.MonotonicClock;
 import io.github.raftns.rpc.time.Timers;
 import io.github.raftns.rpc.time.WallClock;
 import io.github.raftns.store.StoreSnapshot;
 import java.time.Duration;
 import java.util.HashSet;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
+import java.util.function.LongSupplier;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
@@ -32,8 +33,9 @@ import org.slf4j.LoggerFactory;
  * what brokers have reported here since, minus the brokers that have left. Whenever the committed state moves, the copy
  * is made again in that way, so a drain or a new broker shows at once when a leader is back.
  *
- * <p>Brokers then register with the cluster as usual. A report is forgotten once the cluster has it, and the copy is
- * dropped with the last one, so that no live broker's route has a gap.
+ * <p>Brokers then register with the cluster as usual. A report is forgotten once this node has caught up and its state
+ * has all of it, and the copy is dropped with the last one, so that no live broker's route has a gap. What the cluster
+ * never gets is given up after the longest registration period.
  *
  * <p>The thread of {@link Ports#thread} owns the state. The public methods are for any thread.
  */
@@ -50,8 +52,8 @@ public final class ProvisionalRoutes {
     /** By then every live broker has registered with the cluster, even at its longest period. */
     private static final Duration LONGEST_PERIOD = Duration.ofSeconds(65);
 
-    /** The chunks of one table are committed within this time. What a report has beyond them is out of date. */
-    private static final Duration SPLIT_REGISTRATION_TIME = Duration.ofSeconds(5);
+    /** A longer time between two contacts with a leader counts as this much, since brokers may have failed in it. */
+    private static final Duration CONTACT_GAP_MAX = Duration.ofSeconds(5);
 
     /**
      * The dependencies of the provisional routes.
@@ -71,19 +73,22 @@ public final class ProvisionalRoutes {
     private final Duration defaultLease;
     private final long tableBytesMax;
     private final BrokerPresence presence;
+    private final PendingReports reports = new PendingReports();
 
-    /** All that each broker has reported without a leader, the latest last. */
-    private final Map<BrokerSender, Registration> reports = new LinkedHashMap<>();
+    /** The members of the copy that were told without a leader that they are registered, until this node catches up. */
+    private final Set<BrokerSender> acknowledged = ConcurrentHashMap.newKeySet();
 
-    /** When each broker first registered again with a leader. */
-    private final Map<BrokerSender, Long> registeredAgainNanos = new ConcurrentHashMap<>();
+    /** For the ids in the copy, the address that last claimed each since a leader is back. */
+    private final Map<BrokerKey, BrokerAddress> claims = new ConcurrentHashMap<>();
 
     /** The brokers that the copy lacks because they had left. */
     private final Set<BrokerSender> leftOut = new HashSet<>();
 
     private volatile StateCopy copy; // null while the routes are the committed ones
     private volatile boolean withoutLeader;
-    private long withoutLeaderNanos;
+    private RouteView compared; // the state that the reports were last compared with; null without a copy
+    private long countedUntilNanos;
+    private Duration timeWithLeader = Duration.ZERO; // zero until this node has caught up
 
     public ProvisionalRoutes(Ports ports, Duration defaultLease, long tableBytesMax) {
         this.ports = ports;
@@ -92,9 +97,12 @@ public final class ProvisionalRoutes {
         this.presence = new BrokerPresence(ports.clock());
     }
 
-    /** @param isWithoutLeader whether this node serves, and has had no leader for {@code raft.maxStaleness} */
-    public Timers.Timer start(BooleanSupplier isWithoutLeader) {
-        return ports.thread().every(INTERVAL, () -> update(isWithoutLeader.getAsBoolean()));
+    /**
+     * @param isWithoutLeader whether this node serves, and has had no leader for {@code raft.maxStaleness}
+     * @param leaderAgeMillis how long ago this node last had all that a leader had applied; negative if it never had
+     */
+    public Timers.Timer start(BooleanSupplier isWithoutLeader, LongSupplier leaderAgeMillis) {
+        return ports.thread().every(INTERVAL, () -> update(isWithoutLeader.getAsBoolean(), leaderAgeMillis.getAsLong()));
     }
 
     public BrokerPresence presence() {
@@ -124,9 +132,16 @@ public final class ProvisionalRoutes {
     }
 
     /** Notes that a registration goes to a leader. */
-    public void registersWithLeader(BrokerSender broker) {
-        if (isInUse()) {
-            registeredAgainNanos.putIfAbsent(broker, ports.clock().nanoTime());
+    public void registersWithLeader(BrokerIdentity broker) {
+        if (isInUse() && view().member(broker.key()) != null) {
+            claims.put(broker.key(), broker.address());
+        }
+    }
+
+    /** Notes that a stock broker's request is answered without a leader. */
+    public void acknowledges(BrokerSender broker) {
+        if (isRoutedIn(view(), broker)) {
+            acknowledged.add(broker);
         }
     }
 
@@ -151,17 +166,7 @@ public final class ProvisionalRoutes {
         }
         Outcome outcome = registerIn(copy, report);
         if (outcome.isSuccess()) {
-            Registration earlier = reports.remove(BrokerSender.of(broker));
-            reports.values().removeIf(other -> other.broker().key().equals(broker.key()));
-            TopicTable table = report.table();
-            reports.put(
-                    BrokerSender.of(broker),
-                    earlier == null
-                            ? report
-                            : report.withTable(new TopicTable(
-                                    table.version(),
-                                    table.topics().over(earlier.table().topics()),
-                                    table.filterServers())));
+            reports.add(report);
         }
         return outcome;
     }
@@ -175,22 +180,26 @@ public final class ProvisionalRoutes {
         return target.register(report, ports.wallClock().millis());
     }
 
-    private void update(boolean nowWithoutLeader) {
-        RouteView committed = ports.committed().view();
-        presence.keepOnly(broker ->
-                reports.containsKey(broker) || committed.memberByAddress(broker.name(), broker.address()) != null);
+    private void update(boolean nowWithoutLeader, long leaderAgeMillis) {
+        RouteView committed = ports.committed().view(); // read after the age, so it is at least as new
+        presence.keepOnly(broker -> reports.has(broker)
+                || acknowledged.contains(broker)
+                || committed.memberByAddress(broker.name(), broker.address()) != null);
         if (nowWithoutLeader) {
-            withoutLeaderNanos = ports.clock().nanoTime();
-            registeredAgainNanos.clear();
+            countedUntilNanos = ports.clock().nanoTime();
+            timeWithLeader = Duration.ZERO;
+            compared = committed;
+            claims.clear();
         } else if (copy == null) {
             presence.forgetOlderThan(LONGEST_PERIOD);
             return;
         }
-        reports.keySet().removeIf(presence::hasLeft);
-        boolean handedOver =
-                !nowWithoutLeader && reports.values().removeIf(report -> !isStillNeeded(report, committed));
-        if (!nowWithoutLeader && reports.isEmpty() && !hidesBrokersOf(committed)) {
+        keepAcknowledgedRoutes(committed);
+        reports.removeIf(report -> presence.hasLeft(BrokerSender.of(report.broker())));
+        boolean handedOver = !nowWithoutLeader && handOver(committed, leaderAgeMillis);
+        if (hasCaughtUp() && reports.isEmpty() && !hidesBrokersOf(committed)) {
             copy = null;
+            compared = null;
             LOG.info("event=provisional-routes state=off");
             ports.notifyWatchers().run();
         } else if (copy == null || handedOver || isOutOfDate(committed)) {
@@ -207,6 +216,45 @@ public final class ProvisionalRoutes {
         withoutLeader = nowWithoutLeader;
     }
 
+    /** A majority elsewhere may have removed a broker that has sent this node only heartbeats, or a part of its table. */
+    private void keepAcknowledgedRoutes(RouteView committed) {
+        acknowledged.removeIf(broker -> !isRoutedIn(view(), broker));
+        if (copy == null || copy.copiedAt().compareTo(committed.at().index()) >= 0) {
+            return;
+        }
+        for (MemberRecord member : members(copy.view())) {
+            MemberRecord holder = committed.member(member.key());
+            BrokerSender broker = BrokerSender.of(member.identity());
+            if (acknowledged.contains(broker)
+                    && !isAbsent(member)
+                    && !isRoutedIn(committed, broker)
+                    && (holder == null || holder.isFenced())) {
+                reports.addRouteOf(member, copy.view());
+            }
+        }
+    }
+
+    /** Forgets what no route needs any more, once this node has caught up. Returns whether the reports have changed. */
+    private boolean handOver(RouteView committed, long leaderAgeMillis) {
+        boolean wasCaughtUp = hasCaughtUp();
+        long contactNanos = ports.clock().nanoTime() - TimeUnit.MILLISECONDS.toNanos(leaderAgeMillis);
+        if (leaderAgeMillis >= 0 && contactNanos - countedUntilNanos > 0) {
+            timeWithLeader = timeWithLeader.plusNanos(Math.min(contactNanos - countedUntilNanos, CONTACT_GAP_MAX.toNanos()));
+            countedUntilNanos = contactNanos;
+        }
+        if (!hasCaughtUp()) {
+            return false;
+        }
+        acknowledged.clear();
+        boolean reduced = reports.removeCommitted(compared, wasCaughtUp, committed);
+        compared = committed;
+        return reports.removeIf(report -> isGivenUp(report.broker(), committed)) || reduced;
+    }
+
+    private boolean hasCaughtUp() {
+        return !timeWithLeader.isZero();
+    }
+
     private boolean isOutOfDate(RouteView committed) {
         return copy.copiedAt().compareTo(committed.at().index()) < 0
                 || leftOut.stream()
@@ -218,7 +266,8 @@ public final class ProvisionalRoutes {
         leftOut.clear();
         try (StoreSnapshot rows = ports.committedRows().get()) {
             StateCopy made = new StateCopy(rows);
-            reports.values().forEach(report -> registerIn(made, report));
+            keepAcknowledgedRoutes(made.view()); // the rows may be ahead of the view that was compared
+            reports.forEach(report -> registerIn(made, report));
             followPresence(made);
             return made;
         }
@@ -235,32 +284,19 @@ public final class ProvisionalRoutes {
         }
     }
 
-    /** Returns whether a live broker's route would lack something without this report, now that a leader is back. */
-    private boolean isStillNeeded(Registration report, RouteView committed) {
-        BrokerIdentity broker = report.broker();
-        MemberRecord member = committed.memberByAddress(broker.name(), broker.address());
-        if (member != null
-                && !member.isFenced()
-                && (RegistrationDifference.between(committed, report).isEmpty()
-                        || hasRegisteredAgain(BrokerSender.of(broker)))) {
-            return false;
-        }
+    /** Returns whether a broker has a successor, is dead, or has had the time to register all that the cluster takes. */
+    private boolean isGivenUp(BrokerIdentity broker, RouteView committed) {
         MemberRecord holder = committed.member(broker.key());
         boolean hasSuccessor = holder != null
                 && !holder.address().equals(broker.address())
-                && registeredAgainNanos.containsKey(BrokerSender.of(holder.identity()));
-        return !hasSuccessor
-                && sinceLeaderIsBack().compareTo(LONGEST_PERIOD) < 0
-                && presence.silence(BrokerSender.of(broker)).compareTo(LONGEST_PERIOD) < 0;
-    }
-
-    private boolean hasRegisteredAgain(BrokerSender broker) {
-        Long began = registeredAgainNanos.get(broker);
-        return began != null && ports.clock().nanoTime() - began > SPLIT_REGISTRATION_TIME.toNanos();
+                && holder.address().equals(claims.get(broker.key()));
+        return hasSuccessor
+                || timeWithLeader.compareTo(LONGEST_PERIOD) >= 0
+                || presence.silence(BrokerSender.of(broker)).compareTo(LONGEST_PERIOD) >= 0;
     }
 
     private boolean hidesBrokersOf(RouteView committed) {
-        return sinceLeaderIsBack().compareTo(USUAL_PERIOD) < 0
+        return timeWithLeader.compareTo(USUAL_PERIOD) < 0
                 && members(committed).stream().anyMatch(member -> !member.isFenced() && isAbsent(member));
     }
 
@@ -271,8 +307,9 @@ public final class ProvisionalRoutes {
         return presence.hasLeft(broker) || presence.silence(broker).compareTo(lease) > 0;
     }
 
-    private Duration sinceLeaderIsBack() {
-        return Duration.ofNanos(ports.clock().nanoTime() - withoutLeaderNanos);
+    private static boolean isRoutedIn(RouteView view, BrokerSender broker) {
+        MemberRecord member = view.memberByAddress(broker.name(), broker.address());
+        return member != null && !member.isFenced();
     }
 
     private static List<MemberRecord> members(RouteView view) {

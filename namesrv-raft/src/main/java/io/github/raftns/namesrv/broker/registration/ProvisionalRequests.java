@@ -97,11 +97,12 @@ public final class ProvisionalRequests {
             routes.presence().heard(sender, context.peer().connectionId());
         }
         if (!stock || !routes.takesBrokers()) {
-            if (request instanceof RegisterBrokerRequest) {
-                routes.registersWithLeader(sender);
+            if (request instanceof RegisterBrokerRequest register) {
+                routes.registersWithLeader(register.broker());
             }
             return false;
         }
+        routes.acknowledges(sender);
         if (request instanceof RegisterBrokerRequest register) {
             TopicReconciler.of(context, sender).nextNumber(); // for the committed topics, this report is a gap
             queue(context, register);
