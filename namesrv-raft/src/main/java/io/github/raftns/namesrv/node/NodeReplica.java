@@ -152,7 +152,7 @@ final class NodeReplica implements Replica {
         toClose.push(parts.pauses.start(parts.time)::cancel);
         toClose.push(parts.time.every(EventLoopLagMonitor.INTERVAL, parts.loopLag::sample)::cancel);
         toClose.push(parts.time.every(IsolationMonitor.INTERVAL, this::checkIsolation)::cancel);
-        parts.provisional.ifPresent(routes -> toClose.push(routes.start(this::isWithoutLeader)::cancel));
+        parts.provisional.ifPresent(routes -> toClose.push(routes.start(this::isWithoutLeader, parts.leaderAge::millis)::cancel));
         toClose.push(parts.diskTime.every(CONTACT_SAVE_INTERVAL, this::saveLeaderContact)::cancel);
         toClose.push(parts.initialSettings(parts.memberState::hasCaughtUp).start()::cancel);
     }
