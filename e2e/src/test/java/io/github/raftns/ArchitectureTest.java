@@ -282,6 +282,7 @@ class ArchitectureTest {
                 "rpc.wire");
         allow(
                 "namesrv.broker.provisional",
+                "namesrv.broker.address",
                 "namesrv.broker.controller",
                 "namesrv.request",
                 "namesrv.state.command",

@@ -5,6 +5,7 @@ import io.github.raftns.namesrv.broker.address.SenderTable;
 import io.github.raftns.namesrv.replication.leadership.Leadership;
 import io.github.raftns.namesrv.state.cluster.Member;
 import io.github.raftns.namesrv.state.cluster.NodeId;
+import io.github.raftns.namesrv.state.view.RouteViewHolder;
 import io.github.raftns.rpc.model.HostPort;
 import io.github.raftns.rpc.model.Term;
 import io.github.raftns.rpc.time.MonotonicClock;
@@ -49,7 +50,7 @@ public final class Nodes {
                         (member, call, timeout) -> {
                             throw new AssertionError("there is no member to call");
                         },
-                        new SenderTable(clock),
+                        new SenderTable(clock, new RouteViewHolder()::view),
                         clock),
                 Duration.ofMinutes(2));
     }

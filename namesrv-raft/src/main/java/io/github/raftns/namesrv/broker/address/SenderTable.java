@@ -1,26 +1,24 @@
 package io.github.raftns.namesrv.broker.address;
 
 import io.github.raftns.namesrv.request.BrokerSender;
+import io.github.raftns.namesrv.state.view.RouteView;
 import io.github.raftns.rpc.model.BrokerAddress;
 import io.github.raftns.rpc.model.BrokerName;
 import io.github.raftns.rpc.time.MonotonicClock;
 import io.github.raftns.rpc.wire.FailoverAnswer;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
+import java.util.Comparator;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
 
 /**
  * Remembers for each address the broker that last named it as its own in a request, at this node or at a member that
  * was asked. It is empty when the node starts. Thread-safe; the lock is held only for work in memory.
  */
 public final class SenderTable {
-    /** Beyond this, the address that was used least recently is forgotten, and is then not verified. */
-    private static final int ADDRESSES_MAX = 50_000;
-
     /** Holds the times of one name's last requests at the remoting port and at the controller port. It has at least one. */
     private record Seen(BrokerName name, OptionalLong remotingNanos, long id, OptionalLong controllerNanos) {
         Seen merge(Seen other) {
@@ -45,10 +43,14 @@ public final class SenderTable {
     }
 
     private final MonotonicClock clock;
-    private final Map<BrokerAddress, Seen> addresses = new LinkedHashMap<>(16, 0.75f, true); // guarded by this
+    private final BoundedTable<BrokerAddress, Seen> addresses; // guarded by this
 
-    public SenderTable(MonotonicClock clock) {
+    public SenderTable(MonotonicClock clock, Supplier<RouteView> views) {
         this.clock = clock;
+        this.addresses = new BoundedTable<>(
+                Comparator.<BrokerAddress>naturalOrder(),
+                (address, seen) -> (long) address.value().length() + seen.name().value().length(),
+                (address, seen) -> views.get().hasBrokerAt(seen.name(), address));
     }
 
     /** Records a broker's request at the remoting port. */
@@ -108,10 +110,8 @@ public final class SenderTable {
     }
 
     private synchronized void put(BrokerAddress address, Seen seen) {
-        addresses.merge(address, seen, Seen::merge);
-        if (addresses.size() > ADDRESSES_MAX) {
-            addresses.remove(addresses.keySet().iterator().next());
-        }
+        Seen former = addresses.get(address);
+        addresses.put(address, former == null ? seen : former.merge(seen));
     }
 
     private OptionalLong ageMillis(OptionalLong atNanos) {

@@ -4,6 +4,6 @@
  * notice, only if the broker of that row has been heard from it.
  *
  * <p>Both ports record their brokers' requests in the {@code SenderTable}, and {@code AddressVerifier} compares it with
- * the rows. Both are thread-safe.
+ * the rows. Both are thread-safe. {@code BoundedTable} limits the memory of this and of similar tables.
  */
 package io.github.raftns.namesrv.broker.address;

@@ -15,6 +15,7 @@ import io.github.raftns.namesrv.state.cluster.Member;
 import io.github.raftns.namesrv.state.cluster.NodeId;
 import io.github.raftns.namesrv.state.command.FailoverGroup;
 import io.github.raftns.namesrv.state.command.Proposer;
+import io.github.raftns.namesrv.state.view.RouteView;
 import io.github.raftns.namesrv.state.view.RouteViewHolder;
 import io.github.raftns.rpc.message.ControllerCode;
 import io.github.raftns.rpc.message.IncomingResponse;
@@ -108,7 +109,7 @@ public final class FailoverService implements FailoverRequests, FailoverPeers.Ha
 
     public FailoverService(Ports ports, long tableBytesMax) {
         this.ports = ports;
-        heartbeats = new HeartbeatTable(ports.self(), ports.clock());
+        heartbeats = new HeartbeatTable(ports.self(), ports.clock(), this::isOfKnownBroker);
         probes = new AddressProbes(ports);
         observer = new GroupObserver(ports, heartbeats);
         leader = new FailoverLeader(ports, observer, tableBytesMax);
@@ -157,6 +158,20 @@ public final class FailoverService implements FailoverRequests, FailoverPeers.Ha
         if (RequestRules.isValidId(heartbeat.getId()) && !foreign) {
             heartbeats.add(heartbeat, connection, stored != null);
         }
+    }
+
+    /** A registered broker that is yet to be adopted counts too, with the id that it gave last. */
+    private boolean isOfKnownBroker(FailoverHeartbeat heartbeat) {
+        RouteView view = ports.views().view();
+        BrokerName name = new BrokerName(heartbeat.getBroker());
+        BrokerAddress address = new BrokerAddress(heartbeat.getAddress());
+        return view.failoverGroup(name).replicas().containsKey(heartbeat.getId())
+                || (view.hasBrokerAt(name, address)
+                        && ports.addresses()
+                                .senders()
+                                .at(address)
+                                .filter(sender -> sender.replicaId() == heartbeat.getId())
+                                .isPresent());
     }
 
     /** A broker has closed a connection on which it sent heartbeats. */

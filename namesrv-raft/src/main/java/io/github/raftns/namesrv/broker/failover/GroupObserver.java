@@ -37,7 +37,7 @@ final class GroupObserver {
         this.ports = ports;
         this.heartbeats = heartbeats;
         this.senders = ports.addresses().senders();
-        this.starting = new StartingReplicas(ports.clock());
+        this.starting = new StartingReplicas(ports.clock(), ports.views()::view);
     }
 
     void portsOpened() {

@@ -1,5 +1,6 @@
 package io.github.raftns.namesrv.broker.failover;
 
+import io.github.raftns.namesrv.broker.address.BoundedTable;
 import io.github.raftns.namesrv.state.cluster.NodeId;
 import io.github.raftns.rpc.model.BrokerName;
 import io.github.raftns.rpc.time.MonotonicClock;
@@ -7,13 +8,14 @@ import io.github.raftns.rpc.wire.FailoverAnswer;
 import io.github.raftns.rpc.wire.FailoverHeartbeat;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.HashMap;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalLong;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Predicate;
 import java.util.stream.LongStream;
 
 /**
@@ -23,26 +25,30 @@ import java.util.stream.LongStream;
 final class HeartbeatTable {
     private static final Duration KEPT_FOR = Duration.ofMinutes(10);
 
-    /** Names without a group are taken in only up to this many. */
-    private static final int NAMES_MAX = 1_024;
-
     /** Copies of one heartbeat reach the nodes within this time. */
     private static final long SAME_HEARTBEAT_MILLIS = 500;
 
     private static final long NO_CONNECTION = -1;
 
-    private record Source(NodeId node, long id) {}
+    private record Source(String name, String node, long id) {}
 
     private record Seen(
             FailoverHeartbeat heartbeat, long atNanos, long steadyMillis, long connection, OptionalLong closedNanos) {}
 
     private final NodeId self;
     private final MonotonicClock clock;
-    private final Map<String, Map<Source, Seen>> names = new HashMap<>(); // guarded by this
+    private final BoundedTable<Source, Seen> latest; // guarded by this
 
-    HeartbeatTable(NodeId self, MonotonicClock clock) {
+    /** @param isKnown whether the state has the sender of a heartbeat, which is then kept however full the table is */
+    HeartbeatTable(NodeId self, MonotonicClock clock, Predicate<FailoverHeartbeat> isKnown) {
         this.self = self;
         this.clock = clock;
+        this.latest = new BoundedTable<>(
+                Comparator.comparing(Source::name).thenComparing(Source::node).thenComparingLong(Source::id),
+                (source, seen) -> (long) source.name().length()
+                        + seen.heartbeat().getCluster().length()
+                        + seen.heartbeat().getAddress().length(),
+                (source, seen) -> isKnown.test(seen.heartbeat()));
     }
 
     /**
@@ -51,12 +57,8 @@ final class HeartbeatTable {
      * @param stored whether a row has the replica, so that the state's quota bounds the number of such
      */
     synchronized void add(FailoverHeartbeat heartbeat, long connection, boolean stored) {
-        Source source = new Source(self, heartbeat.getId());
-        Map<Source, Seen> group = names.getOrDefault(heartbeat.getBroker(), Map.of());
-        Seen last = group.get(source);
-        if (last == null
-                && !stored
-                && (group.isEmpty() ? names.size() >= NAMES_MAX : group.size() >= RequestRules.REPLICAS_MAX)) {
+        Seen last = latest.get(sourceOf(self, heartbeat));
+        if (last == null && !stored && group(heartbeat.getBroker()).size() >= RequestRules.REPLICAS_MAX) {
             return;
         }
         boolean goesOn = last != null && ageMillis(last) < last.heartbeat().getTimeoutMillis();
@@ -66,17 +68,16 @@ final class HeartbeatTable {
 
     synchronized void disconnected(long connection) {
         OptionalLong now = OptionalLong.of(clock.nanoTime());
-        names.values()
-                .forEach(group -> group.replaceAll((source, seen) -> seen.connection() == connection
-                        ? new Seen(seen.heartbeat(), seen.atNanos(), seen.steadyMillis(), connection, now)
-                        : seen));
+        latest.replaceIf(
+                seen -> seen.connection() == connection,
+                seen -> new Seen(seen.heartbeat(), seen.atNanos(), seen.steadyMillis(), connection, now));
     }
 
     /** Returns what this node itself has heard of these names. */
     synchronized List<FailoverAnswer.Heard> report(List<String> asked) {
         List<FailoverAnswer.Heard> known = new ArrayList<>();
-        asked.forEach(name -> names.getOrDefault(name, Map.of()).forEach((source, seen) -> {
-            if (source.node().equals(self)) {
+        asked.forEach(name -> group(name).forEach((source, seen) -> {
+            if (source.node().equals(self.value())) {
                 Contact contact = contact(seen);
                 FailoverAnswer.Heard.Builder heard = FailoverAnswer.Heard.newBuilder()
                         .setHeartbeat(contact.heartbeat())
@@ -109,7 +110,7 @@ final class HeartbeatTable {
     /** Returns the latest heartbeat of each replica of a name, at whichever node. */
     synchronized SortedMap<Long, Contact> contacts(BrokerName name) {
         SortedMap<Long, Contact> contacts = new TreeMap<>();
-        names.getOrDefault(name.value(), Map.of())
+        group(name.value())
                 .forEach((source, seen) -> contacts.merge(source.id(), contact(seen), HeartbeatTable::later));
         return contacts;
     }
@@ -127,13 +128,19 @@ final class HeartbeatTable {
     }
 
     synchronized void forgetOld() {
-        names.values().forEach(group -> group.values().removeIf(seen -> ageMillis(seen) > KEPT_FOR.toMillis()));
-        names.values().removeIf(Map::isEmpty);
+        latest.removeIf((source, seen) -> ageMillis(seen) > KEPT_FOR.toMillis());
     }
 
     private void put(NodeId node, Seen seen) {
-        names.computeIfAbsent(seen.heartbeat().getBroker(), name -> new HashMap<>())
-                .put(new Source(node, seen.heartbeat().getId()), seen);
+        latest.put(sourceOf(node, seen.heartbeat()), seen);
+    }
+
+    private Map<Source, Seen> group(String name) {
+        return latest.range(new Source(name, "", 0), source -> source.name().equals(name));
+    }
+
+    private static Source sourceOf(NodeId node, FailoverHeartbeat heartbeat) {
+        return new Source(heartbeat.getBroker(), node.value(), heartbeat.getId());
     }
 
     private Contact contact(Seen seen) {

@@ -1,11 +1,12 @@
 package io.github.raftns.namesrv.broker.failover;
 
+import io.github.raftns.namesrv.broker.address.BoundedTable;
 import io.github.raftns.namesrv.request.BrokerSender;
+import io.github.raftns.namesrv.state.view.RouteView;
 import io.github.raftns.rpc.time.MonotonicClock;
-import java.util.LinkedHashMap;
-import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
 
 /**
  * Keeps the brokers that are asking the leader for an id or a role. Only such requests show that a broker has no role,
@@ -15,9 +16,6 @@ import java.util.concurrent.TimeUnit;
 final class StartingReplicas {
     /** A broker waits 3 s for a reply and asks again after 5 s. No setting changes that. */
     private static final long ASKS_WITHIN_MILLIS = 10_000;
-
-    /** The limit on requests in flight does not bound the names that callers make up. */
-    private static final int BROKERS_MAX = 4_096;
 
     /**
      * Describes the requests of one starting broker.
@@ -31,20 +29,18 @@ final class StartingReplicas {
     private record Asked(long id, long firstNanos, long lastNanos, boolean repeated) {}
 
     private final MonotonicClock clock;
-    private final Map<BrokerSender, Asked> brokers = new LinkedHashMap<>(); // guarded by this; the latest last
+    private final BoundedTable<BrokerSender, Asked> brokers; // guarded by this
 
-    StartingReplicas(MonotonicClock clock) {
+    StartingReplicas(MonotonicClock clock, Supplier<RouteView> views) {
         this.clock = clock;
+        this.brokers = BoundedTable.ofBrokers(views);
     }
 
     synchronized void asked(BrokerSender broker, long id) {
         long now = clock.nanoTime();
-        Asked last = brokers.remove(broker);
+        Asked last = brokers.get(broker);
         boolean repeated = last != null && last.id() == id && isRecent(last);
         brokers.put(broker, new Asked(id, repeated ? last.firstNanos() : now, now, repeated));
-        if (brokers.size() > BROKERS_MAX) {
-            brokers.remove(brokers.keySet().iterator().next());
-        }
     }
 
     synchronized void gotRole(BrokerSender broker) {

@@ -1,12 +1,13 @@
 package io.github.raftns.namesrv.broker.provisional;
 
+import io.github.raftns.namesrv.broker.address.BoundedTable;
 import io.github.raftns.namesrv.request.BrokerSender;
+import io.github.raftns.namesrv.state.view.RouteView;
 import io.github.raftns.rpc.model.Registration;
 import io.github.raftns.rpc.time.MonotonicClock;
 import java.time.Duration;
-import java.util.Map;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 
 /**
  * Remembers when each broker last sent a request to this node, and whether it has unregistered or disconnected since.
@@ -17,50 +18,49 @@ public final class BrokerPresence {
     private record Seen(long atNanos, long connection, boolean left) {}
 
     private final MonotonicClock clock;
-    private volatile long unheardSinceNanos;
-    private final Map<BrokerSender, Seen> brokers = new ConcurrentHashMap<>();
+    private long unheardSinceNanos; // guarded by this
+    private final BoundedTable<BrokerSender, Seen> brokers; // guarded by this
 
-    BrokerPresence(MonotonicClock clock) {
+    BrokerPresence(MonotonicClock clock, Supplier<RouteView> views) {
         this.clock = clock;
+        this.brokers = BoundedTable.ofBrokers(views);
         this.unheardSinceNanos = clock.nanoTime();
     }
 
-    public void heard(BrokerSender broker, long connection) {
+    public synchronized void heard(BrokerSender broker, long connection) {
         brokers.put(broker, new Seen(clock.nanoTime(), connection, false));
     }
 
-    public void unregistered(BrokerSender broker, long connection) {
+    public synchronized void unregistered(BrokerSender broker, long connection) {
         brokers.put(broker, new Seen(clock.nanoTime(), connection, true));
     }
 
     /** Records that stock brokers have closed a connection. */
-    public void disconnected(long connection) {
-        brokers.replaceAll((broker, seen) ->
-                seen.connection() == connection ? new Seen(clock.nanoTime(), connection, true) : seen);
+    public synchronized void disconnected(long connection) {
+        brokers.replaceIf(seen -> seen.connection() == connection, seen -> new Seen(clock.nanoTime(), connection, true));
     }
 
-    boolean hasLeft(BrokerSender broker) {
+    synchronized boolean hasLeft(BrokerSender broker) {
         Seen seen = brokers.get(broker);
         return seen != null && seen.left();
     }
 
     /** Returns the time since the broker's last request, or else since {@link #forgetOlderThan} was last called. */
-    Duration silence(BrokerSender broker) {
+    synchronized Duration silence(BrokerSender broker) {
         Seen seen = brokers.get(broker);
         return Duration.ofNanos(clock.nanoTime() - (seen == null ? unheardSinceNanos : seen.atNanos()));
     }
 
     /** Forgets the brokers that are not registered, and whose last request has had time to change that. */
-    void keepOnly(Predicate<BrokerSender> isRegistered) {
-        brokers.entrySet()
-                .removeIf(each -> clock.nanoTime() - each.getValue().atNanos() > Registration.REPLY_TIMEOUT.toNanos()
-                        && !isRegistered.test(each.getKey()));
+    synchronized void keepOnly(Predicate<BrokerSender> isRegistered) {
+        brokers.removeIf((broker, seen) ->
+                clock.nanoTime() - seen.atNanos() > Registration.REPLY_TIMEOUT.toNanos() && !isRegistered.test(broker));
     }
 
     /** Under a leader, old knowledge means nothing: a native broker talks to one node, and may have moved to another. */
-    void forgetOlderThan(Duration age) {
+    synchronized void forgetOlderThan(Duration age) {
         long now = clock.nanoTime();
         unheardSinceNanos = now;
-        brokers.values().removeIf(seen -> now - seen.atNanos() > age.toNanos());
+        brokers.removeIf((broker, seen) -> now - seen.atNanos() > age.toNanos());
     }
 }

@@ -94,7 +94,7 @@ public final class ProvisionalRoutes {
         this.ports = ports;
         this.defaultLease = defaultLease;
         this.tableBytesMax = tableBytesMax;
-        this.presence = new BrokerPresence(ports.clock());
+        this.presence = new BrokerPresence(ports.clock(), this::view);
     }
 
     /**

@@ -235,6 +235,14 @@ public final class RouteView {
         return group == null ? FailoverGroup.absent(name) : group;
     }
 
+    /** Returns whether the name has a member or a replica of its failover group at this address. */
+    public boolean hasBrokerAt(BrokerName name, BrokerAddress address) {
+        FailoverGroup group = failoverGroups.get(name);
+        return memberByAddress(name, address) != null
+                || (group != null
+                        && group.replicas().values().stream().anyMatch(replica -> replica.address().equals(address)));
+    }
+
     /** Returns those that have replicas, sorted by name. */
     public Stream<FailoverGroup> failoverGroups() {
         return failoverGroups.values().stream().filter(FailoverGroup::exists);

@@ -136,7 +136,7 @@ final class FailoverWorld {
                                 .filter(other -> !other.equals(member))
                                 .toList(),
                         this::call,
-                        new SenderTable(time),
+                        new SenderTable(time, this::view),
                         time),
                 Duration.ofMinutes(2));
         Prober prober = new Prober() {
