@@ -212,7 +212,7 @@ final class NodeAssembly {
 
         brokerClient = new RpcClient(loops, time, BROKER_CLIENT_LIMITS, security.towardsBrokers());
         brokerAddresses = new AddressVerifier(
-                new AddressVerifier.Ports(this::otherMembers, replication.failoverPeers(), new SenderTable(time), time),
+                new AddressVerifier.Ports(this::otherMembers, replication.failoverPeers(), new SenderTable(time, views::view), time),
                 ConfiguredLimits.liveness(config).timeout());
         notifier = new BrokerNotifier(
                 leadership,
