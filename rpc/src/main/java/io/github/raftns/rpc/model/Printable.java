@@ -1,5 +1,7 @@
 package io.github.raftns.rpc.model;
 
+import java.util.List;
+
 /**
  * Makes text that somebody sent fit to be shown in one line, in a log or on a terminal: what would end the line, steer
  * the terminal or turn the direction of writing is shown as its escape. Not meant to be read back.
@@ -41,6 +43,31 @@ public final class Printable {
     /** Returns the text in double quotes, for a field of a log event. Nothing in it can end the line or the field. */
     public static String quoted(String text) {
         return '"' + of(text.replace("\\", "\\\\").replace("\"", "\\\"")) + '"';
+    }
+
+    /** Returns a value for a field of a log event: {@link #quoted}, unless each name in it is an ordinary word. */
+    public static String field(Object value) {
+        String text = String.valueOf(value);
+        boolean ordinary = value instanceof BrokerIdentity broker
+                ? areWords(List.of(broker.cluster(), broker.name(), broker.address()))
+                : isWord(text);
+        return ordinary ? text : quoted(text);
+    }
+
+    /** Returns a list for a field of a log event, as {@code [a, b]}. It is quoted unless all values are ordinary words. */
+    public static String listField(List<?> values) {
+        String text = values.toString();
+        return areWords(values) ? text : quoted(text);
+    }
+
+    private static boolean areWords(List<?> values) {
+        return values.stream().map(String::valueOf).allMatch(Printable::isWord);
+    }
+
+    private static boolean isWord(String text) {
+        return !text.isEmpty()
+                && text.chars()
+                        .noneMatch(c -> Character.isSpaceChar(c) || isSteering((char) c) || "=\"'\\".indexOf(c) >= 0);
     }
 
     /** Whether the character does something instead of being shown. */

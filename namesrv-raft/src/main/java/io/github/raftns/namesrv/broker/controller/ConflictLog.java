@@ -4,6 +4,7 @@ import io.github.raftns.namesrv.metrics.ConflictResult;
 import io.github.raftns.namesrv.metrics.NodeMetrics;
 import io.github.raftns.namesrv.state.command.Outcome;
 import io.github.raftns.rpc.model.BrokerIdentity;
+import io.github.raftns.rpc.model.Printable;
 import io.github.raftns.rpc.time.MonotonicClock;
 import java.time.Duration;
 import java.util.LinkedHashMap;
@@ -70,12 +71,12 @@ final class ConflictLog {
                 "event=broker-name-conflict result={} claimant={} claimantCluster={} claimantAddress={}"
                         + " holder={} holderCluster={} holderAddress={} seen={} leftOut={}",
                 result,
-                claimant.key(),
-                claimant.cluster(),
-                claimant.address(),
-                holder.key(),
-                holder.cluster(),
-                holder.address(),
+                Printable.field(claimant.key()),
+                Printable.field(claimant.cluster()),
+                Printable.field(claimant.address()),
+                Printable.field(holder.key()),
+                Printable.field(holder.cluster()),
+                Printable.field(holder.address()),
                 occurrences.seen(),
                 leftOut);
     }

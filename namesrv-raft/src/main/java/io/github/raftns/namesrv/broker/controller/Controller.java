@@ -25,6 +25,7 @@ import io.github.raftns.rpc.model.BrokerIdentity;
 import io.github.raftns.rpc.model.BrokerName;
 import io.github.raftns.rpc.model.Epoch;
 import io.github.raftns.rpc.model.LogIndex;
+import io.github.raftns.rpc.model.Printable;
 import io.github.raftns.rpc.model.Registration;
 import io.github.raftns.rpc.model.TopicName;
 import io.github.raftns.rpc.time.MonotonicClock;
@@ -108,7 +109,7 @@ public final class Controller implements ControllerApi {
         return CompletableFuture.completedStage(request)
                 .thenComposeAsync(this::dispatch, ports.thread())
                 .exceptionally(fault -> {
-                    LOG.error("event=judging-failed broker={}", subject(request), fault);
+                    LOG.error("event=judging-failed broker={}", Printable.field(subject(request)), fault);
                     return new Outcome.Unknown("the leader failed while handling the request: " + fault);
                 });
     }

@@ -18,6 +18,7 @@ import io.github.raftns.namesrv.state.view.RouteView;
 import io.github.raftns.rpc.model.BrokerIdentity;
 import io.github.raftns.rpc.model.Epoch;
 import io.github.raftns.rpc.model.LogIndex;
+import io.github.raftns.rpc.model.Printable;
 import io.github.raftns.rpc.model.Registration;
 import java.time.Duration;
 import java.util.HashMap;
@@ -260,8 +261,8 @@ final class RegistrationEvaluator {
     private static void logNewProcess(BrokerIdentity broker, GroupView before) {
         LOG.info(
                 "event=new-process broker={} address={} wipeEnded={}",
-                broker.key(),
-                broker.address(),
+                Printable.field(broker.key()),
+                Printable.field(broker.address()),
                 broker.id().isMaster() && before.isWiped());
     }
 

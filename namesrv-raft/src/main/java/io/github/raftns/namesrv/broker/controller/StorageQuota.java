@@ -14,6 +14,7 @@ import io.github.raftns.namesrv.state.command.SequencedWrite;
 import io.github.raftns.namesrv.state.view.GroupView;
 import io.github.raftns.namesrv.state.view.RouteView;
 import io.github.raftns.rpc.model.BrokerIdentity;
+import io.github.raftns.rpc.model.Printable;
 import io.github.raftns.rpc.model.Term;
 import io.github.raftns.rpc.time.MonotonicClock;
 import java.util.concurrent.CompletableFuture;
@@ -112,7 +113,7 @@ final class StorageQuota implements Proposer {
         long now = clock.nanoTime();
         if (now - nextWarningNanos >= 0) {
             nextWarningNanos = now + WARNING_INTERVAL_NANOS;
-            LOG.warn("event=table-full refused=\"{}\"", detail);
+            LOG.warn("event=table-full refused={}", Printable.quoted(detail));
         }
         // A session write gets no final refusal: no result is stored for it, and another attempt may be in the log.
         return command instanceof SequencedWrite

@@ -3,6 +3,7 @@ package io.github.raftns.namesrv.broker.liveness;
 import io.github.raftns.namesrv.broker.probe.ProbeResult;
 import io.github.raftns.namesrv.broker.probe.Prober;
 import io.github.raftns.rpc.model.BrokerKey;
+import io.github.raftns.rpc.model.Printable;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -244,8 +245,8 @@ final class ReachabilityTracker {
         if (hadOne) {
             LOG.warn(
                     "event=path-lost broker={} address={} epoch={} reason=heard-but-does-not-answer-there",
-                    registered.broker(),
-                    registered.address(),
+                    Printable.field(registered.broker()),
+                    Printable.field(registered.address()),
                     registered.epoch());
             save();
         }

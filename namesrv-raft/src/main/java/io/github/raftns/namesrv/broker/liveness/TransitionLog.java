@@ -3,6 +3,7 @@ package io.github.raftns.namesrv.broker.liveness;
 import io.github.raftns.namesrv.metrics.NodeMetrics;
 import io.github.raftns.namesrv.metrics.Transition;
 import io.github.raftns.namesrv.state.command.Outcome;
+import io.github.raftns.rpc.model.Printable;
 import io.github.raftns.rpc.model.Term;
 import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
@@ -30,8 +31,8 @@ final class TransitionLog {
         metrics.transition(Transition.UP);
         LOG.info(
                 "event=up broker={} address={} epoch={} reason={}",
-                broker.broker(),
-                broker.address(),
+                Printable.field(broker.broker()),
+                Printable.field(broker.address()),
                 broker.epoch(),
                 replaces ? "registered-anew" : "registered");
     }
@@ -41,15 +42,15 @@ final class TransitionLog {
         metrics.transition(Transition.LEFT);
         LOG.info(
                 "event=left broker={} address={} epoch={} reason={}",
-                broker.broker(),
-                broker.address(),
+                Printable.field(broker.broker()),
+                Printable.field(broker.address()),
                 broker.epoch(),
                 reason);
     }
 
     /** The proposal of an eviction has ended, with or without effect. */
     void evictionFinished(PendingEviction eviction, Transition result, Outcome outcome) {
-        eviction(eviction.registered(), eviction.cause(), result, outcome.toString());
+        eviction(eviction.registered(), eviction.cause(), result, field(outcome));
     }
 
     /** An eviction with an unknown outcome turned out to be applied. */
@@ -62,8 +63,8 @@ final class TransitionLog {
         metrics.transition(Transition.UNFENCED);
         LOG.info(
                 "event=unfence broker={} address={} epoch={} term={} silentMillis={} reason={}",
-                broker.broker(),
-                broker.address(),
+                Printable.field(broker.broker()),
+                Printable.field(broker.address()),
                 broker.epoch(),
                 term,
                 TimeUnit.NANOSECONDS.toMillis(silentNanos),
@@ -71,7 +72,7 @@ final class TransitionLog {
     }
 
     void unfenceFailed(BrokerDirectory.Registered broker, Outcome outcome) {
-        LOG.warn("event=unfence-failed broker={} epoch={} outcome={}", broker.broker(), broker.epoch(), outcome);
+        LOG.warn("event=unfence-failed broker={} epoch={} outcome={}", Printable.field(broker.broker()), broker.epoch(), field(outcome));
     }
 
     private void eviction(BrokerDirectory.Registered broker, EvictionCause cause, Transition result, String outcome) {
@@ -79,12 +80,17 @@ final class TransitionLog {
         LOG.info(
                 "event={} broker={} address={} epoch={} term={} cause={} result={} outcome={}",
                 cause.isFence() ? "fence" : "expiry",
-                broker.broker(),
-                broker.address(),
+                Printable.field(broker.broker()),
+                Printable.field(broker.address()),
                 broker.epoch(),
                 term,
                 cause,
                 result,
                 outcome);
+    }
+
+    /** A success holds only numbers, while the text of a failure may name the broker. */
+    private static String field(Outcome outcome) {
+        return outcome.isSuccess() ? outcome.toString() : Printable.quoted(outcome.toString());
     }
 }

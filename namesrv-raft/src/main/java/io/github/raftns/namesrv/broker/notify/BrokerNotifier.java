@@ -12,6 +12,7 @@ import io.github.raftns.rpc.message.OutgoingRequest;
 import io.github.raftns.rpc.model.BrokerAddress;
 import io.github.raftns.rpc.model.BrokerName;
 import io.github.raftns.rpc.model.HostPort;
+import io.github.raftns.rpc.model.Printable;
 import io.github.raftns.rpc.time.DaemonThreads;
 import io.github.raftns.rpc.time.MonotonicClock;
 import java.time.Duration;
@@ -124,21 +125,21 @@ public final class BrokerNotifier implements AutoCloseable {
         metrics.notices(NoticeResult.DROPPED, dropped);
         LOG.info(
                 "event=min-broker-id-changed broker={} id={} address={} offline={} told={}",
-                change.broker(),
+                Printable.field(change.broker()),
                 change.minimum(),
-                change.address(),
-                change.offline() == null ? "none" : change.offline(),
-                recipients);
+                Printable.field(change.address()),
+                Printable.field(change.offline() == null ? "none" : change.offline()),
+                Printable.listField(recipients));
         for (BrokerAddress recipient : recipients) {
             connections.send(recipient, change.request(), deadline).whenComplete((result, fault) -> {
                 unsent.decrementAndGet();
                 metrics.notices(fault == null ? result : NoticeResult.FAILED, 1);
                 if (fault != null) {
                     LOG.warn(
-                            "event=notice-failed broker={} recipient={} reason=\"{}\"",
-                            change.broker(),
-                            recipient,
-                            fault.getMessage());
+                            "event=notice-failed broker={} recipient={} reason={}",
+                            Printable.field(change.broker()),
+                            Printable.field(recipient),
+                            Printable.quoted(String.valueOf(fault.getMessage())));
                 }
             });
         }

@@ -27,6 +27,7 @@ import io.github.raftns.rpc.message.UnitTopicsRequest;
 import io.github.raftns.rpc.message.UnregisterBrokerRequest;
 import io.github.raftns.rpc.model.BrokerIdentity;
 import io.github.raftns.rpc.model.EncodedBody;
+import io.github.raftns.rpc.model.Printable;
 import io.github.raftns.rpc.server.Call;
 import io.github.raftns.rpc.server.Ending;
 import io.github.raftns.rpc.server.Peer;
@@ -138,7 +139,7 @@ public final class ProvisionalRequests {
         answer.whenComplete((response, fault) -> {
             permit.get().close();
             if (fault != null) {
-                LOG.error("event=registration-failed broker={}", request.broker(), fault);
+                LOG.error("event=registration-failed broker={}", Printable.field(request.broker()), fault);
             }
             context.reply(fault == null ? response : context.failure(new Outcome.Unknown("fault: " + fault)));
         });

@@ -17,6 +17,7 @@ import io.github.raftns.rpc.message.RegisterBrokerRequest;
 import io.github.raftns.rpc.message.Response;
 import io.github.raftns.rpc.model.BrokerIdentity;
 import io.github.raftns.rpc.model.LogIndex;
+import io.github.raftns.rpc.model.Printable;
 import io.github.raftns.rpc.time.MonotonicClock;
 import java.nio.ByteBuffer;
 import java.util.Optional;
@@ -187,7 +188,7 @@ public final class RegisterBrokerHandler {
         pending.permit().close();
         context.peer().execute(pending.entry()::leave); // behind the task that records the acknowledgement
         if (fault != null) {
-            LOG.error("event=registration-failed broker={}", broker, fault);
+            LOG.error("event=registration-failed broker={}", Printable.field(broker), fault);
             replies.fail(context, context.failure(new Outcome.Unknown("fault: " + fault)));
         }
     }

@@ -6,6 +6,7 @@ import io.github.raftns.rpc.codec.SkippedTopic;
 import io.github.raftns.rpc.model.BrokerIdentity;
 import io.github.raftns.rpc.model.BrokerKey;
 import io.github.raftns.rpc.model.Epoch;
+import io.github.raftns.rpc.model.Printable;
 import io.github.raftns.rpc.model.Registration;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -76,11 +77,11 @@ public final class SkippedTopics {
 
     private static void log(BrokerIdentity broker, SkippedTopic topic) {
         LOG.warn(
-                "event=topic-skipped broker={} address={} topic=\"{}\" reason=\"{}\""
+                "event=topic-skipped broker={} address={} topic=\"{}\" reason={}"
                         + " advice=\"the other topics are routed; delete this one on the broker\"",
-                broker.key(),
-                broker.address(),
+                Printable.field(broker.key()),
+                Printable.field(broker.address()),
                 topic.name(),
-                topic.reason());
+                Printable.quoted(topic.reason()));
     }
 }

@@ -65,19 +65,19 @@ public final class TopicRemover {
         boolean lostRace = outcome instanceof Outcome.Refused refused && refused.reason() == Refusal.BASE_MOVED;
         if (outcome instanceof Outcome.Applied && !sent.isEmpty()) {
             LOG.info(
-                    "event=topics-dropped broker={} topics={} of={} outcome={} first=\"{}\"",
-                    broker,
+                    "event=topics-dropped broker={} topics={} of={} outcome={} first={}",
+                    Printable.field(broker),
                     sent.size(),
                     all,
                     outcome,
-                    Printable.of(sent.get(0).value()));
+                    Printable.quoted(sent.get(0).value()));
         } else if (!outcome.isSuccess() && !lostRace) {
             LOG.warn(
-                    "event=topics-not-dropped broker={} topics={} outcome=\"{}\""
+                    "event=topics-not-dropped broker={} topics={} outcome={}"
                             + " advice=\"it is tried again after the broker's next table\"",
-                    broker,
+                    Printable.field(broker),
                     all,
-                    outcome);
+                    Printable.quoted(outcome.toString()));
         }
     }
 }

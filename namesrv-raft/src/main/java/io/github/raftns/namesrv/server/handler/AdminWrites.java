@@ -14,6 +14,7 @@ import io.github.raftns.namesrv.state.command.SequencedWrite;
 import io.github.raftns.namesrv.state.command.Write;
 import io.github.raftns.namesrv.state.view.RouteView;
 import io.github.raftns.rpc.message.Response;
+import io.github.raftns.rpc.model.Printable;
 import io.github.raftns.rpc.model.WriteNumber;
 import java.util.Optional;
 import java.util.function.BiFunction;
@@ -100,7 +101,7 @@ final class AdminWrites {
                 .whenComplete((done, fault) -> {
                     permit.get().close();
                     if (fault != null) {
-                        LOG.error("event=administration-failed command={}", command, fault);
+                        LOG.error("event=administration-failed command={}", Printable.field(command), fault);
                         context.reply(failure.apply(new Outcome.Unknown("fault: " + fault)));
                     }
                 });

@@ -7,6 +7,7 @@ import io.github.raftns.rpc.codec.PropertiesBody;
 import io.github.raftns.rpc.message.Response;
 import io.github.raftns.rpc.message.ResponseCode;
 import io.github.raftns.rpc.message.UpdateConfigRequest;
+import io.github.raftns.rpc.model.Printable;
 import java.util.SortedMap;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -43,7 +44,7 @@ final class ConfigHandler {
             switches = configuration.validate(request.properties());
         } catch (ConfigRefused refused) {
             LOG.warn(
-                    "event=config-refused from={} reason=\"{}\"", context.peer().remoteAddress(), refused.getMessage());
+                    "event=config-refused from={} reason={}", context.peer().remoteAddress(), Printable.quoted(String.valueOf(refused.getMessage())));
             context.reply(
                     refused.isLocked()
                             ? Response.error(ResponseCode.NO_PERMISSION, LOCKED)

@@ -45,6 +45,7 @@ import io.github.raftns.rpc.message.UnsupportedRequest;
 import io.github.raftns.rpc.message.UpdateConfigRequest;
 import io.github.raftns.rpc.model.BrokerName;
 import io.github.raftns.rpc.model.ClusterName;
+import io.github.raftns.rpc.model.Printable;
 import io.github.raftns.rpc.server.Call;
 import io.github.raftns.rpc.server.Ending;
 import io.github.raftns.rpc.server.Peer;
@@ -228,7 +229,7 @@ public final class RequestRouter implements RequestHandler {
             try {
                 handlers.lookupRoute().handle(context, request);
             } catch (RuntimeException fault) {
-                LOG.error("event=lookup-failed topic={}", request.topic(), fault);
+                LOG.error("event=lookup-failed topic={}", Printable.field(request.topic()), fault);
                 context.closeInstead();
             }
             return null;
