@@ -58,7 +58,7 @@ class ArchitectureTest {
         allow("rpc.message", "rpc.model");
         allow("rpc.codec", "rpc.message", "rpc.model", "rpc.wire");
         allow("rpc.transport", "rpc.codec", "rpc.message");
-        allow("rpc.tls");
+        allow("rpc.tls", "rpc.model");
         allow("rpc.auth", "rpc.message", "rpc.model", "rpc.time");
         allow("rpc.server", "rpc.auth", "rpc.tls", "rpc.transport", "rpc.codec", "rpc.message", "rpc.model");
         allow(

@@ -135,7 +135,7 @@ final class LastRoutes {
                 .orElse("nothing, and its connection is closed");
         LOG.warn(
                 "event=no-node-answers topic={} answer=\"{}\" others-before={}: {}",
-                Printable.excerpt(key.request().topic().value()),
+                Printable.field(Printable.excerpt(key.request().topic().value())),
                 instead,
                 others,
                 Printable.of(problem));

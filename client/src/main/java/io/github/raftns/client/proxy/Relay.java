@@ -15,6 +15,7 @@ import io.github.raftns.rpc.message.Response;
 import io.github.raftns.rpc.message.ResponseCode;
 import io.github.raftns.rpc.model.EncodedBody;
 import io.github.raftns.rpc.model.LogIndex;
+import io.github.raftns.rpc.model.Printable;
 import io.github.raftns.rpc.server.Call;
 import io.github.raftns.rpc.server.RequestHandler;
 import io.github.raftns.rpc.time.Futures;
@@ -157,7 +158,7 @@ final class Relay implements RequestHandler {
         try {
             lookUp(call, request);
         } catch (RuntimeException fault) {
-            LOG.error("event=lookup-failed topic={}", request.topic(), fault);
+            LOG.error("event=lookup-failed topic={}", Printable.field(request.topic()), fault);
             call.closeInstead();
         }
     }

@@ -7,6 +7,7 @@ import io.github.raftns.client.call.Reply;
 import io.github.raftns.client.registration.RegistrationStatus.Phase;
 import io.github.raftns.rpc.message.ResponseCode;
 import io.github.raftns.rpc.model.BrokerKey;
+import io.github.raftns.rpc.model.Printable;
 import io.github.raftns.rpc.model.ReportedTopic;
 import io.github.raftns.rpc.time.Futures;
 import io.github.raftns.rpc.time.MonotonicClock;
@@ -229,12 +230,12 @@ public final class BrokerRegistration implements AutoCloseable {
         try {
             Farewell how = unregistered.get(GOODBYE_MAX.plus(GRACE).toMillis(), TimeUnit.MILLISECONDS);
             if (how == Farewell.MAYBE_UNHEARD) {
-                LOG.warn("event=broker-left broker={} farewell={}", name, how);
+                LOG.warn("event=broker-left broker={} farewell={}", Printable.field(name), how);
             }
         } catch (InterruptedException interrupted) {
             Thread.currentThread().interrupt();
         } catch (ExecutionException | TimeoutException never) {
-            LOG.warn("event=broker-left broker={} farewell=unknown", name, never);
+            LOG.warn("event=broker-left broker={} farewell=unknown", Printable.field(name), never);
         }
     }
 
@@ -383,11 +384,11 @@ public final class BrokerRegistration implements AutoCloseable {
         }
         if (changed) {
             LOG.info(
-                    "event=broker-registration broker={} phase={} epoch={} problem=\"{}\"",
-                    name,
+                    "event=broker-registration broker={} phase={} epoch={} problem={}",
+                    Printable.field(name),
                     now.phase(),
                     now.epoch(),
-                    now.problem().map(Throwable::toString).orElse(""));
+                    Printable.quoted(now.problem().map(Throwable::toString).orElse("")));
             notifier.signal();
         }
     }
@@ -404,7 +405,7 @@ public final class BrokerRegistration implements AutoCloseable {
             faulty = false;
         } catch (Throwable fault) {
             if (!faulty) {
-                LOG.error("event=registration-fault broker={}", name, fault);
+                LOG.error("event=registration-fault broker={}", Printable.field(name), fault);
             }
             faulty = true;
         }

@@ -1,5 +1,6 @@
 package io.github.raftns.rpc.tls;
 
+import io.github.raftns.rpc.model.Printable;
 import io.netty.buffer.ByteBufAllocator;
 import io.netty.handler.ssl.JdkSslContext;
 import io.netty.handler.ssl.SslContext;
@@ -91,7 +92,7 @@ public final class ClientTls {
         } catch (TlsFault bad) {
             if (!bad.getMessage().equals(complaint)) {
                 complaint = bad.getMessage();
-                LOG.warn("event=tls-refused reason=\"{}\"", complaint);
+                LOG.warn("event=tls-refused reason={}", Printable.quoted(complaint));
             }
         }
     }

@@ -1,5 +1,6 @@
 package io.github.raftns.rpc.tls;
 
+import io.github.raftns.rpc.model.Printable;
 import io.netty.buffer.ByteBufAllocator;
 import io.netty.handler.ssl.SslHandler;
 import java.security.cert.CertificateException;
@@ -117,7 +118,7 @@ public final class ServerTls {
         try {
             take(LoadedTls.selfSigned(settings), MADE);
         } catch (TlsFault none) {
-            LOG.error("event=tls-failed reason=\"{}\"", none.getMessage());
+            LOG.error("event=tls-failed reason={}", Printable.quoted(String.valueOf(none.getMessage())));
         }
     }
 
@@ -232,7 +233,7 @@ public final class ServerTls {
                 return Look.UNCHANGED;
             }
             complaint = bad.getMessage();
-            LOG.warn("event=tls-refused kept-until={} reason=\"{}\"", notAfter().orElse(null), complaint);
+            LOG.warn("event=tls-refused kept-until={} reason={}", notAfter().orElse(null), Printable.quoted(complaint));
             return Look.REFUSED;
         }
     }
@@ -241,9 +242,9 @@ public final class ServerTls {
         current = loaded;
         X509Certificate certificate = loaded.certificate();
         LOG.info(
-                "event=tls mode={} subject=\"{}\" until={} from=\"{}\"",
+                "event=tls mode={} subject={} until={} from=\"{}\"",
                 settings.mode(),
-                certificate.getSubjectX500Principal().getName(),
+                Printable.quoted(certificate.getSubjectX500Principal().getName()),
                 certificate.getNotAfter().toInstant(),
                 from);
     }

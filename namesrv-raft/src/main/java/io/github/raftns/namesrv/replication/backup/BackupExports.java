@@ -245,7 +245,7 @@ public final class BackupExports implements AutoCloseable {
         try (DirectoryStream<Path> files = Files.newDirectoryStream(dataDirectory, FILE_PREFIX + "*")) {
             files.forEach(BackupExports::delete);
         } catch (IOException | DirectoryIteratorException failed) {
-            LOG.warn("event=backup-not-deleted path={} reason=\"{}\"", dataDirectory, failed.toString());
+            LOG.warn("event=backup-not-deleted path={} reason={}", Printable.field(dataDirectory), Printable.quoted(failed.toString()));
         }
     }
 
@@ -253,7 +253,7 @@ public final class BackupExports implements AutoCloseable {
         try {
             Files.deleteIfExists(file);
         } catch (IOException failed) {
-            LOG.warn("event=backup-not-deleted path={} reason=\"{}\"", file, failed.toString());
+            LOG.warn("event=backup-not-deleted path={} reason={}", Printable.field(file), Printable.quoted(failed.toString()));
         }
     }
 
@@ -275,7 +275,7 @@ public final class BackupExports implements AutoCloseable {
     }
 
     private static AdminReply refusedAndLogged(String message) {
-        LOG.warn("event=backup-failed reason=\"{}\"", message);
+        LOG.warn("event=backup-failed reason={}", Printable.quoted(message));
         return reply(AdminResult.REFUSED, message);
     }
 

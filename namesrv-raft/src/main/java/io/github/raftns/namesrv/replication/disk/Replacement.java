@@ -1,5 +1,6 @@
 package io.github.raftns.namesrv.replication.disk;
 
+import io.github.raftns.rpc.model.Printable;
 import io.github.raftns.store.Disk;
 import io.github.raftns.store.StoreFault;
 import java.io.IOException;
@@ -112,7 +113,7 @@ final class Replacement {
             move(path, folder.resolve(path.getFileName()));
         }
         if (Files.exists(folder)) {
-            LOG.warn("event=set-aside path={} reason={}", folder, values.get("reason"));
+            LOG.warn("event=set-aside path={} reason={}", Printable.field(folder), values.get("reason"));
         }
     }
 
