@@ -111,6 +111,7 @@ final class RequestRules {
                             + " may be running already, so an empty one must not found the group; try again");
         }
         FailoverGroup next = row.in(new ClusterName(request.getCluster()))
+                .with(row.exists() ? row.status() : FailoverGroup.absent(row.name()).status())
                 .with(id, new FailoverGroup.Replica(new BrokerAddress(request.getAddress()), request.getCheckCode()));
         return changed(
                 facts,
@@ -216,7 +217,7 @@ final class RequestRules {
                     "replica " + row.roles().master() + " is the running master; elect another one first");
         }
         if (!next.exists()) {
-            next = next.with(new FailoverGroup.Status(false, false, "", 0));
+            next = next.with(new FailoverGroup.Status(false, false, "", facts.nowMillis()));
         } else if (next.roles().inSync().isEmpty() && !row.roles().inSync().isEmpty()) {
             return changed(
                     facts,

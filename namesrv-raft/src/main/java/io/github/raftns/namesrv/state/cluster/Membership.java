@@ -21,8 +21,11 @@ public record Membership(long revision, int featureLevel, boolean established, L
     /** From this level on, the topics of a broker name follow its master's tables. */
     public static final int SECOND_FEATURE_LEVEL = 2;
 
+    /** From this level on, the leader purges the rows that departed brokers and cleaned failover groups have left. */
+    public static final int THIRD_FEATURE_LEVEL = 3;
+
     /** The newest feature level that this release can run. */
-    public static final int NEWEST_FEATURE_LEVEL = SECOND_FEATURE_LEVEL;
+    public static final int NEWEST_FEATURE_LEVEL = THIRD_FEATURE_LEVEL;
 
     /** Stands for the membership of a node that has not received any state yet. */
     public static final Membership NONE = new Membership(0, 0, false, List.of());

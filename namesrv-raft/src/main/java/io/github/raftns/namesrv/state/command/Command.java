@@ -19,6 +19,7 @@ public sealed interface Command extends FeatureGated
                 ChangeSettings,
                 ChangeMembership,
                 ChangeFailoverGroup,
+                PurgeRows,
                 OpenSession,
                 CloseSession,
                 EvictSession {

@@ -86,6 +86,7 @@ public final class CommandCodec {
             case CHANGE_SETTINGS -> fromWire(envelope.getChangeSettings());
             case CHANGE_MEMBERSHIP -> new ChangeMembership(MembershipCodec.fromWire(envelope.getChangeMembership()));
             case CHANGE_FAILOVER_GROUP -> fromWire(envelope.getChangeFailoverGroup());
+            case PURGE_ROWS -> fromWire(envelope.getPurgeRows());
             case OPEN_SESSION -> fromWire(envelope.getOpenSession());
             case CLOSE_SESSION -> fromWire(envelope.getCloseSession());
             case EVICT_SESSION -> fromWire(envelope.getEvictSession());
@@ -279,6 +280,17 @@ public final class CommandCodec {
                 FailoverGroupCodec.fromWire(wire.getNext()), EventKind.of(wire.getEvent()), new Term(wire.getTerm()));
     }
 
+    private static PurgeRows fromWire(CommandWire.PurgeRows wire) {
+        StrictWire.known(wire);
+        StrictWire.present(wire.hasBroker(), "PurgeRows.broker");
+        StrictWire.present(wire.hasFailoverGroup(), "PurgeRows.failover_group");
+        StrictWire.present(wire.hasRevision(), "PurgeRows.revision");
+        return new PurgeRows(
+                new BrokerName(wire.getBroker()),
+                wire.getFailoverGroup() ? PurgeRows.Kind.FAILOVER_GROUP : PurgeRows.Kind.TOMBSTONES,
+                wire.getRevision());
+    }
+
     private static OpenSession fromWire(CommandWire.OpenSession wire) {
         StrictWire.known(wire);
         return new OpenSession();
@@ -424,6 +436,16 @@ public final class CommandCodec {
                             .setNext(FailoverGroupCodec.toWire(command.next()))
                             .setEvent(command.event().number())
                             .setTerm(command.term().number()))
+                    .build();
+        }
+
+        @Override
+        public CommandWire.CommandEnvelope on(PurgeRows command) {
+            return envelope()
+                    .setPurgeRows(CommandWire.PurgeRows.newBuilder()
+                            .setBroker(command.broker().value())
+                            .setFailoverGroup(command.kind() == PurgeRows.Kind.FAILOVER_GROUP)
+                            .setRevision(command.revision()))
                     .build();
         }
 

@@ -32,6 +32,8 @@ public interface CommandHandler<R> {
 
     R on(ChangeFailoverGroup command);
 
+    R on(PurgeRows command);
+
     R on(OpenSession command);
 
     R on(CloseSession command);

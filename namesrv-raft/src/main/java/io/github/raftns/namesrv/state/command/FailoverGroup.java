@@ -14,7 +14,7 @@ import java.util.TreeSet;
 
 /**
  * Holds the stored row of a broker name whose master is elected. It outlives the name's routes, and keeps its epochs
- * even without replicas.
+ * and its next id even without replicas, until {@link PurgeRows} removes it.
  *
  * @param revision counts the changes of the row; 0 if it is not stored
  * @param replicas by their lasting ids, which start at 1
@@ -76,7 +76,7 @@ public record FailoverGroup(
      *
      * @param held routes do not show the election; see {@link #isHeld} and {@link #followsRegistrations}
      * @param adopted it was once taken from its running brokers, and so may lack ids
-     * @param sinceMillis 0 if unknown
+     * @param sinceMillis 0 if unknown. For a group without replicas, it is when that was cleaned
      */
     public record Status(boolean held, boolean adopted, String reason, long sinceMillis) {}
 

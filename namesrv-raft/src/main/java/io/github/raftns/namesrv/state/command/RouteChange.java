@@ -26,6 +26,7 @@ public sealed interface RouteChange
                 RouteChange.SettingPut,
                 RouteChange.MembershipPut,
                 RouteChange.FailoverGroupPut,
+                RouteChange.FailoverGroupRemoved,
                 RouteChange.UnregisterPut,
                 RouteChange.SessionPut,
                 RouteChange.SessionRemoved {
@@ -58,6 +59,8 @@ public sealed interface RouteChange
         void on(MembershipPut change);
 
         void on(FailoverGroupPut change);
+
+        void on(FailoverGroupRemoved change);
 
         void on(UnregisterPut change);
 
@@ -239,6 +242,14 @@ public sealed interface RouteChange
     }
 
     record FailoverGroupPut(FailoverGroup group) implements RouteChange {
+        @Override
+        public void accept(Visitor visitor) {
+            visitor.on(this);
+        }
+    }
+
+    /** Only a group without replicas is removed. */
+    record FailoverGroupRemoved(BrokerName name) implements RouteChange {
         @Override
         public void accept(Visitor visitor) {
             visitor.on(this);

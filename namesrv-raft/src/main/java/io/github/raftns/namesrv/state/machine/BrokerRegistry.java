@@ -8,6 +8,7 @@ import io.github.raftns.namesrv.state.command.ExpireBroker;
 import io.github.raftns.namesrv.state.command.IdClaim;
 import io.github.raftns.namesrv.state.command.MemberRecord;
 import io.github.raftns.namesrv.state.command.Outcome;
+import io.github.raftns.namesrv.state.command.PurgeRows;
 import io.github.raftns.namesrv.state.command.Refusal;
 import io.github.raftns.namesrv.state.command.RegisterBroker;
 import io.github.raftns.namesrv.state.command.UnregisterBroker;
@@ -21,7 +22,8 @@ import io.github.raftns.rpc.model.TopicTable;
 import java.util.Optional;
 
 /**
- * Applies the commands that register, unregister and expire a broker. It stores what brokers report, unchanged; the
+ * Applies the commands that register, unregister and expire a broker, and purge what it has left.
+ * It stores what brokers report, unchanged; the
  * route view derives the effects on routes (permission masks, acting masters, smallest ids). Called by
  * {@link CommandApplier}; stateless.
  */
@@ -112,6 +114,16 @@ final class BrokerRegistry {
             return refusal.get();
         }
         leave(group, group.member(command.broker().id()).orElseThrow());
+        entry.close(group);
+        return entry.applied(0);
+    }
+
+    static Outcome purge(Entry entry, PurgeRows command) {
+        GroupEdit group = entry.edit(command.broker());
+        if (group.revision().value() != command.revision() || !group.members().isEmpty()) {
+            return Entry.refused(Refusal.BASE_MOVED, command.broker() + " has changed or has members");
+        }
+        group.removeAllTombstones();
         entry.close(group);
         return entry.applied(0);
     }

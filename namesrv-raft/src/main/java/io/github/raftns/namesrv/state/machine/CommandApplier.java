@@ -15,6 +15,7 @@ import io.github.raftns.namesrv.state.command.FenceBroker;
 import io.github.raftns.namesrv.state.command.MarkState;
 import io.github.raftns.namesrv.state.command.OpenSession;
 import io.github.raftns.namesrv.state.command.Outcome;
+import io.github.raftns.namesrv.state.command.PurgeRows;
 import io.github.raftns.namesrv.state.command.PutKv;
 import io.github.raftns.namesrv.state.command.PutTopic;
 import io.github.raftns.namesrv.state.command.RegisterBroker;
@@ -124,5 +125,13 @@ final class CommandApplier implements CommandHandler<Outcome> {
     @Override
     public Outcome on(ChangeFailoverGroup command) {
         return FailoverTable.change(entry, command);
+    }
+
+    @Override
+    public Outcome on(PurgeRows command) {
+        return switch (command.kind()) {
+            case TOMBSTONES -> BrokerRegistry.purge(entry, command);
+            case FAILOVER_GROUP -> FailoverTable.purge(entry, command);
+        };
     }
 }

@@ -4,9 +4,11 @@ import io.github.raftns.namesrv.state.command.ChangeFailoverGroup;
 import io.github.raftns.namesrv.state.command.Event;
 import io.github.raftns.namesrv.state.command.FailoverGroup;
 import io.github.raftns.namesrv.state.command.Outcome;
+import io.github.raftns.namesrv.state.command.PurgeRows;
 import io.github.raftns.namesrv.state.command.Refusal;
 import io.github.raftns.namesrv.state.command.RouteChange;
 import io.github.raftns.rpc.model.BrokerAddress;
+import io.github.raftns.rpc.model.BrokerName;
 import io.github.raftns.store.Reads;
 import io.github.raftns.store.WriteBatch;
 import java.util.List;
@@ -20,9 +22,7 @@ final class FailoverTable {
         if (!command.term().equals(entry.term())) {
             return Entry.refused(Refusal.WRONG_TERM, next.name() + ": decided in term " + command.term());
         }
-        byte[] key = RowKeys.failoverGroup(next.name());
-        byte[] value = entry.rows().get(key);
-        FailoverGroup stored = value == null ? FailoverGroup.absent(next.name()) : RowValues.failoverGroup(key, value);
+        FailoverGroup stored = read(entry, next.name());
         if (next.revision() != stored.revision() + 1) {
             return Entry.refused(Refusal.BASE_MOVED, next.name() + " is at revision " + stored.revision());
         }
@@ -33,6 +33,21 @@ final class FailoverTable {
         }
         entry.write(new RouteChange.FailoverGroupPut(next));
         return entry.applied(1);
+    }
+
+    static Outcome purge(Entry entry, PurgeRows command) {
+        FailoverGroup stored = read(entry, command.broker());
+        if (stored.revision() != command.revision() || stored.exists()) {
+            return Entry.refused(Refusal.BASE_MOVED, command.broker() + " has changed or has replicas");
+        }
+        entry.write(new RouteChange.FailoverGroupRemoved(command.broker()));
+        return entry.applied(0);
+    }
+
+    private static FailoverGroup read(Entry entry, BrokerName name) {
+        byte[] key = RowKeys.failoverGroup(name);
+        byte[] value = entry.rows().get(key);
+        return value == null ? FailoverGroup.absent(name) : RowValues.failoverGroup(key, value);
     }
 
     private static boolean mayFollow(FailoverGroup.Roles stored, FailoverGroup.Roles next) {

@@ -102,6 +102,11 @@ final class RowChange {
         }
 
         @Override
+        public void on(RouteChange.FailoverGroupRemoved change) {
+            row = new Row(RowKeys.failoverGroup(change.name()), null);
+        }
+
+        @Override
         public void on(RouteChange.FailoverGroupPut change) {
             row = new Row(RowKeys.failoverGroup(change.group().name()), RowValues.ofFailoverGroup(change.group()));
         }

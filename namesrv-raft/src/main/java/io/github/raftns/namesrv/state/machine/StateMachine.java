@@ -92,6 +92,9 @@ import java.util.Objects;
  * ChangeMembership   the same membership                          nothing
  *                    the revision before the given one            membership = given
  *                    any other revision                           refused BASE_MOVED
+ * PurgeRows          another revision, a member or a replica      refused BASE_MOVED
+ *                    of tombstones                                they go; so does a group that has no mask
+ *                    of a failover group                          its row goes
  * MarkState          any                                          nothing
  * OpenSession        4,096 sessions                               refused TABLE_FULL
  *                    fewer                                        new session: id = last use = index, lowest = 1, no results

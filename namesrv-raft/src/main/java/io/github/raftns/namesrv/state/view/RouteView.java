@@ -25,6 +25,8 @@ import io.github.raftns.rpc.model.TopicSet;
 import io.github.raftns.rpc.model.TopicTable;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.Comparator;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -45,6 +47,9 @@ import org.pcollections.TreePMap;
  * {@link RouteViewHolder#view()} once for each reply, so that the reply is consistent.
  */
 public final class RouteView {
+    /** The rows of cleaned failover groups may take this much outside the quota, which is about 3,700 of them. */
+    private static final long CLEANED_BYTES_MAX = 1 << 20;
+
     static final RouteView EMPTY = new RouteView(
             AppliedPoint.START,
             TreePMap.empty(),
@@ -52,6 +57,7 @@ public final class RouteView {
             TreePMap.empty(),
             TreePMap.empty(),
             TreePMap.empty(),
+            0,
             0,
             0,
             new RouteBasis(),
@@ -66,7 +72,8 @@ public final class RouteView {
     private final PSortedMap<Integer, UnregisterRecord> unregisters;
     private final PSortedMap<BrokerName, FailoverGroup> failoverGroups;
     private final int brokerCount;
-    private final long weightBytes;
+    private final long weightBytes; // without the cleaned failover groups
+    private final long cleanedBytes;
     private final RouteBasis routeBasis;
     private final LazyBody clusterInfo;
     private final LazyBody topicList;
@@ -81,6 +88,7 @@ public final class RouteView {
             PSortedMap<BrokerName, FailoverGroup> failoverGroups,
             int brokerCount,
             long weightBytes,
+            long cleanedBytes,
             RouteBasis routeBasis,
             LazyBody clusterInfo,
             LazyBody topicList,
@@ -93,6 +101,7 @@ public final class RouteView {
         this.failoverGroups = failoverGroups;
         this.brokerCount = brokerCount;
         this.weightBytes = weightBytes;
+        this.cleanedBytes = cleanedBytes;
         this.routeBasis = routeBasis;
         this.clusterInfo = clusterInfo;
         this.topicList = topicList;
@@ -302,10 +311,34 @@ public final class RouteView {
     /**
      * About how many bytes the rows take, key-value items included, in memory or on disk, whichever is more; without
      * cached bodies, sessions and records of unregistrations, which have bounds of their own. Views of equal rows have
-     * equal weights. Takes constant time.
+     * equal weights. Cleaned failover groups count only beyond their allowance. Takes constant time.
      */
     public long weightBytes() {
-        return weightBytes;
+        return weightBytes + surplusCleanedBytes();
+    }
+
+    /** Returns the cleaned failover groups that do not fit their allowance, which are those that were cleaned first. */
+    public List<FailoverGroup> surplusCleanedGroups() {
+        List<FailoverGroup> surplus = new ArrayList<>();
+        Iterator<FailoverGroup> oldestFirst = failoverGroups.values().stream()
+                .filter(row -> !row.exists())
+                .sorted(Comparator.comparingLong(row -> row.status().sinceMillis()))
+                .iterator();
+        long bytes = surplusCleanedBytes();
+        while (bytes > 0) {
+            FailoverGroup row = oldestFirst.next();
+            surplus.add(row);
+            bytes -= RowWeight.of(row);
+        }
+        return surplus;
+    }
+
+    long cleanedBytes() {
+        return cleanedBytes;
+    }
+
+    long surplusCleanedBytes() {
+        return Math.max(0, cleanedBytes - CLEANED_BYTES_MAX);
     }
 
     /**

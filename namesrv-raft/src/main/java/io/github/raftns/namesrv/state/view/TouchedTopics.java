@@ -184,6 +184,11 @@ public final class TouchedTopics implements RouteChange.Visitor {
     }
 
     @Override
+    public void on(RouteChange.FailoverGroupRemoved change) {
+        // A group without replicas shows in no route.
+    }
+
+    @Override
     public void on(RouteChange.FailoverGroupPut change) {
         FailoverGroup row = change.group();
         if (hadSilentMember(row.name())

@@ -30,7 +30,8 @@ final class ViewEdit implements RouteChange.Visitor {
     private PSortedMap<SessionId, SessionRecord> sessions;
     private PSortedMap<Integer, UnregisterRecord> unregisters;
     private PSortedMap<BrokerName, FailoverGroup> failoverGroups;
-    private long otherWeightChange; // of tombstones and failover groups
+    private long otherWeightChange; // of tombstones and failover groups with replicas
+    private long cleanedBytes;
     private boolean topicNamesChanged;
 
     ViewEdit(RouteView before) {
@@ -40,6 +41,7 @@ final class ViewEdit implements RouteChange.Visitor {
         this.sessions = before.sessions();
         this.unregisters = before.unregisters();
         this.failoverGroups = before.failoverMap();
+        this.cleanedBytes = before.cleanedBytes();
     }
 
     @Override
@@ -114,12 +116,33 @@ final class ViewEdit implements RouteChange.Visitor {
     }
 
     @Override
+    public void on(RouteChange.FailoverGroupRemoved change) {
+        removeFailoverGroup(change.name());
+    }
+
+    @Override
     public void on(RouteChange.FailoverGroupPut change) {
         FailoverGroup row = change.group();
-        FailoverGroup former = failoverGroups.get(row.name());
-        otherWeightChange += RowWeight.of(row) - (former == null ? 0 : RowWeight.of(former));
+        removeFailoverGroup(row.name());
+        addWeight(row, RowWeight.of(row));
         failoverGroups = failoverGroups.plus(row.name(), row);
         group(row.name()); // its routes are built again
+    }
+
+    private void removeFailoverGroup(BrokerName name) {
+        FailoverGroup former = failoverGroups.get(name);
+        if (former != null) {
+            addWeight(former, -RowWeight.of(former));
+            failoverGroups = failoverGroups.minus(name);
+        }
+    }
+
+    private void addWeight(FailoverGroup row, long bytes) {
+        if (row.exists()) {
+            otherWeightChange += bytes;
+        } else {
+            cleanedBytes += bytes;
+        }
     }
 
     @Override
@@ -148,6 +171,7 @@ final class ViewEdit implements RouteChange.Visitor {
         int brokerCount = before.brokerCount();
         Configuration nextConfiguration = configuration.freeze();
         long weight = before.weightBytes()
+                - before.surplusCleanedBytes()
                 + otherWeightChange
                 + nextConfiguration.weightBytes()
                 - before.configuration().weightBytes();
@@ -179,6 +203,7 @@ final class ViewEdit implements RouteChange.Visitor {
                 failoverGroups,
                 brokerCount,
                 weight,
+                cleanedBytes,
                 !summariesChanged && nextConfiguration.sameRouteOptions(before.configuration())
                         ? before.routeBasis()
                         : new RouteBasis(),

@@ -157,6 +157,9 @@ final class Golden {
                 "command-1-change-permission",
                 new ChangePermission(new BrokerName("broker-a"), false, 1_700_000_000_123L));
         commands.put("command-2-change-membership", new ChangeMembership(Memberships.VARIED));
+        commands.put("command-3-purge-tombstones", new PurgeRows(new BrokerName("a"), PurgeRows.Kind.TOMBSTONES, 7));
+        commands.put(
+                "command-3-purge-failover-group", new PurgeRows(new BrokerName("a"), PurgeRows.Kind.FAILOVER_GROUP, 7));
         commands.put("command-1-mark-state", new MarkState());
         commands.put("command-1-put-kv", new PutKv(ORDER, new KvValue("broker-a:8;broker-b:8")));
         commands.put("command-1-delete-kv", new DeleteKv(ORDER));

@@ -210,6 +210,9 @@ final class Invariants {
         public void on(RouteChange.MembershipPut change) {}
 
         @Override
+        public void on(RouteChange.FailoverGroupRemoved change) {}
+
+        @Override
         public void on(RouteChange.FailoverGroupPut change) {}
 
         @Override

@@ -190,6 +190,7 @@ class RandomGamesTest {
         assertThat(changes)
                 .containsExactlyInAnyOrderElementsOf(Stream.of(RouteChange.class.getPermittedSubclasses())
                         .filter(kind -> kind != RouteChange.FailoverGroupPut.class
+                                && kind != RouteChange.FailoverGroupRemoved.class
                                 && kind != RouteChange.MembershipPut.class
                                 && kind != RouteChange.UnregisterPut.class)
                         .map(Class::getSimpleName)

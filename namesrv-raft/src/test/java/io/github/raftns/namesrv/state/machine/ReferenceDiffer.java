@@ -162,6 +162,9 @@ final class ReferenceDiffer implements RegistrationDiffer {
         public void on(RouteChange.MembershipPut change) {}
 
         @Override
+        public void on(RouteChange.FailoverGroupRemoved change) {}
+
+        @Override
         public void on(RouteChange.FailoverGroupPut change) {}
 
         @Override
