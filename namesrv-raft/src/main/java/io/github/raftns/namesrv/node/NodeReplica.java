@@ -3,6 +3,7 @@ package io.github.raftns.namesrv.node;
 import io.github.raftns.store.StoreSnapshot;
 import io.github.raftns.namesrv.request.health.DiskSyncMonitor;
 import io.github.raftns.store.StoreFault;
+import io.github.raftns.namesrv.broker.controller.RowPurger;
 import io.github.raftns.namesrv.node.config.NodeConfig;
 import io.github.raftns.namesrv.replication.RaftGroup;
 import io.github.raftns.namesrv.replication.ReplicationNotStarted;
@@ -148,6 +149,8 @@ final class NodeReplica implements Replica {
         toClose.push(parts.liveness.start()::cancel);
         toClose.push(parts.watches.start()::cancel);
         toClose.push(parts.idleSessions.start()::cancel);
+        RowPurger purger = new RowPurger(parts.views, parts.leadership, parts.replication.proposer(), parts.time);
+        toClose.push(purger.start(parts.time)::cancel);
         toClose.push(parts.addresses.start(parts.time)::cancel);
         toClose.push(parts.pauses.start(parts.time)::cancel);
         toClose.push(parts.time.every(EventLoopLagMonitor.INTERVAL, parts.loopLag::sample)::cancel);
