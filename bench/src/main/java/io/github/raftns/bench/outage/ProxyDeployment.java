@@ -170,11 +170,12 @@ final class ProxyDeployment {
     private boolean isInUse(Side side) {
         StockApplication application = applications.get(side);
         return !application.sends().isEmpty()
-                && topics(side).stream().allMatch(topic -> application.receipts().stream()
-                        .filter(receipt -> receipt.topic().equals(topic))
-                        .map(Receipt::broker)
-                        .collect(Collectors.toSet())
-                        .equals(brokers.namesWithTopics()));
+                && topics(side).stream()
+                        .allMatch(topic -> application.receipts().stream()
+                                .filter(receipt -> receipt.topic().equals(topic))
+                                .map(Receipt::broker)
+                                .collect(Collectors.toSet())
+                                .equals(brokers.namesWithTopics()));
     }
 
     private Value untilRecovered(StockApplication application, Observation observation) {

@@ -71,11 +71,12 @@ final class PopRebalanceE2E {
 
     private static void awaitNewReadsFrom(String broker, StockApplication application) {
         long since = System.currentTimeMillis();
-        await().atMost(READ_TIMEOUT).untilAsserted(() -> assertThat(application.receipts().stream()
-                        .filter(receipt -> receipt.broker().equals(broker) && receipt.millis() >= since)
-                        .map(Receipt::topic)
-                        .distinct())
-                .as("the topics that are read from %s", broker)
-                .containsAll(TOPICS));
+        await().atMost(READ_TIMEOUT)
+                .untilAsserted(() -> assertThat(application.receipts().stream()
+                                .filter(receipt -> receipt.broker().equals(broker) && receipt.millis() >= since)
+                                .map(Receipt::topic)
+                                .distinct())
+                        .as("the topics that are read from %s", broker)
+                        .containsAll(TOPICS));
     }
 }

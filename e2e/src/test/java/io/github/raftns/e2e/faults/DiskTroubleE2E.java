@@ -1,29 +1,31 @@
 package io.github.raftns.e2e.faults;
 
+import static io.github.raftns.e2e.Lifecycle.PATIENCE;
 import static org.assertj.core.api.Assertions.assertThat;
-import java.util.Map;
-import java.io.IOException;
-import java.time.Duration;
-import io.github.raftns.lab.node.NodePlace;
-import io.github.raftns.lab.process.Lab;
-import org.junit.jupiter.api.AfterEach;
-import java.nio.file.Files;
-import java.util.Optional;
-import java.util.List;
-import org.junit.jupiter.params.provider.CsvSource;
+
+import io.github.raftns.e2e.Lifecycle;
 import io.github.raftns.lab.network.RootAccess;
+import io.github.raftns.lab.node.NodePlace;
+import io.github.raftns.lab.node.Ns;
+import io.github.raftns.lab.node.RaftnsNode;
+import io.github.raftns.lab.process.Command;
+import io.github.raftns.lab.process.Lab;
+import io.github.raftns.testkit.Group;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
-import io.github.raftns.e2e.Lifecycle;
-import java.nio.file.Path;
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Tag;
-import io.github.raftns.lab.node.RaftnsNode;
-import java.util.ArrayList;
-import io.github.raftns.testkit.Group;
-import io.github.raftns.lab.node.Ns;
-import io.github.raftns.lab.process.Command;
-import static io.github.raftns.e2e.Lifecycle.PATIENCE;
+import org.junit.jupiter.params.provider.CsvSource;
+
 /** Troubles the disks of all three nodes at once. Mounts are in the nodes' own namespaces, and need root. */
 @Tag(Group.FAULTS)
 @Timeout(600)
@@ -55,7 +57,8 @@ final class DiskTroubleE2E {
             nodes.cluster.awaitLeader(Duration.ofMinutes(1));
             nodes.writes.awaitMore(2);
 
-            assertThat(former.process().current().output().lines()).noneMatch(line -> line.contains("handing the leadership over"));
+            assertThat(former.process().current().output().lines())
+                    .noneMatch(line -> line.contains("handing the leadership over"));
             nodes.assertEveryNodeHasAnswered();
             for (RaftnsNode node : nodes.cluster.nodes()) {
                 delaySyncs(node, 0);
@@ -99,7 +102,9 @@ final class DiskTroubleE2E {
         try (TroubledCluster nodes = new TroubledCluster(lab, id -> NodePlace.LOOPBACK, Map.of())) {
             String history = Lifecycle.awaitVoters(nodes.cluster).getHistoryId();
             List<String> cleaner = new ArrayList<>(List.of("find"));
-            nodes.cluster.nodes().forEach(node -> cleaner.add(node.dataDirectory().toString()));
+            nodes.cluster
+                    .nodes()
+                    .forEach(node -> cleaner.add(node.dataDirectory().toString()));
             cleaner.addAll(List.of("-ignore_readdir_race", "-type", "f", "-name", files, "-delete"));
 
             Command.run(cleaner);
@@ -113,7 +118,14 @@ final class DiskTroubleE2E {
                 nodes.cluster.restartAll();
                 nodes.awaitAll("the inspection", node -> node.readiness().contains("ns recover"));
             }
-            Lifecycle.ns(lab, nodes.cluster, "recover", "--confirm", history, "--http", nodes.cluster.nodes().get(0).addressServer());
+            Lifecycle.ns(
+                    lab,
+                    nodes.cluster,
+                    "recover",
+                    "--confirm",
+                    history,
+                    "--http",
+                    nodes.cluster.nodes().get(0).addressServer());
             nodes.cluster.awaitReady(PATIENCE);
             nodes.writes.awaitMore(5);
             assertThat(nodes.writes.lost(nodes.cluster)).isEmpty();
@@ -123,17 +135,27 @@ final class DiskTroubleE2E {
 
     /** The two scripts get the mount point as {@code $0}. The first is repeated, since a node also deletes files. */
     private void outlast(String begin, String end, String reason) throws Exception {
-        String disk = RootAccess.require("mount namespaces", () -> lab.directory("disk").toString());
+        String disk = RootAccess.require(
+                "mount namespaces", () -> lab.directory("disk").toString());
         NodePlace place = new NodePlace("127.0.0.1", "127.0.0.1", List.of(), Optional.of(Path.of(disk, "data")))
-                .within("unshare", "-m", "--propagation", "private", "sh", "-c",
-                        "mount -t tmpfs -o size=2g,nr_inodes=500 tmpfs \"$0\" && exec \"$@\"", disk);
+                .within(
+                        "unshare",
+                        "-m",
+                        "--propagation",
+                        "private",
+                        "sh",
+                        "-c",
+                        "mount -t tmpfs -o size=2g,nr_inodes=500 tmpfs \"$0\" && exec \"$@\"",
+                        disk);
         try (TroubledCluster nodes = new TroubledCluster(lab, id -> place, FREQUENT_SNAPSHOTS)) {
             nodes.awaitAll("the loss of the leader", node -> {
                 runAtAll(nodes, "[ ! -w \"$0\" ] || { " + begin + "; }", disk);
                 return nodes.hasLogged(node, "isolated");
             });
 
-            assertThat(Ns.run(lab, nodes.cluster, "status").output()).contains("takes no writes", reason).doesNotContain("disk is full");
+            assertThat(Ns.run(lab, nodes.cluster, "status").output())
+                    .contains("takes no writes", reason)
+                    .doesNotContain("disk is full");
             nodes.assertEveryNodeHasAnswered();
 
             runAtAll(nodes, end, disk);
@@ -150,7 +172,8 @@ final class DiskTroubleE2E {
     private TroubledCluster startWithDelayableSyncs(String profile) throws Exception {
         Path library = lab.directory("syncs").resolve("slow-sync.so");
         Path source = Path.of(DiskTroubleE2E.class.getResource("/slow-sync.c").toURI());
-        Command.run("cc", "-Wall", "-Wextra", "-Werror", "-shared", "-fPIC", "-o", library.toString(), source.toString());
+        Command.run(
+                "cc", "-Wall", "-Wextra", "-Werror", "-shared", "-fPIC", "-o", library.toString(), source.toString());
         return new TroubledCluster(
                 lab,
                 id -> NodePlace.LOOPBACK.within("env", "LD_PRELOAD=" + library, "SLOW_SYNC=" + delayFile(id)),

@@ -1,34 +1,35 @@
 package io.github.raftns.e2e.faults;
 
-import static org.awaitility.Awaitility.await;
-import static org.assertj.core.api.Assertions.assertThat;
-import java.nio.charset.StandardCharsets;
-import java.io.IOException;
-import java.net.Socket;
-import io.github.raftns.lab.node.NodePlace;
-import io.github.raftns.lab.process.Lab;
-import io.github.raftns.lab.network.HostNames;
-import io.github.raftns.lab.traffic.RawClient;
-import org.junit.jupiter.api.AfterEach;
-import java.nio.file.Files;
-import java.util.Map;
-import java.util.List;
-import java.nio.file.StandardOpenOption;
-import io.github.raftns.lab.network.RootAccess;
-import java.io.RandomAccessFile;
-import org.junit.jupiter.api.Timeout;
-import java.nio.file.Path;
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Tag;
-import io.github.raftns.lab.node.RaftnsNode;
-import java.util.ArrayList;
-import io.github.raftns.rpc.message.RequestCode;
-import java.time.ZoneId;
-import java.time.LocalDate;
-import io.github.raftns.testkit.Group;
-import io.github.raftns.lab.node.Ns;
-import io.github.raftns.lab.process.Command;
 import static io.github.raftns.e2e.Lifecycle.PATIENCE;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import io.github.raftns.lab.network.HostNames;
+import io.github.raftns.lab.network.RootAccess;
+import io.github.raftns.lab.node.NodePlace;
+import io.github.raftns.lab.node.RaftnsNode;
+import io.github.raftns.lab.process.Command;
+import io.github.raftns.lab.process.Lab;
+import io.github.raftns.lab.traffic.RawClient;
+import io.github.raftns.rpc.message.RequestCode;
+import io.github.raftns.testkit.Group;
+import java.io.IOException;
+import java.io.RandomAccessFile;
+import java.net.Socket;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.time.LocalDate;
+import java.time.ZoneId;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+
 /** Troubles the output, the limits, the clocks and the resolvers of all three nodes at once, and of no other process. */
 @Tag(Group.FAULTS)
 @Timeout(600)
@@ -39,7 +40,11 @@ final class HostTroubleE2E {
 
     /** Root is exempt from the limit on threads. This user keeps root's access to the files of the build. */
     private static final String[] AS_ANOTHER_USER = {
-        "setpriv", "--reuid=64123", "--securebits=+no_setuid_fixup", "--inh-caps=+dac_override", "--ambient-caps=+dac_override"
+        "setpriv",
+        "--reuid=64123",
+        "--securebits=+no_setuid_fixup",
+        "--inh-caps=+dac_override",
+        "--ambient-caps=+dac_override"
     };
 
     private final Lab lab = Lab.open("host-trouble");
@@ -65,13 +70,17 @@ final class HostTroubleE2E {
                 nodes.assertRoutesFollowBroker("Second");
                 nodes.assertEveryNodeHasAnswered();
                 nodes.assertWholeAgain();
-                assertThat(nodes.cluster.nodes().get(0).process().terminate(PATIENCE)).isEqualTo(143);
+                assertThat(nodes.cluster.nodes().get(0).process().terminate(PATIENCE))
+                        .isEqualTo(143);
 
                 RaftnsNode stopping = nodes.cluster.nodes().get(1);
                 stopping.process().askToEnd();
                 await().atMost(PATIENCE).until(() -> stopping.readiness().equals("does not answer"));
                 lab.startCommand("reader", List.of("cat", pipe.toString()))
-                        .awaitLine("a line that was queued at the exit", line -> line.contains("event=serving node=2"), PATIENCE);
+                        .awaitLine(
+                                "a line that was queued at the exit",
+                                line -> line.contains("event=serving node=2"),
+                                PATIENCE);
             }
         }
     }
@@ -92,7 +101,8 @@ final class HostTroubleE2E {
             nodes.cluster.awaitSnapshots(PATIENCE);
 
             for (Socket client : earlier) {
-                client.getOutputStream().write(RawClient.frame(RequestCode.LOOKUP_ROUTE, Map.of("topic", TroubledCluster.TOPIC)));
+                client.getOutputStream()
+                        .write(RawClient.frame(RequestCode.LOOKUP_ROUTE, Map.of("topic", TroubledCluster.TOPIC)));
                 assertThat(RawClient.read(client).code()).isZero();
             }
             assertThat(nodes.cluster.nodes()).noneMatch(node -> nodes.hasLogged(node, "unwritable"));
@@ -117,7 +127,10 @@ final class HostTroubleE2E {
                 Files.writeString(offset, "%+dd".formatted(days), StandardOpenOption.WRITE);
                 nodes.awaitAll("a log line with the new date, which needs libfaketime,", node -> {
                     List<String> lines = node.process().current().output().lines();
-                    return lines.get(lines.size() - 1).startsWith(LocalDate.now(ZoneId.systemDefault()).plusDays(days).toString());
+                    return lines.get(lines.size() - 1)
+                            .startsWith(LocalDate.now(ZoneId.systemDefault())
+                                    .plusDays(days)
+                                    .toString());
                 });
 
                 nodes.assertRoutesFollowBroker("Day" + days);
@@ -132,7 +145,8 @@ final class HostTroubleE2E {
     @Test
     void whileDnsHangsWritesAndElectionsGoOn() throws Exception {
         HostNames dns = HostNames.loopback(lab.directory("names"), List.of("ns-1.lab", "ns-2.lab", "ns-3.lab"));
-        try (TroubledCluster nodes = new TroubledCluster(lab, id -> NodePlace.named("ns-" + id + ".lab"), Map.of(), dns.flags())) {
+        try (TroubledCluster nodes =
+                new TroubledCluster(lab, id -> NodePlace.named("ns-" + id + ".lab"), Map.of(), dns.flags())) {
             dns.hang();
 
             nodes.assertRoutesFollowBroker("Second");
@@ -149,17 +163,22 @@ final class HostTroubleE2E {
     void nodesThatMayStartNoThreadGoOn() throws Exception {
         NodePlace place = RootAccess.require("another user", () -> NodePlace.LOOPBACK.within(AS_ANOTHER_USER));
         try (TroubledCluster nodes = new TroubledCluster(lab, id -> place, FREQUENT_SNAPSHOTS)) {
-            String usual = Command.run("prlimit", "--nproc", "--output=SOFT", "--noheadings").strip();
+            String usual = Command.run("prlimit", "--nproc", "--output=SOFT", "--noheadings")
+                    .strip();
             limitThreads(nodes, "1");
 
             nodes.assertRoutesFollowBroker("Second");
             nodes.cluster.awaitSnapshots(PATIENCE);
             RaftnsNode former = nodes.killLeader();
-            await("a thread that could not start").atMost(PATIENCE).until(() -> nodes.cluster.without(former).nodes().stream()
-                    .flatMap(node -> node.process().current().output().lines().stream())
-                    .anyMatch(line -> line.contains("Failed to start")));
+            await("a thread that could not start")
+                    .atMost(PATIENCE)
+                    .until(() -> nodes.cluster.without(former).nodes().stream()
+                            .flatMap(node -> node.process().current().output().lines().stream())
+                            .anyMatch(line -> line.contains("Failed to start")));
             former.process().restart();
-            await("the former leader").atMost(PATIENCE).until(() -> former.readiness().contains("leader"));
+            await("the former leader")
+                    .atMost(PATIENCE)
+                    .until(() -> former.readiness().contains("leader"));
 
             nodes.assertEveryNodeHasAnswered();
             limitThreads(nodes, usual);

@@ -1,37 +1,39 @@
 package io.github.raftns.e2e.faults;
 
-import java.util.ArrayList;
-import static org.awaitility.Awaitility.await;
+import static io.github.raftns.e2e.Lifecycle.PATIENCE;
 import static org.assertj.core.api.Assertions.assertThat;
-import java.util.Map;
-import io.github.raftns.lab.process.ChildProcess;
-import java.util.stream.IntStream;
-import io.github.raftns.lab.node.ReadyzLeaderLookup;
-import io.github.raftns.lab.traffic.RawClient;
-import java.util.concurrent.Executors;
-import java.util.Optional;
-import java.util.concurrent.ConcurrentHashMap;
-import java.util.function.IntFunction;
-import java.util.concurrent.ConcurrentLinkedQueue;
-import io.github.raftns.lab.node.RaftnsNode;
-import io.github.raftns.lab.process.JavaProgram;
-import java.util.concurrent.TimeUnit;
-import java.io.IOException;
-import java.util.concurrent.ScheduledExecutorService;
-import java.time.Duration;
-import io.github.raftns.lab.process.TestJvm;
-import io.github.raftns.lab.node.NodePlace;
-import io.github.raftns.lab.process.Lab;
-import io.github.raftns.lab.node.RaftnsCluster;
-import java.util.Set;
-import java.util.List;
-import java.util.concurrent.atomic.AtomicInteger;
-import io.github.raftns.lab.process.RestartableProcess;
-import java.util.Queue;
+import static org.awaitility.Awaitility.await;
+
 import io.github.raftns.e2e.Lifecycle;
+import io.github.raftns.lab.node.NodePlace;
+import io.github.raftns.lab.node.RaftnsCluster;
+import io.github.raftns.lab.node.RaftnsNode;
+import io.github.raftns.lab.node.ReadyzLeaderLookup;
+import io.github.raftns.lab.process.ChildProcess;
+import io.github.raftns.lab.process.JavaProgram;
+import io.github.raftns.lab.process.Lab;
+import io.github.raftns.lab.process.RestartableProcess;
+import io.github.raftns.lab.process.TestJvm;
+import io.github.raftns.lab.traffic.RawClient;
 import io.github.raftns.lab.traffic.SimulatedBrokers;
 import io.github.raftns.rpc.message.ResponseCode;
-import static io.github.raftns.e2e.Lifecycle.PATIENCE;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Queue;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.Executors;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.IntFunction;
+import java.util.stream.IntStream;
+
 /**
  * Runs three nodes with a simulated broker, a writer and lookups at every node, while a test troubles their hosts. Owned
  * by the test thread.
@@ -55,14 +57,16 @@ final class TroubledCluster implements AutoCloseable {
     private final AtomicInteger roundsWithoutAnswer = new AtomicInteger();
     private final long begunNanos = System.nanoTime();
 
-    TroubledCluster(Lab lab, IntFunction<NodePlace> placeOfNode, Map<String, String> settings) throws InterruptedException {
+    TroubledCluster(Lab lab, IntFunction<NodePlace> placeOfNode, Map<String, String> settings)
+            throws InterruptedException {
         this(lab, placeOfNode, settings, List.of());
     }
 
     TroubledCluster(Lab lab, IntFunction<NodePlace> placeOfNode, Map<String, String> settings, List<String> flags)
             throws InterruptedException {
         this.lab = lab;
-        List<NodePlace> places = IntStream.rangeClosed(1, 3).mapToObj(placeOfNode).toList();
+        List<NodePlace> places =
+                IntStream.rangeClosed(1, 3).mapToObj(placeOfNode).toList();
         List<String> withShippedLog = new ArrayList<>(flags);
         withShippedLog.add("-Dlogback.configurationFile=logback.xml");
         cluster = RaftnsCluster.start(lab, places, new ReadyzLeaderLookup(), settings, withShippedLog);
@@ -76,7 +80,8 @@ final class TroubledCluster implements AutoCloseable {
     /** Starts the only broker of a new broker cluster, and waits until every node has acknowledged it. */
     ChildProcess startBroker(String brokerCluster) throws InterruptedException {
         List<String> arguments = List.of(cluster.nameServers(), "1", Integer.toString(lab.freePort()), brokerCluster);
-        JavaProgram program = new JavaProgram(TestJvm.classPath(), List.of("-Xmx32m"), SimulatedBrokers.class.getName(), arguments);
+        JavaProgram program =
+                new JavaProgram(TestJvm.classPath(), List.of("-Xmx32m"), SimulatedBrokers.class.getName(), arguments);
         ChildProcess broker = lab.start(brokerCluster, lab.directory(brokerCluster), program, Map.of());
         broker.awaitLine("its registration", "READY"::equals, PATIENCE);
         return broker;
@@ -111,7 +116,9 @@ final class TroubledCluster implements AutoCloseable {
 
     private static Optional<String> whyNoRoute(RaftnsNode node) {
         try {
-            return Optional.of(codeOf(node, TOPIC)).filter(code -> code != ResponseCode.SUCCESS).map(code -> "code " + code);
+            return Optional.of(codeOf(node, TOPIC))
+                    .filter(code -> code != ResponseCode.SUCCESS)
+                    .map(code -> "code " + code);
         } catch (IOException failure) {
             return Optional.of(failure.toString());
         }
@@ -139,7 +146,8 @@ final class TroubledCluster implements AutoCloseable {
     }
 
     boolean hasLogged(RaftnsNode node, String event) {
-        return node.events().since(begunNanos).stream().anyMatch(logged -> logged.name().equals(event));
+        return node.events().since(begunNanos).stream()
+                .anyMatch(logged -> logged.name().equals(event));
     }
 
     /** Waits for some more lookups, and checks that each node has answered all so far, unless the test killed it. */
@@ -152,13 +160,18 @@ final class TroubledCluster implements AutoCloseable {
     /** Call it when the trouble has ended. It starts the nodes that the test has killed, and nothing else. */
     void assertWholeAgain() throws InterruptedException {
         long ended = System.nanoTime();
-        killed.stream().map(RaftnsNode::process).filter(process -> !process.isRunning()).forEach(RestartableProcess::restart);
+        killed.stream()
+                .map(RaftnsNode::process)
+                .filter(process -> !process.isRunning())
+                .forEach(RestartableProcess::restart);
         cluster.awaitReady(PATIENCE);
         writes.awaitMore(5);
         long applied = cluster.awaitLeader(PATIENCE).meters().appliedIndex();
         awaitAll("the latest writes", node -> node.meters().appliedIndex() >= applied);
         assertThat(Duration.ofNanos(System.nanoTime() - ended)).isLessThan(WHOLE_WITHIN);
-        assertThat(roundsWithoutAnswer).as("times at which no node answered a lookup").hasValue(0);
+        assertThat(roundsWithoutAnswer)
+                .as("times at which no node answered a lookup")
+                .hasValue(0);
         assertThat(writes.lost(cluster)).isEmpty();
         Lifecycle.verifyDeep(lab, cluster);
     }

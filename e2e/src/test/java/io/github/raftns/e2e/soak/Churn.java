@@ -61,7 +61,9 @@ final class Churn {
         HostPort master = awaitMaster(secured.nodeFor(round));
         while (!undeleted.isEmpty()) {
             try (RawMessageClient raw = new RawMessageClient(undeleted.element(), RequestSigner.NONE)) {
-                assertThat(raw.deleteTopic(master)).as("a deletion at %s", master).isTrue();
+                assertThat(raw.deleteTopic(master))
+                        .as("a deletion at %s", master)
+                        .isTrue();
             }
             client.deleteTopic(undeleted.element());
             undeleted.remove();
@@ -71,7 +73,8 @@ final class Churn {
         try (RawMessageClient raw = new RawMessageClient(topic, RequestSigner.NONE)) {
             assertThat(raw.createTopic(master)).as("a creation at %s", master).isTrue();
         }
-        waitFor("the route of " + topic).until(() -> client.lookup(topic).value().isPresent());
+        waitFor("the route of " + topic)
+                .until(() -> client.lookup(topic).value().isPresent());
     }
 
     private HostPort awaitMaster(RaftnsNode node) throws IOException {
@@ -92,10 +95,14 @@ final class Churn {
         BrokerIdentity broker = new BrokerIdentity(
                 new ClusterName(name), new BrokerName(name), new BrokerId(0), new BrokerAddress(address));
         Map<String, Optional<Route>> routes = new ConcurrentHashMap<>();
-        Callable<Long> routed = () -> routes.values().stream().filter(Optional::isPresent).count();
+        Callable<Long> routed =
+                () -> routes.values().stream().filter(Optional::isPresent).count();
         try (NameServerClient own = secured.newClient()) {
             own.watch(topics, update -> routes.putAll(update.routes()));
-            own.register(BrokerProfile.of(broker), topics.stream().map(Churn::reported).toList(), status -> {});
+            own.register(
+                    BrokerProfile.of(broker),
+                    topics.stream().map(Churn::reported).toList(),
+                    status -> {});
             waitFor("the routes of " + name).until(routed, count -> count == TOPICS_PER_BROKER);
             own.deleteTopic(topics.get(0));
             waitFor("a deletion from " + name).until(routed, count -> count < TOPICS_PER_BROKER);

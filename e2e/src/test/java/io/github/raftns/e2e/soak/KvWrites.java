@@ -88,7 +88,8 @@ final class KvWrites {
             return Optional.of(key + " has no value after write " + wanted);
         }
         int found = Integer.parseInt(matcher.group(1));
-        boolean allowed = found == wanted || (unacknowledged.contains(found) && key(found).equals(key));
+        boolean allowed =
+                found == wanted || (unacknowledged.contains(found) && key(found).equals(key));
         return allowed && reply.contains(value(found))
                 ? Optional.empty()
                 : Optional.of(key + " lacks the value of write " + wanted + ", and has one that is numbered " + found);

@@ -56,7 +56,8 @@ final class Levels {
         NodeUsage usage = NodeUsage.measure(node);
         samples.add(new Sample(node.id(), elapsed.multipliedBy(3).dividedBy(length), usage.amounts()));
         StringJoiner row = new StringJoiner("\t").add(elapsed.toSeconds() + "\t" + node.id());
-        Stream.of(Resource.values()).forEach(resource -> row.add(Long.toString(usage.amounts().get(resource))));
+        Stream.of(Resource.values())
+                .forEach(resource -> row.add(Long.toString(usage.amounts().get(resource))));
         METRICS.forEach(metric -> row.add(Long.toString(metrics.of("raftns_" + metric))));
         append(TABLE, row.toString());
         append("node-" + node.id() + ".log", "second " + elapsed.toSeconds() + "\n" + usage.details());
@@ -64,7 +65,8 @@ final class Levels {
 
     /** Logs the levels of a node, and describes those that have grown too much or are unknown. */
     List<String> compare(RaftnsNode node) {
-        List<Sample> own = samples.stream().filter(sample -> sample.node() == node.id()).toList();
+        List<Sample> own =
+                samples.stream().filter(sample -> sample.node() == node.id()).toList();
         if (!own.stream().map(Sample::third).toList().containsAll(List.of(MIDDLE, LAST))) {
             return List.of("node " + node.id() + " has no sample in a third of the run");
         }
@@ -81,7 +83,8 @@ final class Levels {
     }
 
     private static Result checkCycle(List<Sample> own, Resource resource) {
-        List<Long> sizes = own.stream().map(sample -> sample.amounts().get(resource)).toList();
+        List<Long> sizes =
+                own.stream().map(sample -> sample.amounts().get(resource)).toList();
         long peak = Collections.max(sizes);
         long drops = IntStream.range(1, sizes.size())
                 .filter(i -> sizes.get(i) < sizes.get(i - 1))

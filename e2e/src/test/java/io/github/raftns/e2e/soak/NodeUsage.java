@@ -42,12 +42,18 @@ record NodeUsage(Map<Resource, Long> amounts, String details) {
         String classes = histogram.lines().limit(HISTOGRAM_LINES).collect(Collectors.joining("\n"));
         return new NodeUsage(
                 Map.of(
-                        Resource.HEAP, Long.parseLong(heap.group(1)) >> 10,
-                        Resource.THREADS, (long) threads.size(),
-                        Resource.DESCRIPTORS, descriptors,
-                        Resource.WAL, kibOf(Resource.WAL, files),
-                        Resource.LOG, kibOf(Resource.LOG, files),
-                        Resource.STATE, kibOf(Resource.STATE, files)),
+                        Resource.HEAP,
+                        Long.parseLong(heap.group(1)) >> 10,
+                        Resource.THREADS,
+                        (long) threads.size(),
+                        Resource.DESCRIPTORS,
+                        descriptors,
+                        Resource.WAL,
+                        kibOf(Resource.WAL, files),
+                        Resource.LOG,
+                        kibOf(Resource.LOG, files),
+                        Resource.STATE,
+                        kibOf(Resource.STATE, files)),
                 classes + "\nthreads: " + threads + "\nfiles: " + files);
     }
 

@@ -85,7 +85,8 @@ final class SoakE2E {
             KvWrites writes = new KvWrites(client);
             Churn churn = new Churn(secured, client, TOPIC, lab.freePort());
             // The nodes take turns, so that their collections do not pause a majority.
-            Duration samplePeriod = period(Duration.ofMinutes(1), 3).dividedBy(cluster.nodes().size());
+            Duration samplePeriod =
+                    period(Duration.ofMinutes(1), 3).dividedBy(cluster.nodes().size());
             activities.start("samples", samplePeriod, round -> levels.sample(secured.nodeFor(round)));
             activities.start("writes", KvWrites.PERIOD, writes::write);
             // These periods do not divide a minute, or the samples of one node would always meet the same activity.
@@ -101,7 +102,9 @@ final class SoakE2E {
             for (RaftnsNode node : cluster.nodes()) {
                 List<String> misses = levels.compare(node);
                 if (LENGTH.toHours() >= 1) {
-                    softly.assertThat(misses).as("resources that have not levelled off").isEmpty();
+                    softly.assertThat(misses)
+                            .as("resources that have not levelled off")
+                            .isEmpty();
                 }
                 softly.assertThatCode(() -> writes.awaitAllOn(node)).doesNotThrowAnyException();
                 softly.assertThatCode(() -> checkMetrics(node, firstTerm)).doesNotThrowAnyException();
@@ -120,7 +123,8 @@ final class SoakE2E {
     }
 
     private void transferLeadership(int round) {
-        boolean leads = cluster.awaitLeader(PATIENCE).id() == secured.nodeFor(round).id();
+        boolean leads =
+                cluster.awaitLeader(PATIENCE).id() == secured.nodeFor(round).id();
         cluster.transferLeadership(secured.nodeFor(leads ? round + 1 : round), Lifecycle.PATIENCE);
     }
 
@@ -148,7 +152,9 @@ final class SoakE2E {
                 .until(() -> {
                     for (StockBroker broker : group.brokers()) {
                         if (!broker.process().isRunning()) {
-                            LOG.warn("restarting a broker that has ended by itself: {}", broker.process().current());
+                            LOG.warn(
+                                    "restarting a broker that has ended by itself: {}",
+                                    broker.process().current());
                             broker.process().restart();
                         }
                     }
@@ -158,8 +164,11 @@ final class SoakE2E {
 
     private void awaitSend() {
         long since = System.currentTimeMillis();
-        AgentScenario.awaitState(application, "an acknowledged message", () ->
-                AgentScenario.sendsSince(application, TOPIC, since).stream().anyMatch(send -> !send.failed()));
+        AgentScenario.awaitState(
+                application,
+                "an acknowledged message",
+                () -> AgentScenario.sendsSince(application, TOPIC, since).stream()
+                        .anyMatch(send -> !send.failed()));
     }
 
     private static void checkMetrics(RaftnsNode node, long firstTerm) throws InterruptedException {
@@ -170,8 +179,12 @@ final class SoakE2E {
                 metrics.term() - firstTerm,
                 metrics.of("raftns_failover_elections_total"),
                 metrics.of("raftns_access_refusals_total{result=\"refused\"}"));
-        assertThat(metrics.of("raftns_access_mode{mode=\"enforce\"}")).as("an enforced policy").isOne();
-        assertThat(metrics.snapshotIndex()).as("the snapshot of node %d", node.id()).isPositive();
+        assertThat(metrics.of("raftns_access_mode{mode=\"enforce\"}"))
+                .as("an enforced policy")
+                .isOne();
+        assertThat(metrics.snapshotIndex())
+                .as("the snapshot of node %d", node.id())
+                .isPositive();
     }
 
     private void checkSteadyConsumer() {
@@ -189,7 +202,8 @@ final class SoakE2E {
 
     /** It tries again, because an election can fail the command, while a difference would stay. */
     private void checkEqualStates() {
-        Path key = StockCredentials.write(SecuredCluster.OBSERVER, secured.files().resolve("observer.yml"));
+        Path key =
+                StockCredentials.write(SecuredCluster.OBSERVER, secured.files().resolve("observer.yml"));
         await("equal states")
                 .atMost(PATIENCE)
                 .pollInSameThread()

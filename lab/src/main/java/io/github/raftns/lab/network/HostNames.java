@@ -1,8 +1,8 @@
 package io.github.raftns.lab.network;
 
-import java.io.RandomAccessFile;
 import io.github.raftns.lab.process.Command;
 import java.io.IOException;
+import java.io.RandomAccessFile;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

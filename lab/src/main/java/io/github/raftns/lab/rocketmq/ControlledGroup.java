@@ -31,7 +31,8 @@ import java.util.stream.Collectors;
  * @param name of the brokers, and of the topic that they alone have
  * @param signer signs the requests for the group's status
  */
-public record ControlledGroup(String name, List<StockBroker> brokers, List<HostPort> controllers, RequestSigner signer) {
+public record ControlledGroup(
+        String name, List<StockBroker> brokers, List<HostPort> controllers, RequestSigner signer) {
     private static final Duration TIMEOUT = Duration.ofMinutes(4);
     private static final Duration ASK_TIMEOUT = Duration.ofSeconds(3);
     private static final Duration POLL = Duration.ofMillis(250);
@@ -129,7 +130,11 @@ public record ControlledGroup(String name, List<StockBroker> brokers, List<HostP
         OutgoingRequest request = signer.sign(OutgoingRequest.of(
                 ControllerCode.GET_SYNC_STATE_DATA, new TreeMap<>(), ReplicasInfoBody.names(List.of(name))));
         RawResponse list = RawClient.ask(
-                leader.get(), request.code(), request.extFields(), request.body().toByteArray(), ASK_TIMEOUT);
+                leader.get(),
+                request.code(),
+                request.extFields(),
+                request.body().toByteArray(),
+                ASK_TIMEOUT);
         return list.code() == 0
                 ? ReplicasInfoBody.decode(EncodedBody.utf8(list.body())).stream()
                         .findFirst()

@@ -1,13 +1,12 @@
 package io.github.raftns.namesrv.metrics;
 
-import java.util.function.DoubleSupplier;
-import io.micrometer.core.instrument.binder.system.FileDescriptorMetrics;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.binder.jvm.ClassLoaderMetrics;
 import io.micrometer.core.instrument.binder.jvm.JvmGcMetrics;
 import io.micrometer.core.instrument.binder.jvm.JvmMemoryMetrics;
 import io.micrometer.core.instrument.binder.jvm.JvmThreadMetrics;
+import io.micrometer.core.instrument.binder.system.FileDescriptorMetrics;
 import io.micrometer.core.instrument.binder.system.ProcessorMetrics;
 import io.micrometer.core.instrument.binder.system.UptimeMetrics;
 import io.micrometer.prometheusmetrics.PrometheusConfig;
@@ -26,6 +25,7 @@ import io.prometheus.metrics.model.snapshots.SummarySnapshot.SummaryDataPointSna
 import java.util.List;
 import java.util.Map;
 import java.util.function.BiFunction;
+import java.util.function.DoubleSupplier;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.function.ToDoubleFunction;
@@ -87,7 +87,11 @@ public final class MetricsRegistry implements AutoCloseable {
 
     /** Exports a counter. Its name gets the suffix {@code _total}. */
     public void counter(String name, String help, DoubleSupplier value) {
-        export(() -> new CounterSnapshot(metadata(name, help), List.of(CounterDataPointSnapshot.builder().value(value.getAsDouble()).build())));
+        export(() -> new CounterSnapshot(
+                metadata(name, help),
+                List.of(CounterDataPointSnapshot.builder()
+                        .value(value.getAsDouble())
+                        .build())));
     }
 
     /** Exports a counter with one time series for each key. Its name gets the suffix {@code _total}. */

@@ -1,12 +1,11 @@
 package io.github.raftns.namesrv.node;
 
-import io.github.raftns.namesrv.replication.disk.WriteTrial;
 import io.github.raftns.namesrv.metrics.Health;
 import io.github.raftns.namesrv.node.config.NodeConfig;
 import io.github.raftns.namesrv.replication.config.ReplicationLimits;
 import io.github.raftns.namesrv.replication.disk.DataDirectory;
-import io.github.raftns.namesrv.replication.disk.DirectoryInUse;
 import io.github.raftns.namesrv.replication.disk.DirectoryRefused;
+import io.github.raftns.namesrv.replication.disk.WriteTrial;
 import io.github.raftns.namesrv.replication.leadership.Leadership;
 import io.github.raftns.namesrv.replication.lifecycle.AdminReplies;
 import io.github.raftns.namesrv.replication.lifecycle.CannotRun;

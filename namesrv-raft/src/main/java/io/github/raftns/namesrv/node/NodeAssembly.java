@@ -1,10 +1,5 @@
 package io.github.raftns.namesrv.node;
 
-import io.github.raftns.namesrv.replication.lifecycle.LifecycleStatus;
-import io.github.raftns.namesrv.state.cluster.ClusterMember;
-import io.github.raftns.namesrv.replication.disk.WriteTrial;
-import io.github.raftns.namesrv.request.health.DiskSyncMonitor;
-import io.github.raftns.namesrv.replication.lifecycle.StorageState;
 import io.github.raftns.namesrv.broker.address.AddressVerifier;
 import io.github.raftns.namesrv.broker.address.SenderTable;
 import io.github.raftns.namesrv.broker.controller.Controller;
@@ -23,17 +18,21 @@ import io.github.raftns.namesrv.metrics.NodeMetrics;
 import io.github.raftns.namesrv.node.config.NodeConfig;
 import io.github.raftns.namesrv.replication.RaftReplication;
 import io.github.raftns.namesrv.replication.backup.BackupExports;
+import io.github.raftns.namesrv.replication.disk.WriteTrial;
 import io.github.raftns.namesrv.replication.forwarding.SubmitLimits;
 import io.github.raftns.namesrv.replication.forwarding.WriteSubmitter;
 import io.github.raftns.namesrv.replication.leadership.LeaderAge;
 import io.github.raftns.namesrv.replication.leadership.LeadershipWatch;
 import io.github.raftns.namesrv.replication.lifecycle.DiskState;
+import io.github.raftns.namesrv.replication.lifecycle.LifecycleStatus;
+import io.github.raftns.namesrv.replication.lifecycle.StorageState;
 import io.github.raftns.namesrv.request.HandlerLimits;
 import io.github.raftns.namesrv.request.NodeInfo;
 import io.github.raftns.namesrv.request.access.AccessControl;
 import io.github.raftns.namesrv.request.admission.AdmissionController;
 import io.github.raftns.namesrv.request.admission.AdmissionLimits;
 import io.github.raftns.namesrv.request.health.DiskSpaceMonitor;
+import io.github.raftns.namesrv.request.health.DiskSyncMonitor;
 import io.github.raftns.namesrv.request.health.EventLoopLagMonitor;
 import io.github.raftns.namesrv.request.health.HealthCheck;
 import io.github.raftns.namesrv.request.health.IsolationMonitor;
@@ -50,6 +49,7 @@ import io.github.raftns.namesrv.server.handler.HandlerWiring;
 import io.github.raftns.namesrv.server.handler.WorkerPool;
 import io.github.raftns.namesrv.server.watch.WatchLimits;
 import io.github.raftns.namesrv.server.watch.WatchManager;
+import io.github.raftns.namesrv.state.cluster.ClusterMember;
 import io.github.raftns.namesrv.state.cluster.FeatureGate;
 import io.github.raftns.namesrv.state.cluster.Member;
 import io.github.raftns.namesrv.state.command.EventHistory;
@@ -212,7 +212,8 @@ final class NodeAssembly {
 
         brokerClient = new RpcClient(loops, time, BROKER_CLIENT_LIMITS, security.towardsBrokers());
         brokerAddresses = new AddressVerifier(
-                new AddressVerifier.Ports(this::otherMembers, replication.failoverPeers(), new SenderTable(time, views::view), time),
+                new AddressVerifier.Ports(
+                        this::otherMembers, replication.failoverPeers(), new SenderTable(time, views::view), time),
                 ConfiguredLimits.liveness(config).timeout());
         notifier = new BrokerNotifier(
                 leadership,
@@ -343,7 +344,9 @@ final class NodeAssembly {
     private StorageWatch newStorageWatch() {
         RestartDelay restart = new RestartDelay(
                 config.self().id(),
-                () -> members.membership().voters().stream().map(ClusterMember::id).toList(),
+                () -> members.membership().voters().stream()
+                        .map(ClusterMember::id)
+                        .toList(),
                 () -> memberState.status().leaderReachable());
         return new StorageWatch(context, disk, replication, restart);
     }
@@ -394,7 +397,7 @@ final class NodeAssembly {
                 ConfiguredLimits.server(config),
                 loops,
                 security.remoting,
- this::connectionsMax);
+                this::connectionsMax);
     }
 
     RpcServer bindController(int port) throws IOException {
@@ -409,7 +412,9 @@ final class NodeAssembly {
 
     /** Returns how many connections the remoting port may have now. */
     int connectionsMax() {
-        return OpenFiles.ofProcess().remotingConnections(views.view().brokerCount(), config.failover().isOn());
+        return OpenFiles.ofProcess()
+                .remotingConnections(
+                        views.view().brokerCount(), config.failover().isOn());
     }
 
     private HandlerLimits handlerLimits() {
@@ -492,7 +497,14 @@ final class NodeAssembly {
                 notReady.isEmpty() && health.live(),
                 hasProvisionalRoutes(),
                 troubles,
-                Stream.of(memberState.status().warnings().stream(), security.warnings().stream(), syncs.warning().filter(line -> storage.state() instanceof StorageState.Writable).stream()).flatMap(lines -> lines)
+                Stream.of(
+                                memberState.status().warnings().stream(),
+                                security.warnings().stream(),
+                                syncs
+                                        .warning()
+                                        .filter(line -> storage.state() instanceof StorageState.Writable)
+                                        .stream())
+                        .flatMap(lines -> lines)
                         .toList(),
                 security.summary());
     }

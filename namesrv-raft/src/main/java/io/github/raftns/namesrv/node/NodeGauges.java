@@ -286,8 +286,14 @@ final class NodeGauges {
     private static void registerLoad(NodeMetrics metrics, NodeAssembly parts) {
         metrics.gauge(
                 "raftns.watched.topics", "Topics named by watches, plus one for each watch", parts.watches::weight);
-        metrics.gauge("raftns.connections.limit", "Connections that the remoting port may have, by the limit on open files", parts::connectionsMax);
-        parts.registry.counter("raftns.log.lines.dropped", "Log lines that were dropped because the output did not take them", NonBlockingAppender::droppedLines);
+        metrics.gauge(
+                "raftns.connections.limit",
+                "Connections that the remoting port may have, by the limit on open files",
+                parts::connectionsMax);
+        parts.registry.counter(
+                "raftns.log.lines.dropped",
+                "Log lines that were dropped because the output did not take them",
+                NonBlockingAppender::droppedLines);
         metrics.gauge("raftns.workers.queued", "Tasks waiting for a worker thread", parts.workers::queued);
         metrics.gauge(
                 "raftns.registrations.in.flight",

@@ -122,7 +122,9 @@ public final class NodeMain implements Callable<Integer> {
                 System.err.println("mqnamesrv: the argument " + name + " is no option; " + HOW_TO_SET);
                 return EXIT_USAGE;
             }
-            ProcessOutput.print(System.err, "mqnamesrv: warning: the argument " + name + " is ignored, as by the stock command; " + HOW_TO_SET);
+            ProcessOutput.print(
+                    System.err,
+                    "mqnamesrv: warning: the argument " + name + " is ignored, as by the stock command; " + HOW_TO_SET);
         }
         ProcessInputs inputs = new ProcessInputs(
                 options,

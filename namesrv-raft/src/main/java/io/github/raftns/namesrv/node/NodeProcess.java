@@ -75,11 +75,11 @@ final class NodeProcess {
                     config.failover().port());
         }
         LOG.info(
-                "event=starting version={} node={} java={} dataDir=\"{}\"",
+                "event=starting version={} node={} java={} dataDir={}",
                 NodeAssembly.version(),
                 config.self().id(),
                 Runtime.version(),
-                config.dataDirectory());
+                Printable.quoted(config.dataDirectory().toString()));
         config.warnings().forEach(LOG::warn);
         config.errors()
                 .all()
@@ -89,9 +89,14 @@ final class NodeProcess {
         NameServerNode node = NameServerNode.start(config, NodeProcess::endWithFault);
         Supervisor manager = Supervisor.of(System.getenv(), node);
         stopAtExit(node, manager, stopped);
-        if (node.serving().handle((open, closed) -> closed == null).toCompletableFuture().join()) {
-            ProcessOutput.print(System.out, "The Name Server boot success. serializeType=JSON, address "
-                        + config.bindAddress() + ":" + config.self().remoting().port());
+        if (node.serving()
+                .handle((open, closed) -> closed == null)
+                .toCompletableFuture()
+                .join()) {
+            ProcessOutput.print(
+                    System.out,
+                    "The Name Server boot success. serializeType=JSON, address " + config.bindAddress() + ":"
+                            + config.self().remoting().port());
         }
         try {
             stopped.await();
@@ -134,7 +139,8 @@ final class NodeProcess {
                             }
                             ProcessOutput.closeLog();
                             if (stop.isAlive()) {
-                                ProcessOutput.print(System.err, 
+                                ProcessOutput.print(
+                                        System.err,
                                         "mqnamesrv: not stopped within " + STOP_MAX.toSeconds() + " s; exiting now");
                                 Runtime.getRuntime().halt(EXIT_FAULT);
                             }
@@ -147,7 +153,7 @@ final class NodeProcess {
             ProcessOutput.print(System.err, "mqnamesrv: " + reason);
             System.exit(EXIT_REFUSED);
         }
-        LOG.error("event=fault reason=\"{}\"", reason, cause);
+        LOG.error("event=fault reason={}", Printable.quoted(reason), cause);
         ProcessOutput.print(System.err, "mqnamesrv: this node cannot go on: " + reason);
         System.exit(EXIT_FAULT);
     }

@@ -1,8 +1,5 @@
 package io.github.raftns.namesrv.node;
 
-import io.github.raftns.store.StoreSnapshot;
-import io.github.raftns.namesrv.request.health.DiskSyncMonitor;
-import io.github.raftns.store.StoreFault;
 import io.github.raftns.namesrv.broker.controller.RowPurger;
 import io.github.raftns.namesrv.node.config.NodeConfig;
 import io.github.raftns.namesrv.replication.RaftGroup;
@@ -13,6 +10,7 @@ import io.github.raftns.namesrv.replication.lifecycle.LifecycleStatus;
 import io.github.raftns.namesrv.replication.lifecycle.RaftStatus;
 import io.github.raftns.namesrv.replication.lifecycle.Replica;
 import io.github.raftns.namesrv.replication.lifecycle.StorageState;
+import io.github.raftns.namesrv.request.health.DiskSyncMonitor;
 import io.github.raftns.namesrv.request.health.EventLoopLagMonitor;
 import io.github.raftns.namesrv.request.health.IsolationMonitor;
 import io.github.raftns.namesrv.server.console.Console;
@@ -30,6 +28,8 @@ import io.github.raftns.namesrv.state.command.StateDigest;
 import io.github.raftns.namesrv.state.view.RouteView;
 import io.github.raftns.rpc.model.LogIndex;
 import io.github.raftns.rpc.server.RpcServer;
+import io.github.raftns.store.StoreFault;
+import io.github.raftns.store.StoreSnapshot;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Deque;
@@ -155,7 +155,8 @@ final class NodeReplica implements Replica {
         toClose.push(parts.pauses.start(parts.time)::cancel);
         toClose.push(parts.time.every(EventLoopLagMonitor.INTERVAL, parts.loopLag::sample)::cancel);
         toClose.push(parts.time.every(IsolationMonitor.INTERVAL, this::checkIsolation)::cancel);
-        parts.provisional.ifPresent(routes -> toClose.push(routes.start(this::isWithoutLeader, parts.leaderAge::millis)::cancel));
+        parts.provisional.ifPresent(
+                routes -> toClose.push(routes.start(this::isWithoutLeader, parts.leaderAge::millis)::cancel));
         toClose.push(parts.diskTime.every(CONTACT_SAVE_INTERVAL, this::saveLeaderContact)::cancel);
         toClose.push(parts.initialSettings(parts.memberState::hasCaughtUp).start()::cancel);
     }

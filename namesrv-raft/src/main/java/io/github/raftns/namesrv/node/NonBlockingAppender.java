@@ -1,12 +1,13 @@
 package io.github.raftns.namesrv.node;
 
-import ch.qos.logback.classic.spi.ILoggingEvent;
-import ch.qos.logback.classic.spi.LoggingEvent;
-import ch.qos.logback.classic.LoggerContext;
-import java.util.concurrent.atomic.LongAdder;
+import ch.qos.logback.classic.AsyncAppender;
 import ch.qos.logback.classic.Level;
 import ch.qos.logback.classic.Logger;
-import ch.qos.logback.classic.AsyncAppender;
+import ch.qos.logback.classic.LoggerContext;
+import ch.qos.logback.classic.spi.ILoggingEvent;
+import ch.qos.logback.classic.spi.LoggingEvent;
+import java.util.concurrent.atomic.LongAdder;
+
 /**
  * Queues log lines for a thread that writes them, so that no other thread waits for a full pipe or a disk that hangs.
  * Lines that do not fit are dropped and counted. The files that {@code logback.xml} includes name this class.
@@ -55,7 +56,8 @@ public final class NonBlockingAppender extends AsyncAppender {
     private synchronized void reportDropped() {
         if (unreported > 0) {
             Logger logger = ((LoggerContext) getContext()).getLogger(NonBlockingAppender.class);
-            super.append(new LoggingEvent(Logger.FQCN, logger, Level.WARN, "event=log-dropped lines=" + unreported, null, null));
+            super.append(new LoggingEvent(
+                    Logger.FQCN, logger, Level.WARN, "event=log-dropped lines=" + unreported, null, null));
             unreported = 0;
         }
     }

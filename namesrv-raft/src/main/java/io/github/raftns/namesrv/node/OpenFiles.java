@@ -1,10 +1,11 @@
 package io.github.raftns.namesrv.node;
 
-import io.github.raftns.namesrv.server.http.HttpLimits;
-import java.lang.management.ManagementFactory;
-import io.github.raftns.rpc.server.ServerLimits;
-import java.lang.management.OperatingSystemMXBean;
 import com.sun.management.UnixOperatingSystemMXBean;
+import io.github.raftns.namesrv.server.http.HttpLimits;
+import io.github.raftns.rpc.server.ServerLimits;
+import java.lang.management.ManagementFactory;
+import java.lang.management.OperatingSystemMXBean;
+
 /**
  * Divides the process's limit on open files, so that clients cannot take the files that the disk, the peers and the
  * calls to brokers need.
@@ -44,7 +45,8 @@ record OpenFiles(long limit, int cores) {
 
     int remotingConnections(int brokers, boolean withControllerPort) {
         long dials = Math.min((long) brokers * RESERVED_FOR_EACH_BROKER, forPorts() / 2);
-        return withinDefault(forPorts() - dials - httpConnections() - (withControllerPort ? controllerConnections() : 0));
+        return withinDefault(
+                forPorts() - dials - httpConnections() - (withControllerPort ? controllerConnections() : 0));
     }
 
     private long forPorts() {

@@ -1,11 +1,12 @@
 package io.github.raftns.namesrv.node;
 
-import org.slf4j.LoggerFactory;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.TimeUnit;
+import ch.qos.logback.classic.Logger;
 import io.github.raftns.rpc.time.DaemonThreads;
 import java.io.PrintStream;
-import ch.qos.logback.classic.Logger;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import org.slf4j.LoggerFactory;
+
 /** Prints and flushes such that an output which nobody reads stops neither the start nor the exit of a node. */
 final class ProcessOutput {
     private static final long PRINT_SECONDS_MAX = 2;

@@ -1,10 +1,11 @@
 package io.github.raftns.namesrv.node;
 
+import io.github.raftns.namesrv.state.cluster.NodeId;
+import java.util.Collections;
+import java.util.List;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
-import java.util.List;
-import java.util.Collections;
-import io.github.raftns.namesrv.state.cluster.NodeId;
+
 /**
  * Decides when a replica whose directory took no writes restarts, by counting the checks of {@link StorageWatch}. A
  * restart closes the remoting port until there is a leader. If all directories recover at once, the last voter waits

@@ -78,7 +78,7 @@ final class StartupGate {
         Timers.Timer staleCheck = parts.time.every(STALE_CHECK_INTERVAL, () -> checkStaleStart(staleStart));
         CompletableFuture<Void> warm = CompletableFuture.runAsync(this::warmUp, parts.workers)
                 .exceptionally(failure -> {
-                    LOG.info("event=not-warm reason=\"{}\"", failure.toString());
+                    LOG.info("event=not-warm reason={}", Printable.quoted(failure.toString()));
                     return null; // a node that is slow at first is better than none
                 });
         Optional<StockKvFile> stockItems = parts.config.stockKvFile().map(StockKvFile::new);

@@ -1,24 +1,22 @@
 package io.github.raftns.namesrv.node;
 
-import org.slf4j.LoggerFactory;
-import org.slf4j.Logger;
-import java.util.stream.Stream;
-import java.util.function.Consumer;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.CompletableFuture;
-import java.util.Optional;
-import java.time.Duration;
-import io.github.raftns.store.StoreFault;
-import io.github.raftns.rpc.time.Timers;
-import io.github.raftns.rpc.model.Printable;
-import io.github.raftns.namesrv.replication.lifecycle.StorageState;
-import io.github.raftns.namesrv.replication.disk.DirectoryInUse;
-import io.github.raftns.namesrv.replication.apply.DamagedCheckpoint;
-import java.nio.file.Path;
 import io.github.raftns.namesrv.replication.RaftReplication;
+import io.github.raftns.namesrv.replication.apply.DamagedCheckpoint;
+import io.github.raftns.namesrv.replication.disk.DirectoryInUse;
 import io.github.raftns.namesrv.replication.disk.WriteTrial;
-import io.github.raftns.rpc.time.DaemonThreads;
 import io.github.raftns.namesrv.replication.lifecycle.DiskState;
+import io.github.raftns.namesrv.replication.lifecycle.StorageState;
+import io.github.raftns.rpc.model.Printable;
+import io.github.raftns.rpc.time.DaemonThreads;
+import io.github.raftns.store.StoreFault;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
 /**
  * Watches the data directory of one replica, and decides what a fault of replication means. If the directory explains
  * the fault, Raft halts and the node goes on answering lookups, until it can write again or is healed. Any other fault
@@ -39,7 +37,8 @@ final class StorageWatch {
 
     StorageWatch(NodeContext node, DiskState disk, RaftReplication replication, RestartDelay restart) {
         this.node = node;
-        this.directory = new DirectoryInUse(node.config().dataDirectory(), disk.incarnation().orElseThrow());
+        this.directory = new DirectoryInUse(
+                node.config().dataDirectory(), disk.incarnation().orElseThrow());
         this.trial = new WriteTrial(node.config().dataDirectory());
         this.replication = replication;
         this.restart = restart;
@@ -102,7 +101,8 @@ final class StorageWatch {
     /** Takes the first fault of replication, on a thread that may end the process. A disk that hangs explains nothing. */
     void failed(String reason, Throwable cause) {
         if (state instanceof StorageState.Writable) {
-            CompletableFuture.runAsync(() -> explain(reason, cause), task -> DaemonThreads.startOrRun("raftns-disk-fault", task))
+            CompletableFuture.runAsync(
+                            () -> explain(reason, cause), task -> DaemonThreads.startOrRun("raftns-disk-fault", task))
                     .completeOnTimeout(null, INTERVAL.toMillis(), TimeUnit.MILLISECONDS)
                     .join();
         }

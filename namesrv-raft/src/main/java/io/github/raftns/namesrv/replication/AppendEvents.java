@@ -1,8 +1,9 @@
 package io.github.raftns.namesrv.replication;
 
 import com.alipay.sofa.jraft.ReplicatorGroup;
-import io.github.raftns.namesrv.replication.peer.AppendListener;
 import com.alipay.sofa.jraft.util.Endpoint;
+import io.github.raftns.namesrv.replication.peer.AppendListener;
+
 /** Passes what JRaft's RPC client sees of replication to the parts that need it. */
 record AppendEvents(CommitNotifier commits, AppendTimes times) implements AppendListener {
     @Override

@@ -1,11 +1,12 @@
 package io.github.raftns.namesrv.replication;
 
+import com.alipay.sofa.jraft.util.Endpoint;
 import io.github.raftns.rpc.time.MonotonicClock;
+import java.time.Duration;
 import java.util.Map;
 import java.util.OptionalLong;
-import com.alipay.sofa.jraft.util.Endpoint;
 import java.util.concurrent.ConcurrentHashMap;
-import java.time.Duration;
+
 /**
  * Compares how long the leader and each follower take to append entries, so that a leader does not hand over for a slow
  * disk to a node whose disk is as slow. A follower's time is that of the leader's request. Thread-safe.

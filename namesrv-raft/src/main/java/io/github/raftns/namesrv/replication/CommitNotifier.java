@@ -6,7 +6,6 @@ import com.alipay.sofa.jraft.core.Replicator;
 import com.alipay.sofa.jraft.rpc.RpcRequests.AppendEntriesResponse;
 import com.alipay.sofa.jraft.rpc.RpcResponseClosureAdapter;
 import com.alipay.sofa.jraft.util.ThreadId;
-import io.github.raftns.namesrv.replication.peer.AppendListener;
 import io.github.raftns.rpc.model.LogIndex;
 import java.util.HashMap;
 import java.util.List;

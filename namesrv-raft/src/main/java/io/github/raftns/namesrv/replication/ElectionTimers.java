@@ -1,11 +1,12 @@
 package io.github.raftns.namesrv.replication;
 
-import java.util.function.Consumer;
-import java.util.function.BooleanSupplier;
-import io.github.raftns.rpc.time.MonotonicClock;
-import java.util.OptionalLong;
-import java.time.Duration;
 import io.github.raftns.namesrv.replication.config.ReplicationTiming;
+import io.github.raftns.rpc.time.MonotonicClock;
+import java.time.Duration;
+import java.util.OptionalLong;
+import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
+
 /**
  * Lengthens JRaft's election timers by the time that the disks need. A candidate saves its term and vote once, and a
  * voter twice. JRaft counts those saves against one election timeout, so with slow disks every term would fail.

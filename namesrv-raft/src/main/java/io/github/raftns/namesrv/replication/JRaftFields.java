@@ -1,21 +1,21 @@
 package io.github.raftns.namesrv.replication;
 
-import java.util.List;
-import java.util.stream.Stream;
-import java.util.concurrent.ThreadPoolExecutor;
-import com.alipay.sofa.jraft.rpc.impl.AbstractClientService;
-import com.alipay.sofa.jraft.rpc.RpcUtils;
-import com.alipay.sofa.jraft.util.ThreadPoolsFactory;
-import com.alipay.sofa.jraft.util.timer.Timer;
-import java.time.Duration;
-import com.alipay.sofa.jraft.util.RepeatedTimer;
 import com.alipay.sofa.jraft.core.NodeImpl;
 import com.alipay.sofa.jraft.entity.LogId;
+import com.alipay.sofa.jraft.rpc.RpcUtils;
+import com.alipay.sofa.jraft.rpc.impl.AbstractClientService;
 import com.alipay.sofa.jraft.storage.LogManager;
+import com.alipay.sofa.jraft.util.RepeatedTimer;
+import com.alipay.sofa.jraft.util.ThreadPoolsFactory;
 import com.alipay.sofa.jraft.util.Utils;
+import com.alipay.sofa.jraft.util.timer.Timer;
 import java.lang.reflect.Field;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.locks.Lock;
 import java.util.concurrent.locks.StampedLock;
+import java.util.stream.Stream;
 
 /** Reaches the private fields of JRaft that its interfaces do not show. */
 final class JRaftFields {

@@ -1,12 +1,13 @@
 package io.github.raftns.namesrv.replication;
 
-import java.util.concurrent.ThreadPoolExecutor;
-import java.util.concurrent.Executor;
-import io.github.raftns.namesrv.replication.peer.ThreadPools;
-import java.util.concurrent.RejectedExecutionException;
-import io.github.raftns.namesrv.replication.config.JvmSettings;
 import com.alipay.sofa.jraft.core.NodeImpl;
+import io.github.raftns.namesrv.replication.config.JvmSettings;
+import io.github.raftns.namesrv.replication.peer.ThreadPools;
+import java.util.concurrent.Executor;
+import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
+
 /**
  * Keeps JRaft's pools from starting threads while Raft runs. At the host's limit on threads a start throws an error in
  * the middle of a step, and JRaft never recovers: a follower gets no more entries, or a new leader sends no heartbeats.

@@ -1,8 +1,7 @@
 package io.github.raftns.namesrv.replication;
 
-import java.util.concurrent.atomic.AtomicInteger;
-import com.alipay.sofa.jraft.error.RaftError;
 import com.alipay.sofa.jraft.Status;
+import com.alipay.sofa.jraft.error.RaftError;
 import io.github.raftns.namesrv.metrics.StallDetector;
 import io.github.raftns.namesrv.metrics.WatchedSection;
 import io.github.raftns.namesrv.replication.apply.FaultReporter;
@@ -12,6 +11,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.IntSupplier;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
@@ -127,7 +127,9 @@ final class LeaderStall {
                 return;
             }
             transfers.incrementAndGet();
-            LOG.warn("one write has been in progress for {} while others wait: handing the leadership over", stallTimeout);
+            LOG.warn(
+                    "one write has been in progress for {} while others wait: handing the leadership over",
+                    stallTimeout);
             if (!status.isOk()) {
                 LOG.warn("the leadership stays here: {}", status.getErrorMsg());
             }

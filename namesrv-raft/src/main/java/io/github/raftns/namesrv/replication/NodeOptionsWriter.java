@@ -1,11 +1,11 @@
 package io.github.raftns.namesrv.replication;
 
-import io.github.raftns.namesrv.replication.config.JvmSettings;
 import com.alipay.sofa.jraft.StateMachine;
 import com.alipay.sofa.jraft.option.ApplyTaskMode;
 import com.alipay.sofa.jraft.option.RaftOptions;
 import com.alipay.sofa.jraft.option.ReadOnlyOption;
 import com.alipay.sofa.jraft.rpc.RpcClient;
+import io.github.raftns.namesrv.replication.config.JvmSettings;
 import io.github.raftns.namesrv.replication.config.PeerIds;
 import io.github.raftns.namesrv.replication.config.ReplicationConfig;
 import io.github.raftns.namesrv.replication.config.ReplicationTiming;

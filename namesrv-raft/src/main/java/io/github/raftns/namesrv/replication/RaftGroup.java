@@ -1,7 +1,5 @@
 package io.github.raftns.namesrv.replication;
 
-import java.util.function.Predicate;
-import com.alipay.sofa.jraft.util.Endpoint;
 import com.alipay.sofa.jraft.Closure;
 import com.alipay.sofa.jraft.Status;
 import com.alipay.sofa.jraft.conf.ConfigurationEntry;
@@ -10,6 +8,7 @@ import com.alipay.sofa.jraft.entity.LogId;
 import com.alipay.sofa.jraft.entity.PeerId;
 import com.alipay.sofa.jraft.error.RaftError;
 import com.alipay.sofa.jraft.storage.LogManager;
+import com.alipay.sofa.jraft.util.Endpoint;
 import io.github.raftns.namesrv.replication.config.PeerIds;
 import io.github.raftns.namesrv.replication.peer.TimeoutNow;
 import io.github.raftns.namesrv.state.cluster.LogPosition;
@@ -25,6 +24,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 

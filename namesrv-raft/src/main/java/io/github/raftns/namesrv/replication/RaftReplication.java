@@ -163,7 +163,8 @@ public final class RaftReplication implements AutoCloseable {
     }
 
     private ElectionTimers newElectionTimers() {
-        ElectionTimers elections = new ElectionTimers(allowance -> JRaftFields.restartElectionTimers(node, allowance), clock);
+        ElectionTimers elections =
+                new ElectionTimers(allowance -> JRaftFields.restartElectionTimers(node, allowance), clock);
         watch.onChange(changed -> changed.leader().ifPresent(leader -> elections.leaderKnown()));
         return elections;
     }
@@ -261,7 +262,9 @@ public final class RaftReplication implements AutoCloseable {
             ApplyLoop loop, ControllerApi controller, LivenessQueryHandler queryHandler, FailoverPeers.Handler failover)
             throws ReplicationNotStarted {
         PeerNodeOptions options = NodeOptionsWriter.write(
-                config, new WatchedApply(loop, work.applying()), network.newPeerClient(addresses, new AppendEvents(commits, appendTimes)));
+                config,
+                new WatchedApply(loop, work.applying()),
+                network.newPeerClient(addresses, new AppendEvents(commits, appendTimes)));
         options.setServiceFactory(storages);
 
         NodeManager.getInstance().addAddress(PeerIds.endpointOf(config.peer()));

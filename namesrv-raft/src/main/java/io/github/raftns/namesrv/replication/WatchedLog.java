@@ -23,7 +23,8 @@ final class WatchedLog implements LogStorage {
     private final MonotonicClock clock;
     private final LastReadEntry lastRead;
 
-    WatchedLog(LogStorage log, WatchedSection writes, LatencyHistogram appends, AppendTimes times, MonotonicClock clock) {
+    WatchedLog(
+            LogStorage log, WatchedSection writes, LatencyHistogram appends, AppendTimes times, MonotonicClock clock) {
         this.log = log;
         this.writes = writes;
         this.appends = appends;

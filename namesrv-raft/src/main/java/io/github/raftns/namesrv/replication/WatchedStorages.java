@@ -1,12 +1,12 @@
 package io.github.raftns.namesrv.replication;
 
-import java.util.function.BooleanSupplier;
 import com.alipay.sofa.jraft.option.RaftOptions;
 import com.alipay.sofa.jraft.storage.LogStorage;
 import io.github.raftns.namesrv.metrics.LatencyHistogram;
 import io.github.raftns.namesrv.metrics.WatchedSection;
 import io.github.raftns.namesrv.replication.disk.DurableStorages;
 import io.github.raftns.rpc.time.MonotonicClock;
+import java.util.function.BooleanSupplier;
 
 /** Creates JRaft's storages, and measures their writes. */
 final class WatchedStorages extends DurableStorages {
@@ -16,7 +16,12 @@ final class WatchedStorages extends DurableStorages {
     private final ElectionTimers elections;
     private final MonotonicClock clock;
 
-    WatchedStorages(WatchedSection logWrites, LatencyHistogram logAppends, AppendTimes appendTimes, ElectionTimers elections, MonotonicClock clock) {
+    WatchedStorages(
+            WatchedSection logWrites,
+            LatencyHistogram logAppends,
+            AppendTimes appendTimes,
+            ElectionTimers elections,
+            MonotonicClock clock) {
         this.logWrites = logWrites;
         this.logAppends = logAppends;
         this.appendTimes = appendTimes;

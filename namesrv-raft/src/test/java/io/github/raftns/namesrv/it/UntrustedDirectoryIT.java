@@ -1,19 +1,18 @@
 package io.github.raftns.namesrv.it;
 
-import io.github.raftns.store.Disk;
-import java.util.stream.Stream;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.github.raftns.store.Disk;
 import io.github.raftns.testkit.Group;
 import java.io.IOException;
-import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -148,8 +147,14 @@ class UntrustedDirectoryIT {
         items.healAndVerify();
         int node = cluster.followers().get(0);
 
-        exchange(node, "identity.properties", Files.readAllBytes(cluster.dataDirectory(node).resolve("identity.properties")));
-        exchange(node, LAST_SYNCED, Files.readAllBytes(cluster.dataDirectory(node).resolve(LAST_SYNCED)));
+        exchange(
+                node,
+                "identity.properties",
+                Files.readAllBytes(cluster.dataDirectory(node).resolve("identity.properties")));
+        exchange(
+                node,
+                LAST_SYNCED,
+                Files.readAllBytes(cluster.dataDirectory(node).resolve(LAST_SYNCED)));
 
         awaitReason(node, "another inode number");
         items.put(cluster.leader(), "afterwards");

@@ -21,7 +21,8 @@ class LogLinesTest {
         configurator.setContext(context);
         configurator.doConfigure(getClass().getResource("/logback.xml"));
         Logger root = context.getLogger(Logger.ROOT_LOGGER_NAME);
-        OutputStreamAppender<ILoggingEvent> appender = (OutputStreamAppender<ILoggingEvent>) ((NonBlockingAppender) root.getAppender("QUEUE")).getAppender("STDOUT");
+        OutputStreamAppender<ILoggingEvent> appender = (OutputStreamAppender<ILoggingEvent>)
+                ((NonBlockingAppender) root.getAppender("QUEUE")).getAppender("STDOUT");
         String hostile = "b\tc \r\nforged\u001b[2J\u009b2J\u007f\u0085\u2028\u2029\u202e\u2066\uD83D\uDE00\u4e3b";
 
         byte[] line = appender.getEncoder()

@@ -1,14 +1,16 @@
 package io.github.raftns.namesrv.node;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
-import ch.qos.logback.classic.spi.ILoggingEvent;
-import java.util.concurrent.CompletableFuture;
+
+import ch.qos.logback.classic.Logger;
 import ch.qos.logback.classic.LoggerContext;
+import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.classic.util.LogbackMDCAdapter;
 import ch.qos.logback.core.read.ListAppender;
-import ch.qos.logback.classic.Logger;
+import java.util.concurrent.CompletableFuture;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+
 @Timeout(60)
 class NonBlockingAppenderTest {
     @Test
@@ -46,6 +48,8 @@ class NonBlockingAppenderTest {
 
         int dropped = NonBlockingAppender.RESERVED_FOR_ERRORS;
         assertThat(NonBlockingAppender.droppedLines() - droppedBefore).isEqualTo(dropped);
-        assertThat(output.list).map(ILoggingEvent::getMessage).endsWith("change", "event=log-dropped lines=" + dropped, "fault");
+        assertThat(output.list)
+                .map(ILoggingEvent::getMessage)
+                .endsWith("change", "event=log-dropped lines=" + dropped, "fault");
     }
 }

@@ -1,11 +1,13 @@
 package io.github.raftns.namesrv.replication;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import java.util.concurrent.atomic.AtomicLong;
+
 import com.alipay.sofa.jraft.util.Endpoint;
-import org.junit.jupiter.api.Test;
 import java.time.Duration;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicLong;
+import org.junit.jupiter.api.Test;
+
 class AppendTimesTest {
     private static final Endpoint FOLLOWER = new Endpoint("follower", 1);
 

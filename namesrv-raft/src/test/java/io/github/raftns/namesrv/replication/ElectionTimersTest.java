@@ -1,8 +1,10 @@
 package io.github.raftns.namesrv.replication;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import org.junit.jupiter.api.Test;
+
 import java.time.Duration;
+import org.junit.jupiter.api.Test;
+
 class ElectionTimersTest {
     private final ManualTimers time = new ManualTimers();
     private Duration allowance = Duration.ZERO;
@@ -30,11 +32,13 @@ class ElectionTimersTest {
     }
 
     private Duration save(Duration taken, boolean withVote) {
-        timers.around(() -> {
-            assertThat(allowance).as("during the save").isGreaterThan(taken);
-            time.advance(taken);
-            return true;
-        }, withVote);
+        timers.around(
+                () -> {
+                    assertThat(allowance).as("during the save").isGreaterThan(taken);
+                    time.advance(taken);
+                    return true;
+                },
+                withVote);
         return allowance;
     }
 }

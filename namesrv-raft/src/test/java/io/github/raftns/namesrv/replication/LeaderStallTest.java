@@ -1,10 +1,10 @@
 package io.github.raftns.namesrv.replication;
 
-import com.alipay.sofa.jraft.error.RaftError;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.alipay.sofa.jraft.Node;
 import com.alipay.sofa.jraft.Status;
+import com.alipay.sofa.jraft.error.RaftError;
 import io.github.raftns.namesrv.metrics.WatchedSection;
 import io.github.raftns.namesrv.replication.apply.FaultReporter;
 import java.lang.reflect.Proxy;

@@ -1,6 +1,5 @@
 package io.github.raftns.namesrv.replication;
 
-import java.time.Duration;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -12,6 +11,7 @@ import io.github.raftns.namesrv.metrics.LatencyHistogram;
 import io.github.raftns.namesrv.metrics.WatchedSection;
 import java.lang.reflect.Method;
 import java.lang.reflect.Proxy;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;

@@ -1,7 +1,7 @@
 package io.github.raftns.rpc.client;
 
-import io.github.raftns.rpc.time.ThreadPool;
 import io.github.raftns.rpc.time.Futures;
+import io.github.raftns.rpc.time.ThreadPool;
 import io.github.raftns.rpc.time.Timers;
 import io.netty.util.NetUtil;
 import io.netty.util.concurrent.DefaultThreadFactory;
@@ -17,7 +17,6 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ThreadPoolExecutor;
-import java.util.concurrent.TimeUnit;
 
 /**
  * Resolves host names to all their addresses, on threads of its own: the platform's look-up blocks, for seconds when
@@ -59,7 +58,8 @@ public final class HostResolver implements AutoCloseable {
     public HostResolver(Timers timers, int waitingMax, LookUp lookUp) {
         this.timers = timers;
         this.lookUp = lookUp;
-        threads = new ThreadPool(THREADS, THREADS, new LinkedBlockingQueue<>(waitingMax), new DefaultThreadFactory("rpc-resolve", true));
+        threads = new ThreadPool(
+                THREADS, THREADS, new LinkedBlockingQueue<>(waitingMax), new DefaultThreadFactory("rpc-resolve", true));
         threads.allowCoreThreadTimeOut(true);
     }
 

@@ -1,10 +1,11 @@
 package io.github.raftns.rpc.server;
 
+import io.netty.channel.Channel;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
-import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.TimeUnit;
-import io.netty.channel.Channel;
+import java.util.concurrent.atomic.AtomicInteger;
+
 /**
  * Stops accepting while a server has clearly more sockets than connections allowed. A socket is admitted or closed on
  * its own event loop, so a burst could otherwise use up the process's files before the first one is closed. It is the

@@ -1,6 +1,5 @@
 package io.github.raftns.rpc.server;
 
-import java.util.function.IntSupplier;
 import io.github.raftns.rpc.tls.ServerTls;
 import io.github.raftns.rpc.tls.TlsDetector;
 import io.github.raftns.rpc.transport.EventLoops;
@@ -21,6 +20,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ScheduledFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.IntSupplier;
 
 /**
  * Listens on a port for the RocketMQ remoting protocol and passes each request to a {@link RequestHandler}. It owns its
@@ -61,7 +61,12 @@ public final class RpcServer implements AutoCloseable {
 
     /** The same, with a bound on connections that may change while the server runs. It is asked for each new one. */
     public static RpcServer bind(
-            InetSocketAddress address, RequestHandler handler, ServerLimits limits, EventLoops loops, ServerTls tls, IntSupplier connectionsMax)
+            InetSocketAddress address,
+            RequestHandler handler,
+            ServerLimits limits,
+            EventLoops loops,
+            ServerTls tls,
+            IntSupplier connectionsMax)
             throws IOException {
         ServerConnections connections = new ServerConnections(limits, connectionsMax);
         ReceiveBudget budget = new ReceiveBudget(limits.frame(), limits.hostSharePercent());

@@ -1,16 +1,14 @@
 package io.github.raftns.rpc.server;
 
-import java.util.Comparator;
-import java.util.function.IntSupplier;
-import java.util.Optional;
-import java.util.TreeSet;
-import java.util.NavigableSet;
 import io.github.raftns.rpc.transport.HostShares;
 import io.netty.channel.EventLoop;
 import java.util.ArrayList;
-import java.util.HashSet;
+import java.util.Comparator;
 import java.util.List;
-import java.util.Set;
+import java.util.NavigableSet;
+import java.util.Optional;
+import java.util.TreeSet;
+import java.util.function.IntSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -35,7 +33,8 @@ final class ServerConnections {
     private final HostShares shares;
     private final ClosingLog log = new ClosingLog();
     private final UnreadReplies unread;
-    private final NavigableSet<ServerConnection> open = new TreeSet<>(Comparator.comparingLong(ServerConnection::connectionId));
+    private final NavigableSet<ServerConnection> open =
+            new TreeSet<>(Comparator.comparingLong(ServerConnection::connectionId));
     private boolean closed;
 
     ServerConnections(ServerLimits limits, IntSupplier max) {
@@ -78,7 +77,9 @@ final class ServerConnections {
     /** Closes the oldest of the recent connections, and returns false if there is none. */
     private boolean closeRecent(EventLoop loop) {
         if (log.shouldLog(ClosingLog.Kind.CROWDED, loop)) {
-            LOG.warn("{} connections are open, the most accepted, so recent ones are closed; check the limit on open files, or add servers", open.size());
+            LOG.warn(
+                    "{} connections are open, the most accepted, so recent ones are closed; check the limit on open files, or add servers",
+                    open.size());
         }
         Optional<ServerConnection> recent = open.descendingSet().stream()
                 .filter(connection -> connection.attachment() == null)

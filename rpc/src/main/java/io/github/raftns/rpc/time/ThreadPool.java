@@ -1,10 +1,11 @@
 package io.github.raftns.rpc.time;
 
-import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.BlockingQueue;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.ThreadFactory;
+import java.util.concurrent.ThreadPoolExecutor;
+import java.util.concurrent.TimeUnit;
+
 /**
  * Extends the JDK's pool so that it goes on when the process may start no more threads. The JDK throws an
  * {@link OutOfMemoryError} at whoever submits a task then, also if the pool has idle threads. This pool gives the task to

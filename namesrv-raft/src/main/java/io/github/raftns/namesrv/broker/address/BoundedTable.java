@@ -50,7 +50,8 @@ public final class BoundedTable<K, V> {
     public static <V> BoundedTable<BrokerSender, V> ofBrokers(Supplier<RouteView> views) {
         return new BoundedTable<>(
                 Comparator.comparing(BrokerSender::name).thenComparing(BrokerSender::address),
-                (broker, value) -> (long) broker.name().value().length() + broker.address().value().length(),
+                (broker, value) -> (long) broker.name().value().length()
+                        + broker.address().value().length(),
                 (broker, value) -> views.get().hasBrokerAt(broker.name(), broker.address()));
     }
 

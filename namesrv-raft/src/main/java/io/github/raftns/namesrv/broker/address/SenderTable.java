@@ -49,7 +49,8 @@ public final class SenderTable {
         this.clock = clock;
         this.addresses = new BoundedTable<>(
                 Comparator.<BrokerAddress>naturalOrder(),
-                (address, seen) -> (long) address.value().length() + seen.name().value().length(),
+                (address, seen) ->
+                        (long) address.value().length() + seen.name().value().length(),
                 (address, seen) -> views.get().hasBrokerAt(seen.name(), address));
     }
 

@@ -86,7 +86,10 @@ public final class RowPurger {
                         .filter(group -> group.members().isEmpty() && group.tombstoneCount() > 0)
                         .map(GroupView::row)
                         .filter(row -> row.revision().compareTo(oldEnough) <= 0)
-                        .map(row -> new PurgeRows(row.name(), PurgeRows.Kind.TOMBSTONES, row.revision().value())),
+                        .map(row -> new PurgeRows(
+                                row.name(),
+                                PurgeRows.Kind.TOMBSTONES,
+                                row.revision().value())),
                 view.surplusCleanedGroups().stream()
                         .map(row -> new PurgeRows(row.name(), PurgeRows.Kind.FAILOVER_GROUP, row.revision())));
     }
@@ -96,7 +99,10 @@ public final class RowPurger {
         proposer.propose(command, Origin.NONE, term).whenComplete((outcome, fault) -> {
             inFlight.decrementAndGet();
             if (fault != null) {
-                LOG.error("the purge of the rows of {} failed, and is repeated", Printable.field(command.broker()), fault);
+                LOG.error(
+                        "the purge of the rows of {} failed, and is repeated",
+                        Printable.field(command.broker()),
+                        fault);
             } else if (!outcome.isSuccess()) {
                 LOG.debug("{} is repeated if it is still due: {}", command, outcome);
             }

@@ -111,7 +111,10 @@ final class RequestRules {
                             + " may be running already, so an empty one must not found the group; try again");
         }
         FailoverGroup next = row.in(new ClusterName(request.getCluster()))
-                .with(row.exists() ? row.status() : FailoverGroup.absent(row.name()).status())
+                .with(
+                        row.exists()
+                                ? row.status()
+                                : FailoverGroup.absent(row.name()).status())
                 .with(id, new FailoverGroup.Replica(new BrokerAddress(request.getAddress()), request.getCheckCode()));
         return changed(
                 facts,

@@ -72,7 +72,11 @@ final class TransitionLog {
     }
 
     void unfenceFailed(BrokerDirectory.Registered broker, Outcome outcome) {
-        LOG.warn("event=unfence-failed broker={} epoch={} outcome={}", Printable.field(broker.broker()), broker.epoch(), field(outcome));
+        LOG.warn(
+                "event=unfence-failed broker={} epoch={} outcome={}",
+                Printable.field(broker.broker()),
+                broker.epoch(),
+                field(outcome));
     }
 
     private void eviction(BrokerDirectory.Registered broker, EvictionCause cause, Transition result, String outcome) {

@@ -1,6 +1,5 @@
 package io.github.raftns.namesrv.broker.notify;
 
-import io.github.raftns.rpc.time.ThreadPool;
 import io.github.raftns.namesrv.metrics.NodeMetrics;
 import io.github.raftns.namesrv.metrics.NoticeResult;
 import io.github.raftns.namesrv.replication.leadership.LeadershipWatch;
@@ -15,6 +14,7 @@ import io.github.raftns.rpc.model.HostPort;
 import io.github.raftns.rpc.model.Printable;
 import io.github.raftns.rpc.time.DaemonThreads;
 import io.github.raftns.rpc.time.MonotonicClock;
+import io.github.raftns.rpc.time.ThreadPool;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
@@ -24,7 +24,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ThreadPoolExecutor;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
@@ -72,7 +71,8 @@ public final class BrokerNotifier implements AutoCloseable {
         this.metrics = metrics;
         this.limits = limits;
         this.connections = new NotifierConnections(client, clock, limits.addressesMax());
-        this.thread = ThreadPool.started(1, new ArrayBlockingQueue<>(limits.unsentMax()), DaemonThreads.named("raftns-notify"));
+        this.thread = ThreadPool.started(
+                1, new ArrayBlockingQueue<>(limits.unsentMax()), DaemonThreads.named("raftns-notify"));
     }
 
     /**

@@ -37,7 +37,8 @@ public final class BrokerPresence {
 
     /** Records that stock brokers have closed a connection. */
     public synchronized void disconnected(long connection) {
-        brokers.replaceIf(seen -> seen.connection() == connection, seen -> new Seen(clock.nanoTime(), connection, true));
+        brokers.replaceIf(
+                seen -> seen.connection() == connection, seen -> new Seen(clock.nanoTime(), connection, true));
     }
 
     synchronized boolean hasLeft(BrokerSender broker) {

@@ -34,7 +34,9 @@ final class PendingReports {
         TopicSet topics = report.table().topics();
         reports.put(
                 BrokerSender.of(broker),
-                earlier == null ? report : withTopics(report, topics.over(earlier.table().topics())));
+                earlier == null
+                        ? report
+                        : withTopics(report, topics.over(earlier.table().topics())));
     }
 
     /** Adds all that a view has of a member, as if that had reported its whole table. */

@@ -102,7 +102,8 @@ public final class ProvisionalRoutes {
      * @param leaderAgeMillis how long ago this node last had all that a leader had applied; negative if it never had
      */
     public Timers.Timer start(BooleanSupplier isWithoutLeader, LongSupplier leaderAgeMillis) {
-        return ports.thread().every(INTERVAL, () -> update(isWithoutLeader.getAsBoolean(), leaderAgeMillis.getAsLong()));
+        return ports.thread()
+                .every(INTERVAL, () -> update(isWithoutLeader.getAsBoolean(), leaderAgeMillis.getAsLong()));
     }
 
     public BrokerPresence presence() {
@@ -239,7 +240,8 @@ public final class ProvisionalRoutes {
         boolean wasCaughtUp = hasCaughtUp();
         long contactNanos = ports.clock().nanoTime() - TimeUnit.MILLISECONDS.toNanos(leaderAgeMillis);
         if (leaderAgeMillis >= 0 && contactNanos - countedUntilNanos > 0) {
-            timeWithLeader = timeWithLeader.plusNanos(Math.min(contactNanos - countedUntilNanos, CONTACT_GAP_MAX.toNanos()));
+            timeWithLeader =
+                    timeWithLeader.plusNanos(Math.min(contactNanos - countedUntilNanos, CONTACT_GAP_MAX.toNanos()));
             countedUntilNanos = contactNanos;
         }
         if (!hasCaughtUp()) {

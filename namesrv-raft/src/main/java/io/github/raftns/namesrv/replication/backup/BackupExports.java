@@ -245,7 +245,10 @@ public final class BackupExports implements AutoCloseable {
         try (DirectoryStream<Path> files = Files.newDirectoryStream(dataDirectory, FILE_PREFIX + "*")) {
             files.forEach(BackupExports::delete);
         } catch (IOException | DirectoryIteratorException failed) {
-            LOG.warn("event=backup-not-deleted path={} reason={}", Printable.field(dataDirectory), Printable.quoted(failed.toString()));
+            LOG.warn(
+                    "event=backup-not-deleted path={} reason={}",
+                    Printable.field(dataDirectory),
+                    Printable.quoted(failed.toString()));
         }
     }
 
@@ -253,7 +256,10 @@ public final class BackupExports implements AutoCloseable {
         try {
             Files.deleteIfExists(file);
         } catch (IOException failed) {
-            LOG.warn("event=backup-not-deleted path={} reason={}", Printable.field(file), Printable.quoted(failed.toString()));
+            LOG.warn(
+                    "event=backup-not-deleted path={} reason={}",
+                    Printable.field(file),
+                    Printable.quoted(failed.toString()));
         }
     }
 

@@ -1,7 +1,7 @@
 package io.github.raftns.namesrv.replication.config;
 
-import java.util.List;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 
 /**
@@ -33,7 +33,8 @@ public final class JvmSettings {
                 dumps.toString());
         settings.forEach(System.getProperties()::putIfAbsent);
         for (String timer : List.of("election", "vote", "step_down", "snapshot")) {
-            System.getProperties().putIfAbsent("jraft.timer.global_" + timer + "_timer_workers", Integer.toString(TIMER_THREADS));
+            System.getProperties()
+                    .putIfAbsent("jraft.timer.global_" + timer + "_timer_workers", Integer.toString(TIMER_THREADS));
         }
     }
 }

@@ -1,8 +1,8 @@
 package io.github.raftns.namesrv.replication.config;
 
-import java.util.List;
-import java.util.Collections;
 import java.time.Duration;
+import java.util.Collections;
+import java.util.List;
 
 /**
  * Holds the timeouts and intervals of replication.

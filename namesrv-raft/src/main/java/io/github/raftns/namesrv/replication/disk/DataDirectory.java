@@ -1,8 +1,5 @@
 package io.github.raftns.namesrv.replication.disk;
 
-import io.github.raftns.namesrv.state.command.AppliedPoint;
-import io.github.raftns.store.Reads;
-import io.github.raftns.namesrv.state.machine.StateRows;
 import io.github.raftns.namesrv.replication.backup.BackupFile;
 import io.github.raftns.namesrv.replication.backup.BackupHeader;
 import io.github.raftns.namesrv.replication.backup.BackupUnreadable;
@@ -16,10 +13,13 @@ import io.github.raftns.namesrv.state.cluster.History;
 import io.github.raftns.namesrv.state.cluster.LogPosition;
 import io.github.raftns.namesrv.state.cluster.NodeId;
 import io.github.raftns.namesrv.state.cluster.Peer;
+import io.github.raftns.namesrv.state.command.AppliedPoint;
 import io.github.raftns.namesrv.state.command.ClusterSetting;
 import io.github.raftns.namesrv.state.machine.FirstState;
+import io.github.raftns.namesrv.state.machine.StateRows;
 import io.github.raftns.rpc.time.WallClock;
 import io.github.raftns.store.Disk;
+import io.github.raftns.store.Reads;
 import io.github.raftns.store.StoreFault;
 import io.github.raftns.store.StoreOpener;
 import io.github.raftns.store.checkpoint.DirectoryLock;
@@ -250,7 +250,11 @@ public final class DataDirectory implements NodeStorage, AutoCloseable {
                 damage);
         writeDamageMark(damage);
         if (Files.notExists(layout.identity())) { // a recovery after a restart needs the history
-            new Identity(before.clusterId().orElseThrow(), options.node(), before.incarnation(), before.history().orElseThrow())
+            new Identity(
+                            before.clusterId().orElseThrow(),
+                            options.node(),
+                            before.incarnation(),
+                            before.history().orElseThrow())
                     .write(layout.identity());
         }
         SavedState.write(layout, rows, stores);

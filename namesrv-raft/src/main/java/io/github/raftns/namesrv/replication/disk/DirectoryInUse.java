@@ -1,6 +1,5 @@
 package io.github.raftns.namesrv.replication.disk;
 
-import java.util.UUID;
 import io.github.raftns.store.StoreFault;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -9,6 +8,7 @@ import java.nio.file.attribute.BasicFileAttributes;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
+import java.util.UUID;
 import java.util.stream.Stream;
 
 /**

@@ -1,8 +1,7 @@
 package io.github.raftns.namesrv.replication.disk;
 
-import com.alipay.sofa.jraft.entity.PeerId;
-import java.util.function.BooleanSupplier;
 import com.alipay.sofa.jraft.core.DefaultJRaftServiceFactory;
+import com.alipay.sofa.jraft.entity.PeerId;
 import com.alipay.sofa.jraft.option.NodeOptions;
 import com.alipay.sofa.jraft.option.RaftOptions;
 import com.alipay.sofa.jraft.storage.LogStorage;
@@ -10,6 +9,7 @@ import com.alipay.sofa.jraft.storage.RaftMetaStorage;
 import com.alipay.sofa.jraft.storage.SnapshotStorage;
 import io.github.raftns.store.rocksdb.RocksLibrary;
 import java.nio.file.Path;
+import java.util.function.BooleanSupplier;
 
 /**
  * Creates JRaft's storages for the log, the vote and the snapshots, in forms that let {@link DataDirectory#inspect}

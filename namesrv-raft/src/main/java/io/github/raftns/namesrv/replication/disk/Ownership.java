@@ -22,9 +22,10 @@ final class Ownership {
             throw new DirectoryRefused("data directory " + path + " is not a directory");
         }
         if (!Files.isReadable(path) || !Files.isWritable(path)) {
-            throw new DirectoryRefused("data directory " + path + (isReadOnly(path)
-                    ? " is on a read-only file system; repair that, or mount it for writing"
-                    : " cannot be read and written by this user"));
+            throw new DirectoryRefused("data directory " + path
+                    + (isReadOnly(path)
+                            ? " is on a read-only file system; repair that, or mount it for writing"
+                            : " cannot be read and written by this user"));
         }
         Layout layout = new Layout(path);
         Path file = new Replacement(layout, () -> {}).futureIdentity();

@@ -1,17 +1,18 @@
 package io.github.raftns.namesrv.replication.disk;
 
-import java.util.stream.Stream;
-import java.util.Comparator;
-import java.nio.file.Files;
-import io.github.raftns.store.Reads;
-import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
-import java.util.Optional;
-import io.github.raftns.store.KeyValueStore;
-import io.github.raftns.store.StoreOpener;
-import java.io.IOException;
 import io.github.raftns.namesrv.state.machine.FirstState;
 import io.github.raftns.store.Disk;
+import io.github.raftns.store.KeyValueStore;
+import io.github.raftns.store.Reads;
+import io.github.raftns.store.StoreOpener;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.util.Comparator;
+import java.util.Optional;
+import java.util.stream.Stream;
+
 /**
  * Saves the applied state of a replica whose files were deleted, so that a recovery can continue from it. The rows are
  * copied one by one, because a checkpoint of the live store would link to files that no longer exist.

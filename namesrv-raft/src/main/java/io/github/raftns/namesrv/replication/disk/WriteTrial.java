@@ -1,14 +1,15 @@
 package io.github.raftns.namesrv.replication.disk;
 
 import java.io.IOException;
+import java.nio.channels.Channels;
+import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Map;
-import java.util.List;
-import java.nio.channels.FileChannel;
-import java.util.Optional;
 import java.nio.file.StandardOpenOption;
-import java.nio.channels.Channels;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
 /**
  * Finds out whether the data directory takes writes, and names the reason and the remedy if it does not. It tries a
  * write, as quotas and limits show in no number. Any thread; every method may wait for the disk.

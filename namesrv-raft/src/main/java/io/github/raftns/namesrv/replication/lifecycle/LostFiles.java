@@ -1,11 +1,12 @@
 package io.github.raftns.namesrv.replication.lifecycle;
 
-import org.slf4j.Logger;
-import io.github.raftns.rpc.time.MonotonicClock;
 import io.github.raftns.rpc.model.Printable;
-import org.slf4j.LoggerFactory;
-import java.util.Optional;
+import io.github.raftns.rpc.time.MonotonicClock;
 import java.time.Duration;
+import java.util.Optional;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
 /**
  * Looks after a replica whose files were deleted while it ran. Its memory may hold the last copy of acknowledged writes,
  * and the other nodes may have lost their files too. So it goes on answering lookups until a leader can heal it, and

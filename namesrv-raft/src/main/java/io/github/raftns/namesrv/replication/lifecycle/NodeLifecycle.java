@@ -418,7 +418,8 @@ public final class NodeLifecycle implements PeerCallHandler, AutoCloseable {
                 settings.listed().stream().map(Member::id).sorted().toList(),
                 disk.condition() == DiskState.Condition.EMPTY ? founding.backupChecksum() : Optional.empty(),
                 disk,
-                running.filter(now -> lostFiles.isEmpty()).map(now -> now.replica().status()),
+                running.filter(now -> lostFiles.isEmpty())
+                        .map(now -> now.replica().status()),
                 status.waitingFor(),
                 ports.storage().heldByPeers());
         report = Optional.of(storage() instanceof StorageState.Writable ? own : own.stopped(disk, status.waitingFor()));

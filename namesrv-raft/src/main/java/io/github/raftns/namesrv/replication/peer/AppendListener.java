@@ -1,7 +1,7 @@
 package io.github.raftns.namesrv.replication.peer;
 
-import com.alipay.sofa.jraft.util.Endpoint;
 import com.alipay.sofa.jraft.ReplicatorGroup;
+import com.alipay.sofa.jraft.util.Endpoint;
 
 /** Learns from JRaft's RPC client how replication proceeds. Called on JRaft's threads; must not block. */
 public interface AppendListener {

@@ -1,8 +1,5 @@
 package io.github.raftns.namesrv.replication.peer;
 
-import io.github.raftns.namesrv.replication.config.ReplicationTiming;
-import com.alipay.sofa.jraft.rpc.RpcRequests.AppendEntriesResponse;
-import com.alipay.sofa.jraft.rpc.RpcRequests.RequestVoteRequest;
 import com.alipay.remoting.Connection;
 import com.alipay.remoting.ConnectionPool;
 import com.alipay.remoting.DefaultConnectionManager;
@@ -16,8 +13,11 @@ import com.alipay.sofa.jraft.rpc.InvokeCallback;
 import com.alipay.sofa.jraft.rpc.InvokeContext;
 import com.alipay.sofa.jraft.rpc.RpcClient;
 import com.alipay.sofa.jraft.rpc.RpcRequests.AppendEntriesRequest;
+import com.alipay.sofa.jraft.rpc.RpcRequests.AppendEntriesResponse;
+import com.alipay.sofa.jraft.rpc.RpcRequests.RequestVoteRequest;
 import com.alipay.sofa.jraft.rpc.impl.BoltRpcClient;
 import com.alipay.sofa.jraft.util.Endpoint;
+import io.github.raftns.namesrv.replication.config.ReplicationTiming;
 import io.github.raftns.rpc.model.HostPort;
 import java.time.Duration;
 import java.util.Optional;
@@ -172,7 +172,12 @@ final class PeerClient implements RpcClient {
             throws InterruptedException, RemotingException {
         Endpoint socket = connection(peer, true).orElseThrow(() -> notConnected(peer));
         boolean hasEntries = request instanceof AppendEntriesRequest append && append.getEntriesCount() > 0;
-        bolt.invokeAsync(socket, request, context, new LinkedCallback(peer, callback, hasEntries), timeoutMs + timeForSyncs(request, hasEntries).toMillis());
+        bolt.invokeAsync(
+                socket,
+                request,
+                context,
+                new LinkedCallback(peer, callback, hasEntries),
+                timeoutMs + timeForSyncs(request, hasEntries).toMillis());
     }
 
     /** JRaft's timeouts leave no time for a slow disk, and it drops an answer that comes later. */

@@ -1,13 +1,11 @@
 package io.github.raftns.namesrv.replication.peer;
 
-import io.github.raftns.rpc.time.ThreadPool;
 import io.github.raftns.rpc.time.DaemonThreads;
+import io.github.raftns.rpc.time.ThreadPool;
 import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.SynchronousQueue;
-import java.util.concurrent.ThreadPoolExecutor;
-import java.util.concurrent.TimeUnit;
 
 /** Creates the thread pools that replication uses besides JRaft's own. Any thread. */
 public final class ThreadPools {

@@ -1,14 +1,15 @@
 package io.github.raftns.namesrv.request.health;
 
-import org.slf4j.Logger;
-import java.util.function.Supplier;
 import io.github.raftns.rpc.time.MonotonicClock;
-import java.util.ArrayDeque;
-import java.util.Deque;
-import org.slf4j.LoggerFactory;
-import java.util.Optional;
-import java.util.Collections;
 import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.Collections;
+import java.util.Deque;
+import java.util.Optional;
+import java.util.function.Supplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
 /**
  * Times a small write and its sync in the data directory. An idle cluster syncs nothing by itself, so a disk that is
  * slow or takes no new file would otherwise show only at the next election.

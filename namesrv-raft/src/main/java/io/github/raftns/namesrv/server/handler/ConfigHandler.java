@@ -44,7 +44,9 @@ final class ConfigHandler {
             switches = configuration.validate(request.properties());
         } catch (ConfigRefused refused) {
             LOG.warn(
-                    "event=config-refused from={} reason={}", context.peer().remoteAddress(), Printable.quoted(String.valueOf(refused.getMessage())));
+                    "event=config-refused from={} reason={}",
+                    context.peer().remoteAddress(),
+                    Printable.quoted(String.valueOf(refused.getMessage())));
             context.reply(
                     refused.isLocked()
                             ? Response.error(ResponseCode.NO_PERMISSION, LOCKED)

@@ -1,7 +1,7 @@
 package io.github.raftns.namesrv.server.handler;
 
-import io.github.raftns.rpc.time.ThreadPool;
 import io.github.raftns.rpc.time.DaemonThreads;
+import io.github.raftns.rpc.time.ThreadPool;
 import java.time.Duration;
 import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.Executor;

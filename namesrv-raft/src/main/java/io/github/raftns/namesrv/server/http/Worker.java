@@ -1,14 +1,13 @@
 package io.github.raftns.namesrv.server.http;
 
-import io.github.raftns.rpc.time.ThreadPool;
 import io.github.raftns.rpc.time.DaemonThreads;
+import io.github.raftns.rpc.time.ThreadPool;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.ThreadPoolExecutor;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 
 /** Runs the handlers of some routes on one thread, and limits their requests. */

@@ -249,7 +249,8 @@ public final class RouteView {
         FailoverGroup group = failoverGroups.get(name);
         return memberByAddress(name, address) != null
                 || (group != null
-                        && group.replicas().values().stream().anyMatch(replica -> replica.address().equals(address)));
+                        && group.replicas().values().stream()
+                                .anyMatch(replica -> replica.address().equals(address)));
     }
 
     /** Returns those that have replicas, sorted by name. */

@@ -97,7 +97,8 @@ class RowPurgerTest {
         time.advance(Duration.ofMinutes(2));
         assertThat(log.waiting()).isOne();
         cleanGroups(1);
-        PurgeRows late = new PurgeRows(cleaned(0).name(), PurgeRows.Kind.FAILOVER_GROUP, cleaned(0).revision());
+        PurgeRows late = new PurgeRows(
+                cleaned(0).name(), PurgeRows.Kind.FAILOVER_GROUP, cleaned(0).revision());
 
         log.append(new RegisterBroker(BROKER.registration(), null, true, 0));
         store(cleaned(0).withAddress(2, BROKER.identity().address()));

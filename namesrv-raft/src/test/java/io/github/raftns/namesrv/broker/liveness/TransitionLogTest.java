@@ -17,7 +17,8 @@ import org.junit.jupiter.api.Test;
 class TransitionLogTest {
     @Test
     void aNameCannotForgeAFieldAndAnOrdinaryAddressStaysUnquoted() {
-        BrokerIdentity broker = Brokers.broker("x event=damaged").at("127.0.0.1:1").identity();
+        BrokerIdentity broker =
+                Brokers.broker("x event=damaged").at("127.0.0.1:1").identity();
         BrokerDirectory.Registered registered = new BrokerDirectory.Registered(
                 broker.key(), new Epoch(1), broker.address(), broker.cluster(), DataVersion.INITIAL, 0, null);
         TransitionLog transitions = new TransitionLog(new Term(1), NodeMetrics.discarding());
@@ -26,7 +27,9 @@ class TransitionLogTest {
             transitions.registered(registered, false);
             transitions.left(registered, "unregistered");
             transitions.unfenced(registered, 0, true);
-            transitions.unfenceFailed(registered, new Outcome.Refused(Refusal.STALE_EPOCH, broker.key().toString()));
+            transitions.unfenceFailed(
+                    registered,
+                    new Outcome.Refused(Refusal.STALE_EPOCH, broker.key().toString()));
 
             assertThat(log.messages())
                     .contains("event=up broker=\"x event=damaged/0\" address=127.0.0.1:1 epoch=1 reason=registered")

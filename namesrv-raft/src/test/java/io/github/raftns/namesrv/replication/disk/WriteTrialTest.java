@@ -1,13 +1,15 @@
 package io.github.raftns.namesrv.replication.disk;
 
 import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import java.nio.file.Path;
-import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.ParameterizedTest;
-import java.nio.file.Files;
-import java.io.IOException;
+import org.junit.jupiter.params.provider.CsvSource;
+
 class WriteTrialTest {
     @TempDir
     Path directory;
@@ -24,7 +26,8 @@ class WriteTrialTest {
         Files.createDirectories(new Layout(directory).meta());
         WriteTrial trial = new WriteTrial(directory);
 
-        assertThat(trial.explain("cannot write 000012.sst: " + error).orElseThrow()).contains(reason);
+        assertThat(trial.explain("cannot write 000012.sst: " + error).orElseThrow())
+                .contains(reason);
         assertThat(trial.explain("cannot decode entry 12")).isEmpty();
     }
 
@@ -32,6 +35,8 @@ class WriteTrialTest {
     void anUnknownErrorIsNotTakenForAFullDisk() throws IOException {
         Files.createFile(directory.resolve("raft"));
 
-        assertThat(new WriteTrial(directory).whyUnwritable(0).orElseThrow()).contains("write-trial").doesNotContain("full");
+        assertThat(new WriteTrial(directory).whyUnwritable(0).orElseThrow())
+                .contains("write-trial")
+                .doesNotContain("full");
     }
 }

@@ -1,17 +1,21 @@
 package io.github.raftns.namesrv.request.health;
 
 import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Test;
-import java.util.Optional;
+
 class DiskSyncMonitorTest {
     private final AtomicLong nanos = new AtomicLong();
     private long syncMillis = 300;
     private Optional<String> failure = Optional.empty();
-    private final DiskSyncMonitor monitor = new DiskSyncMonitor(() -> {
-        nanos.addAndGet(syncMillis * 1_000_000);
-        return failure;
-    }, nanos::get);
+    private final DiskSyncMonitor monitor = new DiskSyncMonitor(
+            () -> {
+                nanos.addAndGet(syncMillis * 1_000_000);
+                return failure;
+            },
+            nanos::get);
 
     @Test
     void aDiskIsSlowAfterThreeSlowSyncsAndUntilAFastOne() {

@@ -26,7 +26,8 @@ class MadeUpGroupsTest {
                 .in(new ClusterName("c1"))
                 .withAddress(1, new BrokerAddress("stored:1"));
         world.log.append(new ChangeFailoverGroup(stored.nextRevision(), EventKind.REPLICAS_CHANGED, world.log.term()));
-        world.log.append(new RegisterBroker(Brokers.broker("registered").at("registered:1").registration(), null, true, 0));
+        world.log.append(new RegisterBroker(
+                Brokers.broker("registered").at("registered:1").registration(), null, true, 0));
         FailoverCall.Builder real = FailoverCall.newBuilder();
         FailoverCall.Builder madeUp = FailoverCall.newBuilder();
 
