@@ -23,7 +23,7 @@ public interface KeyValueStore extends Reads, AutoCloseable {
 
     /**
      * Writes a copy of the content as it is now into a directory that must not exist yet; hard links where possible.
-     * The files are on disk when this returns. To be called by the writer thread.
+     * To be called by the writer thread. The files need not be on disk yet, so that another thread can sync them.
      *
      * @throws StoreFault when it could not be written
      */

@@ -34,7 +34,7 @@ public final class PopAssignment {
     static List<PopAssignment> of(PopMembers members, Object consumer) {
         if (!members.rebalanceImpl.getDeclaringClass().isInstance(consumer)
                 || Reflection.<Boolean>call(members.isPause, consumer)) {
-            return Collections.emptyList();
+            return new ArrayList<>();
         }
         Object rebalance = get(members.rebalanceImpl, consumer);
         Map<?, ?> popped = get(members.popProcessQueueTable, rebalance);

@@ -41,9 +41,9 @@ final class DiskTroubleE2E {
     }
 
     @ParameterizedTest
-    @CsvSource({"steady, 2000", "fast, 2000", "fast, 300"})
-    void withSlowSyncsTheLeaderStaysAndItsSuccessorIsElected(String profile, int millis) throws Exception {
-        try (TroubledCluster nodes = startWithDelayableSyncs(profile)) {
+    @CsvSource({"steady, 2000, 20m", "fast, 2000, 20m", "fast, 300, 10s"})
+    void withSlowSyncsTheLeaderStaysAndItsSuccessorIsElected(String profile, int millis, String snapshotInterval) throws Exception {
+        try (TroubledCluster nodes = startWithDelayableSyncs(profile, snapshotInterval)) {
             for (RaftnsNode node : nodes.cluster.nodes()) {
                 delaySyncs(node, millis);
             }
@@ -69,7 +69,7 @@ final class DiskTroubleE2E {
 
     @Test
     void aLeaderWithTheOnlySlowDiskHandsOverAndCanStillVote() throws Exception {
-        try (TroubledCluster nodes = startWithDelayableSyncs("fast")) {
+        try (TroubledCluster nodes = startWithDelayableSyncs("fast", "20m")) {
             RaftnsNode slow = nodes.cluster.awaitLeader(PATIENCE);
             delaySyncs(slow, 2_000);
             nodes.cluster.without(slow).awaitLeader(PATIENCE);
@@ -97,9 +97,9 @@ final class DiskTroubleE2E {
     }
 
     @ParameterizedTest
-    @CsvSource({"*.log, false", "*.log, true", "*, true"})
-    void afterACleanerAllAnswerLookupsAndARecoveryLosesNothing(String files, boolean restarted) throws Exception {
-        try (TroubledCluster nodes = new TroubledCluster(lab, id -> NodePlace.LOOPBACK, Map.of())) {
+    @CsvSource({"*.log, 20m, false", "*.sst, 3s, false", "*, 20m, true"})
+    void afterACleanerAllAnswerLookupsAndARecoveryLosesNothing(String files, String snapshotInterval, boolean restarted) throws Exception {
+        try (TroubledCluster nodes = new TroubledCluster(lab, id -> NodePlace.LOOPBACK, Map.of("raft.snapshotInterval", snapshotInterval))) {
             String history = Lifecycle.awaitVoters(nodes.cluster).getHistoryId();
             List<String> cleaner = new ArrayList<>(List.of("find"));
             nodes.cluster
@@ -113,9 +113,9 @@ final class DiskTroubleE2E {
             nodes.awaitAll("the loss of the leader", node -> nodes.hasLogged(node, "isolated"));
             nodes.assertEveryNodeHasAnswered();
             assertThat(Ns.run(lab, nodes.cluster, "status").output()).contains("was deleted", "ns recover");
+            assertThat(nodes.cluster.nodes()).allMatch(node -> Files.exists(node.dataDirectory().resolve("admin-token")));
             if (restarted) {
-                nodes.cluster.killAll();
-                nodes.cluster.restartAll();
+                nodes.restartAll();
                 nodes.awaitAll("the inspection", node -> node.readiness().contains("ns recover"));
             }
             Lifecycle.ns(
@@ -126,10 +126,7 @@ final class DiskTroubleE2E {
                     history,
                     "--http",
                     nodes.cluster.nodes().get(0).addressServer());
-            nodes.cluster.awaitReady(PATIENCE);
-            nodes.writes.awaitMore(5);
-            assertThat(nodes.writes.lost(nodes.cluster)).isEmpty();
-            Lifecycle.verifyDeep(lab, nodes.cluster);
+            nodes.assertWholeAgain();
         }
     }
 
@@ -169,7 +166,7 @@ final class DiskTroubleE2E {
         }
     }
 
-    private TroubledCluster startWithDelayableSyncs(String profile) throws Exception {
+    private TroubledCluster startWithDelayableSyncs(String profile, String snapshotInterval) throws Exception {
         Path library = lab.directory("syncs").resolve("slow-sync.so");
         Path source = Path.of(DiskTroubleE2E.class.getResource("/slow-sync.c").toURI());
         Command.run(
@@ -177,7 +174,7 @@ final class DiskTroubleE2E {
         return new TroubledCluster(
                 lab,
                 id -> NodePlace.LOOPBACK.within("env", "LD_PRELOAD=" + library, "SLOW_SYNC=" + delayFile(id)),
-                Map.of("raft.profile", profile));
+                Map.of("raft.profile", profile, "raft.snapshotInterval", snapshotInterval));
     }
 
     private void delaySyncs(RaftnsNode node, int millis) throws IOException {

@@ -144,9 +144,10 @@ final class HostTroubleE2E {
 
     @Test
     void whileDnsHangsWritesAndElectionsGoOn() throws Exception {
-        HostNames dns = HostNames.loopback(lab.directory("names"), List.of("ns-1.lab", "ns-2.lab", "ns-3.lab"));
+        HostNames dns = HostNames.loopback(lab.directory("names"), List.of("ns-1.lab", "ns-2.lab", "ns-3.lab", "broker-1"));
         try (TroubledCluster nodes =
                 new TroubledCluster(lab, id -> NodePlace.named("ns-" + id + ".lab"), Map.of(), dns.flags())) {
+            nodes.startBroker("Named", "broker-", "1");
             dns.hang();
 
             nodes.assertRoutesFollowBroker("Second");
@@ -154,6 +155,7 @@ final class HostTroubleE2E {
             nodes.writes.awaitMore(100);
 
             nodes.assertEveryNodeHasAnswered();
+            assertThat(nodes.cluster.awaitLeader(PATIENCE).meters().removals()).isZero();
             dns.recover();
             nodes.assertWholeAgain();
         }
@@ -176,9 +178,7 @@ final class HostTroubleE2E {
                             .flatMap(node -> node.process().current().output().lines().stream())
                             .anyMatch(line -> line.contains("Failed to start")));
             former.process().restart();
-            await("the former leader")
-                    .atMost(PATIENCE)
-                    .until(() -> former.readiness().contains("leader"));
+            await("the former leader to call the others").atMost(PATIENCE).ignoreExceptionsInstanceOf(IOException.class).until(() -> former.admin().members().getMembersCount() == 3);
 
             nodes.assertEveryNodeHasAnswered();
             limitThreads(nodes, usual);

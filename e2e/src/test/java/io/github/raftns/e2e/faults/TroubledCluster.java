@@ -56,6 +56,7 @@ final class TroubledCluster implements AutoCloseable {
     private final AtomicInteger rounds = new AtomicInteger();
     private final AtomicInteger roundsWithoutAnswer = new AtomicInteger();
     private final long begunNanos = System.nanoTime();
+    private volatile boolean allKilled;
 
     TroubledCluster(Lab lab, IntFunction<NodePlace> placeOfNode, Map<String, String> settings)
             throws InterruptedException {
@@ -77,9 +78,14 @@ final class TroubledCluster implements AutoCloseable {
         var unused = thread.scheduleWithFixedDelay(this::lookUp, 0, 100, TimeUnit.MILLISECONDS);
     }
 
-    /** Starts the only broker of a new broker cluster, and waits until every node has acknowledged it. */
-    ChildProcess startBroker(String brokerCluster) throws InterruptedException {
-        List<String> arguments = List.of(cluster.nameServers(), "1", Integer.toString(lab.freePort()), brokerCluster);
+    /**
+     * Starts the only broker of a new broker cluster, and waits until every node has acknowledged it.
+     *
+     * @param host nothing for a loopback address, or the start and the last number of a name
+     */
+    ChildProcess startBroker(String brokerCluster, String... host) throws InterruptedException {
+        List<String> arguments = new ArrayList<>(List.of(cluster.nameServers(), "1", Integer.toString(lab.freePort()), brokerCluster));
+ arguments.addAll(List.of(host));
         JavaProgram program =
                 new JavaProgram(TestJvm.classPath(), List.of("-Xmx32m"), SimulatedBrokers.class.getName(), arguments);
         ChildProcess broker = lab.start(brokerCluster, lab.directory(brokerCluster), program, Map.of());
@@ -110,7 +116,7 @@ final class TroubledCluster implements AutoCloseable {
                 failedLookups.add("node " + node.id() + ": " + failure.get());
             }
         }
-        roundsWithoutAnswer.addAndGet(answers == 0 ? 1 : 0);
+        roundsWithoutAnswer.addAndGet(answers == 0 && !allKilled ? 1 : 0);
         rounds.incrementAndGet();
     }
 
@@ -122,6 +128,14 @@ final class TroubledCluster implements AutoCloseable {
         } catch (IOException failure) {
             return Optional.of(failure.toString());
         }
+    }
+
+    /** Kills all nodes and starts them again. That no lookups are answered meanwhile does not count. */
+    void restartAll() throws InterruptedException {
+        killed.addAll(cluster.nodes());
+        allKilled = true;
+        cluster.killAll();
+        cluster.restartAll();
     }
 
     RaftnsNode killLeader() throws InterruptedException {
@@ -169,9 +183,7 @@ final class TroubledCluster implements AutoCloseable {
         long applied = cluster.awaitLeader(PATIENCE).meters().appliedIndex();
         awaitAll("the latest writes", node -> node.meters().appliedIndex() >= applied);
         assertThat(Duration.ofNanos(System.nanoTime() - ended)).isLessThan(WHOLE_WITHIN);
-        assertThat(roundsWithoutAnswer)
-                .as("times at which no node answered a lookup")
-                .hasValue(0);
+        assertThat(roundsWithoutAnswer).as("times at which no node answered a lookup").hasValue(0);
         assertThat(writes.lost(cluster)).isEmpty();
         Lifecycle.verifyDeep(lab, cluster);
     }

@@ -407,7 +407,7 @@ final class NodeAssembly {
                 ConfiguredLimits.server(config),
                 loops,
                 security.remoting,
-                () -> OpenFiles.ofProcess().controllerConnections());
+                () -> OpenFiles.ofProcess().controllerConnections(views.view().brokerCount()));
     }
 
     /** Returns how many connections the remoting port may have now. */

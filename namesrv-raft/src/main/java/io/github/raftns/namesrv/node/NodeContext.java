@@ -1,5 +1,6 @@
 package io.github.raftns.namesrv.node;
 
+import io.github.raftns.namesrv.server.admin.AdminToken;
 import io.github.raftns.namesrv.node.config.NodeConfig;
 import io.github.raftns.namesrv.replication.disk.DataDirectory;
 import io.github.raftns.namesrv.replication.peer.PeerNetwork;
@@ -17,5 +18,6 @@ record NodeContext(
         DataDirectory directory,
         PeerNetwork network,
         AdminGateway admin,
+ AdminToken token,
         Runnable clusterChanged,
         NameServerNode.FatalErrorHandler fatal) {}

@@ -1,5 +1,6 @@
 package io.github.raftns.namesrv.node;
 
+import java.io.IOException;
 import io.github.raftns.namesrv.broker.controller.RowPurger;
 import io.github.raftns.namesrv.node.config.NodeConfig;
 import io.github.raftns.namesrv.replication.RaftGroup;
@@ -215,8 +216,9 @@ final class NodeReplica implements Replica {
     public Optional<String> saveState(String damage) {
         try (StoreSnapshot rows = parts.replication.stateSnapshot()) {
             parts.context.directory().saveState(damage, rows);
+            parts.context.token().writeIfMissing(config.dataDirectory()); // the operator may need it for the recovery
             return Optional.empty();
-        } catch (StoreFault failed) {
+        } catch (StoreFault | IOException failed) {
             return Optional.of(failed.getMessage());
         }
     }

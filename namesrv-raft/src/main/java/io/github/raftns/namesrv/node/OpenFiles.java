@@ -23,7 +23,7 @@ record OpenFiles(long limit, int cores) {
     /** However low the limit is, a node tries to serve. */
     private static final int FOR_PORTS_MIN = 128;
 
-    /** The HTTP port and the controller port each get at most one of this many parts. */
+    /** The HTTP port and the controller port each get one of this many parts. */
     private static final int PARTS = 8;
 
     private static final OperatingSystemMXBean SYSTEM = ManagementFactory.getOperatingSystemMXBean();
@@ -39,14 +39,14 @@ record OpenFiles(long limit, int cores) {
         return (int) Math.min(HttpLimits.DEFAULT.connections(), forPorts() / PARTS);
     }
 
-    int controllerConnections() {
-        return withinDefault(forPorts() / PARTS);
+    int controllerConnections(int brokers) {
+        return withinDefault(forPorts() / PARTS + Math.min(brokers, forPorts() / 4));
     }
 
     int remotingConnections(int brokers, boolean withControllerPort) {
-        long dials = Math.min((long) brokers * RESERVED_FOR_EACH_BROKER, forPorts() / 2);
+        long dials = Math.min((long) brokers * RESERVED_FOR_EACH_BROKER, forPorts() / 3);
         return withinDefault(
-                forPorts() - dials - httpConnections() - (withControllerPort ? controllerConnections() : 0));
+                forPorts() - dials - httpConnections() - (withControllerPort ? controllerConnections(brokers) : 0));
     }
 
     private long forPorts() {

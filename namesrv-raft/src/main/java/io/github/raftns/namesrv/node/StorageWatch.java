@@ -70,7 +70,7 @@ final class StorageWatch {
             storeHeldByPeers();
         } else if (state instanceof StorageState.Unwritable && restart.isOver(isWritable())) {
             node.directory().lockAgain();
-            change(new StorageState.NeedsRestart("the data directory takes writes again"));
+            change(new StorageState.NeedsRestart("the data directory can be used again"));
         }
     }
 
@@ -119,7 +119,9 @@ final class StorageWatch {
             return;
         }
         Optional<String> unwritable = trial.explain(reason + ": " + cause);
-        if (unwritable.isPresent()) {
+        if (cause instanceof StoreFault && reason.contains("No such file or directory")) {
+            change(new StorageState.Lost("a file was deleted while the node ran: " + reason));
+        } else if (unwritable.isPresent()) {
             markUnwritable(unwritable.get());
         } else if (cause instanceof DamagedCheckpoint) {
             change(new StorageState.NeedsRestart(reason));

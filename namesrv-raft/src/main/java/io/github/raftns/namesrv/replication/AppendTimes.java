@@ -35,11 +35,15 @@ final class AppendTimes {
         return followers.computeIfAbsent(follower, first -> new Times()).begin();
     }
 
-    /** Returns false if this node's disk is slow enough to explain a stall, and the follower's is not twice as fast. */
-    boolean wouldLeadBetter(Endpoint follower) {
+    /**
+     * Returns false if this node's disk is slow enough to explain a stall, and the follower's is not twice as fast.
+     *
+     * @param stall how long it has lasted. One that no run of syncs explains counts as a slower disk
+     */
+    boolean wouldLeadBetter(Endpoint follower, Duration stall) {
         long ownNanos = own.nanos();
         Times other = followers.get(follower);
-        return ownNanos < slowNanos || (other != null && other.nanos() < ownNanos / 2);
+        return ownNanos < slowNanos || (other != null && other.nanos() < Math.max(ownNanos, stall.toNanos() / SYNCS_IN_A_ROW) / 2);
     }
 
     private final class Times {

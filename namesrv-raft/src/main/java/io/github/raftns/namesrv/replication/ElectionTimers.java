@@ -12,8 +12,9 @@ import java.util.function.Consumer;
  * voter twice. JRaft counts those saves against one election timeout, so with slow disks every term would fail.
  *
  * <p>A node's timers start again when it has saved its vote, and run for an allowance longer. The allowance covers a
- * voter whose disk is like this node's. In case that one is slower, it is at least as long as the failed terms since
- * the last leader have taken. With fast disks it is a few milliseconds. The time to notice a dead leader never changes.
+ * voter whose disk is like this node's. In case that one is slower, it is at least as long as the term before took, if
+ * that has just failed. With fast disks it is otherwise a few milliseconds. The time to notice a dead leader never
+ * changes.
  *
  * <p>JRaft saves under the node's lock. {@link #leaderKnown} may be called on any thread.
  */
@@ -21,9 +22,12 @@ final class ElectionTimers {
     /** The voter's two saves, and one more as a margin. */
     private static final int SAVES_ALLOWED = 3;
 
+    /** A longer time between two votes was one without a quorum, and says nothing about the disks. */
+    private static final Duration FAILED_TERM_MAX = ReplicationTiming.VOTE_MAX.multipliedBy(3);
+
     private final Consumer<Duration> restart;
     private final MonotonicClock clock;
-    private volatile OptionalLong firstVoteNanos = OptionalLong.empty();
+    private volatile OptionalLong lastVoteNanos = OptionalLong.empty();
 
     /** @param restart starts the timers of a candidate and of a voter again, with this allowance */
     ElectionTimers(Consumer<Duration> restart, MonotonicClock clock) {
@@ -41,13 +45,14 @@ final class ElectionTimers {
     }
 
     private Duration allowance(long saveBegunNanos) {
-        long firstVote = firstVoteNanos.orElse(saveBegunNanos);
-        firstVoteNanos = OptionalLong.of(firstVote);
-        long needed = Math.max(SAVES_ALLOWED * (clock.nanoTime() - saveBegunNanos), saveBegunNanos - firstVote);
+        long sinceLastVote = saveBegunNanos - lastVoteNanos.orElse(saveBegunNanos);
+        long failedTerm = sinceLastVote <= FAILED_TERM_MAX.toNanos() ? sinceLastVote : 0;
+        lastVoteNanos = OptionalLong.of(saveBegunNanos);
+        long needed = Math.max(SAVES_ALLOWED * (clock.nanoTime() - saveBegunNanos), failedTerm);
         return Duration.ofNanos(Math.min(needed, ReplicationTiming.VOTE_MAX.toNanos()));
     }
 
     void leaderKnown() {
-        firstVoteNanos = OptionalLong.empty();
+        lastVoteNanos = OptionalLong.empty();
     }
 }

@@ -11,7 +11,8 @@ import java.util.concurrent.TimeUnit;
 /**
  * Keeps JRaft's pools from starting threads while Raft runs. At the host's limit on threads a start throws an error in
  * the middle of a step, and JRaft never recovers: a follower gets no more entries, or a new leader sends no heartbeats.
- * So each pool gets a fixed number of threads at the start. Any thread.
+ * So each pool gets a fixed number of threads at the start. Only the thread on which a follower takes a new leader's
+ * entries starts later, and JRaft tries that again with each request. Any thread.
  */
 final class JRaftThreads {
     private static final int CLOSURE_THREADS = 2;
@@ -36,6 +37,7 @@ final class JRaftThreads {
     @SuppressWarnings("FutureReturnValueIgnored") // the tasks do nothing
     static void start(NodeImpl node) {
         startFixed(JRaftFields.replyPool(node), REPLY_THREADS);
+        node.getOptions().getAppendEntriesExecutors().forEach(executor -> executor.execute(() -> {}));
         // A scheduler starts one more thread for each task until it has all.
         for (int thread = 0; thread < node.getOptions().getTimerPoolSize(); thread++) {
             node.getTimerManager().schedule(() -> {}, 0, TimeUnit.SECONDS);

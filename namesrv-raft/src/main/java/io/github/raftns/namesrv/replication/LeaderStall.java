@@ -1,5 +1,6 @@
 package io.github.raftns.namesrv.replication;
 
+import java.util.function.Function;
 import com.alipay.sofa.jraft.Status;
 import com.alipay.sofa.jraft.error.RaftError;
 import io.github.raftns.namesrv.metrics.StallDetector;
@@ -37,7 +38,7 @@ final class LeaderStall {
     static final int TRANSFERS_MAX = 15;
 
     private final LiveNode node;
-    private final Supplier<Status> transfer;
+    private final Function<Duration, Status> transfer;
     private final IntSupplier waiting;
     private final List<Work> works;
     private final FaultReporter faults;
@@ -45,20 +46,23 @@ final class LeaderStall {
     private final Executor worker;
     private final Duration stallTimeout;
 
+    private Duration lasted = Duration.ZERO;
+
     /** The worker writes this and the next field too. */
     private final AtomicInteger transfers = new AtomicInteger();
 
     private volatile boolean transferring;
 
     /**
-     * @param transfer starts a leadership transfer, or answers {@code ENOENT} if no voter would do better; may block
+     * @param transfer gets how long the stall has lasted, and starts a leadership transfer or answers {@code ENOENT} if
+     *     no voter would do better; may block
      * @param waiting how many proposals JRaft holds
      * @param works whatever a proposal must pass here
      * @param worker one thread that may be held up
      */
     LeaderStall(
             LiveNode node,
-            Supplier<Status> transfer,
+            Function<Duration, Status> transfer,
             IntSupplier waiting,
             List<WatchedSection> works,
             FaultReporter faults,
@@ -89,6 +93,7 @@ final class LeaderStall {
         if (waiting.getAsInt() == 0 || longest == 0) {
             restartClocks();
             transfers.set(0);
+            lasted = Duration.ZERO;
         } else if (!node.isLeader()) {
             restartClocks(); // perhaps transferring; if that fails the node leads again and the count continues
         } else if (longest >= stallTimeout.toNanos()) {
@@ -112,18 +117,23 @@ final class LeaderStall {
     }
 
     private void startTransfer() {
+        lasted = lasted.plus(stallTimeout);
+        Duration stall = lasted;
         transferring = true;
         try {
-            worker.execute(this::transfer);
+            worker.execute(() -> transfer(stall));
         } catch (RejectedExecutionException closed) {
             LOG.warn("the leadership stays here: this replica is closing");
         }
     }
 
-    private void transfer() {
+    private void transfer(Duration stall) {
         try {
-            Status status = transfer.get();
+            Status status = transfer.apply(stall);
             if (status.getRaftError() == RaftError.ENOENT) {
+                if (stall.equals(stallTimeout)) {
+                    LOG.warn("one write has been in progress for {}, but no live voter has a faster disk", stall);
+                }
                 return;
             }
             transfers.incrementAndGet();

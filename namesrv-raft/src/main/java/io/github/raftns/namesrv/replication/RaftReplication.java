@@ -349,7 +349,7 @@ public final class RaftReplication implements AutoCloseable {
     private void watchForStalls() {
         LeaderStall stall = new LeaderStall(
                 live,
-                () -> group.transferLeadershipToOneOf(appendTimes::wouldLeadBetter),
+                lasted -> group.transferLeadershipToOneOf(voter -> appendTimes.wouldLeadBetter(voter, lasted)),
                 proposer::inFlight,
                 List.of(work.logWrites(), work.applying()),
                 faults,

@@ -56,7 +56,8 @@ class HostSharesIT {
     @Test
     void aHostHasAShareOfTheConnectionsAndGetsItBack() throws Exception {
         String greedy = "127.0.0.3";
-        for (int i = 0; i < 200; i++) {
+        int share = (int) cluster.counter(1, "raftns_connections_limit") / 100;
+        for (int i = 0; i < share; i++) {
             assertThat(connect(greedy).add(OutgoingRequest.probe()).send()).isPresent();
         }
 

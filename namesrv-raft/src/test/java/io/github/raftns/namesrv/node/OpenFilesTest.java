@@ -13,7 +13,7 @@ class OpenFilesTest {
         OpenFiles files = new OpenFiles(limit, cores);
 
         int connections =
-                files.remotingConnections(brokers, true) + files.controllerConnections() + files.httpConnections();
+                files.remotingConnections(brokers, true) + files.controllerConnections(brokers) + files.httpConnections();
 
         assertThat(connections).isBetween(limit / 3, limit - 256 - 3 * brokers);
     }

@@ -9,10 +9,11 @@ import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Test;
 
 class AppendTimesTest {
+    private static final Duration STALL_TIMEOUT = Duration.ofMillis(600);
     private static final Endpoint FOLLOWER = new Endpoint("follower", 1);
 
     private final AtomicLong millis = new AtomicLong();
-    private final AppendTimes times = new AppendTimes(() -> millis.get() * 1_000_000, Duration.ofMillis(600));
+    private final AppendTimes times = new AppendTimes(() -> millis.get() * 1_000_000, STALL_TIMEOUT);
 
     @Test
     void aFollowerThatIsAsSlowWouldNotLeadBetterDuringTheFirstSlowWriteOrAfterIt() {
@@ -21,13 +22,13 @@ class AppendTimesTest {
         Runnable answered = times.beginAt(FOLLOWER);
 
         millis.set(700);
-        assertThat(times.wouldLeadBetter(FOLLOWER)).isFalse();
+        assertThat(times.wouldLeadBetter(FOLLOWER, STALL_TIMEOUT)).isFalse();
         millis.set(1_900);
         answered.run();
-        assertThat(times.wouldLeadBetter(FOLLOWER)).isFalse();
+        assertThat(times.wouldLeadBetter(FOLLOWER, STALL_TIMEOUT)).isFalse();
         millis.set(2_000);
         synced.run();
-        assertThat(times.wouldLeadBetter(FOLLOWER)).isFalse();
+        assertThat(times.wouldLeadBetter(FOLLOWER, STALL_TIMEOUT)).isFalse();
     }
 
     @Test
@@ -39,7 +40,17 @@ class AppendTimesTest {
 
         millis.set(5_000);
 
-        assertThat(times.wouldLeadBetter(FOLLOWER)).isTrue();
+        assertThat(times.wouldLeadBetter(FOLLOWER, STALL_TIMEOUT)).isTrue();
+    }
+
+    @Test
+    void aFollowerThatIsAsSlowWouldLeadBetterOnceTheStallOutlastsASnapshot() {
+        List<Runnable> appends = List.of(times.beginOwn(), times.beginAt(FOLLOWER));
+        millis.set(300);
+        appends.forEach(Runnable::run);
+
+        assertThat(times.wouldLeadBetter(FOLLOWER, Duration.ofSeconds(4))).isFalse();
+        assertThat(times.wouldLeadBetter(FOLLOWER, Duration.ofSeconds(7))).isTrue();
     }
 
     @Test
@@ -48,6 +59,6 @@ class AppendTimesTest {
         millis.set(5);
         appends.forEach(Runnable::run);
 
-        assertThat(times.wouldLeadBetter(FOLLOWER)).isTrue();
+        assertThat(times.wouldLeadBetter(FOLLOWER, STALL_TIMEOUT)).isTrue();
     }
 }

@@ -31,6 +31,14 @@ class ElectionTimersTest {
         assertThat(save(Duration.ofMillis(1), true)).isLessThan(Duration.ofMillis(5));
     }
 
+    @Test
+    void aLongTimeWithoutAQuorumDelaysNoElection() {
+        save(Duration.ofMillis(1), true);
+        time.advance(Duration.ofMinutes(1));
+
+        assertThat(save(Duration.ofMillis(1), true)).isLessThan(Duration.ofMillis(5));
+    }
+
     private Duration save(Duration taken, boolean withVote) {
         timers.around(
                 () -> {

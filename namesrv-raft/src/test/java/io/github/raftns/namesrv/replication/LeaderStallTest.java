@@ -38,7 +38,7 @@ class LeaderStallTest {
         node.open();
         new LeaderStall(
                         node,
-                        () -> {
+                        stall -> {
                             handed.incrementAndGet();
                             return answer;
                         },

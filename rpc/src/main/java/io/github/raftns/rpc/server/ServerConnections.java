@@ -66,9 +66,11 @@ final class ServerConnections {
             }
             return false;
         }
-        if (open.size() >= max() && !closeRecent(loop)) {
-            shares.release(connection.host(), 1);
-            return false;
+        while (open.size() >= max()) { // the bound may have fallen
+            if (!closeRecent(loop)) {
+                shares.release(connection.host(), 1);
+                return false;
+            }
         }
         open.add(connection);
         return true;

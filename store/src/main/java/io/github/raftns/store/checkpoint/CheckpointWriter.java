@@ -17,7 +17,7 @@ public final class CheckpointWriter {
     private CheckpointWriter() {}
 
     /**
-     * Lists and sums the files of a checkpoint and writes the manifest beside them, on disk when this returns.
+     * Lists and sums the files of a checkpoint and writes the manifest beside them. All is on disk when this returns.
      *
      * @param index of the last log entry in the checkpoint
      * @param term of that entry
@@ -33,9 +33,17 @@ public final class CheckpointWriter {
         for (Path file : Disk.list(checkpoint)) {
             files.add(describe(file));
         }
+        sync(checkpoint);
         Manifest manifest = new Manifest(index, term, digest, files);
         Disk.replace(target, ManifestText.format(manifest));
         return manifest;
+    }
+
+    /** Puts the files of a checkpoint, their names and its own name on the disk. */
+    public static void sync(Path checkpoint) {
+        Disk.list(checkpoint).forEach(Disk::sync);
+        Disk.sync(checkpoint);
+        Disk.sync(checkpoint.toAbsolutePath().getParent());
     }
 
     private static ManifestFile describe(Path file) {

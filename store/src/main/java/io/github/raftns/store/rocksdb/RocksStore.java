@@ -123,9 +123,6 @@ public final class RocksStore implements KeyValueStore {
         } finally {
             handles.release();
         }
-        Disk.list(directory).forEach(Disk::sync);
-        Disk.sync(directory);
-        Disk.sync(directory.toAbsolutePath().getParent());
     }
 
     @Override

@@ -65,7 +65,7 @@ public final class Snapshots {
             state.checkpoint(checkpoint);
             worker.execute(() -> done.run(seal(writer, checkpoint, point, begun, faults)));
         } catch (StoreFault fault) {
-            done.run(failed(fault));
+            done.run(failed(fault, faults));
         } catch (RejectedExecutionException closing) {
             done.run(new Status(RaftError.ECANCELED, "the node is closing"));
         }
@@ -104,12 +104,13 @@ public final class Snapshots {
             faults.report(damage.getMessage(), damage);
             return new Status(RaftError.EIO, "%s", damage.getMessage());
         } catch (StoreFault fault) {
-            return failed(fault);
+            return failed(fault, faults);
         }
     }
 
-    private static Status failed(StoreFault fault) {
-        LOG.error("cannot take a snapshot", fault);
+    /** JRaft halts on this status, but would report the fault without its cause. */
+    private static Status failed(StoreFault fault, FaultReporter faults) {
+        faults.report("cannot take a snapshot: " + fault.getMessage(), fault);
         return new Status(RaftError.EIO, "%s", String.valueOf(fault.getMessage()));
     }
 

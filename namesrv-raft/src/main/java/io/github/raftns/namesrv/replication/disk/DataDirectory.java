@@ -65,6 +65,7 @@ public final class DataDirectory implements NodeStorage, AutoCloseable {
     private final WallClock clock;
     private DirectoryLock lock;
     private final Replacement replacement;
+    private final SavedState savedState;
     private boolean closed;
     private volatile Map<Peer, LogPosition> heldByPeers = Map.of();
     private Map<Peer, LogPosition> storedHeldByPeers = Map.of();
@@ -76,6 +77,7 @@ public final class DataDirectory implements NodeStorage, AutoCloseable {
         this.stores = stores;
         this.clock = clock;
         this.replacement = new Replacement(layout, afterStep);
+        this.savedState = new SavedState(layout, stores);
         this.lock = DirectoryLock.of(options.path());
     }
 
@@ -233,9 +235,10 @@ public final class DataDirectory implements NodeStorage, AutoCloseable {
 
     /**
      * Marks the directory as damaged, and saves the applied state of the replica that runs on it. From now on
-     * {@link #state} describes these rows, also if they cannot be written.
+     * {@link #state} describes these rows, also if they cannot be written. A repeat writes only what is missing.
      */
     public synchronized void saveState(String damage, Reads rows) {
+        requireOpen();
         DiskState before = state();
         AppliedPoint applied = StateRows.appliedPoint(rows);
         state = new DiskState(
@@ -248,7 +251,9 @@ public final class DataDirectory implements NodeStorage, AutoCloseable {
                 0,
                 before.promise(),
                 damage);
-        writeDamageMark(damage);
+        if (Files.notExists(layout.damageMark())) {
+            writeDamageMark(damage);
+        }
         if (Files.notExists(layout.identity())) { // a recovery after a restart needs the history
             new Identity(
                             before.clusterId().orElseThrow(),
@@ -257,7 +262,9 @@ public final class DataDirectory implements NodeStorage, AutoCloseable {
                             before.history().orElseThrow())
                     .write(layout.identity());
         }
-        SavedState.write(layout, rows, stores);
+        if (!savedState.holds(applied)) {
+            savedState.write(rows);
+        }
     }
 
     private void writeDamageMark(String reason) {

@@ -1,5 +1,9 @@
 package io.github.raftns.namesrv.replication.disk;
 
+import java.util.List;
+import io.github.raftns.namesrv.state.machine.StateRows;
+import io.github.raftns.namesrv.state.command.AppliedPoint;
+import io.github.raftns.store.checkpoint.CheckpointWriter;
 import io.github.raftns.namesrv.state.machine.FirstState;
 import io.github.raftns.store.Disk;
 import io.github.raftns.store.KeyValueStore;
@@ -17,12 +21,25 @@ import java.util.stream.Stream;
  * Saves the applied state of a replica whose files were deleted, so that a recovery can continue from it. The rows are
  * copied one by one, because a checkpoint of the live store would link to files that no longer exist.
  *
- * <p>Each save is a numbered folder. The former one is deleted only when the next is complete.
+ * <p>Each save is a numbered folder. The former one is deleted only when the next is complete. One thread at a time.
  */
 final class SavedState {
-    private SavedState() {}
+    private final Layout layout;
+    private final StoreOpener stores;
+    private Optional<AppliedPoint> saved = Optional.empty();
+    private List<Path> savedFiles = List.of();
 
-    static void write(Layout layout, Reads rows, StoreOpener stores) {
+    SavedState(Layout layout, StoreOpener stores) {
+        this.layout = layout;
+        this.stores = stores;
+    }
+
+    /** Returns whether the last save was of this state, and still has its files. */
+    boolean holds(AppliedPoint applied) {
+        return saved.equals(Optional.of(applied)) && savedFiles.stream().allMatch(Files::exists);
+    }
+
+    void write(Reads rows) {
         Path work = layout.savedState().resolve("work");
         Path store = work.resolve("store");
         Path checkpoint = work.resolve("checkpoint");
@@ -37,10 +54,14 @@ final class SavedState {
                 first.flush();
                 copy.checkpoint(checkpoint); // it has all rows in table files, which no cleaner takes for logs
             }
+            CheckpointWriter.sync(checkpoint);
             Optional<Path> former = newest(layout);
             long number = former.map(SavedState::numberOf).orElse(0L) + 1;
-            Files.move(checkpoint, layout.savedState().resolve(Long.toString(number)), StandardCopyOption.ATOMIC_MOVE);
+            Path folder = layout.savedState().resolve(Long.toString(number));
+            Files.move(checkpoint, folder, StandardCopyOption.ATOMIC_MOVE);
             Disk.sync(layout.savedState());
+            savedFiles = Disk.list(folder);
+            saved = Optional.of(StateRows.appliedPoint(rows));
             former.ifPresent(Disk::deleteTree);
         } catch (IOException failed) {
             throw Disk.fault("rename", checkpoint, failed);

@@ -18,14 +18,17 @@ final class AdminCommands {
     private final LifecycleSettings settings;
     private final PeerCalls calls;
     private final Supplier<UUID> ids;
+    private final Supplier<Optional<String>> saveState;
 
     /** One command and the way back to its caller. */
     record Call(AdminRequest request, boolean mayForward, CompletableFuture<AdminReply> reply) {}
 
-    AdminCommands(LifecycleSettings settings, PeerCalls calls, Supplier<UUID> ids) {
+    /** @param saveState saves a state that is only in memory, and returns why that failed */
+    AdminCommands(LifecycleSettings settings, PeerCalls calls, Supplier<UUID> ids, Supplier<Optional<String>> saveState) {
         this.settings = settings;
         this.calls = calls;
         this.ids = ids;
+        this.saveState = saveState;
     }
 
     /** Answers the call, now or later, and returns the history that this node must found for it. */
@@ -63,6 +66,13 @@ final class AdminCommands {
         if (!(result instanceof RecoveryPlanner.Confirmed confirmed)) {
             answer(call, CompletableFuture.completedFuture(((RecoveryPlanner.Answer) result).reply()), survey);
         } else if (confirmed.source().equals(survey.self())) {
+            Optional<String> notSaved = saveState.get();
+            if (notSaved.isPresent()) {
+                String why = "node " + survey.self().id() + " has the newest state, but cannot save it: " + notSaved.get()
+                        + ". Repair its disk and repeat the command, or stop it and name it with --lost";
+                answer(call, AdminReplies.now(AdminResult.REFUSED, why), survey);
+                return Optional.empty();
+            }
             AdminReply begun =
                     AdminReplies.of(
                                     AdminResult.PENDING,

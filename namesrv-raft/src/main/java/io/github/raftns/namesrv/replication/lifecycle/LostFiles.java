@@ -14,15 +14,20 @@ import org.slf4j.LoggerFactory;
  */
 final class LostFiles {
     private static final Logger LOG = LoggerFactory.getLogger(LostFiles.class);
-    private static final Duration RETRY_INTERVAL = Duration.ofSeconds(10);
 
-    /** A leader that looks healthy may have lost its files at the same time, and needs some seconds to notice. */
+    /** The last save may have failed, or whatever deleted the files may have deleted the saved state too. */
+    private static final Duration SAVE_INTERVAL = Duration.ofSeconds(10);
+
+    /**
+     * How long a leader must have answered. It may have lost its files at the same time, and needs some seconds to
+     * notice. The leader of a recovered cluster needs some to open its remoting port.
+     */
     private static final Duration HEALING_DELAY = Duration.ofSeconds(5);
 
     private final Replica replica;
     private final String damage;
     private final MonotonicClock clock;
-    private final long lostNanos;
+    private long noLeaderNanos;
     private long triedIndex = -1;
     private long triedNanos;
     private Optional<String> failure = Optional.empty();
@@ -31,25 +36,23 @@ final class LostFiles {
         this.replica = replica;
         this.damage = damage;
         this.clock = clock;
-        this.lostNanos = clock.nanoTime();
+        this.noLeaderNanos = clock.nanoTime();
     }
 
     /** Call it in each round: entries that were committed before Raft halted may be applied after a save. */
     void saveIfDue() {
         if (replica.status().appliedIndex() != triedIndex
-                || (failure.isPresent() && clock.nanoTime() - triedNanos >= RETRY_INTERVAL.toNanos())) {
+                || clock.nanoTime() - triedNanos >= SAVE_INTERVAL.toNanos()) {
             save();
         }
     }
 
     /** Returns the step to take in place of the one for a damaged directory. The replica outlives a wait. */
     Step adjust(Step step, Survey survey) {
-        if (step instanceof Step.Found) {
-            save(); // whatever deleted the files may have deleted the saved state since
-            return failure.isEmpty() ? step : waiting("the recovery has not begun, and must be repeated");
+        if (survey.leaders().isEmpty()) {
+            noLeaderNanos = clock.nanoTime();
         }
-        if (step instanceof Step.Join
-                && (survey.leaders().isEmpty() || clock.nanoTime() - lostNanos < HEALING_DELAY.toNanos())) {
+        if (step instanceof Step.Join && clock.nanoTime() - noLeaderNanos < HEALING_DELAY.toNanos()) {
             return waiting(damage + "; waiting for a leader to heal from");
         }
         return step instanceof Step.Wait wait ? waiting(wait.why()) : step;
@@ -60,12 +63,18 @@ final class LostFiles {
                 + failure.map(cause -> "It cannot save its state: " + cause).orElse("It has saved its state"));
     }
 
-    private void save() {
-        triedIndex = replica.status().appliedIndex();
-        failure = replica.saveState(damage);
+    /** Saves the state now, and returns why that failed. */
+    Optional<String> save() {
+        long index = replica.status().appliedIndex();
+        Optional<String> result = replica.saveState(damage);
+        if (index != triedIndex || !result.equals(failure)) {
+            result.ifPresentOrElse(
+                    cause -> LOG.error("event=state-not-saved reason={}", Printable.quoted(cause)),
+                    () -> LOG.info("event=state-saved index={}", index));
+        }
+        triedIndex = index;
         triedNanos = clock.nanoTime();
-        failure.ifPresentOrElse(
-                cause -> LOG.error("event=state-not-saved reason={}", Printable.quoted(cause)),
-                () -> LOG.info("event=state-saved index={}", triedIndex));
+        failure = result;
+        return result;
     }
 }
