@@ -97,9 +97,9 @@ final class DiskTroubleE2E {
     }
 
     @ParameterizedTest
-    @CsvSource({"*.log, 20m, false", "*.sst, 3s, false", "*, 20m, true"})
-    void afterACleanerAllAnswerLookupsAndARecoveryLosesNothing(String files, String snapshotInterval, boolean restarted) throws Exception {
-        try (TroubledCluster nodes = new TroubledCluster(lab, id -> NodePlace.LOOPBACK, Map.of("raft.snapshotInterval", snapshotInterval))) {
+    @CsvSource({"*.log, false", "*.sst, false", "*, true"})
+    void afterACleanerAllAnswerLookupsAndARecoveryLosesNothing(String files, boolean restarted) throws Exception {
+        try (TroubledCluster nodes = new TroubledCluster(lab, id -> NodePlace.LOOPBACK, Map.of())) {
             String history = Lifecycle.awaitVoters(nodes.cluster).getHistoryId();
             List<String> cleaner = new ArrayList<>(List.of("find"));
             nodes.cluster

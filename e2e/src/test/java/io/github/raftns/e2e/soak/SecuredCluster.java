@@ -78,7 +78,8 @@ record SecuredCluster(RaftnsCluster cluster, Path files) {
                 "-Dtls.server.keyPath=" + files.resolve("node.key"),
                 "-Dtls.server.trustCertPath=" + files.resolve(AUTHORITY),
                 "-Dtls.server.need.client.auth=optional",
-                "-Dtls.server.authClient=true");
+                "-Dtls.server.authClient=true",
+                "-Dlogback.configurationFile=logback.xml");
         return new SecuredCluster(RaftnsCluster.start(lab, 5, new ReadyzLeaderLookup(), settings, flags), files);
     }
 

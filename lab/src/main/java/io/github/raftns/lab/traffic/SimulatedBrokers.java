@@ -104,7 +104,8 @@ public final class SimulatedBrokers {
         }
     }
 
-    private static byte[] registration(String name, String address, String cluster) {
+    /** Returns the registration of a master whose only topic is {@code of-NAME}. */
+    public static byte[] registration(String name, String address, String cluster) {
         Map<String, String> fields = new TreeMap<>(fields(name, address, cluster));
         fields.put("haServerAddr", address);
         fields.put("compressed", "false");

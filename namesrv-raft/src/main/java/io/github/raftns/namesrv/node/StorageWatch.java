@@ -1,5 +1,6 @@
 package io.github.raftns.namesrv.node;
 
+import io.github.raftns.store.StoreSnapshot;
 import io.github.raftns.namesrv.replication.RaftReplication;
 import io.github.raftns.namesrv.replication.apply.DamagedCheckpoint;
 import io.github.raftns.namesrv.replication.disk.DirectoryInUse;
@@ -79,12 +80,20 @@ final class StorageWatch {
         if (state instanceof StorageState.Lost) {
             return;
         }
-        Optional<String> lost = directory.whyLost();
+        Optional<String> lost = directory.whyLost().or(this::whyStateLost);
         if (lost.isPresent()) {
             change(new StorageState.Lost(lost.get()));
             replication.halt(lost.get());
         } else {
             directory.renumbered().ifPresent(this::checkRenumbered);
+        }
+    }
+
+    private Optional<String> whyStateLost() {
+        try (StoreSnapshot rows = replication.stateSnapshot()) {
+            return rows.deletedFile().map(file -> file + " was deleted while the node ran");
+        } catch (IllegalStateException replicaHasStopped) {
+            return Optional.empty(); // its directory is verified before the next one starts
         }
     }
 
@@ -119,9 +128,7 @@ final class StorageWatch {
             return;
         }
         Optional<String> unwritable = trial.explain(reason + ": " + cause);
-        if (cause instanceof StoreFault && reason.contains("No such file or directory")) {
-            change(new StorageState.Lost("a file was deleted while the node ran: " + reason));
-        } else if (unwritable.isPresent()) {
+        if (unwritable.isPresent()) {
             markUnwritable(unwritable.get());
         } else if (cause instanceof DamagedCheckpoint) {
             change(new StorageState.NeedsRestart(reason));

@@ -1,5 +1,7 @@
 package io.github.raftns.namesrv.it;
 
+import org.junit.jupiter.api.Tag;
+import io.github.raftns.testkit.Group;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.github.raftns.rpc.model.EncodedBody;
@@ -52,6 +54,25 @@ class DivergenceIT {
         assertThat(cluster.route("Exact")).isEqualTo(route);
         assertThat(cluster.disk(node).setAsideSince(earlier).directory().toString())
                 .endsWith("-damaged");
+    }
+
+    @Test
+    @Tag(Group.SLOW)
+    void aNodeThatDiffersAndLosesFilesDoesNotSaveItsState() throws IOException {
+        int node = cluster.followers().get(0);
+        int absent = cluster.followers().get(1);
+        List.of(node, absent).forEach(cluster::stop);
+        alter(node, 16);
+        cluster.start(node);
+        cluster.awaitServing(node);
+        Cluster.await(Cluster.PATIENCE).until(() -> cluster.counter(node, "raftns_alarms") > 0);
+
+        cluster.disk(node).delete("raft/log/CURRENT");
+
+        Cluster.await(Cluster.PATIENCE).until(() -> cluster.refuses(node));
+        assertThat(cluster.dataDirectory(node).resolve("raft/saved-state")).doesNotExist();
+        cluster.start(absent);
+        cluster.healAndVerify();
     }
 
     @Test

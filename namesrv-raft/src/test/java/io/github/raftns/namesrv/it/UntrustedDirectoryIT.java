@@ -137,6 +137,7 @@ class UntrustedDirectoryIT {
             items.assertAllOn(node);
             assertThat(cluster.leads(node)).isFalse();
         }
+        cluster.numbers().forEach(node -> cluster.disk(node).delete("raft/saved-state")); // the job runs again
         new Operator(cluster).run("recover", "--confirm", history);
         items.healAndVerify();
     }

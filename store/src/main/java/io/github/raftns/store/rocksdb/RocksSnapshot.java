@@ -1,5 +1,8 @@
 package io.github.raftns.store.rocksdb;
 
+import java.nio.file.Files;
+import java.util.Optional;
+import java.nio.file.Path;
 import io.github.raftns.store.HandleCount;
 import io.github.raftns.store.StoreSnapshot;
 import org.rocksdb.ReadOptions;
@@ -7,10 +10,12 @@ import org.rocksdb.Snapshot;
 
 /** A read handle: keeps one handle of the store open for as long as it is. Any thread. */
 final class RocksSnapshot implements StoreSnapshot {
+    private final RocksDatabase database;
     private final HandleCount handles;
     private final RocksRows rows;
 
-    private RocksSnapshot(HandleCount handles, RocksRows rows) {
+    private RocksSnapshot(RocksDatabase database, HandleCount handles, RocksRows rows) {
+        this.database = database;
         this.handles = handles;
         this.rows = rows;
     }
@@ -24,7 +29,7 @@ final class RocksSnapshot implements StoreSnapshot {
             database.db().releaseSnapshot(asOf);
             store.release();
         });
-        return new RocksSnapshot(own, new RocksRows(database, own, reading, asOf));
+        return new RocksSnapshot(database, own, new RocksRows(database, own, reading, asOf));
     }
 
     @Override
@@ -35,6 +40,19 @@ final class RocksSnapshot implements StoreSnapshot {
     @Override
     public void scan(byte[] prefix, RowVisitor visitor) {
         rows.scan(prefix, visitor);
+    }
+
+    @Override
+    public Optional<Path> deletedFile() {
+        handles.acquire();
+        try {
+            // A compaction deletes only files that are no longer live, so a missing one is looked up again.
+            return database.liveFiles().stream()
+                    .filter(file -> Files.notExists(file) && database.liveFiles().contains(file))
+                    .findFirst();
+        } finally {
+            handles.release();
+        }
     }
 
     @Override

@@ -1,5 +1,6 @@
 package io.github.raftns.store.rocksdb;
 
+import io.github.raftns.store.Disk;
 import static io.github.raftns.store.Rows.bytes;
 import static io.github.raftns.store.Rows.hex;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -56,6 +57,26 @@ class RocksStoreTest implements KeyValueStoreContract {
         handle.close();
 
         RocksStore.open(directory, SETTINGS).close();
+    }
+
+    @Test
+    void aDeletedTableFileIsNamedAndItsRowsStayReadable(@TempDir Path directory, @TempDir Path elsewhere) {
+        try (RocksStore store = RocksStore.open(directory, SETTINGS)) {
+            store.write(new WriteBatch().put(bytes("a"), bytes("1")));
+            store.checkpoint(elsewhere.resolve("checkpoint"));
+        }
+        try (RocksStore store = RocksStore.openReadOnly(directory); StoreSnapshot rows = store.snapshot()) {
+            assertThat(rows.deletedFile()).isEmpty();
+        }
+        try (RocksStore store = RocksStore.open(directory, SETTINGS); StoreSnapshot rows = store.snapshot()) {
+            assertThat(rows.deletedFile()).isEmpty();
+            Path table = Disk.list(directory).stream().filter(file -> file.toString().endsWith(".sst")).findFirst().orElseThrow();
+
+            Disk.deleteTree(table);
+
+            assertThat(rows.deletedFile()).contains(table);
+            assertThat(rows.get(bytes("a"))).isEqualTo(bytes("1"));
+        }
     }
 
     private static void assertInUse(Path directory) {
