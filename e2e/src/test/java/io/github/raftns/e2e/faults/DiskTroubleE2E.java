@@ -42,7 +42,8 @@ final class DiskTroubleE2E {
 
     @ParameterizedTest
     @CsvSource({"steady, 2000, 20m", "fast, 2000, 20m", "fast, 300, 10s"})
-    void withSlowSyncsTheLeaderStaysAndItsSuccessorIsElected(String profile, int millis, String snapshotInterval) throws Exception {
+    void withSlowSyncsTheLeaderStaysAndItsSuccessorIsElected(String profile, int millis, String snapshotInterval)
+            throws Exception {
         try (TroubledCluster nodes = startWithDelayableSyncs(profile, snapshotInterval)) {
             for (RaftnsNode node : nodes.cluster.nodes()) {
                 delaySyncs(node, millis);
@@ -68,11 +69,22 @@ final class DiskTroubleE2E {
     }
 
     @Test
-    void aLeaderWithTheOnlySlowDiskHandsOverAndCanStillVote() throws Exception {
-        try (TroubledCluster nodes = startWithDelayableSyncs("fast", "20m")) {
+    void aLeaderWithTheOnlySlowDiskHandsOverAtASnapshot() throws Exception {
+        try (TroubledCluster nodes = startWithDelayableSyncs("fast", "10s")) {
             RaftnsNode slow = nodes.cluster.awaitLeader(PATIENCE);
             delaySyncs(slow, 2_000);
             nodes.cluster.without(slow).awaitLeader(PATIENCE);
+            nodes.writes.awaitMore(5);
+
+            assertThat(nodes.writes.lost(nodes.cluster)).isEmpty();
+        }
+    }
+
+    @Test
+    void aFastNodeAndASlowOneElectALeader() throws Exception {
+        try (TroubledCluster nodes = startWithDelayableSyncs("fast", "20m")) {
+            RaftnsNode leader = nodes.cluster.awaitLeader(PATIENCE);
+            delaySyncs(nodes.cluster.without(leader).nodes().get(0), 2_000);
             nodes.writes.awaitMore(5);
 
             nodes.killLeader();
@@ -113,7 +125,8 @@ final class DiskTroubleE2E {
             nodes.awaitAll("the loss of the leader", node -> nodes.hasLogged(node, "isolated"));
             nodes.assertEveryNodeHasAnswered();
             assertThat(Ns.run(lab, nodes.cluster, "status").output()).contains("was deleted", "ns recover");
-            assertThat(nodes.cluster.nodes()).allMatch(node -> Files.exists(node.dataDirectory().resolve("admin-token")));
+            assertThat(nodes.cluster.nodes())
+                    .allMatch(node -> Files.exists(node.dataDirectory().resolve("admin-token")));
             if (restarted) {
                 nodes.restartAll();
                 nodes.awaitAll("the inspection", node -> node.readiness().contains("ns recover"));

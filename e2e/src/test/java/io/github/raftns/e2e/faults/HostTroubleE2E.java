@@ -144,7 +144,8 @@ final class HostTroubleE2E {
 
     @Test
     void whileDnsHangsWritesAndElectionsGoOn() throws Exception {
-        HostNames dns = HostNames.loopback(lab.directory("names"), List.of("ns-1.lab", "ns-2.lab", "ns-3.lab", "broker-1"));
+        HostNames dns =
+                HostNames.loopback(lab.directory("names"), List.of("ns-1.lab", "ns-2.lab", "ns-3.lab", "broker-1"));
         try (TroubledCluster nodes =
                 new TroubledCluster(lab, id -> NodePlace.named("ns-" + id + ".lab"), Map.of(), dns.flags())) {
             nodes.startBroker("Named", "broker-", "1");
@@ -178,7 +179,10 @@ final class HostTroubleE2E {
                             .flatMap(node -> node.process().current().output().lines().stream())
                             .anyMatch(line -> line.contains("Failed to start")));
             former.process().restart();
-            await("the former leader to call the others").atMost(PATIENCE).ignoreExceptionsInstanceOf(IOException.class).until(() -> former.admin().members().getMembersCount() == 3);
+            await("the former leader to call the others")
+                    .atMost(PATIENCE)
+                    .ignoreExceptionsInstanceOf(IOException.class)
+                    .until(() -> former.admin().members().getMembersCount() == 3);
 
             nodes.assertEveryNodeHasAnswered();
             limitThreads(nodes, usual);

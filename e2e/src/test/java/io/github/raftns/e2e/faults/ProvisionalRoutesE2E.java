@@ -1,26 +1,28 @@
 package io.github.raftns.e2e.faults;
 
-import static org.awaitility.Awaitility.await;
+import static io.github.raftns.e2e.Lifecycle.PATIENCE;
 import static org.assertj.core.api.Assertions.assertThat;
-import java.net.Socket;
-import java.io.IOException;
-import io.github.raftns.lab.process.RestartableProcess;
-import io.github.raftns.lab.node.RaftnsNode;
-import io.github.raftns.lab.traffic.RawClient;
-import java.util.Map;
-import io.github.raftns.lab.process.Lab;
-import io.github.raftns.lab.node.RaftnsCluster;
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
+import static org.awaitility.Awaitility.await;
+
 import io.github.raftns.e2e.Lifecycle;
-import java.util.List;
-import io.github.raftns.lab.node.RoutePoller;
+import io.github.raftns.lab.node.RaftnsCluster;
+import io.github.raftns.lab.node.RaftnsNode;
 import io.github.raftns.lab.node.ReadyzLeaderLookup;
-import org.junit.jupiter.api.Tag;
-import io.github.raftns.testkit.Group;
+import io.github.raftns.lab.node.RoutePoller;
+import io.github.raftns.lab.process.Lab;
+import io.github.raftns.lab.process.RestartableProcess;
+import io.github.raftns.lab.traffic.RawClient;
 import io.github.raftns.lab.traffic.SimulatedBrokers;
 import io.github.raftns.rpc.message.ResponseCode;
-import static io.github.raftns.e2e.Lifecycle.PATIENCE;
+import io.github.raftns.testkit.Group;
+import java.io.IOException;
+import java.net.Socket;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+
 /** Checks provisional routes while the quorum comes and goes. */
 @Tag(Group.FAULTS)
 @Timeout(600)
@@ -28,7 +30,8 @@ final class ProvisionalRoutesE2E {
     @Test
     void aRouteOutlastsAQuorumThatReturnsTooBrieflyForItsRegistration() throws Exception {
         try (Lab lab = Lab.open("provisional-routes")) {
-            RaftnsCluster cluster = RaftnsCluster.start(lab, 3, new ReadyzLeaderLookup(), Map.of("raft.withoutQuorum", "follow-brokers"));
+            RaftnsCluster cluster = RaftnsCluster.start(
+                    lab, 3, new ReadyzLeaderLookup(), Map.of("raft.withoutQuorum", "follow-brokers"));
             cluster.awaitReady(PATIENCE);
             RaftnsNode node = cluster.nodes().get(0);
             RestartableProcess other = cluster.nodes().get(1).process();
@@ -38,8 +41,12 @@ final class ProvisionalRoutesE2E {
             other.pause();
             awaitGauge(node, "raftns_isolated", 1);
 
-            try (Socket broker = new Socket(node.address().host(), node.address().port());
-                    RoutePoller routes = RoutePoller.begin(cluster.without(cluster.nodes().get(1)).without(cluster.nodes().get(2)), "of-new")) {
+            try (Socket broker =
+                            new Socket(node.address().host(), node.address().port());
+                    RoutePoller routes = RoutePoller.begin(
+                            cluster.without(cluster.nodes().get(1))
+                                    .without(cluster.nodes().get(2)),
+                            "of-new")) {
                 await().atMost(PATIENCE).until(() -> send(broker, registration) == ResponseCode.SUCCESS);
                 routes.awaitIn(List.of(address), PATIENCE);
                 long routed = System.nanoTime();
@@ -50,11 +57,14 @@ final class ProvisionalRoutesE2E {
                 other.pause();
                 await().atMost(PATIENCE).until(() -> send(broker, registration) == ResponseCode.SYSTEM_BUSY);
                 awaitGauge(node, "raftns_isolated", 1);
-                assertThat(RawClient.route(node.address(), "of-new", PATIENCE).code()).isZero();
+                assertThat(RawClient.route(node.address(), "of-new", PATIENCE).code())
+                        .isZero();
 
                 other.resume();
-                await("the end of the provisional routes").atMost(PATIENCE)
-                        .until(() -> send(broker, registration) == ResponseCode.SUCCESS && node.meters().of("raftns_routes_provisional") == 0);
+                await("the end of the provisional routes")
+                        .atMost(PATIENCE)
+                        .until(() -> send(broker, registration) == ResponseCode.SUCCESS
+                                && node.meters().of("raftns_routes_provisional") == 0);
                 assertThat(routes.since(routed)).allMatch(RoutePoller.Change::in);
             }
         }

@@ -84,8 +84,9 @@ final class TroubledCluster implements AutoCloseable {
      * @param host nothing for a loopback address, or the start and the last number of a name
      */
     ChildProcess startBroker(String brokerCluster, String... host) throws InterruptedException {
-        List<String> arguments = new ArrayList<>(List.of(cluster.nameServers(), "1", Integer.toString(lab.freePort()), brokerCluster));
- arguments.addAll(List.of(host));
+        List<String> arguments =
+                new ArrayList<>(List.of(cluster.nameServers(), "1", Integer.toString(lab.freePort()), brokerCluster));
+        arguments.addAll(List.of(host));
         JavaProgram program =
                 new JavaProgram(TestJvm.classPath(), List.of("-Xmx32m"), SimulatedBrokers.class.getName(), arguments);
         ChildProcess broker = lab.start(brokerCluster, lab.directory(brokerCluster), program, Map.of());
@@ -183,7 +184,9 @@ final class TroubledCluster implements AutoCloseable {
         long applied = cluster.awaitLeader(PATIENCE).meters().appliedIndex();
         awaitAll("the latest writes", node -> node.meters().appliedIndex() >= applied);
         assertThat(Duration.ofNanos(System.nanoTime() - ended)).isLessThan(WHOLE_WITHIN);
-        assertThat(roundsWithoutAnswer).as("times at which no node answered a lookup").hasValue(0);
+        assertThat(roundsWithoutAnswer)
+                .as("times at which no node answered a lookup")
+                .hasValue(0);
         assertThat(writes.lost(cluster)).isEmpty();
         Lifecycle.verifyDeep(lab, cluster);
     }

@@ -118,7 +118,8 @@ public final class NameServerNode implements AutoCloseable {
             toClose.push(network::close);
             lifecycle = newLifecycle(options, directory, network);
             knownMembers = lifecycle::knownMembers;
-            context = new NodeContext(config, options, security, directory, network, admin, token, lifecycle::wake, fatal);
+            context = new NodeContext(
+                    config, options, security, directory, network, admin, token, lifecycle::wake, fatal);
             raftPort = new RaftPort(context, lifecycle, lifecycleTime);
             made = true;
         } finally {

@@ -1,10 +1,10 @@
 package io.github.raftns.namesrv.node;
 
-import io.github.raftns.namesrv.server.admin.AdminToken;
 import io.github.raftns.namesrv.node.config.NodeConfig;
 import io.github.raftns.namesrv.replication.disk.DataDirectory;
 import io.github.raftns.namesrv.replication.peer.PeerNetwork;
 import io.github.raftns.namesrv.server.admin.AdminGateway;
+import io.github.raftns.namesrv.server.admin.AdminToken;
 
 /**
  * Holds what a replica takes from the node that outlasts it.
@@ -18,6 +18,6 @@ record NodeContext(
         DataDirectory directory,
         PeerNetwork network,
         AdminGateway admin,
- AdminToken token,
+        AdminToken token,
         Runnable clusterChanged,
         NameServerNode.FatalErrorHandler fatal) {}

@@ -1,6 +1,5 @@
 package io.github.raftns.namesrv.node;
 
-import java.io.IOException;
 import io.github.raftns.namesrv.broker.controller.RowPurger;
 import io.github.raftns.namesrv.node.config.NodeConfig;
 import io.github.raftns.namesrv.replication.RaftGroup;
@@ -31,6 +30,7 @@ import io.github.raftns.rpc.model.LogIndex;
 import io.github.raftns.rpc.server.RpcServer;
 import io.github.raftns.store.StoreFault;
 import io.github.raftns.store.StoreSnapshot;
+import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Deque;

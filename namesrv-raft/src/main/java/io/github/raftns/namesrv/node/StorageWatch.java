@@ -1,6 +1,5 @@
 package io.github.raftns.namesrv.node;
 
-import io.github.raftns.store.StoreSnapshot;
 import io.github.raftns.namesrv.replication.RaftReplication;
 import io.github.raftns.namesrv.replication.apply.DamagedCheckpoint;
 import io.github.raftns.namesrv.replication.disk.DirectoryInUse;
@@ -10,6 +9,7 @@ import io.github.raftns.namesrv.replication.lifecycle.StorageState;
 import io.github.raftns.rpc.model.Printable;
 import io.github.raftns.rpc.time.DaemonThreads;
 import io.github.raftns.store.StoreFault;
+import io.github.raftns.store.StoreSnapshot;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Optional;

@@ -3,6 +3,7 @@ package io.github.raftns.namesrv.replication;
 import com.alipay.sofa.jraft.util.Endpoint;
 import io.github.raftns.rpc.time.MonotonicClock;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.OptionalLong;
 import java.util.concurrent.ConcurrentHashMap;
@@ -12,17 +13,15 @@ import java.util.concurrent.ConcurrentHashMap;
  * disk to a node whose disk is as slow. A follower's time is that of the leader's request. Thread-safe.
  */
 final class AppendTimes {
-    /** A snapshot holds the apply thread for about this many syncs. */
-    private static final int SYNCS_IN_A_ROW = 10;
+    /** A snapshot holds the apply thread for about half as many syncs. */
+    private static final int SYNCS_IN_A_ROW_MAX = 20;
 
     private final MonotonicClock clock;
-    private final long slowNanos;
     private final Times own = new Times();
     private final Map<Endpoint, Times> followers = new ConcurrentHashMap<>();
 
-    AppendTimes(MonotonicClock clock, Duration stallTimeout) {
+    AppendTimes(MonotonicClock clock) {
         this.clock = clock;
-        this.slowNanos = stallTimeout.toNanos() / SYNCS_IN_A_ROW;
     }
 
     /** Notes that an append to this node's log begins, and returns what to run when it has ended. */
@@ -36,14 +35,19 @@ final class AppendTimes {
     }
 
     /**
-     * Returns false if this node's disk is slow enough to explain a stall, and the follower's is not twice as fast.
-     *
-     * @param stall how long it has lasted. One that no run of syncs explains counts as a slower disk
+     * Returns the live voters that would lead better than this stalled leader. If its disk explains the stall, they
+     * must be twice as fast, and a quorum without it. Otherwise commits would wait for a slow disk as before.
      */
-    boolean wouldLeadBetter(Endpoint follower, Duration stall) {
+    List<Endpoint> successors(List<Endpoint> live, int quorum, Duration stall) {
         long ownNanos = own.nanos();
-        Times other = followers.get(follower);
-        return ownNanos < slowNanos || (other != null && other.nanos() < Math.max(ownNanos, stall.toNanos() / SYNCS_IN_A_ROW) / 2);
+        if (stall.toNanos() > ownNanos * SYNCS_IN_A_ROW_MAX) {
+            return live;
+        }
+        List<Endpoint> faster = live.stream()
+                .filter(voter ->
+                        followers.containsKey(voter) && followers.get(voter).nanos() < ownNanos / 2)
+                .toList();
+        return faster.size() >= quorum ? faster : List.of();
     }
 
     private final class Times {

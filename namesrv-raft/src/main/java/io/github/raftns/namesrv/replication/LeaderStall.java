@@ -1,6 +1,5 @@
 package io.github.raftns.namesrv.replication;
 
-import java.util.function.Function;
 import com.alipay.sofa.jraft.Status;
 import com.alipay.sofa.jraft.error.RaftError;
 import io.github.raftns.namesrv.metrics.StallDetector;
@@ -13,8 +12,8 @@ import java.util.List;
 import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Function;
 import java.util.function.IntSupplier;
-import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -132,7 +131,7 @@ final class LeaderStall {
             Status status = transfer.apply(stall);
             if (status.getRaftError() == RaftError.ENOENT) {
                 if (stall.equals(stallTimeout)) {
-                    LOG.warn("one write has been in progress for {}, but no live voter has a faster disk", stall);
+                    LOG.warn("one write has been in progress for {}, but no other leader would be faster", stall);
                 }
                 return;
             }

@@ -24,7 +24,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicReference;
-import java.util.function.Predicate;
+import java.util.function.BiFunction;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
@@ -129,16 +129,27 @@ public final class RaftGroup {
      * alive, so in an idle group it may pick a dead one.
      */
     Status transferLeadership() {
-        return transferLeadershipToOneOf(voter -> true);
+        return transferLeadershipToOneOf((voters, quorum) -> voters);
     }
 
-    /** Does the same among the voters that pass the test. The answer is {@code ENOENT} if there is none. */
-    Status transferLeadershipToOneOf(Predicate<Endpoint> fit) {
-        return transfer(() -> node.listAlivePeers().stream()
-                .filter(peer -> fit.test(peer.getEndpoint()))
-                .filter(peer -> !peer.equals(node.getNodeId().getPeerId()))
-                .filter(peer -> node.getRpcService().isConnected(peer.getEndpoint()))
-                .max(Comparator.comparingLong(metrics::matchIndex)));
+    /**
+     * Does the same among some of the live voters. The answer is {@code ENOENT} if there is none.
+     *
+     * @param choice gets the other live voters and the size of a quorum
+     */
+    Status transferLeadershipToOneOf(BiFunction<List<Endpoint>, Integer, List<Endpoint>> choice) {
+        return transfer(() -> {
+            List<PeerId> voters = node.listAlivePeers().stream()
+                    .filter(peer -> !peer.equals(node.getNodeId().getPeerId()))
+                    .filter(peer -> node.getRpcService().isConnected(peer.getEndpoint()))
+                    .toList();
+            List<Endpoint> chosen = choice.apply(
+                    voters.stream().map(PeerId::getEndpoint).toList(),
+                    node.listPeers().size() / 2 + 1);
+            return voters.stream()
+                    .filter(peer -> chosen.contains(peer.getEndpoint()))
+                    .max(Comparator.comparingLong(metrics::matchIndex));
+        });
     }
 
     private Status transfer(Supplier<Optional<PeerId>> choice) {

@@ -139,7 +139,7 @@ public final class RaftReplication implements AutoCloseable {
         this.clock = clock;
         this.timers = timers;
         this.node = new NodeImpl(config.group(), PeerIds.of(config.peer()));
-        this.appendTimes = new AppendTimes(clock, config.timing().stallTimeout());
+        this.appendTimes = new AppendTimes(clock);
         this.storages = new WatchedStorages(work.logWrites(), fsyncDurations, appendTimes, newElectionTimers(), clock);
         this.raftMetrics = new RaftMetrics(node);
         this.live = new LiveNode(node);
@@ -349,7 +349,8 @@ public final class RaftReplication implements AutoCloseable {
     private void watchForStalls() {
         LeaderStall stall = new LeaderStall(
                 live,
-                lasted -> group.transferLeadershipToOneOf(voter -> appendTimes.wouldLeadBetter(voter, lasted)),
+                lasted -> group.transferLeadershipToOneOf(
+                        (voters, quorum) -> appendTimes.successors(voters, quorum, lasted)),
                 proposer::inFlight,
                 List.of(work.logWrites(), work.applying()),
                 faults,

@@ -1,10 +1,9 @@
 package io.github.raftns.namesrv.it;
 
-import org.junit.jupiter.api.Tag;
-import io.github.raftns.testkit.Group;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.github.raftns.rpc.model.EncodedBody;
+import io.github.raftns.testkit.Group;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -12,6 +11,7 @@ import java.util.Map;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.Timeout;

@@ -12,8 +12,9 @@ class OpenFilesTest {
     void thePortsLeaveFilesForTheDiskThePeersAndTheBrokers(int limit, int cores, int brokers) {
         OpenFiles files = new OpenFiles(limit, cores);
 
-        int connections =
-                files.remotingConnections(brokers, true) + files.controllerConnections(brokers) + files.httpConnections();
+        int connections = files.remotingConnections(brokers, true)
+                + files.controllerConnections(brokers)
+                + files.httpConnections();
 
         assertThat(connections).isBetween(limit / 3, limit - 256 - 3 * brokers);
     }

@@ -13,7 +13,7 @@ class AppendTimesTest {
     private static final Endpoint FOLLOWER = new Endpoint("follower", 1);
 
     private final AtomicLong millis = new AtomicLong();
-    private final AppendTimes times = new AppendTimes(() -> millis.get() * 1_000_000, STALL_TIMEOUT);
+    private final AppendTimes times = new AppendTimes(() -> millis.get() * 1_000_000);
 
     @Test
     void aFollowerThatIsAsSlowWouldNotLeadBetterDuringTheFirstSlowWriteOrAfterIt() {
@@ -22,13 +22,13 @@ class AppendTimesTest {
         Runnable answered = times.beginAt(FOLLOWER);
 
         millis.set(700);
-        assertThat(times.wouldLeadBetter(FOLLOWER, STALL_TIMEOUT)).isFalse();
+        assertThat(times.successors(List.of(FOLLOWER), 1, STALL_TIMEOUT)).isEmpty();
         millis.set(1_900);
         answered.run();
-        assertThat(times.wouldLeadBetter(FOLLOWER, STALL_TIMEOUT)).isFalse();
+        assertThat(times.successors(List.of(FOLLOWER), 1, STALL_TIMEOUT)).isEmpty();
         millis.set(2_000);
         synced.run();
-        assertThat(times.wouldLeadBetter(FOLLOWER, STALL_TIMEOUT)).isFalse();
+        assertThat(times.successors(List.of(FOLLOWER), 1, STALL_TIMEOUT)).isEmpty();
     }
 
     @Test
@@ -40,7 +40,10 @@ class AppendTimesTest {
 
         millis.set(5_000);
 
-        assertThat(times.wouldLeadBetter(FOLLOWER, STALL_TIMEOUT)).isTrue();
+        assertThat(times.successors(List.of(FOLLOWER), 2, STALL_TIMEOUT))
+                .as("if a quorum needs the leader's disk")
+                .isEmpty();
+        assertThat(times.successors(List.of(FOLLOWER), 1, STALL_TIMEOUT)).isNotEmpty();
     }
 
     @Test
@@ -49,8 +52,10 @@ class AppendTimesTest {
         millis.set(300);
         appends.forEach(Runnable::run);
 
-        assertThat(times.wouldLeadBetter(FOLLOWER, Duration.ofSeconds(4))).isFalse();
-        assertThat(times.wouldLeadBetter(FOLLOWER, Duration.ofSeconds(7))).isTrue();
+        assertThat(times.successors(List.of(FOLLOWER), 1, Duration.ofSeconds(4)))
+                .isEmpty();
+        assertThat(times.successors(List.of(FOLLOWER), 1, Duration.ofSeconds(7)))
+                .isNotEmpty();
     }
 
     @Test
@@ -59,6 +64,6 @@ class AppendTimesTest {
         millis.set(5);
         appends.forEach(Runnable::run);
 
-        assertThat(times.wouldLeadBetter(FOLLOWER, STALL_TIMEOUT)).isTrue();
+        assertThat(times.successors(List.of(FOLLOWER), 1, STALL_TIMEOUT)).isNotEmpty();
     }
 }

@@ -11,7 +11,6 @@ import io.github.raftns.namesrv.metrics.LatencyHistogram;
 import io.github.raftns.namesrv.metrics.WatchedSection;
 import java.lang.reflect.Method;
 import java.lang.reflect.Proxy;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
@@ -32,7 +31,7 @@ class WatchedLogTest {
                     (proxy, method, arguments) -> record(method)),
             writes,
             appends,
-            new AppendTimes(() -> 0, Duration.ZERO),
+            new AppendTimes(() -> 0),
             () -> TimeUnit.SECONDS.toNanos(called.size()));
 
     private Object record(Method method) {

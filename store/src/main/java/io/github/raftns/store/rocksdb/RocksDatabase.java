@@ -96,7 +96,9 @@ final class RocksDatabase implements AutoCloseable {
     /** Returns the files that a checkpoint needs, which the write-ahead log is not. */
     List<Path> liveFiles() {
         try {
-            return db.getLiveFiles(false).files.stream().map(name -> Path.of(directory.toString(), name)).toList();
+            return db.getLiveFiles(false).files.stream()
+                    .map(name -> Path.of(directory.toString(), name))
+                    .toList();
         } catch (RocksDBException e) {
             throw fault("list the files of", e);
         }

@@ -1,10 +1,10 @@
 package io.github.raftns.store.rocksdb;
 
-import java.nio.file.Files;
-import java.util.Optional;
-import java.nio.file.Path;
 import io.github.raftns.store.HandleCount;
 import io.github.raftns.store.StoreSnapshot;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Optional;
 import org.rocksdb.ReadOptions;
 import org.rocksdb.Snapshot;
 
@@ -48,7 +48,8 @@ final class RocksSnapshot implements StoreSnapshot {
         try {
             // A compaction deletes only files that are no longer live, so a missing one is looked up again.
             return database.liveFiles().stream()
-                    .filter(file -> Files.notExists(file) && database.liveFiles().contains(file))
+                    .filter(file ->
+                            Files.notExists(file) && database.liveFiles().contains(file))
                     .findFirst();
         } finally {
             handles.release();

@@ -1,6 +1,5 @@
 package io.github.raftns.store.rocksdb;
 
-import io.github.raftns.store.Disk;
 import io.github.raftns.store.HandleCount;
 import io.github.raftns.store.KeyValueStore;
 import io.github.raftns.store.StoreFault;

@@ -1,11 +1,11 @@
 package io.github.raftns.store.rocksdb;
 
-import io.github.raftns.store.Disk;
 import static io.github.raftns.store.Rows.bytes;
 import static io.github.raftns.store.Rows.hex;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.github.raftns.store.Disk;
 import io.github.raftns.store.KeyValueStoreContract;
 import io.github.raftns.store.Rows;
 import io.github.raftns.store.StoreFault;
@@ -65,12 +65,17 @@ class RocksStoreTest implements KeyValueStoreContract {
             store.write(new WriteBatch().put(bytes("a"), bytes("1")));
             store.checkpoint(elsewhere.resolve("checkpoint"));
         }
-        try (RocksStore store = RocksStore.openReadOnly(directory); StoreSnapshot rows = store.snapshot()) {
+        try (RocksStore store = RocksStore.openReadOnly(directory);
+                StoreSnapshot rows = store.snapshot()) {
             assertThat(rows.deletedFile()).isEmpty();
         }
-        try (RocksStore store = RocksStore.open(directory, SETTINGS); StoreSnapshot rows = store.snapshot()) {
+        try (RocksStore store = RocksStore.open(directory, SETTINGS);
+                StoreSnapshot rows = store.snapshot()) {
             assertThat(rows.deletedFile()).isEmpty();
-            Path table = Disk.list(directory).stream().filter(file -> file.toString().endsWith(".sst")).findFirst().orElseThrow();
+            Path table = Disk.list(directory).stream()
+                    .filter(file -> file.toString().endsWith(".sst"))
+                    .findFirst()
+                    .orElseThrow();
 
             Disk.deleteTree(table);
 

@@ -1,19 +1,19 @@
 package io.github.raftns.namesrv.replication.disk;
 
-import java.util.List;
-import io.github.raftns.namesrv.state.machine.StateRows;
 import io.github.raftns.namesrv.state.command.AppliedPoint;
-import io.github.raftns.store.checkpoint.CheckpointWriter;
 import io.github.raftns.namesrv.state.machine.FirstState;
+import io.github.raftns.namesrv.state.machine.StateRows;
 import io.github.raftns.store.Disk;
 import io.github.raftns.store.KeyValueStore;
 import io.github.raftns.store.Reads;
 import io.github.raftns.store.StoreOpener;
+import io.github.raftns.store.checkpoint.CheckpointWriter;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.util.Comparator;
+import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 

@@ -24,7 +24,8 @@ final class AdminCommands {
     record Call(AdminRequest request, boolean mayForward, CompletableFuture<AdminReply> reply) {}
 
     /** @param saveState saves a state that is only in memory, and returns why that failed */
-    AdminCommands(LifecycleSettings settings, PeerCalls calls, Supplier<UUID> ids, Supplier<Optional<String>> saveState) {
+    AdminCommands(
+            LifecycleSettings settings, PeerCalls calls, Supplier<UUID> ids, Supplier<Optional<String>> saveState) {
         this.settings = settings;
         this.calls = calls;
         this.ids = ids;
@@ -68,8 +69,9 @@ final class AdminCommands {
         } else if (confirmed.source().equals(survey.self())) {
             Optional<String> notSaved = saveState.get();
             if (notSaved.isPresent()) {
-                String why = "node " + survey.self().id() + " has the newest state, but cannot save it: " + notSaved.get()
-                        + ". Repair its disk and repeat the command, or stop it and name it with --lost";
+                String why =
+                        "node " + survey.self().id() + " has the newest state, but cannot save it: " + notSaved.get()
+                                + ". Repair its disk and repeat the command, or stop it and name it with --lost";
                 answer(call, AdminReplies.now(AdminResult.REFUSED, why), survey);
                 return Optional.empty();
             }

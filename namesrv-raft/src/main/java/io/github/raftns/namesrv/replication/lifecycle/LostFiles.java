@@ -41,8 +41,7 @@ final class LostFiles {
 
     /** Call it in each round: entries that were committed before Raft halted may be applied after a save. */
     void saveIfDue() {
-        if (replica.status().appliedIndex() != triedIndex
-                || clock.nanoTime() - triedNanos >= SAVE_INTERVAL.toNanos()) {
+        if (replica.status().appliedIndex() != triedIndex || clock.nanoTime() - triedNanos >= SAVE_INTERVAL.toNanos()) {
             save();
         }
     }

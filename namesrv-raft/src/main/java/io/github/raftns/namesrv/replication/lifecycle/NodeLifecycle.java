@@ -90,7 +90,8 @@ public final class NodeLifecycle implements PeerCallHandler, AutoCloseable {
         this.rules = new LifecycleRules(founding);
         this.elections = new ElectionCheck(settings.electionTimeout(), ports.clock());
         this.links = new PeerLinks(settings.electionTimeout(), ports.clock());
-        this.commands = new AdminCommands(settings, ports.calls(), ports.ids(), () -> lostFiles.flatMap(LostFiles::save));
+        this.commands =
+                new AdminCommands(settings, ports.calls(), ports.ids(), () -> lostFiles.flatMap(LostFiles::save));
     }
 
     /** Returns at once; the directory is inspected on the lifecycle's thread. */

@@ -1,22 +1,24 @@
 package io.github.raftns.namesrv.replication.lifecycle;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import io.github.raftns.namesrv.state.cluster.RaftConfiguration;
-import java.util.UUID;
-import io.github.raftns.rpc.wire.AdminRequest;
-import java.util.ArrayList;
-import io.github.raftns.rpc.wire.AdminResult;
-import java.util.Optional;
-import io.github.raftns.namesrv.state.cluster.LogPosition;
-import io.github.raftns.rpc.wire.RecoverCluster;
-import org.junit.jupiter.api.Test;
-import java.time.Duration;
-import java.util.List;
-import java.util.concurrent.CompletableFuture;
-import io.github.raftns.rpc.wire.AdminReply;
-import io.github.raftns.namesrv.testing.ManualTime;
+
 import io.github.raftns.namesrv.state.cluster.Bootstrap;
+import io.github.raftns.namesrv.state.cluster.LogPosition;
+import io.github.raftns.namesrv.state.cluster.RaftConfiguration;
+import io.github.raftns.namesrv.testing.ManualTime;
+import io.github.raftns.rpc.wire.AdminReply;
+import io.github.raftns.rpc.wire.AdminRequest;
+import io.github.raftns.rpc.wire.AdminResult;
+import io.github.raftns.rpc.wire.RecoverCluster;
 import java.lang.reflect.Proxy;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
+import org.junit.jupiter.api.Test;
+
 class LostFilesTest {
     private static final Survey ALL_DAMAGED = TestNode.damaged(1).hearing(TestNode.damaged(2), TestNode.damaged(3));
     private static final Survey WITH_LEADER = TestNode.damaged(1).hearing(TestNode.leader(2), TestNode.follower(3));
@@ -41,13 +43,17 @@ class LostFilesTest {
     void aFailedSaveIsReportedAndRepeated() {
         failure = Optional.of("the disk is full");
         lost.saveIfDue();
-        assertThat(lost.adjust(new Step.Wait("no majority"), ALL_DAMAGED)).asString().contains("the disk is full");
+        assertThat(lost.adjust(new Step.Wait("no majority"), ALL_DAMAGED))
+                .asString()
+                .contains("the disk is full");
 
         failure = Optional.empty();
         time.advance(Duration.ofSeconds(10));
         lost.saveIfDue();
 
-        assertThat(lost.adjust(new Step.Wait("no majority"), ALL_DAMAGED)).asString().contains("has saved its state");
+        assertThat(lost.adjust(new Step.Wait("no majority"), ALL_DAMAGED))
+                .asString()
+                .contains("has saved its state");
     }
 
     @Test
@@ -66,24 +72,29 @@ class LostFilesTest {
     @Test
     void aRecoveryFromAStateThatCannotBeSavedIsRefusedWithTheCause() {
         failure = Optional.of("the disk is full");
-        AdminCommands commands = new AdminCommands(TestNode.damaged(1).settings(Bootstrap.NEVER), null, UUID::randomUUID, lost::save);
+        AdminCommands commands =
+                new AdminCommands(TestNode.damaged(1).settings(Bootstrap.NEVER), null, UUID::randomUUID, lost::save);
         AdminRequest confirmed = AdminRequest.newBuilder()
-                .setRecover(RecoverCluster.newBuilder().setConfirm(TestNode.HISTORY.id().toString()))
+                .setRecover(RecoverCluster.newBuilder()
+                        .setConfirm(TestNode.HISTORY.id().toString()))
                 .build();
         CompletableFuture<AdminReply> reply = new CompletableFuture<>();
 
-        assertThat(commands.execute(new AdminCommands.Call(confirmed, true, reply), ALL_DAMAGED, Optional.empty())).isEmpty();
+        assertThat(commands.execute(new AdminCommands.Call(confirmed, true, reply), ALL_DAMAGED, Optional.empty()))
+                .isEmpty();
         assertThat(reply.join().getResult()).isEqualTo(AdminResult.REFUSED);
         assertThat(reply.join().getMessage()).contains("node n1", "the disk is full", "--lost");
     }
 
     private Replica replica() {
-        return (Replica) Proxy.newProxyInstance(getClass().getClassLoader(), new Class<?>[] {Replica.class}, (proxy, method, arguments) -> {
-            if (method.getName().equals("status")) {
-                return new RaftStatus(false, 1, RaftConfiguration.NONE, LogPosition.NONE, applied, TestNode.THREE);
-            }
-            saves.add(applied);
-            return failure;
-        });
+        return (Replica) Proxy.newProxyInstance(
+                getClass().getClassLoader(), new Class<?>[] {Replica.class}, (proxy, method, arguments) -> {
+                    if (method.getName().equals("status")) {
+                        return new RaftStatus(
+                                false, 1, RaftConfiguration.NONE, LogPosition.NONE, applied, TestNode.THREE);
+                    }
+                    saves.add(applied);
+                    return failure;
+                });
     }
 }
