@@ -228,6 +228,7 @@ class ArchitectureTest {
                 "rpc.wire");
         allow(
                 "namesrv.request.health",
+                "rpc.model",
                 "namesrv.metrics",
                 "namesrv.replication.leadership",
                 "namesrv.request",

@@ -183,7 +183,12 @@ record Survey(List<Present> present, List<Absent> absent, List<Absent> nonMember
         }
         mixedClusters().ifPresent(findings::add);
         if (!present.isEmpty() && leader().isEmpty()) {
-            findings.add("no node leads");
+            findings.add(absent.stream()
+                    .filter(node -> present.stream()
+                            .anyMatch(other -> other.status().getLeaderId().equals(node.id())))
+                    .findFirst()
+                    .map(leader -> "the leader, " + leader.name() + ", does not answer this command")
+                    .orElse("no node leads"));
         }
         for (Present node : present) {
             node.status().getTroublesList().forEach(trouble -> findings.add("node " + node.id() + ": " + trouble));

@@ -127,6 +127,15 @@ class NsStatusIT {
     }
 
     @Test
+    void aLeaderThatOnlyTheCommandCannotReachIsNotCalledMissing() {
+        cluster.node(1).close();
+
+        assertThat(Ns.ask(cluster.all(), "status").err())
+                .contains("the leader, node 1")
+                .doesNotContain("no node leads");
+    }
+
+    @Test
     void aClusterWithoutALeaderIsAFinding() {
         cluster.node(1).status =
                 cluster.node(1).status.toBuilder().setRole("CANDIDATE").build();

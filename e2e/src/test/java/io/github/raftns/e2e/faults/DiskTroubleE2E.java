@@ -129,7 +129,7 @@ final class DiskTroubleE2E {
                     .allMatch(node -> Files.exists(node.dataDirectory().resolve("admin-token")));
             if (restarted) {
                 nodes.restartAll();
-                nodes.awaitAll("the inspection", node -> node.readiness().contains("ns recover"));
+                nodes.awaitAll("the inspection", node -> node.readiness().contains("has saved its state"));
             }
             Lifecycle.ns(
                     lab,

@@ -179,10 +179,12 @@ final class TroubledCluster implements AutoCloseable {
                 .map(RaftnsNode::process)
                 .filter(process -> !process.isRunning())
                 .forEach(RestartableProcess::restart);
-        cluster.awaitReady(PATIENCE);
         writes.awaitMore(5);
         long applied = cluster.awaitLeader(PATIENCE).meters().appliedIndex();
-        awaitAll("the latest writes", node -> node.meters().appliedIndex() >= applied);
+        awaitAll(
+                "the latest writes",
+                node -> node.meters().values().getOrDefault("raftns_applied_index", 0.0) >= applied);
+        cluster.awaitReady(PATIENCE);
         assertThat(Duration.ofNanos(System.nanoTime() - ended)).isLessThan(WHOLE_WITHIN);
         assertThat(roundsWithoutAnswer)
                 .as("times at which no node answered a lookup")

@@ -294,11 +294,13 @@ public final class NameServerNode implements AutoCloseable {
         boolean caughtUp = replica()
                 .filter(running -> running.parts().memberState.hasCaughtUp())
                 .isPresent();
-        return caughtUp || !now.ready()
+        return (caughtUp && now.why().isEmpty()) || !now.ready()
                 ? now
                 : new Readiness(
                         false,
-                        "this node serves its stored state, but has not caught up with a leader since its start",
+                        now.why().isEmpty()
+                                ? "this node serves its stored state, but has not caught up with a leader since its start"
+                                : now.why(),
                         now.role(),
                         now.term(),
                         now.leader(),

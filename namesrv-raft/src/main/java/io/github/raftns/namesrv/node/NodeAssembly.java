@@ -67,7 +67,6 @@ import io.github.raftns.rpc.time.SystemTime;
 import io.github.raftns.rpc.transport.EventLoops;
 import java.io.IOException;
 import java.net.InetSocketAddress;
-import java.nio.file.Files;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -354,7 +353,7 @@ final class NodeAssembly {
     private DiskSpaceMonitor newDiskSpaceMonitor() {
         return new DiskSpaceMonitor(
                 new DiskSpaceMonitor.Ports(
-                        () -> Files.getFileStore(config.dataDirectory()).getUsableSpace(),
+                        new WriteTrial(config.dataDirectory())::usableBytes,
                         () -> leadership.current().isLeader(),
                         replication::giveLeadershipUp,
                         diskTime,

@@ -175,12 +175,20 @@ final class NodeReplica implements Replica {
         Leadership leadership = parts.leadership.current();
         Optional<String> notReady = whyNotReady();
         return new Readiness(
-                notReady.isEmpty(),
+                notReady.isEmpty() || isNeededForLookups(),
                 notReady.orElse(""),
                 leadership.role().name(),
                 leadership.term().number(),
                 leadership.leader().map(leader -> leader.id().value()).orElse(""),
                 parts.views.view().at().index().value());
+    }
+
+    /** A node whose Raft has halted is as good as any other while none leads, so a load balancer must not drop them all. */
+    private boolean isNeededForLookups() {
+        return isServing()
+                && !(storage() instanceof StorageState.Writable)
+                && !parts.memberState.status().leaderReachable()
+                && parts.space.whyNotReady().isEmpty();
     }
 
     private Optional<String> whyNotReady() {

@@ -145,7 +145,7 @@ final class StorageWatch {
             failureLogged = false;
         } catch (StoreFault unwritable) {
             if (!failureLogged) {
-                LOG.warn("what the peers hold is not stored, and that is tried again: {}", unwritable.getMessage());
+                LOG.warn("the peers' log positions cannot be stored; trying again: {}", unwritable.getMessage());
             }
             failureLogged = true;
         }

@@ -69,7 +69,9 @@ final class Supervisor implements AutoCloseable {
     }
 
     private static String status(Readiness now) {
-        return now.ready() ? now.role().toLowerCase(Locale.ROOT) + " of term " + now.term() : "not ready: " + now.why();
+        return now.ready() && now.why().isEmpty()
+                ? now.role().toLowerCase(Locale.ROOT) + " of term " + now.term()
+                : "not ready: " + now.why();
     }
 
     /** The process has begun to stop. */

@@ -135,7 +135,8 @@ class UntrustedDirectoryIT {
         for (int node : cluster.numbers()) {
             awaitReason(node, "has saved its state");
             items.assertAllOn(node);
-            assertThat(cluster.leads(node)).isFalse();
+            Cluster.await(Cluster.PATIENCE).until(() -> cluster.httpStatus(node, "/readyz") == 200);
+            assertThat(cluster.httpStatus(node, "/readyz?strict")).isEqualTo(503);
         }
         cluster.numbers().forEach(node -> cluster.disk(node).delete("raft/saved-state")); // the job runs again
         new Operator(cluster).run("recover", "--confirm", history);

@@ -96,7 +96,13 @@ final class Inspection implements AutoCloseable {
                 rows.map(StoredState::membership).orElse(Membership.NONE),
                 isFormatOne() ? voters() : 0,
                 promise,
-                damages.isEmpty() ? "" : oneLine(damages.get(0).getMessage()));
+                damages.isEmpty() ? "" : oneLine(damages.get(0).getMessage()) + noteOn(rows));
+    }
+
+    private String noteOn(Optional<StoredState> rows) {
+        return rows.filter(used -> used.store().startsWith(layout.savedState())).isPresent()
+                ? ", but the node has saved its state"
+                : "";
     }
 
     /** Returns the replay that ends last; of two that end at the same entry, the shorter. */

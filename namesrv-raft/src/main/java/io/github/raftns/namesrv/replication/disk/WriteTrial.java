@@ -6,6 +6,7 @@ import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.nio.file.attribute.BasicFileAttributes;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -70,6 +71,12 @@ public final class WriteTrial {
             }
             return reasonIn(failure).or(() -> Optional.of(failure + "; check the disk"));
         }
+    }
+
+    /** @throws IOException if the directory cannot be reached */
+    public long usableBytes() throws IOException {
+        Files.readAttributes(layout.root(), BasicFileAttributes.class); // otherwise that would read as 0 bytes
+        return freeBytes();
     }
 
     /** Unlike {@code Files.getFileStore}, this opens no file. */

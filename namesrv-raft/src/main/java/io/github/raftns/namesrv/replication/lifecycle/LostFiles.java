@@ -24,6 +24,9 @@ final class LostFiles {
      */
     private static final Duration HEALING_DELAY = Duration.ofSeconds(5);
 
+    private static final String RECOVER = "Stop whatever deletes files, and start any member that is down. If there is"
+            + " still no healthy majority, run \"ns recover\"";
+
     private final Replica replica;
     private final String damage;
     private final MonotonicClock clock;
@@ -52,14 +55,17 @@ final class LostFiles {
             noLeaderNanos = clock.nanoTime();
         }
         if (step instanceof Step.Join && clock.nanoTime() - noLeaderNanos < HEALING_DELAY.toNanos()) {
-            return waiting(damage + "; waiting for a leader to heal from");
+            return waiting("It waits for a leader to heal from");
         }
-        return step instanceof Step.Wait wait ? waiting(wait.why()) : step;
+        if (step instanceof Step.Wait wait) {
+            return waiting(survey.leaders().isEmpty() ? RECOVER : "It cannot heal yet: " + wait.why());
+        }
+        return step;
     }
 
-    private Step waiting(String why) {
-        return new Step.Wait(why + ". Until then this node answers lookups from memory, so do not restart it. "
-                + failure.map(cause -> "It cannot save its state: " + cause).orElse("It has saved its state"));
+    private Step waiting(String next) {
+        return new Step.Wait(damage + ". Do not restart this node: it answers lookups from memory, and "
+                + failure.map(cause -> "cannot save its state: " + cause).orElse("has saved its state") + ". " + next);
     }
 
     /** Saves the state now, and returns why that failed. */

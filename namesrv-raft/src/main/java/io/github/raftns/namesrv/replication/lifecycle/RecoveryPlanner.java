@@ -153,14 +153,18 @@ final class RecoveryPlanner {
 
     private RecoveryPlan describe(History history, NodeReport source) {
         LogPosition last = source.lastLog();
+        boolean allHoldData = voters(history).stream()
+                .allMatch(id -> survey.of(id).filter(NodeReport::holdsData).isPresent());
         RecoveryPlan.Builder plan = RecoveryPlan.newBuilder()
                 .setHistoryId(history.id().toString())
                 .setSourceId(source.id().value())
                 .setLastLogTerm(last.term())
                 .setLastLogIndex(last.index())
                 .addMayBeLost(
-                        "writes after entry " + last.index() + " that only the missing directories hold: key-value"
-                                + " items, permission changes, topic deletions and settings (live brokers register again)");
+                        "writes after entry " + last.index()
+                                + (allHoldData
+                                        ? ", but no acknowledged one if each damaged node says that it has saved its state"
+                                        : " that only the missing directories hold: key-value items, permission changes, topic deletions and settings (live brokers register again)"));
         if (source.is(DiskState.Condition.DAMAGED)) {
             plan.addMayBeLost("the unreadable part of node " + source.id() + "'s directory: "
                     + source.disk().damage());

@@ -1,5 +1,6 @@
 package io.github.raftns.namesrv.request.health;
 
+import io.github.raftns.rpc.model.Printable;
 import io.github.raftns.rpc.time.MonotonicClock;
 import java.time.Duration;
 import java.util.ArrayDeque;
@@ -42,7 +43,13 @@ public final class DiskSyncMonitor {
     public void check() {
         boolean wasSlow = isSlow();
         long begun = clock.nanoTime();
-        failure = trial.get();
+        Optional<String> result = trial.get();
+        if (!result.equals(failure)) {
+            LOG.warn(
+                    "event=trial-write result={}",
+                    result.map(why -> "failed reason=" + Printable.quoted(why)).orElse("ok"));
+        }
+        failure = result;
         latest.removeFirst();
         latest.addLast(Duration.ofNanos(clock.nanoTime() - begun));
         syncTime = Collections.min(latest);

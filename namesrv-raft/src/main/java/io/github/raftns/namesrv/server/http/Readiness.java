@@ -7,7 +7,7 @@ import java.util.Objects;
 /**
  * Says whether clients should use this node and, if not, why. It is the body of {@code /readyz}.
  *
- * @param why empty when ready
+ * @param why empty when ready, unless the node is ready only because no other can answer better
  * @param role of the node in its cluster
  * @param leader id of the leader, empty when none is known
  */
