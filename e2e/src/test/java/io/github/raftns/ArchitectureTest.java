@@ -244,7 +244,7 @@ class ArchitectureTest {
                 "rpc.model",
                 "rpc.time");
         allow(
-                "namesrv.broker.controller",
+                "namesrv.broker.proposal",
                 "namesrv.broker.liveness",
                 "namesrv.metrics",
                 "namesrv.replication.leadership",
@@ -284,7 +284,7 @@ class ArchitectureTest {
         allow(
                 "namesrv.broker.provisional",
                 "namesrv.broker.address",
-                "namesrv.broker.controller",
+                "namesrv.broker.proposal",
                 "namesrv.request",
                 "namesrv.state.command",
                 "namesrv.state.machine",
@@ -297,7 +297,7 @@ class ArchitectureTest {
                 "namesrv.broker.registration",
                 "namesrv.broker.address",
                 "namesrv.broker.provisional",
-                "namesrv.broker.controller",
+                "namesrv.broker.proposal",
                 "namesrv.broker.liveness",
                 "namesrv.metrics",
                 "namesrv.replication.forwarding",
@@ -318,7 +318,7 @@ class ArchitectureTest {
                 "namesrv.server.handler",
                 "namesrv.broker.address",
                 "namesrv.broker.provisional",
-                "namesrv.broker.controller",
+                "namesrv.broker.proposal",
                 "namesrv.broker.liveness",
                 "namesrv.broker.registration",
                 "namesrv.metrics",

@@ -6,10 +6,10 @@ import io.github.raftns.namesrv.replication.apply.StateListener;
 import io.github.raftns.namesrv.replication.config.ReplicationConfig;
 import io.github.raftns.namesrv.replication.config.ReplicationLimits;
 import io.github.raftns.namesrv.replication.config.ReplicationTiming;
-import io.github.raftns.namesrv.replication.leadership.ControllerApi;
 import io.github.raftns.namesrv.replication.leadership.FailoverPeers;
 import io.github.raftns.namesrv.replication.leadership.HeartbeatReport;
 import io.github.raftns.namesrv.replication.leadership.HeartbeatReportResult;
+import io.github.raftns.namesrv.replication.leadership.LeaderApi;
 import io.github.raftns.namesrv.replication.leadership.LeadershipWatch;
 import io.github.raftns.namesrv.replication.leadership.LivenessQuery;
 import io.github.raftns.namesrv.replication.leadership.LivenessQueryHandler;
@@ -140,7 +140,7 @@ public class ForwardBenchmark {
     }
 
     /** A member whose controller gives the same outcome to every request. */
-    private static final class Node implements ControllerApi, LivenessQueryHandler, StateListener, PeerCallHandler {
+    private static final class Node implements LeaderApi, LivenessQueryHandler, StateListener, PeerCallHandler {
         private final SystemTime time = new SystemTime("bench-forward-timer");
         private final LeadershipWatch watch = new LeadershipWatch();
         private final CompletableFuture<Member> leader = new CompletableFuture<>();

@@ -1,7 +1,7 @@
 package io.github.raftns.bench.micro;
 
 import io.github.raftns.bench.load.BrokerTable;
-import io.github.raftns.namesrv.broker.controller.RegistrationDifference;
+import io.github.raftns.namesrv.broker.proposal.RegistrationDifference;
 import io.github.raftns.namesrv.state.view.RouteView;
 import io.github.raftns.rpc.codec.BodyException;
 import io.github.raftns.rpc.codec.BodyLimits;

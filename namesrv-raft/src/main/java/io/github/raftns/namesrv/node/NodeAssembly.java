@@ -2,14 +2,14 @@ package io.github.raftns.namesrv.node;
 
 import io.github.raftns.namesrv.broker.address.AddressVerifier;
 import io.github.raftns.namesrv.broker.address.SenderTable;
-import io.github.raftns.namesrv.broker.controller.Controller;
-import io.github.raftns.namesrv.broker.controller.ControllerLimits;
-import io.github.raftns.namesrv.broker.controller.PendingTables;
 import io.github.raftns.namesrv.broker.failover.FailoverService;
 import io.github.raftns.namesrv.broker.liveness.LivenessService;
 import io.github.raftns.namesrv.broker.notify.BrokerNotifier;
 import io.github.raftns.namesrv.broker.notify.NoticeLimits;
 import io.github.raftns.namesrv.broker.probe.BrokerProbe;
+import io.github.raftns.namesrv.broker.proposal.PendingTables;
+import io.github.raftns.namesrv.broker.proposal.ProposalLimits;
+import io.github.raftns.namesrv.broker.proposal.ProposalManager;
 import io.github.raftns.namesrv.broker.provisional.ProvisionalRoutes;
 import io.github.raftns.namesrv.broker.registration.DeletionHolds;
 import io.github.raftns.namesrv.metrics.Health;
@@ -114,7 +114,7 @@ final class NodeAssembly {
     final SystemTime watchTime;
 
     /** Separate, so that no write waits for the workers to parse. On a follower it only runs retries. */
-    final SystemTime controllerTime;
+    final SystemTime proposalTime;
 
     /** Separate, because it parses tables and copies the state. It gets a thread only if it is used. */
     final SystemTime provisionalTime = new SystemTime("raftns-provisional");
@@ -148,7 +148,7 @@ final class NodeAssembly {
     final LivenessService liveness;
     final FailoverService failover;
     private final PendingTables pendingTables;
-    final Controller controller;
+    final ProposalManager proposals;
     private final WriteSubmitter submitter;
     final IdleSessions idleSessions;
     final WatchManager watches;
@@ -183,7 +183,7 @@ final class NodeAssembly {
         diskTime = new SystemTime("raftns-disk");
         watchdogTime = new SystemTime("raftns-watchdog");
         watchTime = new SystemTime("raftns-watch");
-        controllerTime = new SystemTime("raftns-controller");
+        proposalTime = new SystemTime("raftns-controller");
         metrics = new NodeMetrics(registry.registry());
         loops = EventLoops.start("raftns", config.sockets().selectorThreads());
         int cores = Runtime.getRuntime().availableProcessors();
@@ -234,7 +234,7 @@ final class NodeAssembly {
         liveness = newLivenessService();
         failover = newFailoverService();
         pendingTables = new PendingTables(time);
-        controller = newController();
+        proposals = newProposalManager();
         submitter = newWriteSubmitter();
         idleSessions = new IdleSessions(
                 new IdleSessions.Ports(views, leadership, replication.proposer(), time, time, metrics),
@@ -305,9 +305,9 @@ final class NodeAssembly {
                 config.tableBytesMax());
     }
 
-    private Controller newController() {
-        return new Controller(
-                new Controller.Ports(
+    private ProposalManager newProposalManager() {
+        return new ProposalManager(
+                new ProposalManager.Ports(
                         views,
                         leadership,
                         replication.proposer(),
@@ -316,13 +316,13 @@ final class NodeAssembly {
                         pendingTables,
                         time,
                         time,
-                        this::onControllerThread,
+                        this::onProposalThread,
                         metrics),
-                ControllerLimits.forHeap(Runtime.getRuntime().maxMemory(), config.tableBytesMax()));
+                ProposalLimits.forHeap(Runtime.getRuntime().maxMemory(), config.tableBytesMax()));
     }
 
-    private void onControllerThread(Runnable task) {
-        controllerTime.after(Duration.ZERO, task);
+    private void onProposalThread(Runnable task) {
+        proposalTime.after(Duration.ZERO, task);
     }
 
     private WriteSubmitter newWriteSubmitter() {
@@ -330,12 +330,12 @@ final class NodeAssembly {
                 new WriteSubmitter.Ports(
                         config.self().id(),
                         leadership,
-                        controller,
+                        proposals,
                         replication.forwarder(),
                         replication.barrier(),
                         time,
                         time,
-                        this::onControllerThread,
+                        this::onProposalThread,
                         metrics),
                 SubmitLimits.DEFAULT);
     }
@@ -445,7 +445,7 @@ final class NodeAssembly {
                 loopLag,
                 marked,
                 this::events,
-                controller::refusedReportsOf,
+                proposals::refusedReportsOf,
                 watches,
                 deletions,
                 new RegistrationBodyDecoder(ConfiguredLimits.bodies(config)),
@@ -478,7 +478,7 @@ final class NodeAssembly {
         if (liveness.selfPreservationOn()) {
             troubles.add("so many brokers would go at once that none is fenced, and leases run once more");
         }
-        troubles.addAll(controller.troubles());
+        troubles.addAll(proposals.troubles());
         if (config.failover().isOn() && !failover.isLevelReached()) {
             troubles.add(FailoverService.NEEDS_FINALIZE);
         }
@@ -530,7 +530,7 @@ final class NodeAssembly {
         }
         watchdog.watch("lease owner", HealthCheck.echo(task -> livenessTime.after(Duration.ZERO, task)));
         watchdog.watch("timer", HealthCheck.echo(task -> time.after(Duration.ZERO, task)));
-        watchdog.watch("controller", HealthCheck.echo(this::onControllerThread));
+        watchdog.watch("controller", HealthCheck.echo(this::onProposalThread));
         watchdog.watch("failover", HealthCheck.echo(task -> failoverTime.after(Duration.ZERO, task)));
         watchdog.watch("watch", HealthCheck.echo(task -> watchTime.after(Duration.ZERO, task)));
         provisional.ifPresent(routes -> watchdog.watch("provisional routes", HealthCheck.echo(routes::execute)));
@@ -547,7 +547,7 @@ final class NodeAssembly {
                 diskTime::close,
                 watchdogTime::close,
                 watchTime::close,
-                controllerTime::close,
+                proposalTime::close,
                 provisionalTime::close,
                 failoverTime::close,
                 registry::close,

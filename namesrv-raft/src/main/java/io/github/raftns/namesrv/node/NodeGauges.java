@@ -298,11 +298,11 @@ final class NodeGauges {
         metrics.gauge(
                 "raftns.registrations.in.flight",
                 "Registrations queued or in progress in the leader's write path",
-                parts.controller::inFlight);
+                parts.proposals::inFlight);
         metrics.gauge(
                 "raftns.desk.registrations",
                 deprecatedFor("raftns_registrations_in_flight"),
-                parts.controller::inFlight);
+                parts.proposals::inFlight);
     }
 
     private static void registerDurations(MetricsRegistry registry, NodeAssembly parts) {

@@ -1,6 +1,6 @@
 package io.github.raftns.namesrv.node;
 
-import io.github.raftns.namesrv.broker.controller.RowPurger;
+import io.github.raftns.namesrv.broker.proposal.RowPurger;
 import io.github.raftns.namesrv.node.config.NodeConfig;
 import io.github.raftns.namesrv.replication.RaftGroup;
 import io.github.raftns.namesrv.replication.ReplicationNotStarted;
@@ -137,7 +137,7 @@ final class NodeReplica implements Replica {
             if (readOnly) {
                 parts.replication.startReadOnly(publisher);
             } else {
-                parts.replication.start(publisher, parts.controller, parts.liveness, parts.failover);
+                parts.replication.start(publisher, parts.proposals, parts.liveness, parts.failover);
             }
         } catch (ReplicationNotStarted refused) {
             throw new CannotRun(refused.getMessage(), refused);

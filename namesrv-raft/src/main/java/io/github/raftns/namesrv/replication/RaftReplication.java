@@ -24,9 +24,9 @@ import io.github.raftns.namesrv.replication.apply.WatchedStores;
 import io.github.raftns.namesrv.replication.config.PeerAddresses;
 import io.github.raftns.namesrv.replication.config.PeerIds;
 import io.github.raftns.namesrv.replication.config.ReplicationConfig;
-import io.github.raftns.namesrv.replication.leadership.ControllerApi;
 import io.github.raftns.namesrv.replication.leadership.FailoverPeers;
 import io.github.raftns.namesrv.replication.leadership.Forwarder;
+import io.github.raftns.namesrv.replication.leadership.LeaderApi;
 import io.github.raftns.namesrv.replication.leadership.LeadershipWatch;
 import io.github.raftns.namesrv.replication.leadership.LivenessQueryHandler;
 import io.github.raftns.namesrv.replication.leadership.ReadBarrier;
@@ -178,7 +178,7 @@ public final class RaftReplication implements AutoCloseable {
      */
     public void start(
             StateListener listener,
-            ControllerApi controller,
+            LeaderApi controller,
             LivenessQueryHandler queryHandler,
             FailoverPeers.Handler failover)
             throws ReplicationNotStarted {
@@ -219,7 +219,7 @@ public final class RaftReplication implements AutoCloseable {
 
     private void begin(
             StateListener listener,
-            ControllerApi controller,
+            LeaderApi controller,
             LivenessQueryHandler queryHandler,
             FailoverPeers.Handler failover)
             throws IOException, ReplicationNotStarted {
@@ -259,7 +259,7 @@ public final class RaftReplication implements AutoCloseable {
     }
 
     private void startNode(
-            ApplyLoop loop, ControllerApi controller, LivenessQueryHandler queryHandler, FailoverPeers.Handler failover)
+            ApplyLoop loop, LeaderApi controller, LivenessQueryHandler queryHandler, FailoverPeers.Handler failover)
             throws ReplicationNotStarted {
         PeerNodeOptions options = NodeOptionsWriter.write(
                 config,

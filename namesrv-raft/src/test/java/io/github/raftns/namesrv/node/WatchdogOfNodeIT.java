@@ -86,7 +86,7 @@ class WatchdogOfNodeIT {
             NodeAssembly parts = node.replica().orElseThrow().parts();
             Timers thread =
                     switch (part) {
-                        case "controller" -> parts.controllerTime;
+                        case "controller" -> parts.proposalTime;
                         case "failover" -> parts.failoverTime;
                         case "watch" -> parts.watchTime;
                         default -> parts.provisionalTime;

@@ -3,10 +3,10 @@ package io.github.raftns.namesrv.replication;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.github.raftns.namesrv.replication.config.ReplicationConfig;
-import io.github.raftns.namesrv.replication.leadership.ControllerApi;
 import io.github.raftns.namesrv.replication.leadership.FailoverPeers;
 import io.github.raftns.namesrv.replication.leadership.HeartbeatReport;
 import io.github.raftns.namesrv.replication.leadership.HeartbeatReportResult;
+import io.github.raftns.namesrv.replication.leadership.LeaderApi;
 import io.github.raftns.namesrv.replication.leadership.LeadershipWatch;
 import io.github.raftns.namesrv.replication.leadership.LivenessQuery;
 import io.github.raftns.namesrv.replication.leadership.LivenessQueryHandler;
@@ -40,7 +40,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
 
 /** One running node of a {@link ReplicaGroup}; its controller proposes what is forwarded to it. */
-public final class Replica implements AutoCloseable, ControllerApi, LivenessQueryHandler, PeerCallHandler {
+public final class Replica implements AutoCloseable, LeaderApi, LivenessQueryHandler, PeerCallHandler {
     private static final Duration TIMEOUT = Duration.ofSeconds(20);
 
     private final ReplicationConfig config;

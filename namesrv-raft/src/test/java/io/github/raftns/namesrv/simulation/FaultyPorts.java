@@ -4,10 +4,10 @@ import io.github.raftns.namesrv.broker.liveness.BrokerDirectory;
 import io.github.raftns.namesrv.broker.liveness.LivenessLimits;
 import io.github.raftns.namesrv.broker.probe.ProbeResult;
 import io.github.raftns.namesrv.broker.probe.Prober;
-import io.github.raftns.namesrv.replication.leadership.ControllerApi;
 import io.github.raftns.namesrv.replication.leadership.Forwarder;
 import io.github.raftns.namesrv.replication.leadership.HeartbeatReport;
 import io.github.raftns.namesrv.replication.leadership.HeartbeatReportResult;
+import io.github.raftns.namesrv.replication.leadership.LeaderApi;
 import io.github.raftns.namesrv.replication.leadership.LivenessQuery;
 import io.github.raftns.namesrv.replication.leadership.LivenessReply;
 import io.github.raftns.namesrv.state.cluster.Member;
@@ -267,12 +267,11 @@ final class FaultyPorts {
 
     /** A leader's controller that makes something else of what comes. */
     interface Desk {
-        CompletionStage<Outcome> handle(
-                ControllerApi real, Proposer proposer, RouteView shown, ControllerRequest request);
+        CompletionStage<Outcome> handle(LeaderApi real, Proposer proposer, RouteView shown, ControllerRequest request);
     }
 
-    static ControllerApi desk(Desk change, ControllerApi real, Proposer proposer, RouteViewHolder views) {
-        return new ControllerApi() {
+    static LeaderApi desk(Desk change, LeaderApi real, Proposer proposer, RouteViewHolder views) {
+        return new LeaderApi() {
             @Override
             public CompletionStage<Outcome> handle(ControllerRequest request) {
                 return change.handle(real, proposer, views.view(), request);

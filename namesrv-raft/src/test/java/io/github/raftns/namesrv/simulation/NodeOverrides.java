@@ -3,8 +3,8 @@ package io.github.raftns.namesrv.simulation;
 import io.github.raftns.namesrv.broker.liveness.BrokerDirectory;
 import io.github.raftns.namesrv.broker.liveness.LivenessLimits;
 import io.github.raftns.namesrv.broker.probe.Prober;
-import io.github.raftns.namesrv.replication.leadership.ControllerApi;
 import io.github.raftns.namesrv.replication.leadership.Forwarder;
+import io.github.raftns.namesrv.replication.leadership.LeaderApi;
 import io.github.raftns.namesrv.replication.leadership.ReadBarrier;
 import io.github.raftns.namesrv.request.HandlerLimits;
 import io.github.raftns.namesrv.state.command.Command;
@@ -55,7 +55,7 @@ interface NodeOverrides {
         return real;
     }
 
-    default ControllerApi desk(ControllerApi real, Proposer proposer, RouteViewHolder views) {
+    default LeaderApi desk(LeaderApi real, Proposer proposer, RouteViewHolder views) {
         return real;
     }
 

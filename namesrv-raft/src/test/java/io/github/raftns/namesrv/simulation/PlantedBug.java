@@ -3,8 +3,8 @@ package io.github.raftns.namesrv.simulation;
 import io.github.raftns.namesrv.broker.liveness.LivenessLimits;
 import io.github.raftns.namesrv.broker.probe.ProbeResult;
 import io.github.raftns.namesrv.broker.probe.Prober;
-import io.github.raftns.namesrv.replication.leadership.ControllerApi;
 import io.github.raftns.namesrv.replication.leadership.Forwarder;
+import io.github.raftns.namesrv.replication.leadership.LeaderApi;
 import io.github.raftns.namesrv.replication.leadership.ReadBarrier;
 import io.github.raftns.namesrv.replication.leadership.ReadNotPossible;
 import io.github.raftns.namesrv.replication.leadership.ReadPolicy;
@@ -136,7 +136,7 @@ enum PlantedBug {
         }
 
         @Override
-        public ControllerApi desk(ControllerApi real, Proposer proposer, RouteViewHolder views) {
+        public LeaderApi desk(LeaderApi real, Proposer proposer, RouteViewHolder views) {
             return FaultyPorts.desk(
                     (controller, log, shown, request) -> controller.handle(
                             request instanceof ControllerRequest.Direct direct
@@ -188,7 +188,7 @@ enum PlantedBug {
     /** Every registration on a new connection counts as a new process. */
     NEW_CONNECTION_MEANS_NEW_PROCESS(() -> new NodeOverrides() {
         @Override
-        public ControllerApi desk(ControllerApi real, Proposer proposer, RouteViewHolder views) {
+        public LeaderApi desk(LeaderApi real, Proposer proposer, RouteViewHolder views) {
             return FaultyPorts.desk(
                     (controller, log, shown, request) -> request instanceof ControllerRequest.Register register
                                     && register.arrival().newConnection()
@@ -241,7 +241,7 @@ enum PlantedBug {
     /** Every registration is taken for a whole table. */
     ABSENCE_READ_AS_REMOVAL(() -> new NodeOverrides() {
         @Override
-        public ControllerApi desk(ControllerApi real, Proposer proposer, RouteViewHolder views) {
+        public LeaderApi desk(LeaderApi real, Proposer proposer, RouteViewHolder views) {
             return FaultyPorts.desk(
                     (controller, log, before, request) -> controller
                             .handle(request)

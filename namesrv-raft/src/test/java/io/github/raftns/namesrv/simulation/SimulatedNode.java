@@ -1,21 +1,21 @@
 package io.github.raftns.namesrv.simulation;
 
-import io.github.raftns.namesrv.broker.controller.Controller;
-import io.github.raftns.namesrv.broker.controller.PendingTables;
 import io.github.raftns.namesrv.broker.liveness.LivenessLimits;
 import io.github.raftns.namesrv.broker.liveness.LivenessService;
 import io.github.raftns.namesrv.broker.probe.ProbeResult;
 import io.github.raftns.namesrv.broker.probe.Prober;
+import io.github.raftns.namesrv.broker.proposal.PendingTables;
+import io.github.raftns.namesrv.broker.proposal.ProposalManager;
 import io.github.raftns.namesrv.broker.registration.DeletionHolds;
 import io.github.raftns.namesrv.metrics.NodeMetrics;
 import io.github.raftns.namesrv.metrics.Transition;
 import io.github.raftns.namesrv.node.ViewBrokerDirectory;
 import io.github.raftns.namesrv.replication.forwarding.SubmitLimits;
 import io.github.raftns.namesrv.replication.forwarding.WriteSubmitter;
-import io.github.raftns.namesrv.replication.leadership.ControllerApi;
 import io.github.raftns.namesrv.replication.leadership.Forwarder;
 import io.github.raftns.namesrv.replication.leadership.HeartbeatReport;
 import io.github.raftns.namesrv.replication.leadership.HeartbeatReportResult;
+import io.github.raftns.namesrv.replication.leadership.LeaderApi;
 import io.github.raftns.namesrv.replication.leadership.Leadership;
 import io.github.raftns.namesrv.replication.leadership.LeadershipWatch;
 import io.github.raftns.namesrv.replication.leadership.ReadBarrier;
@@ -118,7 +118,7 @@ final class SimulatedNode {
     private LeadershipWatch leadership;
     private LivenessService liveness;
     private DeletionHolds deletions;
-    private ControllerApi controller;
+    private LeaderApi proposals;
     private RequestRouter router;
     private TransitionCounters transitions;
     private long contactNanos;
@@ -201,8 +201,8 @@ final class SimulatedNode {
     }
 
     /** For this node's own work. */
-    private ControllerApi overheard(ControllerApi own) {
-        return new ControllerApi() {
+    private LeaderApi overheard(LeaderApi own) {
+        return new LeaderApi() {
             @Override
             public CompletionStage<Outcome> handle(ControllerRequest request) {
                 listener.handedOver(SimulatedNode.this, request);
@@ -216,8 +216,8 @@ final class SimulatedNode {
         };
     }
 
-    ControllerApi desk() {
-        return controller;
+    LeaderApi desk() {
+        return proposals;
     }
 
     StateMachine machine() {
@@ -304,9 +304,9 @@ final class SimulatedNode {
                         metrics),
                 overrides.limits(LIMITS));
         PendingTables pendingTables = new PendingTables(time);
-        controller = overrides.desk(
-                new Controller(
-                        new Controller.Ports(
+        proposals = overrides.desk(
+                new ProposalManager(
+                        new ProposalManager.Ports(
                                 views,
                                 leadership,
                                 proposer,
@@ -322,15 +322,7 @@ final class SimulatedNode {
                 views);
         WriteSubmitter submitter = new WriteSubmitter(
                 new WriteSubmitter.Ports(
-                        member().id(),
-                        leadership,
-                        overheard(controller),
-                        forwarder,
-                        barrier,
-                        time,
-                        time,
-                        here,
-                        metrics),
+                        member().id(), leadership, overheard(proposals), forwarder, barrier, time, time, here, metrics),
                 SubmitLimits.DEFAULT);
         IsolationMonitor isolation =
                 new IsolationMonitor(this::leaderAge, HandlerLimits.DEFAULT.maxStaleness(), false, metrics);

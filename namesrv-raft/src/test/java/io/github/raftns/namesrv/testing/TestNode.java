@@ -1,10 +1,10 @@
 package io.github.raftns.namesrv.testing;
 
-import io.github.raftns.namesrv.broker.controller.Controller;
-import io.github.raftns.namesrv.broker.controller.ControllerLimits;
-import io.github.raftns.namesrv.broker.controller.PendingTables;
 import io.github.raftns.namesrv.broker.liveness.LivenessLimits;
 import io.github.raftns.namesrv.broker.liveness.LivenessService;
+import io.github.raftns.namesrv.broker.proposal.PendingTables;
+import io.github.raftns.namesrv.broker.proposal.ProposalLimits;
+import io.github.raftns.namesrv.broker.proposal.ProposalManager;
 import io.github.raftns.namesrv.broker.registration.DeletionHolds;
 import io.github.raftns.namesrv.metrics.NodeMetrics;
 import io.github.raftns.namesrv.node.ViewBrokerDirectory;
@@ -53,7 +53,7 @@ import java.util.concurrent.CompletableFuture;
 public final class TestNode {
     public static final History HISTORY = History.first(new UUID(0, 1));
 
-    public static final ControllerLimits UNLIMITED = new ControllerLimits(Long.MAX_VALUE, Long.MAX_VALUE);
+    public static final ProposalLimits UNLIMITED = new ProposalLimits(Long.MAX_VALUE, Long.MAX_VALUE);
 
     /** Ordinal of RocketMQ 5.3.3. */
     private static final int VERSION = 479;
@@ -67,7 +67,7 @@ public final class TestNode {
     public final ScriptedProber prober = new ScriptedProber();
     public final SimpleMeterRegistry registry = new SimpleMeterRegistry();
     public final TestPeer peer = new TestPeer();
-    public final Controller controller;
+    public final ProposalManager proposals;
     public final LivenessService liveness;
     public final RecordedActivity activity;
     public final IsolationMonitor isolation;
@@ -131,8 +131,8 @@ public final class TestNode {
             watches.applied(before, changes, after);
         });
         PendingTables pendingTables = new PendingTables(time);
-        controller = new Controller(
-                new Controller.Ports(
+        proposals = new ProposalManager(
+                new ProposalManager.Ports(
                         log.window(),
                         leadership,
                         log,
@@ -143,10 +143,10 @@ public final class TestNode {
                         time,
                         Runnable::run,
                         metrics),
-                new ControllerLimits(Long.MAX_VALUE, tableBytesMax));
+                new ProposalLimits(Long.MAX_VALUE, tableBytesMax));
         WriteSubmitter submitter = new WriteSubmitter(
                 new WriteSubmitter.Ports(
-                        Nodes.N1.id(), leadership, controller, forwarder, barrier, time, time, Runnable::run, metrics),
+                        Nodes.N1.id(), leadership, proposals, forwarder, barrier, time, time, Runnable::run, metrics),
                 SubmitLimits.DEFAULT);
         HandlerDependencies dependencies = new HandlerDependencies(
                 new NodeInfo("test", HISTORY, Nodes.N1, 42, "1.0", List.of(Nodes.N1, Nodes.N2, Nodes.N3)),
@@ -166,7 +166,7 @@ public final class TestNode {
                 eventLoopLag,
                 audit,
                 log::events,
-                controller::refusedReportsOf,
+                proposals::refusedReportsOf,
                 watches,
                 deletions,
                 new RegistrationBodyDecoder(BodyLimits.defaults()),

@@ -1,6 +1,6 @@
 package io.github.raftns.namesrv.broker.provisional;
 
-import io.github.raftns.namesrv.broker.controller.RegistrationDifference;
+import io.github.raftns.namesrv.broker.proposal.RegistrationDifference;
 import io.github.raftns.namesrv.request.BrokerSender;
 import io.github.raftns.namesrv.state.command.MemberRecord;
 import io.github.raftns.namesrv.state.view.RouteView;

@@ -1,6 +1,6 @@
 package io.github.raftns.namesrv.broker.registration;
 
-import io.github.raftns.namesrv.broker.controller.RegistrationDifference;
+import io.github.raftns.namesrv.broker.proposal.RegistrationDifference;
 import io.github.raftns.namesrv.replication.forwarding.WriteSubmitter;
 import io.github.raftns.namesrv.request.RequestContext;
 import io.github.raftns.namesrv.state.command.Arrival;

@@ -1,7 +1,7 @@
 package io.github.raftns.namesrv.broker.registration;
 
-import io.github.raftns.namesrv.broker.controller.PendingTables;
-import io.github.raftns.namesrv.broker.controller.RegistrationDifference;
+import io.github.raftns.namesrv.broker.proposal.PendingTables;
+import io.github.raftns.namesrv.broker.proposal.RegistrationDifference;
 import io.github.raftns.namesrv.replication.forwarding.WriteSubmitter;
 import io.github.raftns.namesrv.replication.leadership.LeadershipWatch;
 import io.github.raftns.namesrv.state.command.ControllerRequest;

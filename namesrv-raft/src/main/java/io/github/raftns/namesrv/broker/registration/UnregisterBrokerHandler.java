@@ -1,7 +1,7 @@
 package io.github.raftns.namesrv.broker.registration;
 
-import io.github.raftns.namesrv.broker.controller.FinalOutcomes;
 import io.github.raftns.namesrv.broker.liveness.BrokerActivity;
+import io.github.raftns.namesrv.broker.proposal.FinalOutcomes;
 import io.github.raftns.namesrv.replication.forwarding.WriteSubmitter;
 import io.github.raftns.namesrv.request.BrokerConnection;
 import io.github.raftns.namesrv.request.BrokerSender;

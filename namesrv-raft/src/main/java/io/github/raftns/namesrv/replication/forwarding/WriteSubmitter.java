@@ -1,8 +1,8 @@
 package io.github.raftns.namesrv.replication.forwarding;
 
 import io.github.raftns.namesrv.metrics.NodeMetrics;
-import io.github.raftns.namesrv.replication.leadership.ControllerApi;
 import io.github.raftns.namesrv.replication.leadership.Forwarder;
+import io.github.raftns.namesrv.replication.leadership.LeaderApi;
 import io.github.raftns.namesrv.replication.leadership.LeadershipWatch;
 import io.github.raftns.namesrv.replication.leadership.ReadBarrier;
 import io.github.raftns.namesrv.replication.leadership.ReadPolicy;
@@ -36,7 +36,7 @@ public final class WriteSubmitter {
     public record Ports(
             NodeId self,
             LeadershipWatch leadership,
-            ControllerApi controller,
+            LeaderApi controller,
             Forwarder forwarder,
             ReadBarrier barrier,
             MonotonicClock clock,

@@ -3,7 +3,7 @@
  * the leader in at most one hop.
  *
  * <p>A request reads the current {@code Leadership} from {@code LeadershipWatch}, travels through the
- * {@code Forwarder}, and arrives at the leader's {@code ControllerApi}. A follower's {@code HeartbeatReport} takes the
+ * {@code Forwarder}, and arrives at the leader's {@code LeaderApi}. A follower's {@code HeartbeatReport} takes the
  * same way. A {@code LivenessQuery} goes from the leader to each member's {@code LivenessQueryHandler}.
  *
  * <p>A read turns the freshness that it asks for into a {@code ReadPolicy}, and waits on the {@code ReadBarrier}.

@@ -1,6 +1,6 @@
 package io.github.raftns.namesrv.replication.peer;
 
-import io.github.raftns.namesrv.replication.leadership.ControllerApi;
+import io.github.raftns.namesrv.replication.leadership.LeaderApi;
 import io.github.raftns.namesrv.state.command.ControllerRequestCodec;
 import io.github.raftns.namesrv.state.command.Outcome;
 import io.github.raftns.namesrv.state.command.OutcomeCodec;
@@ -13,7 +13,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Passes a write that a follower forwarded to the {@link ControllerApi}, and sends back the outcome when it is known. A
+ * Passes a write that a follower forwarded to the {@link LeaderApi}, and sends back the outcome when it is known. A
  * node that is not the leader answers {@code NotLeader}; nothing is forwarded a second time.
  */
 final class ForwardProcessor extends PeerProcessor<ForwardRequest> {

@@ -1,14 +1,14 @@
 package io.github.raftns.namesrv.replication.peer;
 
-import io.github.raftns.namesrv.replication.leadership.ControllerApi;
 import io.github.raftns.namesrv.replication.leadership.HeartbeatReportResult;
+import io.github.raftns.namesrv.replication.leadership.LeaderApi;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
 import java.util.function.Supplier;
 
-/** Passes a follower's heartbeat report to the {@link ControllerApi} and returns its result. */
+/** Passes a follower's heartbeat report to the {@link LeaderApi} and returns its result. */
 final class HeartbeatReportProcessor extends PeerProcessor<HeartbeatReportRequest> {
     private final Supplier<Optional<ReplicaHandlers>> replica;
 

@@ -6,8 +6,8 @@ import io.github.raftns.namesrv.replication.config.JvmSettings;
 import io.github.raftns.namesrv.replication.config.PeerAddresses;
 import io.github.raftns.namesrv.replication.config.ReplicationLimits;
 import io.github.raftns.namesrv.replication.config.ReplicationTiming;
-import io.github.raftns.namesrv.replication.leadership.ControllerApi;
 import io.github.raftns.namesrv.replication.leadership.FailoverPeers;
+import io.github.raftns.namesrv.replication.leadership.LeaderApi;
 import io.github.raftns.namesrv.replication.leadership.LivenessQueryHandler;
 import io.github.raftns.namesrv.replication.lifecycle.PeerCallHandler;
 import io.github.raftns.namesrv.replication.lifecycle.PeerCalls;
@@ -66,7 +66,7 @@ public final class PeerNetwork implements AutoCloseable {
     public void attach(
             UUID historyId,
             FeatureGate gate,
-            ControllerApi controller,
+            LeaderApi controller,
             LivenessQueryHandler queries,
             FailoverPeers.Handler failover) {
         replica = Optional.of(new ReplicaHandlers(historyId.toString(), gate, controller, queries, failover));

@@ -1,7 +1,7 @@
 package io.github.raftns.namesrv.replication.peer;
 
-import io.github.raftns.namesrv.replication.leadership.ControllerApi;
 import io.github.raftns.namesrv.replication.leadership.FailoverPeers;
+import io.github.raftns.namesrv.replication.leadership.LeaderApi;
 import io.github.raftns.namesrv.replication.leadership.LivenessQueryHandler;
 import io.github.raftns.namesrv.state.cluster.FeatureGate;
 
@@ -9,6 +9,6 @@ import io.github.raftns.namesrv.state.cluster.FeatureGate;
 record ReplicaHandlers(
         String historyId,
         FeatureGate gate,
-        ControllerApi controller,
+        LeaderApi controller,
         LivenessQueryHandler queries,
         FailoverPeers.Handler failover) {}

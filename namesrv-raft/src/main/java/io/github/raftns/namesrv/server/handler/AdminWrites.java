@@ -1,6 +1,6 @@
 package io.github.raftns.namesrv.server.handler;
 
-import io.github.raftns.namesrv.broker.controller.FinalOutcomes;
+import io.github.raftns.namesrv.broker.proposal.FinalOutcomes;
 import io.github.raftns.namesrv.replication.forwarding.WriteSubmitter;
 import io.github.raftns.namesrv.replication.leadership.LeadershipWatch;
 import io.github.raftns.namesrv.request.OutcomeReply;

@@ -1,8 +1,8 @@
 package io.github.raftns.namesrv.server.handler;
 
 import io.github.raftns.namesrv.broker.address.AddressVerifier;
-import io.github.raftns.namesrv.broker.controller.PendingTables;
 import io.github.raftns.namesrv.broker.liveness.BrokerActivity;
+import io.github.raftns.namesrv.broker.proposal.PendingTables;
 import io.github.raftns.namesrv.broker.provisional.ProvisionalRoutes;
 import io.github.raftns.namesrv.broker.registration.DeletionHolds;
 import io.github.raftns.namesrv.metrics.NodeMetrics;

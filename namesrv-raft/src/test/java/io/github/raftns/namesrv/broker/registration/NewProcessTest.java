@@ -3,7 +3,7 @@ package io.github.raftns.namesrv.broker.registration;
 import static io.github.raftns.namesrv.testing.Brokers.broker;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.github.raftns.namesrv.broker.controller.RegistrationDifference;
+import io.github.raftns.namesrv.broker.proposal.RegistrationDifference;
 import io.github.raftns.namesrv.replication.leadership.LivenessReply;
 import io.github.raftns.namesrv.state.command.Arrival;
 import io.github.raftns.namesrv.state.command.BrokerProcess;
@@ -343,7 +343,7 @@ class NewProcessTest {
                 RegistrationDifference.base(view(), master().key()),
                 new Arrival(
                         true, false, LogIndex.NONE, new SentAfter(view().at().index(), LogIndex.NONE)));
-        List<CompletionStage<Outcome>> outcomes = List.of(node.controller.handle(delta), node.controller.handle(delta));
+        List<CompletionStage<Outcome>> outcomes = List.of(node.proposals.handle(delta), node.proposals.handle(delta));
         node.time.advance(Duration.ZERO);
 
         List.copyOf(node.forwarder.inquired()).forEach(asked -> asked.word().complete(Optional.empty()));

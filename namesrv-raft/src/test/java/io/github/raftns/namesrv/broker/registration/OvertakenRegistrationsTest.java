@@ -132,7 +132,7 @@ class OvertakenRegistrationsTest {
         node.leadership.publish(Nodes.leads(Nodes.N1, 2));
         assertThat(node.ask(UNREGISTER).answer().code()).isZero();
 
-        Outcome outcome = node.controller.handle(delayed).toCompletableFuture().join();
+        Outcome outcome = node.proposals.handle(delayed).toCompletableFuture().join();
 
         assertThat(OvertakenRegistrations.isOvertaken(outcome)).isTrue();
         assertThat(brokers()).isZero();

@@ -2,7 +2,7 @@ package io.github.raftns.namesrv.broker.registration;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.github.raftns.namesrv.broker.controller.PendingTables;
+import io.github.raftns.namesrv.broker.proposal.PendingTables;
 import io.github.raftns.namesrv.replication.forwarding.SubmitLimits;
 import io.github.raftns.namesrv.request.admission.AdmissionLimits;
 import io.github.raftns.namesrv.state.command.ControllerRequest;
@@ -163,7 +163,7 @@ class TableOffersTest {
     void aTableThatTheLeaderHasRefusedIsNotAcknowledged() {
         TestNode full = new TestNode(AdmissionLimits.DEFAULT, 1);
         follower.register(BROKER);
-        CompletionStage<Outcome> outcome = full.controller.handle(offer());
+        CompletionStage<Outcome> outcome = full.proposals.handle(offer());
 
         assertThat(full.register(BROKER).answer().code()).isNotZero();
         answerOffer(outcome.toCompletableFuture());
@@ -270,7 +270,7 @@ class TableOffersTest {
     }
 
     private CompletableFuture<Outcome> deliverOffer() {
-        return leader.controller.handle(offer()).toCompletableFuture();
+        return leader.proposals.handle(offer()).toCompletableFuture();
     }
 
     private void answerOffer(CompletableFuture<Outcome> outcome) {

@@ -4,9 +4,9 @@ import static io.github.raftns.namesrv.testing.Brokers.broker;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.github.raftns.namesrv.metrics.NodeMetrics;
-import io.github.raftns.namesrv.replication.leadership.ControllerApi;
 import io.github.raftns.namesrv.replication.leadership.HeartbeatReport;
 import io.github.raftns.namesrv.replication.leadership.HeartbeatReportResult;
+import io.github.raftns.namesrv.replication.leadership.LeaderApi;
 import io.github.raftns.namesrv.replication.leadership.LeadershipWatch;
 import io.github.raftns.namesrv.replication.leadership.ReadNotPossible;
 import io.github.raftns.namesrv.replication.leadership.ReadPolicy;
@@ -396,7 +396,7 @@ class WriteSubmitterTest {
         time.advance(Duration.ofMillis(millis));
     }
 
-    private static final class FakeController implements ControllerApi {
+    private static final class FakeController implements LeaderApi {
         private final List<ControllerRequest> requests = new ArrayList<>();
         private final List<CompletableFuture<Outcome>> results = new ArrayList<>();
 

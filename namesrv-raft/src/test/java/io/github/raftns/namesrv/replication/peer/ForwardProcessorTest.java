@@ -2,9 +2,9 @@ package io.github.raftns.namesrv.replication.peer;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.github.raftns.namesrv.replication.leadership.ControllerApi;
 import io.github.raftns.namesrv.replication.leadership.HeartbeatReport;
 import io.github.raftns.namesrv.replication.leadership.HeartbeatReportResult;
+import io.github.raftns.namesrv.replication.leadership.LeaderApi;
 import io.github.raftns.namesrv.state.cluster.FeatureGate;
 import io.github.raftns.namesrv.state.command.ControllerRequest;
 import io.github.raftns.namesrv.state.command.ControllerRequestCodec;
@@ -17,7 +17,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import org.junit.jupiter.api.Test;
 
-class ForwardProcessorTest implements ControllerApi {
+class ForwardProcessorTest implements LeaderApi {
     private static final Outcome OF_LEVEL_TWO = new Outcome.Refused(Refusal.FEATURE_LEVEL_TOO_LOW, "too new");
 
     @Test

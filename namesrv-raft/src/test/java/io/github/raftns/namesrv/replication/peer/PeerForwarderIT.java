@@ -6,9 +6,9 @@ import static org.awaitility.Awaitility.await;
 import io.github.raftns.namesrv.replication.config.ReplicationConfig;
 import io.github.raftns.namesrv.replication.config.ReplicationLimits;
 import io.github.raftns.namesrv.replication.config.ReplicationTiming;
-import io.github.raftns.namesrv.replication.leadership.ControllerApi;
 import io.github.raftns.namesrv.replication.leadership.HeartbeatReport;
 import io.github.raftns.namesrv.replication.leadership.HeartbeatReportResult;
+import io.github.raftns.namesrv.replication.leadership.LeaderApi;
 import io.github.raftns.namesrv.replication.leadership.LivenessQuery;
 import io.github.raftns.namesrv.replication.leadership.LivenessReply;
 import io.github.raftns.namesrv.state.cluster.FeatureGate;
@@ -44,7 +44,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Sends to a real Raft port that answers liveness queries as node "other", and never answers a write. */
 @Timeout(60)
-class PeerForwarderIT implements ControllerApi {
+class PeerForwarderIT implements LeaderApi {
     private static final Duration TIMEOUT = Duration.ofSeconds(30);
     private static final ControllerRequest WRITE = new ControllerRequest.Direct(new MarkState());
 

@@ -1,0 +1,59 @@
+package io.github.raftns.namesrv.broker.proposal;
+
+import io.github.raftns.namesrv.state.command.ChangePermission;
+import io.github.raftns.namesrv.state.command.ChangeSettings;
+import io.github.raftns.namesrv.state.command.ClusterSettings;
+import io.github.raftns.namesrv.state.command.Command;
+import io.github.raftns.namesrv.state.command.DeleteKv;
+import io.github.raftns.namesrv.state.command.DeleteTopic;
+import io.github.raftns.namesrv.state.command.PutKv;
+import io.github.raftns.namesrv.state.command.PutTopic;
+import io.github.raftns.namesrv.state.view.GroupView;
+import io.github.raftns.namesrv.state.view.RouteView;
+import io.github.raftns.rpc.model.TopicSet;
+
+/**
+ * Detects an admin command that the state machine would accept without changing a row. It mirrors the table in the
+ * class comment of {@code StateMachine}, and a test compares the two. Every other command needs its log entry. So does a
+ * write in a session: without its stored result, a late retry would undo what others have written since.
+ */
+final class NoOpDetector {
+    private NoOpDetector() {}
+
+    static boolean isNoOp(RouteView view, Command command) {
+        if (command instanceof PutKv put) {
+            return put.value().equals(view.configuration().value(put.item()));
+        }
+        if (command instanceof DeleteKv delete) {
+            return view.configuration().value(delete.item()) == null;
+        }
+        if (command instanceof ChangePermission change) {
+            GroupView group = view.group(change.broker());
+            return group == null || !change.changes(group.row().mask());
+        }
+        if (command instanceof DeleteTopic delete) {
+            return view.brokersOf(delete.topic()).stream()
+                    .map(view::group)
+                    .noneMatch(group -> delete.cluster() == null || group.isOf(delete.cluster()));
+        }
+        if (command instanceof PutTopic put) {
+            return put.queues().keySet().stream().allMatch(name -> has(view.group(name), put.on(name)));
+        }
+        return command instanceof ChangeSettings change
+                && has(view.configuration().settings(), change);
+    }
+
+    /** A broker name without live members refuses a topic even if it has it. A name that has it has no tombstone for it. */
+    private static boolean has(GroupView group, TopicSet topic) {
+        return group != null
+                && group.hasLiveMember()
+                && topic.differenceFrom(group.topics()).isEmpty();
+    }
+
+    private static boolean has(ClusterSettings settings, ChangeSettings change) {
+        return change.values().entrySet().stream().allMatch(value -> {
+            Boolean explicit = settings.explicit().get(value.getKey());
+            return explicit != null && (change.initial() || explicit.equals(value.getValue()));
+        });
+    }
+}

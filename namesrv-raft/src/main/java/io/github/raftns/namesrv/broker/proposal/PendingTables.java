@@ -1,0 +1,92 @@
+package io.github.raftns.namesrv.broker.proposal;
+
+import io.github.raftns.namesrv.state.command.ControllerRequest;
+import io.github.raftns.rpc.model.LogIndex;
+import io.github.raftns.rpc.time.Timers;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.BooleanSupplier;
+
+/**
+ * Tracks the large tables that this node is registering itself. A stock broker sends the same bytes to every
+ * node, so on the leader a follower's {@linkplain ControllerRequest.Offer offer} waits here for the result of the
+ * leader's own copy. A result stays for a second, for the offers that come late. Thread-safe.
+ */
+public final class PendingTables {
+    /** An offer waits for this node's copy until no table has come for this long: in a flood a node reads hundreds. */
+    public static final Duration ARRIVAL_TIMEOUT = Duration.ofSeconds(1);
+
+    /** After this many of those timeouts it ends in any case, and leaves its node the time to send the table. */
+    private static final int ARRIVAL_CHECKS_MAX = 10;
+
+    private static final class Table {
+        private final CompletableFuture<Optional<LogIndex>> result = new CompletableFuture<>();
+        private boolean received; // guarded by the tables
+        private int checks; // guarded by the tables
+    }
+
+    private final Timers timers;
+    private final Map<ControllerRequest.Offer, Table> tables = new HashMap<>(); // guarded by this
+    private long receivedCount; // guarded by this
+
+    public PendingTables(Timers timers) {
+        this.timers = timers;
+    }
+
+    /** Records that this node begins to register a table. {@link #end} must follow. */
+    public synchronized void begin(ControllerRequest.Offer table) {
+        tables.compute(table, (same, known) -> known == null || known.received ? new Table() : known).received = true;
+        receivedCount++;
+    }
+
+    /** @param storedAt an index at which the state has all of the table; empty if the registration has not led to one */
+    public synchronized void end(ControllerRequest.Offer table, Optional<LogIndex> storedAt) {
+        Table ended = tables.get(table);
+        ended.result.complete(storedAt);
+        timers.after(ARRIVAL_TIMEOUT, () -> forget(table, ended));
+    }
+
+    private synchronized void forget(ControllerRequest.Offer offer, Table table) {
+        tables.remove(offer, table);
+    }
+
+    /**
+     * Returns what {@link #end} will be given, or empty if this node does not get the table. Continue on an executor,
+     * since the stage completes under this object's lock.
+     *
+     * @param connected whether the broker has a connection to this node, so that its table is awaited for one timeout
+     * @param isNew whether the broker is still unknown, so that its table is awaited while others keep coming
+     */
+    synchronized CompletableFuture<Optional<LogIndex>> resultOf(
+            ControllerRequest.Offer offer, boolean connected, BooleanSupplier isNew) {
+        if ((connected || isNew.getAsBoolean()) && !tables.containsKey(offer)) {
+            Table awaited = new Table();
+            tables.put(offer, awaited);
+            checkLater(offer, awaited, isNew);
+        }
+        Table table = tables.get(offer);
+        return table == null ? CompletableFuture.completedFuture(Optional.empty()) : table.result;
+    }
+
+    private synchronized void checkLater(ControllerRequest.Offer offer, Table awaited, BooleanSupplier isNew) {
+        long countBefore = receivedCount;
+        timers.after(ARRIVAL_TIMEOUT, () -> check(offer, awaited, isNew, countBefore));
+    }
+
+    private synchronized void check(
+            ControllerRequest.Offer offer, Table awaited, BooleanSupplier isNew, long countBefore) {
+        if (awaited.received) {
+            return;
+        }
+        awaited.checks++;
+        if (receivedCount == countBefore || awaited.checks == ARRIVAL_CHECKS_MAX || !isNew.getAsBoolean()) {
+            forget(offer, awaited);
+            awaited.result.complete(Optional.empty());
+        } else {
+            checkLater(offer, awaited, isNew);
+        }
+    }
+}

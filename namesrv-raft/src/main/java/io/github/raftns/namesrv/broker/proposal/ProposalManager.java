@@ -1,0 +1,300 @@
+package io.github.raftns.namesrv.broker.proposal;
+
+import io.github.raftns.namesrv.broker.liveness.LeaderLiveness;
+import io.github.raftns.namesrv.metrics.EventCounter;
+import io.github.raftns.namesrv.metrics.NodeMetrics;
+import io.github.raftns.namesrv.metrics.OverloadSource;
+import io.github.raftns.namesrv.replication.leadership.HeartbeatReport;
+import io.github.raftns.namesrv.replication.leadership.HeartbeatReportResult;
+import io.github.raftns.namesrv.replication.leadership.LeaderApi;
+import io.github.raftns.namesrv.replication.leadership.Leadership;
+import io.github.raftns.namesrv.replication.leadership.LeadershipWatch;
+import io.github.raftns.namesrv.replication.leadership.ReadBarrier;
+import io.github.raftns.namesrv.replication.leadership.ReadPolicy;
+import io.github.raftns.namesrv.request.BrokerSender;
+import io.github.raftns.namesrv.state.command.Arrival;
+import io.github.raftns.namesrv.state.command.Base;
+import io.github.raftns.namesrv.state.command.ControllerRequest;
+import io.github.raftns.namesrv.state.command.MemberRecord;
+import io.github.raftns.namesrv.state.command.Outcome;
+import io.github.raftns.namesrv.state.command.Proposer;
+import io.github.raftns.namesrv.state.command.Refusal;
+import io.github.raftns.namesrv.state.command.UnregisterBroker;
+import io.github.raftns.namesrv.state.view.RouteViewHolder;
+import io.github.raftns.rpc.model.BrokerIdentity;
+import io.github.raftns.rpc.model.BrokerName;
+import io.github.raftns.rpc.model.Epoch;
+import io.github.raftns.rpc.model.LogIndex;
+import io.github.raftns.rpc.model.Printable;
+import io.github.raftns.rpc.model.Registration;
+import io.github.raftns.rpc.model.TopicName;
+import io.github.raftns.rpc.time.MonotonicClock;
+import io.github.raftns.rpc.time.WallClock;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.Executor;
+import java.util.concurrent.atomic.AtomicInteger;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Handles writes on the Raft leader. A {@link RegistrationEvaluator} turns a registration into at most one log entry,
+ * and other commands go to {@link AdminCommandProcessor}. {@code WriteSubmitter} calls it for this node, and the Raft
+ * port for other nodes.
+ *
+ * <p>Any thread may call. All work is done on one thread, which never blocks: a request that waits for the log or for
+ * liveness continues as a later task. Registrations and unregistrations run one at a time for each broker name
+ * ({@link BrokerNameQueues}).
+ */
+public final class ProposalManager implements LeaderApi {
+    private static final Logger LOG = LoggerFactory.getLogger(ProposalManager.class);
+
+    /** How long to wait for a quorum's confirmation, or for an entry that another node has applied already. */
+    static final Duration BARRIER_TIMEOUT = Duration.ofSeconds(1);
+
+    /**
+     * The dependencies of the controller.
+     *
+     * @param liveness takes the followers' heartbeat reports, and confirms that a broker is still registered
+     * @param thread runs one task at a time, in order. Admission control on the sending nodes bounds its queue
+     */
+    public record Ports(
+            RouteViewHolder views,
+            LeadershipWatch leadership,
+            Proposer proposer,
+            ReadBarrier barrier,
+            LeaderLiveness liveness,
+            PendingTables pendingTables,
+            MonotonicClock clock,
+            WallClock wallClock,
+            Executor thread,
+            NodeMetrics metrics) {
+        private Ports withProposer(Proposer other) {
+            return new Ports(
+                    views, leadership, other, barrier, liveness, pendingTables, clock, wallClock, thread, metrics);
+        }
+    }
+
+    private final Ports ports;
+    private final long registrationBytesMax;
+    private final BrokerNameQueues queues;
+    private final RefusedBrokers refusedBrokers;
+    private final RegistrationEvaluator evaluator;
+    private final AdminCommandProcessor adminCommands;
+    private final EventCounter shed;
+    private final AtomicInteger registrations = new AtomicInteger(); // read by a gauge
+    private long registrationBytes;
+
+    public ProposalManager(Ports ports, ProposalLimits limits) {
+        this.ports = ports.withProposer(new StorageQuota(
+                ports.proposer(),
+                ports.views()::view,
+                limits.tableBytesMax(),
+                ports.thread(),
+                ports.clock(),
+                ports.metrics()));
+        this.registrationBytesMax = limits.registrationBytes();
+        this.queues = new BrokerNameQueues(ports.thread());
+        this.refusedBrokers = new RefusedBrokers(ports.clock());
+        this.evaluator = new RegistrationEvaluator(this.ports, refusedBrokers);
+        this.adminCommands = new AdminCommandProcessor(this.ports);
+        this.shed = ports.metrics().sheds(OverloadSource.DESK);
+    }
+
+    @Override
+    public CompletionStage<Outcome> handle(ControllerRequest request) {
+        return CompletableFuture.completedStage(request)
+                .thenComposeAsync(this::dispatch, ports.thread())
+                .exceptionally(fault -> {
+                    LOG.error("event=judging-failed broker={}", Printable.field(subject(request)), fault);
+                    return new Outcome.Unknown("the leader failed while handling the request: " + fault);
+                });
+    }
+
+    private CompletionStage<Outcome> dispatch(ControllerRequest request) {
+        Leadership leadership = ports.leadership().current();
+        if (!leadership.isLeader()) {
+            return CompletableFuture.completedStage(notLeader(leadership));
+        }
+        if (request instanceof ControllerRequest.Confirm confirm) {
+            return confirm(confirm);
+        }
+        if (request instanceof ControllerRequest.Offer offer) {
+            return awaitOwnCopy(offer);
+        }
+        if (request instanceof ControllerRequest.Direct direct) {
+            return direct.command() instanceof UnregisterBroker unregister
+                    ? unregister(unregister.broker(), direct)
+                    : adminCommands.handle(direct);
+        }
+        if (request instanceof ControllerRequest.Register register) {
+            return register(register, register.base(), Epoch.NONE, register.arrival());
+        }
+        return update((ControllerRequest.Update) request);
+    }
+
+    /** The node that gave the broker its epoch may have applied that entry before the leader did. */
+    private CompletionStage<Outcome> update(ControllerRequest.Update update) {
+        if (!update.epoch().beganAfter(appliedIndex())) {
+            return register(update, null, update.epoch(), update.arrival());
+        }
+        return ports.barrier()
+                .await(new ReadPolicy.AtLeast(update.epoch().index()), BARRIER_TIMEOUT)
+                .handle((applied, late) -> late == null)
+                .thenComposeAsync(
+                        applied -> applied
+                                ? register(update, null, update.epoch(), update.arrival())
+                                : CompletableFuture.completedStage(new Outcome.NotLeader("")),
+                        ports.thread());
+    }
+
+    private CompletionStage<Outcome> register(ControllerRequest request, Base base, Epoch updated, Arrival arrival) {
+        Registration registration = registrationIn(request);
+        BrokerName name = registration.broker().name();
+        // A repeat is no newer than its original, so the same deletions hold against both.
+        LogIndex enteredAt = queues.last(name, earlier -> registration.equals(registrationIn(earlier)))
+                .map(BrokerNameQueues.Entry::enteredAt)
+                .orElseGet(this::appliedIndex);
+        RegistrationJob job = new RegistrationJob(
+                registration, base, updated, arrival, enteredAt, ports.clock().nanoTime());
+        long bytes = job.bytes();
+        if (registrationBytes > 0 && registrationBytes + bytes > registrationBytesMax) {
+            shed.add();
+            return CompletableFuture.completedStage(new Outcome.Overloaded("registrations"));
+        }
+        registrationBytes += bytes;
+        registrations.incrementAndGet();
+        return queues.add(name, request, enteredAt, () -> evaluate(job)).whenComplete((outcome, fault) -> {
+            registrationBytes -= bytes;
+            registrations.decrementAndGet();
+        });
+    }
+
+    private CompletionStage<Outcome> evaluate(RegistrationJob job) {
+        return evaluator.evaluate(job).thenApply(outcome -> {
+            if (outcome.isSuccess()) {
+                refusedBrokers.accepted(job.registration());
+            }
+            return outcome;
+        });
+    }
+
+    private CompletionStage<Outcome> unregister(BrokerIdentity broker, ControllerRequest.Direct request) {
+        return queues.add(broker.name(), request, appliedIndex(), () -> {
+            refusedBrokers.unregistered(BrokerSender.of(broker));
+            return adminCommands.handle(request);
+        });
+    }
+
+    private CompletionStage<Outcome> awaitOwnCopy(ControllerRequest.Offer offer) {
+        MemberRecord member = ports.views().view().member(offer.broker());
+        CompletableFuture<Optional<LogIndex>> result = ports.pendingTables()
+                .resultOf(
+                        offer,
+                        member != null && ports.liveness().hasChannel(member.key(), member.epoch()),
+                        () -> ports.views().view().member(offer.broker()) == null);
+        boolean waits = !result.isDone();
+        return result.thenComposeAsync(storedAt -> answer(offer, storedAt, waits), ports.thread());
+    }
+
+    /**
+     * Confirms an offered registration that the leader's own copy has stored at this index.
+     *
+     * @param waited whether that copy was acknowledged after the offer came, which has renewed the lease already
+     */
+    private CompletionStage<Outcome> answer(
+            ControllerRequest.Offer offer, Optional<LogIndex> storedAt, boolean waited) {
+        MemberRecord member = ports.views().view().member(offer.broker());
+        if (storedAt.isEmpty() || member == null || member.epoch().beganAfter(storedAt.get())) {
+            return CompletableFuture.completedStage(
+                    new Outcome.Refused(Refusal.BODY_REQUIRED, "the leader has not stored that table"));
+        }
+        if (waited
+                && queues.last(member.key().name(), earlier -> unregisters(earlier, member))
+                        .isEmpty()) {
+            return CompletableFuture.completedStage(new Outcome.Unchanged(storedAt.get()));
+        }
+        return confirm(new ControllerRequest.Confirm(member.key(), member.epoch(), true))
+                .thenApply(confirmed -> confirmed.isSuccess() ? new Outcome.Unchanged(storedAt.get()) : confirmed);
+    }
+
+    /** A confirmation waits for the broker's unregistration, so that the broker is not acknowledged and then lost. */
+    private CompletionStage<Outcome> confirm(ControllerRequest.Confirm request) {
+        MemberRecord member = ports.views().view().member(request.broker());
+        if (member == null) {
+            return ports.liveness().confirm(request.broker(), request.epoch());
+        }
+        return queues.afterLast(request.broker().name(), earlier -> unregisters(earlier, member))
+                .thenCompose(now -> request.newConnection()
+                        ? confirmSameProcess(request, member.identity())
+                        : ports.liveness().confirm(request.broker(), request.epoch()));
+    }
+
+    /** A new process must register, even if it has the data version of the former one. */
+    private CompletionStage<Outcome> confirmSameProcess(ControllerRequest.Confirm request, BrokerIdentity broker) {
+        return ports.liveness()
+                .hasProcessEnded(broker, false)
+                .thenCompose(ended -> ended.orElse(false)
+                        ? CompletableFuture.completedStage(new Outcome.Refused(
+                                Refusal.STALE_EPOCH, "the process that registered as " + broker.key() + " has ended"))
+                        : ports.liveness().confirm(request.broker(), request.epoch()));
+    }
+
+    @Override
+    public HeartbeatReportResult handleReport(HeartbeatReport report) {
+        return ports.liveness().handleReport(report);
+    }
+
+    /** Returns the number of registrations that are queued or running. */
+    public int inFlight() {
+        return registrations.get();
+    }
+
+    /** Describes the brokers that a full table keeps out, one line each. Empty unless this node leads. */
+    public List<String> troubles() {
+        return ports.leadership().current().isLeader()
+                ? refusedBrokers.troubles(ports.views().view())
+                : List.of();
+    }
+
+    /** Returns the brokers whose report of this topic a full table keeps out. Empty unless this node leads. */
+    public List<BrokerIdentity> refusedReportsOf(TopicName topic) {
+        return ports.leadership().current().isLeader()
+                ? refusedBrokers.reporting(ports.views().view(), topic)
+                : List.of();
+    }
+
+    static Outcome notLeader(Leadership leadership) {
+        return new Outcome.NotLeader(
+                leadership.leader().map(leader -> leader.id().value()).orElse(""));
+    }
+
+    private LogIndex appliedIndex() {
+        return ports.views().view().at().index();
+    }
+
+    /** Returns null if the request is neither a registration nor an update of one. */
+    private static Registration registrationIn(ControllerRequest request) {
+        if (request instanceof ControllerRequest.Register register) {
+            return register.registration();
+        }
+        return request instanceof ControllerRequest.Update update ? update.changes() : null;
+    }
+
+    private static boolean unregisters(ControllerRequest request, MemberRecord member) {
+        return request instanceof ControllerRequest.Direct direct
+                && direct.command() instanceof UnregisterBroker unregister
+                && unregister.broker().address().equals(member.address());
+    }
+
+    private static Object subject(ControllerRequest request) {
+        if (request instanceof ControllerRequest.Offer offer) {
+            return offer.broker();
+        }
+        Registration registration = registrationIn(request);
+        return registration == null ? "none" : registration.broker();
+    }
+}

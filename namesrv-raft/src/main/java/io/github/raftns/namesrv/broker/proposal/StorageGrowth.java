@@ -1,0 +1,125 @@
+package io.github.raftns.namesrv.broker.proposal;
+
+import io.github.raftns.namesrv.state.command.Command;
+import io.github.raftns.namesrv.state.command.DeleteTopic;
+import io.github.raftns.namesrv.state.command.GroupRecord;
+import io.github.raftns.namesrv.state.command.MemberRecord;
+import io.github.raftns.namesrv.state.command.PutKv;
+import io.github.raftns.namesrv.state.command.PutTopic;
+import io.github.raftns.namesrv.state.command.RegisterBroker;
+import io.github.raftns.namesrv.state.command.SequencedWrite;
+import io.github.raftns.namesrv.state.view.GroupView;
+import io.github.raftns.namesrv.state.view.RouteView;
+import io.github.raftns.namesrv.state.view.RowWeight;
+import io.github.raftns.rpc.model.BrokerIdentity;
+import io.github.raftns.rpc.model.BrokerName;
+import io.github.raftns.rpc.model.Epoch;
+import io.github.raftns.rpc.model.FilterServers;
+import io.github.raftns.rpc.model.KvKey;
+import io.github.raftns.rpc.model.KvValue;
+import io.github.raftns.rpc.model.LogIndex;
+import io.github.raftns.rpc.model.Registration;
+import io.github.raftns.rpc.model.ReportedTopic;
+import io.github.raftns.rpc.model.TopicConfig;
+import io.github.raftns.rpc.model.TopicSet;
+import java.util.Map;
+
+/**
+ * Estimates by how many bytes a command grows the state; the result is 0 or negative if it does not. Removals and
+ * switches count as 0, so the quota never refuses them. The exception is deleting a topic from broker names with far
+ * more members than usual, because the tombstone stores a data version for each member.
+ */
+final class StorageGrowth {
+
+    /** Members of one broker name. With this many, a tombstone may take five times the space of its topic. */
+    private static final int USUAL_MEMBERS = 5;
+
+    private final RouteView view;
+
+    StorageGrowth(RouteView view) {
+        this.view = view;
+    }
+
+    /** Sessions do not count against the quota, since the state machine limits their number. */
+    long of(Command command) {
+        if (command instanceof SequencedWrite sequenced) {
+            return of(sequenced.write());
+        }
+        if (command instanceof RegisterBroker register) {
+            return ofRegisterBroker(register);
+        }
+        if (command instanceof PutTopic put) {
+            return ofPutTopic(put);
+        }
+        if (command instanceof PutKv put) {
+            return ofPutKv(put);
+        }
+        return command instanceof DeleteTopic delete ? ofDeleteTopic(delete) : 0;
+    }
+
+    private long ofRegisterBroker(RegisterBroker command) {
+        Registration registration = command.registration();
+        BrokerIdentity broker = registration.broker();
+        long growth = view.group(broker.name()) == null
+                ? RowWeight.of(new GroupRecord(broker.name(), broker.cluster(), LogIndex.NONE, null))
+                : 0;
+        MemberRecord holder = view.member(broker.key());
+        MemberRecord atAddress = view.memberByAddress(broker.name(), broker.address());
+        growth += RowWeight.of(record(registration, holder)) - (holder == null ? 0 : RowWeight.of(holder));
+        if (atAddress != null && !atAddress.key().equals(broker.key())) {
+            growth -= RowWeight.of(atAddress); // it only changes its id
+        }
+        return growth + ofTopics(broker.name(), registration.table().topics());
+    }
+
+    private long ofPutTopic(PutTopic command) {
+        long growth = 0;
+        for (Map.Entry<BrokerName, TopicConfig> queues : command.queues().entrySet()) {
+            if (view.topic(queues.getKey(), command.topic()) == null) {
+                growth += ofTopics(queues.getKey(), TopicSet.of(ReportedTopic.of(queues.getValue())));
+            }
+        }
+        return growth;
+    }
+
+    private long ofPutKv(PutKv command) {
+        KvKey item = command.item();
+        KvValue known = view.configuration().value(item);
+        long namespace = view.configuration().items(item.namespace()) == null ? RowWeight.of(item.namespace()) : 0;
+        return namespace + RowWeight.of(item, command.value()) - (known == null ? 0 : RowWeight.of(item, known));
+    }
+
+    private long ofTopics(BrokerName broker, TopicSet reported) {
+        TopicSet known = view.topicsOf(broker);
+        return RowWeight.of(broker, reported.over(known)) - RowWeight.of(broker, known);
+    }
+
+    /** Builds the record that would be stored for the broker, as far as its size is concerned. */
+    private static MemberRecord record(Registration registration, MemberRecord holder) {
+        BrokerIdentity broker = registration.broker();
+        FilterServers reported = registration.table().filterServers();
+        return new MemberRecord(
+                broker.key(),
+                broker.cluster(),
+                broker.address(),
+                Epoch.NONE,
+                registration.table().version(),
+                registration.haServerAddress(),
+                registration.heartbeatTimeoutMillis(),
+                registration.actingMaster(),
+                registration.zone(),
+                reported.said() || holder == null ? reported : holder.filterServers(),
+                0);
+    }
+
+    private long ofDeleteTopic(DeleteTopic command) {
+        long growth = 0;
+        for (BrokerName name : view.brokersOf(command.topic())) {
+            GroupView group = view.group(name);
+            if (command.cluster() == null || group.isOf(command.cluster())) {
+                growth += RowWeight.ofJudged(Math.max(0, group.members().size() - USUAL_MEMBERS));
+            }
+        }
+        return growth;
+    }
+}

@@ -1,0 +1,218 @@
+package io.github.raftns.namesrv.broker.proposal;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.github.raftns.namesrv.metrics.NodeMetrics;
+import io.github.raftns.namesrv.replication.leadership.LeadershipWatch;
+import io.github.raftns.namesrv.state.command.Arrival;
+import io.github.raftns.namesrv.state.command.ChangePermission;
+import io.github.raftns.namesrv.state.command.ChangeSettings;
+import io.github.raftns.namesrv.state.command.ClusterSetting;
+import io.github.raftns.namesrv.state.command.Command;
+import io.github.raftns.namesrv.state.command.ControllerRequest;
+import io.github.raftns.namesrv.state.command.DeleteTopic;
+import io.github.raftns.namesrv.state.command.ExpireBroker;
+import io.github.raftns.namesrv.state.command.FenceBroker;
+import io.github.raftns.namesrv.state.command.FenceCause;
+import io.github.raftns.namesrv.state.command.MarkState;
+import io.github.raftns.namesrv.state.command.MemberRecord;
+import io.github.raftns.namesrv.state.command.Outcome;
+import io.github.raftns.namesrv.state.command.PutTopic;
+import io.github.raftns.namesrv.state.command.Refusal;
+import io.github.raftns.namesrv.state.command.RegisterBroker;
+import io.github.raftns.namesrv.state.command.UnfenceBroker;
+import io.github.raftns.namesrv.state.command.UnregisterBroker;
+import io.github.raftns.namesrv.state.view.RouteView;
+import io.github.raftns.namesrv.testing.Brokers;
+import io.github.raftns.namesrv.testing.InMemoryLog;
+import io.github.raftns.namesrv.testing.ManualTime;
+import io.github.raftns.namesrv.testing.Nodes;
+import io.github.raftns.namesrv.testing.ScriptedBarrier;
+import io.github.raftns.namesrv.testing.StandingLiveness;
+import io.github.raftns.namesrv.testing.TestNode;
+import io.github.raftns.rpc.model.ActingMaster;
+import io.github.raftns.rpc.model.BrokerName;
+import io.github.raftns.rpc.model.DataVersion;
+import io.github.raftns.rpc.model.FilterServers;
+import io.github.raftns.rpc.model.Registration;
+import io.github.raftns.rpc.model.ReportedTopic;
+import io.github.raftns.rpc.model.TopicName;
+import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Random;
+import java.util.Set;
+import java.util.TreeMap;
+import net.jqwik.api.Example;
+import net.jqwik.api.ForAll;
+import net.jqwik.api.Property;
+import net.jqwik.api.lifecycle.BeforeTry;
+
+/**
+ * Random histories of a few brokers that share names, ids and addresses, through the controller into one log and as
+ * whole tables into another. Marks fill up whichever log is shorter, so that both number alike.
+ */
+class DifferenceMatchesStateMachineTest {
+
+    private final Set<Refusal> refusals = EnumSet.noneOf(Refusal.class);
+    private InMemoryLog byDifferences;
+    private InMemoryLog byTables;
+    private ProposalManager controller;
+    private long nowMillis;
+
+    @BeforeTry
+    void start() {
+        byDifferences = new InMemoryLog();
+        byTables = new InMemoryLog();
+        controller = newProposalManager(byDifferences);
+    }
+
+    @Property(tries = 100)
+    void registrationsThroughTheControllerEndInTheRowsOfWholeTables(@ForAll long seed) {
+        Random random = new Random(seed);
+        for (int step = 0; step < 40; step++) {
+            if (random.nextInt(4) > 0) {
+                register(random);
+            } else {
+                Command direct = direct(random);
+                assertThat(byDifferences.append(direct)).isEqualTo(byTables.append(direct));
+            }
+            assertThat(byDifferences.rows()).as("seed %d, step %d", seed, step).isEqualTo(byTables.rows());
+        }
+    }
+
+    /** An outcome that never occurs would agree with anything. */
+    @Example
+    void theHistoriesReachBothRefusals() {
+        for (long seed = 1; seed <= 20; seed++) {
+            start();
+            registrationsThroughTheControllerEndInTheRowsOfWholeTables(seed);
+        }
+        assertThat(refusals).containsExactlyInAnyOrder(Refusal.NEWER_STATE_VERSION, Refusal.NAME_TAKEN);
+    }
+
+    private void register(Random random) {
+        nowMillis += 30_000; // the leader alone refuses a repeat that comes sooner
+
+        Brokers broker = random(random);
+        RegistrationDifference difference =
+                RegistrationDifference.between(byTables.window().view(), broker.registration());
+        boolean none = difference.isEmpty();
+        var rowsBefore = byTables.rows();
+        Outcome machines = byTables.append(whole(broker));
+        assertThat(byTables.rows().equals(rowsBefore) || !none)
+                .as("what is no difference changes no row: %s", broker)
+                .isTrue();
+        assertThat(difference.refusal())
+                .as("the state machine's refusal, with its text, for %s", broker)
+                .isEqualTo(Optional.of(machines)
+                        .filter(Outcome.Refused.class::isInstance)
+                        .map(Outcome.Refused.class::cast));
+        int entriesBefore = byDifferences.entries().size();
+        Outcome outcome = controller
+                .handle(new ControllerRequest.Register(broker.registration()))
+                .toCompletableFuture()
+                .join();
+        assertThat(outcome instanceof Outcome.Unchanged).isEqualTo(none);
+        if (machines instanceof Outcome.Refused refused) {
+            refusals.add(refused.reason());
+            assertThat(outcome).isEqualTo(machines);
+            assertThat(byDifferences.entries()).as("a refusal costs no entry").hasSize(entriesBefore);
+        }
+        if (byDifferences.entries().size() < byTables.entries().size()) {
+            byDifferences.append(new MarkState());
+        }
+        assertThat(byDifferences.entries()).hasSameSizeAs(byTables.entries());
+    }
+
+    /** Returns the entry with the whole table, and with the leader's decision on whether the process is new. */
+    private RegisterBroker whole(Brokers broker) {
+        RouteView view = byTables.window().view();
+        Registration registration = broker.registration();
+        if (NewProcessRule.of(view, registration, Arrival.USUAL) != NewProcessRule.Result.NEW) {
+            return new RegisterBroker(registration, null, true, nowMillis);
+        }
+        return new RegisterBroker(
+                registration,
+                null,
+                true,
+                nowMillis,
+                NewProcessRule.newProcess(view, registration),
+                view.at().index());
+    }
+
+    private Command direct(Random random) {
+        List<MemberRecord> members = new ArrayList<>();
+        byTables.window()
+                .view()
+                .groups()
+                .forEach(group -> members.addAll(group.members().values()));
+        if (members.isEmpty() || random.nextInt(2) == 0) {
+            BrokerName name = new BrokerName("b" + random.nextInt(2));
+            return switch (random.nextInt(4)) {
+                case 0 -> new DeleteTopic(new TopicName("t" + random.nextInt(5)), null);
+                case 1 -> new ChangePermission(name, random.nextBoolean(), nowMillis);
+                case 2 -> putTopic(name, Brokers.topic("t" + random.nextInt(5), 4 + random.nextInt(2)));
+                default -> strictNames(random.nextBoolean());
+            };
+        }
+        MemberRecord member = members.get(random.nextInt(members.size()));
+        return switch (random.nextInt(5)) {
+            case 0 -> new UnregisterBroker(member.identity(), member.epoch());
+            case 1 -> new ExpireBroker(member.key(), member.epoch(), byTables.term());
+            case 2 -> new UnfenceBroker(member.key(), member.epoch(), byTables.term());
+            default ->
+                new FenceBroker(member.key(), member.epoch(), byTables.term(), FenceCause.ADDRESS_SILENT, nowMillis);
+        };
+    }
+
+    private static Command putTopic(BrokerName broker, ReportedTopic topic) {
+        return new PutTopic(topic.name(), new TreeMap<>(Collections.singletonMap(broker, topic.config())));
+    }
+
+    private static Command strictNames(boolean on) {
+        return new ChangeSettings(
+                new TreeMap<>(Collections.singletonMap(ClusterSetting.STRICT_BROKER_NAMES, on)), false);
+    }
+
+    private static Brokers random(Random random) {
+        List<ReportedTopic> topics = new ArrayList<>();
+        for (int topic = 0; topic < 5; topic++) {
+            if (random.nextInt(3) > 0) {
+                topics.add(Brokers.topic("t" + topic, 4 + random.nextInt(2)));
+            }
+        }
+        int counter = random.nextInt(3); // the timestamp falls as it grows, so that no table counts as delayed
+        return Brokers.broker("b" + random.nextInt(2), random.nextInt(3))
+                .in("c" + random.nextInt(8) / 7)
+                .at("address" + random.nextInt(3) + ":1")
+                .ha(random.nextBoolean() ? "ha" : null)
+                .timeout(random.nextInt(2) * 10_000L)
+                .acting(List.of(ActingMaster.values()).get(random.nextInt(3)))
+                .zone(random.nextInt(4) == 0 ? "z" : null)
+                .versioned(new DataVersion(random.nextInt(2), 2 - counter, counter))
+                .filters(random.nextBoolean() ? FilterServers.UNSAID : FilterServers.of(List.of("f")))
+                .with(topics);
+    }
+
+    private ProposalManager newProposalManager(InMemoryLog log) {
+        LeadershipWatch leadership = new LeadershipWatch();
+        leadership.publish(Nodes.leads(Nodes.N1, 1));
+        return new ProposalManager(
+                new ProposalManager.Ports(
+                        log.window(),
+                        leadership,
+                        log,
+                        new ScriptedBarrier(),
+                        new StandingLiveness(),
+                        new PendingTables(new ManualTime()),
+                        () -> 0,
+                        () -> nowMillis,
+                        Runnable::run,
+                        new NodeMetrics(new SimpleMeterRegistry())),
+                TestNode.UNLIMITED);
+    }
+}

@@ -1,0 +1,220 @@
+package io.github.raftns.namesrv.broker.proposal;
+
+import static io.github.raftns.namesrv.testing.Brokers.broker;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.github.raftns.namesrv.broker.liveness.LeaderLiveness;
+import io.github.raftns.namesrv.metrics.NodeMetrics;
+import io.github.raftns.namesrv.replication.leadership.HeartbeatReport;
+import io.github.raftns.namesrv.replication.leadership.HeartbeatReportResult;
+import io.github.raftns.namesrv.replication.leadership.LeadershipWatch;
+import io.github.raftns.namesrv.state.command.Command;
+import io.github.raftns.namesrv.state.command.ControllerRequest;
+import io.github.raftns.namesrv.state.command.Outcome;
+import io.github.raftns.namesrv.state.command.Refusal;
+import io.github.raftns.namesrv.state.command.UnregisterBroker;
+import io.github.raftns.namesrv.testing.Brokers;
+import io.github.raftns.namesrv.testing.InMemoryLog;
+import io.github.raftns.namesrv.testing.ManualTime;
+import io.github.raftns.namesrv.testing.ManualWorkers;
+import io.github.raftns.namesrv.testing.Nodes;
+import io.github.raftns.namesrv.testing.ScriptedBarrier;
+import io.github.raftns.namesrv.testing.TestNode;
+import io.github.raftns.rpc.model.BrokerIdentity;
+import io.github.raftns.rpc.model.BrokerKey;
+import io.github.raftns.rpc.model.Epoch;
+import io.github.raftns.rpc.model.LogIndex;
+import io.github.raftns.rpc.model.Term;
+import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+/**
+ * A registration that changes nothing is acknowledged only after liveness confirms that the broker is still registered.
+ */
+class LeadershipConfirmationTest {
+    private static final Brokers BROKER = broker("b").with("t1");
+    private static final BrokerKey B = BROKER.identity().key();
+    private static final Outcome GONE = new Outcome.Refused(Refusal.STALE_EPOCH, "gone");
+
+    private final InMemoryLog log = new InMemoryLog();
+    private final AskedLiveness liveness = new AskedLiveness();
+    private ProposalManager controller;
+
+    @BeforeEach
+    void lead() {
+        LeadershipWatch leadership = new LeadershipWatch();
+        leadership.publish(Nodes.leads(Nodes.N1, 1));
+        ManualTime time = new ManualTime();
+        controller = new ProposalManager(
+                new ProposalManager.Ports(
+                        log.window(),
+                        leadership,
+                        log,
+                        new ScriptedBarrier(),
+                        liveness,
+                        new PendingTables(new ManualTime()),
+                        time,
+                        time,
+                        new ManualWorkers(),
+                        new NodeMetrics(new SimpleMeterRegistry())),
+                TestNode.UNLIMITED);
+        assertThat(register()).isCompletedWithValue(new Outcome.Applied(new LogIndex(1), 0));
+        assertThat(liveness.asked).as("a change is its own proof").isEmpty();
+    }
+
+    @Test
+    void whatIsWrittenCountsAsAHeartbeatWithoutAnyReport() {
+        liveness.heartbeats.clear();
+
+        controller.handle(
+                new ControllerRequest.Register(BROKER.with("t2").versioned(2).registration()));
+
+        ControllerRequest.Confirm heartbeat = new ControllerRequest.Confirm(B, new Epoch(1));
+        assertThat(liveness.heartbeats).as("before it is written and after").containsExactly(heartbeat, heartbeat);
+    }
+
+    @Test
+    void whatDiffersInNothingIsUnchangedWhenLivenessConfirmsItsEpoch() {
+        CompletableFuture<Outcome> renewal = register();
+        assertThat(renewal).isNotDone();
+        assertThat(liveness.asked).containsExactly(new ControllerRequest.Confirm(B, new Epoch(1)));
+
+        liveness.say(new Outcome.Unchanged(new LogIndex(1)));
+
+        assertThat(renewal).isCompletedWithValue(new Outcome.Unchanged(new LogIndex(1)));
+        assertThat(log.entries()).hasSize(1);
+    }
+
+    @Test
+    void whatLivenessRefusesIsEvaluatedAgainAndRegisteredAtOnce() {
+        CompletableFuture<Outcome> renewal = register();
+        log.append(new UnregisterBroker(BROKER.identity(), new Epoch(1)));
+
+        liveness.say(GONE);
+
+        assertThat(renewal).isCompletedWithValue(new Outcome.Applied(new LogIndex(3), 0));
+        assertThat(log.window().view().member(B).epoch()).isEqualTo(new Epoch(3));
+    }
+
+    @Test
+    void whatIsRefusedAgainAndAgainThoughTheViewShowsItIsUnknown() {
+        CompletableFuture<Outcome> renewal = register();
+        while (!renewal.isDone()) {
+            liveness.say(GONE);
+        }
+
+        assertThat(renewal.join()).isInstanceOf(Outcome.Unknown.class);
+        assertThat(liveness.asked).hasSize(4);
+        assertThat(log.entries()).hasSize(1);
+    }
+
+    @Test
+    void whoDoesNotLeadAnyMoreConfirmsNothing() {
+        CompletableFuture<Outcome> renewal = register();
+        liveness.say(new Outcome.NotLeader("n2"));
+
+        assertThat(renewal).isCompletedWithValue(new Outcome.NotLeader("n2"));
+    }
+
+    @Test
+    void aRenewalThatMeetsAnUnregisterInFlightWaitsForItAndIsRegisteredAnew() {
+        log.hold();
+        CompletableFuture<Outcome> unregister = direct(new UnregisterBroker(BROKER.identity(), new Epoch(1)));
+        CompletableFuture<Outcome> renewal = register();
+        assertThat(renewal).isNotDone();
+        assertThat(liveness.asked).isEmpty();
+
+        log.release();
+
+        assertThat(unregister).isCompletedWithValue(new Outcome.Applied(new LogIndex(2), 0));
+        assertThat(renewal).isCompletedWithValue(new Outcome.Applied(new LogIndex(3), 0));
+        assertThat(log.window().view().member(B).epoch()).isEqualTo(new Epoch(3));
+    }
+
+    @Test
+    void anUnregisterThatFailedIsNotWaitedForAnyMore() {
+        log.answerNextWith(new Outcome.Unknown("no majority"));
+        assertThat(direct(new UnregisterBroker(BROKER.identity(), new Epoch(1))))
+                .isDone();
+        CompletableFuture<Outcome> renewal = register();
+        liveness.say(new Outcome.Unchanged(new LogIndex(1)));
+
+        assertThat(renewal).isCompletedWithValue(new Outcome.Unchanged(new LogIndex(1)));
+    }
+
+    @Test
+    void aConfirmationThatMeetsAnUnregisterInFlightWaitsForIt() {
+        log.hold();
+        assertThat(direct(new UnregisterBroker(BROKER.identity(), new Epoch(1))))
+                .isNotDone();
+        CompletableFuture<Outcome> result = controller
+                .handle(new ControllerRequest.Confirm(B, new Epoch(1)))
+                .toCompletableFuture();
+        assertThat(liveness.asked).isEmpty();
+
+        log.release();
+        assertThat(liveness.asked).containsExactly(new ControllerRequest.Confirm(B, new Epoch(1)));
+        liveness.say(GONE);
+
+        assertThat(result).isCompletedWithValue(GONE);
+    }
+
+    private CompletableFuture<Outcome> register() {
+        return controller
+                .handle(new ControllerRequest.Register(BROKER.registration()))
+                .toCompletableFuture();
+    }
+
+    private CompletableFuture<Outcome> direct(Command command) {
+        return controller.handle(new ControllerRequest.Direct(command)).toCompletableFuture();
+    }
+
+    /** Answers when the test says so. */
+    private static final class AskedLiveness implements LeaderLiveness {
+        private final List<ControllerRequest.Confirm> asked = new ArrayList<>();
+        private final List<ControllerRequest.Confirm> heartbeats = new ArrayList<>();
+        private CompletableFuture<Outcome> last;
+
+        void say(Outcome result) {
+            last.complete(result);
+        }
+
+        @Override
+        public boolean hasChannel(BrokerKey broker, Epoch epoch) {
+            return false;
+        }
+
+        @Override
+        public HeartbeatReportResult handleReport(HeartbeatReport report) {
+            return new HeartbeatReportResult(true, new Term(1), LogIndex.NONE);
+        }
+
+        @Override
+        public CompletionStage<Boolean> removeIfDead(BrokerKey broker, Epoch epoch) {
+            return CompletableFuture.completedStage(false);
+        }
+
+        @Override
+        public CompletionStage<Optional<Boolean>> hasProcessEnded(BrokerIdentity broker, boolean suspected) {
+            return CompletableFuture.completedStage(Optional.of(suspected));
+        }
+
+        @Override
+        public void registered(BrokerKey broker, Epoch epoch, long atNanos) {
+            heartbeats.add(new ControllerRequest.Confirm(broker, epoch));
+        }
+
+        @Override
+        public CompletionStage<Outcome> confirm(BrokerKey broker, Epoch epoch) {
+            asked.add(new ControllerRequest.Confirm(broker, epoch));
+            last = new CompletableFuture<>();
+            return last;
+        }
+    }
+}

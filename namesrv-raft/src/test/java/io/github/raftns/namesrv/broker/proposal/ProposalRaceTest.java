@@ -1,0 +1,117 @@
+package io.github.raftns.namesrv.broker.proposal;
+
+import static io.github.raftns.namesrv.testing.Brokers.broker;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.github.raftns.namesrv.metrics.NodeMetrics;
+import io.github.raftns.namesrv.replication.leadership.LeadershipWatch;
+import io.github.raftns.namesrv.server.handler.WorkerPool;
+import io.github.raftns.namesrv.state.command.Command;
+import io.github.raftns.namesrv.state.command.ControllerRequest;
+import io.github.raftns.namesrv.state.command.Origin;
+import io.github.raftns.namesrv.state.command.Outcome;
+import io.github.raftns.namesrv.state.command.Proposer;
+import io.github.raftns.namesrv.testing.InMemoryLog;
+import io.github.raftns.namesrv.testing.ManualTime;
+import io.github.raftns.namesrv.testing.Nodes;
+import io.github.raftns.namesrv.testing.ScriptedBarrier;
+import io.github.raftns.namesrv.testing.StandingLiveness;
+import io.github.raftns.namesrv.testing.TestNode;
+import io.github.raftns.rpc.model.Term;
+import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+
+/** The controller on real threads, with the log on one of its own. */
+@Timeout(60)
+class ProposalRaceTest {
+    private static final int BROKERS = 8;
+    private static final int VERSIONS = 60;
+    private static final int NODES = 3;
+
+    @Test
+    void everyRegistrationThroughThreeNodesAtOnceIsAnsweredAndNoQueueSticks() {
+        InMemoryLog log = new InMemoryLog();
+        ExecutorService apply = Executors.newSingleThreadExecutor();
+        ExecutorService nodes = Executors.newFixedThreadPool(NODES);
+        try (WorkerPool thread = new WorkerPool("controller", 1, 10_000)) {
+            ProposalManager controller = newProposalManager(log, apply, thread);
+            List<CompletableFuture<List<CompletableFuture<Outcome>>>> arriving = new ArrayList<>();
+            for (int node = 0; node < NODES; node++) {
+                arriving.add(CompletableFuture.supplyAsync(() -> registerAll(controller), nodes));
+            }
+            for (CompletableFuture<List<CompletableFuture<Outcome>>> results : arriving) {
+                assertThat(results.join())
+                        .hasSize(BROKERS * VERSIONS)
+                        .allSatisfy(
+                                result -> assertThat(result.join().isSuccess()).isTrue());
+            }
+
+            assertThat(controller.inFlight()).isZero();
+            assertThat(log.window().view().brokerCount()).isEqualTo(BROKERS);
+            assertThat(log.window().view().topicCount()).isEqualTo(VERSIONS);
+            int logged = log.entries().size();
+            assertThat(logged).isBetween(BROKERS, BROKERS * VERSIONS * NODES);
+            CompletableFuture<Outcome> once = handle(controller, 0, VERSIONS);
+            assertThat(once.join()).isInstanceOf(Outcome.Applied.class);
+            assertThat(handle(controller, 0, VERSIONS).join()).isInstanceOf(Outcome.Unchanged.class);
+        } finally {
+            nodes.shutdownNow();
+            apply.shutdownNow();
+        }
+    }
+
+    private static List<CompletableFuture<Outcome>> registerAll(ProposalManager controller) {
+        List<CompletableFuture<Outcome>> results = new ArrayList<>();
+        for (int version = 0; version < VERSIONS; version++) {
+            for (int number = 0; number < BROKERS; number++) {
+                results.add(handle(controller, number, version));
+            }
+        }
+        return results;
+    }
+
+    private static CompletableFuture<Outcome> handle(ProposalManager controller, int number, int version) {
+        return controller
+                .handle(new ControllerRequest.Register(broker("b" + number)
+                        .versioned(version)
+                        .with("t" + version)
+                        .registration()))
+                .toCompletableFuture();
+    }
+
+    private static ProposalManager newProposalManager(InMemoryLog log, ExecutorService apply, WorkerPool thread) {
+        LeadershipWatch leadership = new LeadershipWatch();
+        leadership.publish(Nodes.leads(Nodes.N1, 1));
+        Proposer onItsThread = new Proposer() {
+            @Override
+            public CompletionStage<Outcome> propose(Command command, Origin origin) {
+                return CompletableFuture.supplyAsync(() -> log.append(command), apply);
+            }
+
+            @Override
+            public CompletionStage<Outcome> propose(Command command, Origin origin, Term expectedTerm) {
+                throw new AssertionError("the controller proposes no evictions");
+            }
+        };
+        return new ProposalManager(
+                new ProposalManager.Ports(
+                        log.window(),
+                        leadership,
+                        onItsThread,
+                        new ScriptedBarrier(),
+                        new StandingLiveness(),
+                        new PendingTables(new ManualTime()),
+                        () -> 0,
+                        () -> 0,
+                        thread,
+                        new NodeMetrics(new SimpleMeterRegistry())),
+                TestNode.UNLIMITED);
+    }
+}
