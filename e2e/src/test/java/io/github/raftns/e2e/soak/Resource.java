@@ -6,11 +6,11 @@ package io.github.raftns.e2e.soak;
  */
 enum Resource {
     /**
-     * Some bounded structures fill late: JRaft's pooled buffers and metric samples, and the deleted topics that a node
-     * remembers for its watchers. A third of an hour has about 2,000 each of writes, topics and agents, so this
-     * finds a leak of over 1 KiB for each of one kind.
+     * Some small, bounded structures fill late: JRaft's metric samples, the events, and the data versions of departed
+     * brokers. A third of an hour has about 2,000 each of writes, topics and agents, so this finds a leak of over 200
+     * bytes for each of one kind.
      */
-    HEAP("heap_kib", 2 << 10),
+    HEAP("heap_kib", 400),
 
     /** Pools start threads on demand. One thread for each client, snapshot or minute would be 20 or more. */
     THREADS("threads", 10),

@@ -20,6 +20,9 @@ public final class JvmSettings {
                 // they take the replies to appends, one for each follower if there are enough
                 "jraft.append.entries.threads.send",
                 "8",
+                // each thread that has ever replicated would keep its send buffers, of up to 4 MiB each
+                "jraft.recyclers.maxCapacityPerThread",
+                "0",
                 // JRaft needs this, and warns when it has to set it
                 "bolt.rpc.dispatch-msg-list-in-default-executor",
                 "false",

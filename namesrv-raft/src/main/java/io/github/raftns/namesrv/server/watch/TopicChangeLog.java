@@ -1,6 +1,7 @@
 package io.github.raftns.namesrv.server.watch;
 
 import io.github.raftns.rpc.model.TopicName;
+import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -15,7 +16,8 @@ import java.util.Map;
  * full snapshot. So a watch needs to keep nothing but a position.
  *
  * <p>Topics that have a route are never dropped; the route table's own limit bounds them. Of topics that lost their
- * route only the latest are kept, and a reader whose position is before a dropped one must start over.
+ * route only the latest are kept, for a limited time, and a reader whose position is before a dropped one must start
+ * over.
  *
  * <p>The log is suspended while there are no readers and then takes no memory. Owned by one thread.
  */
@@ -31,13 +33,16 @@ final class TopicChangeLog {
 
     private final int goneMax;
     private final Map<TopicName, Touch> last = new HashMap<>();
-    private final Deque<Touch> gone = new ArrayDeque<>(); // may hold replaced ones
+    private final Deque<Gone> gone = new ArrayDeque<>(); // may hold replaced ones
     private List<Touch> touches = new ArrayList<>(); // by position, and so by index
     private long end = BEGINNING;
     private long known = BEGINNING; // all that was touched after this position is here
     private long knownIndex; // and all after this index
     private long index;
+    private long indexNanos; // when the log advanced to the index
     private boolean suspended = true;
+
+    private record Gone(Touch touch, long sinceNanos) {}
 
     private static final class Touch {
         private final long position;
@@ -100,8 +105,16 @@ final class TopicChangeLog {
     }
 
     /** From now on topics are touched by entries after the last index, up to this one. */
-    void advance(long toIndex) {
+    void advance(long toIndex, long nowNanos) {
         index = toIndex;
+        indexNanos = nowNanos;
+    }
+
+    /** Drops the topics that had been without a route for longer than this when the log last advanced. */
+    void forgetGoneFor(Duration age) {
+        while (!gone.isEmpty() && indexNanos - gone.element().sinceNanos() > age.toNanos()) {
+            forget(gone.remove().touch());
+        }
     }
 
     /** @param routed whether the topic has a route now */
@@ -116,9 +129,9 @@ final class TopicChangeLog {
             before.replaced = true;
         }
         if (!routed) {
-            gone.add(touch);
+            gone.add(new Gone(touch, indexNanos));
             if (gone.size() > goneMax) {
-                forget(gone.remove());
+                forget(gone.remove().touch());
             }
         }
         if (touches.size() > 2 * last.size() + REPLACED_MIN) {

@@ -17,7 +17,8 @@ import java.time.Duration;
  *     that come meanwhile are sent together
  * @param heartbeat a watcher that got no message for this long is sent the node's applied index
  * @param answerMax a watcher that does not answer for this long is disconnected
- * @param unwatchedMax how long a node without any watch keeps recording changes, for watchers that come back
+ * @param unwatchedMax how long a watcher may be away and still resume. For that long a node without any watch keeps
+ *     recording changes, and every node remembers a topic without a route
  * @param aheadMax how long a watcher that is ahead of this node waits before it starts over with a snapshot
  */
 public record WatchLimits(

@@ -177,7 +177,8 @@ public final class WatchManager {
             restartLog();
             return;
         }
-        log.advance(index);
+        log.advance(index, ports.clock().nanoTime());
+        log.forgetGoneFor(limits.unwatchedMax());
         if (log.isSuspended()) {
             return;
         }

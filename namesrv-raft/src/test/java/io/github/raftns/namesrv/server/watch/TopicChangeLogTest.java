@@ -29,7 +29,7 @@ class TopicChangeLogTest {
         List<Long> losses = new ArrayList<>(); // indexes at which some topic lost its route
         Map<Long, Long> stops = new TreeMap<>(); // index -> position
         for (long index = 1; index <= 60; index++) {
-            log.advance(index);
+            log.advance(index, 0);
             for (int i = random.nextInt(4); i > 0; i--) {
                 TopicName topic = topic(random.nextInt(12));
                 boolean routed = random.nextInt(3) > 0;
@@ -72,7 +72,7 @@ class TopicChangeLogTest {
     @Example
     void nobodyCanReadOnAcrossARestart() {
         TopicChangeLog log = new TopicChangeLog(GONE_MAX);
-        log.advance(5);
+        log.advance(5, 0);
         log.touch(topic(1), true);
         long end = log.end();
         log.restart(7, List.of(topic(1), topic(2)));

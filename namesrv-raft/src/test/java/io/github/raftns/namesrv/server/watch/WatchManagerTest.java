@@ -297,6 +297,33 @@ class WatchManagerTest {
     }
 
     @Test
+    void aTopicWithoutARouteIsForgottenAfterTenMinutesWhichOnlyAnAbsentWatcherNotices() {
+        node.register(broker("b").with("T"));
+        watcher.watch(node.watches);
+        node.settle();
+        long known = watcher.index();
+        node.append(new UnregisterBroker(
+                broker("b").identity(),
+                node.view().member(broker("b").identity().key()).epoch()));
+        node.settle();
+        node.pass(WatchLimits.DEFAULT.unwatchedMax().minusSeconds(1));
+        node.register(broker("c").with("U"));
+        Watcher inTime = new Watcher(8).knowsUpTo(known).watch(node.watches);
+        node.settle();
+        assertThat(inTime.lastTopics()).containsExactly("T", "U");
+
+        node.pass(Duration.ofSeconds(2));
+        node.register(broker("d").with("V"));
+        Watcher late = new Watcher(9).knowsUpTo(known).watch(node.watches);
+        node.settle();
+
+        assertThat(late.last().getReset()).isTrue();
+        assertThat(late.tags()).isEqualTo(node.tags());
+        assertThat(inTime.told()).noneMatch(RoutesChanged::getReset);
+        assertThat(watcher.tags()).isEqualTo(node.tags());
+    }
+
+    @Test
     void aNodeThatKnowsLessIsSilentUntilItHasCaughtUp() {
         node.register(broker("b").with("T"));
         watcher.knowsUpTo(node.index() + 2);
