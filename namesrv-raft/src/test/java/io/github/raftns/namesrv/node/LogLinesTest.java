@@ -9,6 +9,7 @@ import ch.qos.logback.classic.joran.JoranConfigurator;
 import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.classic.spi.LoggingEvent;
 import ch.qos.logback.core.OutputStreamAppender;
+import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import org.junit.jupiter.api.Test;
 
@@ -30,6 +31,13 @@ class LogLinesTest {
 
         assertThat(new String(line, StandardCharsets.UTF_8))
                 .endsWith("broker b\tc ??forged?[2J?2J??????\uD83D\uDE00\u4e3b" + System.lineSeparator());
+
+        Exception fault = new IOException("outer", new IOException("b\n2026-01-01 event=forged\r\u001b[2J"));
+        byte[] trace = appender.getEncoder().encode(new LoggingEvent("x", root, Level.WARN, "failed", fault, null));
+        assertThat(new String(trace, StandardCharsets.UTF_8).lines().skip(1))
+                .as("the lines of a stack trace")
+                .allMatch(text -> text.startsWith("\t"))
+                .containsOnlyOnce("\t2026-01-01 event=forged??[2J");
         context.stop();
     }
 }
