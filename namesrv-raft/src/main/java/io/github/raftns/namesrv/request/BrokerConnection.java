@@ -61,6 +61,7 @@ public final class BrokerConnection {
         }
         BrokerConnection fresh = new BrokerConnection();
         peer.attach(fresh);
+        peer.keepAtConnectionLimit();
         return fresh;
     }
 

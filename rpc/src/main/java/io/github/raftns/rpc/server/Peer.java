@@ -39,6 +39,9 @@ public interface Peer {
     /** Attaches whatever the handler wants to keep for this connection. Event loop of this peer only. */
     void attach(Object attachment);
 
+    /** Tells the server never to close this connection in favor of a new one. Event loop of this peer only. */
+    default void keepAtConnectionLimit() {}
+
     /** Runs the task on this peer's event loop; dropped when the loop has shut down. Any thread. */
     void execute(Runnable task);
 

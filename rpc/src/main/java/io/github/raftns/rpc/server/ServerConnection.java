@@ -90,7 +90,8 @@ final class ServerConnection extends SimpleChannelInboundHandler<Frame> implemen
     private boolean networkFailed;
     private boolean overInFlight;
     private int inFlight;
-    private volatile Object attachment; // written on the event loop
+    private Object attachment;
+    private volatile boolean keptAtLimit;
     private List<String> certificateNames; // null until they are asked for
 
     ServerConnection(
@@ -162,6 +163,15 @@ final class ServerConnection extends SimpleChannelInboundHandler<Frame> implemen
     @Override
     public void attach(Object newAttachment) {
         attachment = newAttachment;
+    }
+
+    @Override
+    public void keepAtConnectionLimit() {
+        keptAtLimit = true;
+    }
+
+    boolean isKeptAtLimit() {
+        return keptAtLimit;
     }
 
     @Override

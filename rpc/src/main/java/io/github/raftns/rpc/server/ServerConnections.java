@@ -16,7 +16,7 @@ import org.slf4j.LoggerFactory;
  * Tracks the open connections of one server, and keeps them within its limit and each host's share.
  *
  * <p>At the limit, a new connection takes the place of a recent one. So established clients stay, and a newcomer has
- * time for a request. A connection with an {@linkplain Peer#attachment attachment}, which on a node is a broker's, never
+ * time for a request. A connection that is {@linkplain Peer#keepAtConnectionLimit kept}, such as a broker's, never
  * loses its place.
  *
  * <p>Any thread. All of it is under one lock, which is taken a few times in a connection's life.
@@ -53,7 +53,11 @@ final class ServerConnections {
     }
 
     /** @param loop the connection's */
-    synchronized boolean admit(ServerConnection connection, EventLoop loop) {
+    boolean admit(ServerConnection connection, EventLoop loop) {
+        return admit(connection, loop, max());
+    }
+
+    private synchronized boolean admit(ServerConnection connection, EventLoop loop, int bound) {
         if (closed) {
             return false;
         }
@@ -66,8 +70,8 @@ final class ServerConnections {
             }
             return false;
         }
-        while (open.size() >= max()) { // the bound may have fallen
-            if (!closeRecent(loop)) {
+        while (open.size() >= bound) { // the bound may have fallen
+            if (!closeRecent(loop, bound)) {
                 shares.release(connection.host(), 1);
                 return false;
             }
@@ -77,15 +81,15 @@ final class ServerConnections {
     }
 
     /** Closes the oldest of the recent connections, and returns false if there is none. */
-    private boolean closeRecent(EventLoop loop) {
+    private boolean closeRecent(EventLoop loop, int bound) {
         if (log.shouldLog(ClosingLog.Kind.CROWDED, loop)) {
             LOG.warn(
                     "{} connections are open, the most accepted, so recent ones are closed; check the limit on open files, or add servers",
                     open.size());
         }
         Optional<ServerConnection> recent = open.descendingSet().stream()
-                .filter(connection -> connection.attachment() == null)
-                .limit(Math.min(max() / RECENT_SHARE, RECENT_MAX))
+                .filter(connection -> !connection.isKeptAtLimit())
+                .limit(Math.min(bound / RECENT_SHARE, RECENT_MAX))
                 .reduce((newer, older) -> older);
         recent.ifPresent(connection -> {
             open.remove(connection);

@@ -17,6 +17,7 @@ import io.github.raftns.rpc.model.EncodedBody;
 import io.github.raftns.rpc.model.TopicTable;
 import io.github.raftns.rpc.testing.RawFrame;
 import io.github.raftns.rpc.testing.RawPeer;
+import io.github.raftns.rpc.tls.ServerTls;
 import io.github.raftns.rpc.transport.EventLoops;
 import io.github.raftns.testkit.CapturedLog;
 import io.netty.buffer.ByteBufUtil;
@@ -35,6 +36,7 @@ import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterAll;
@@ -512,7 +514,7 @@ class RpcServerIT {
             peers.get(number).send(lookup(1));
             peers.get(number).read();
             if (number == 7) {
-                handler.opened.get(number).attach("a broker");
+                handler.opened.get(number).keepAtConnectionLimit();
             }
         }
 
@@ -523,6 +525,32 @@ class RpcServerIT {
             kept.send(lookup(2));
             assertThat(kept.read().headerText()).contains("\"opaque\":2");
             kept.close();
+        }
+    }
+
+    @Test
+    void afterTheBoundHasFallenTheNextConnectionClosesAllThatExceedIt() throws IOException {
+        AtomicInteger bound = new AtomicInteger(12);
+        InetSocketAddress address = new InetSocketAddress(InetAddress.getLoopbackAddress(), 0);
+        server = RpcServer.bind(address, handler, ServerLimits.defaults(), loops, ServerTls.disabled(), bound::get);
+        handler.inlineReply = Response.ok();
+        List<RawPeer> peers = new ArrayList<>();
+        for (int number = 0; number < 11; number++) {
+            bound.set(number < 10 ? 12 : 8);
+            peers.add(RawPeer.connect(server.port()));
+            peers.get(number).send(lookup(1));
+            peers.get(number).read();
+        }
+
+        for (int number = 0; number < 11; number++) {
+            try (RawPeer peer = peers.get(number)) {
+                if (number >= 7 && number < 10) {
+                    assertThat(peer.readsEnd()).isTrue();
+                } else {
+                    peer.send(lookup(2));
+                    assertThat(peer.read().headerText()).contains("\"opaque\":2");
+                }
+            }
         }
     }
 

@@ -91,7 +91,7 @@ final class ControllerRouter implements RequestHandler {
     private void heartbeat(Call call, FailoverHeartbeat heartbeat) {
         admit(call, Privilege.REGISTER, heartbeat.getCluster(), heartbeat.getBroker())
                 .ifPresent(context -> {
-                    call.peer().attach(this); // a server at its limit keeps the connections that have an attachment
+                    call.peer().keepAtConnectionLimit();
                     brokerConnections.add(call.peer().connectionId());
                     failover.heartbeat(heartbeat, call.peer().connectionId());
                     context.reply(Response.ok());
