@@ -224,11 +224,17 @@ final class NodeReplica implements Replica {
     public Optional<String> saveState(String damage) {
         try (StoreSnapshot rows = parts.replication.stateSnapshot()) {
             parts.context.directory().saveState(damage, rows);
-            parts.context.token().writeIfMissing(config.dataDirectory()); // the operator may need it for the recovery
-            return Optional.empty();
-        } catch (StoreFault | IOException failed) {
+        } catch (StoreFault failed) {
             return Optional.of(failed.getMessage());
         }
+        try {
+            parts.context.token().writeIfMissing(config.dataDirectory());
+        } catch (IOException failed) {
+            LOG.warn(
+                    "the admin token cannot be written again, so run \"ns recover\" at another node: {}",
+                    failed.toString());
+        }
+        return Optional.empty();
     }
 
     @Override

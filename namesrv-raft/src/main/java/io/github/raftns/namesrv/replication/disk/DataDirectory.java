@@ -246,7 +246,7 @@ public final class DataDirectory implements NodeStorage, AutoCloseable {
                 before.clusterId(),
                 before.history(),
                 before.incarnation(),
-                new LogPosition(applied.term().number(), applied.index().value()),
+                StoredState.positionOf(applied),
                 StateRows.membership(rows),
                 0,
                 before.promise(),

@@ -105,16 +105,16 @@ final class Inspection implements AutoCloseable {
                 : "";
     }
 
-    /** Returns the replay that ends last; of two that end at the same entry, the shorter. */
+    /** Returns the replay that ends last; of two that end at the same entry, the shorter, and then the saved state. */
     Replay furthestReplay() {
         List<Replay> candidates = new ArrayList<>();
+        SavedState.newest(layout)
+                .flatMap(folder -> read(() -> StoredState.verify(folder)))
+                .ifPresent(rows -> candidates.add(Replay.of(Optional.of(rows), rows.position())));
         state.ifPresent(rows -> candidates.add(Replay.of(state, rows.position())));
         snapshotRows()
                 .ifPresent(rows -> candidates.add(
                         Replay.of(Optional.of(rows), snapshot.orElseThrow().position())));
-        SavedState.newest(layout)
-                .flatMap(folder -> read(() -> StoredState.verify(folder)))
-                .ifPresent(rows -> candidates.add(Replay.of(Optional.of(rows), rows.position())));
         candidates.add(Replay.of(Optional.empty(), LogPosition.NONE));
         return candidates.stream()
                 .map(replay -> log.map(replay::extendedBy).orElse(replay))

@@ -40,6 +40,10 @@ record StoredState(Path store, AppliedPoint applied, Membership membership) {
     }
 
     LogPosition position() {
+        return positionOf(applied);
+    }
+
+    static LogPosition positionOf(AppliedPoint applied) {
         return new LogPosition(applied.term().number(), applied.index().value());
     }
 

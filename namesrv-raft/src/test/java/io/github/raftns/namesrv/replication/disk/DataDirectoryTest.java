@@ -19,6 +19,8 @@ import io.github.raftns.namesrv.state.cluster.Membership;
 import io.github.raftns.namesrv.state.cluster.NodeId;
 import io.github.raftns.store.Disk;
 import io.github.raftns.store.StoreFault;
+import io.github.raftns.store.checkpoint.StateDirectory;
+import io.github.raftns.store.rocksdb.RocksStore;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -56,6 +58,17 @@ class DataDirectoryTest {
                 .isInstanceOf(DirectoryRefused.class)
                 .hasMessageContaining("belongs to cluster " + CLUSTER);
         assertThat(stateOf(path).clusterId()).contains(CLUSTER);
+    }
+
+    @Test
+    void aRestartReportsTheSavedStateAlsoIfTheStoreHasTheSameRows() throws Exception {
+        Directories.found(path, Founding.Source.NOTHING);
+        try (DataDirectory directory = inspected(path);
+                RocksStore rows = RocksStore.openReadOnly(StateDirectory.currentGeneration(new Layout(path).state()))) {
+            directory.saveState("the log was deleted", rows);
+        }
+
+        assertThat(stateOf(path).damage()).endsWith("but the node has saved its state");
     }
 
     @Test
