@@ -20,6 +20,7 @@ import io.github.raftns.lab.rocketmq.StockApplication;
 import io.github.raftns.lab.rocketmq.StockBroker;
 import io.github.raftns.lab.rocketmq.StockProxy;
 import io.github.raftns.lab.traffic.RawClient;
+import io.github.raftns.rpc.message.ResponseCode;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Comparator;
@@ -37,8 +38,6 @@ public final class ProxyScenario {
     private static final String FIFO = "payments";
     private static final String EXCLUDED = "excluded";
     private static final String EXCLUDED_AND_NEW = "excluded-new";
-
-    private static final int TOPIC_NOT_EXIST = 17;
 
     /** The proxy by itself gives each broker four sends in a row. */
     private static final int SENDS_IN_A_ROW = 20;
@@ -104,7 +103,7 @@ public final class ProxyScenario {
                 .atMost(TIMEOUT)
                 .until(() -> RawClient.route(proxy.remoting(), EXCLUDED_AND_NEW, TIMEOUT)
                                 .code()
-                        == TOPIC_NOT_EXIST);
+                        == ResponseCode.TOPIC_NOT_EXIST);
 
         createTopic(a, EXCLUDED_AND_NEW);
         createTopic(a, ORDINARY);

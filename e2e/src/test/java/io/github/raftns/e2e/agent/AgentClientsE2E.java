@@ -23,12 +23,22 @@ import io.github.raftns.lab.rocketmq.Send;
 import io.github.raftns.lab.rocketmq.SendMode;
 import io.github.raftns.lab.rocketmq.StockApplication;
 import io.github.raftns.lab.rocketmq.StockBroker;
+import io.github.raftns.lab.traffic.RawClient;
+import io.github.raftns.rpc.message.RequestCode;
+import io.github.raftns.rpc.message.ResponseCode;
+import io.github.raftns.rpc.model.HostPort;
+import io.github.raftns.rpc.wire.WatchRequest;
 import io.github.raftns.testkit.Group;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.net.Socket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
@@ -51,6 +61,7 @@ final class AgentClientsE2E {
     private static StockBroker busy;
 
     private final Lab lab = Lab.open("agent-client");
+    private final List<Socket> watchers = new ArrayList<>();
 
     @BeforeAll
     static void startServers() throws InterruptedException {
@@ -67,6 +78,9 @@ final class AgentClientsE2E {
 
     @AfterEach
     void stopApplications() throws IOException {
+        for (Socket watcher : watchers) {
+            watcher.close();
+        }
         lab.close();
     }
 
@@ -187,19 +201,33 @@ final class AgentClientsE2E {
     @Test
     void aRefusedWatchIsLoggedOnceAndReplacedByPolling() throws Exception {
         String topic = servers.newTopic(servers.a());
-        String tooLongForAWatch = "x".repeat(600);
+        useUpWatchedTopics();
         StockApplication application = startReady(
-                lab,
-                servers.application("4.7.1")
-                        .withAgent("poll=1s")
-                        .consuming(ConsumeMode.PUSH, tooLongForAWatch, topic)
-                        .sending(SendMode.SYNC, topic, PER_SECOND));
+                lab, servers.application("4.7.1").withAgent("poll=1s").sending(SendMode.SYNC, topic, PER_SECOND));
 
         servers.addBrokerAndAwaitSends(application, topic);
 
         assertThat(application.agentLog())
                 .filteredOn(line -> line.contains("polls for routes"))
                 .hasSize(1);
+    }
+
+    /** Opens ever smaller watches, until the node refuses even one of a single topic. */
+    private void useUpWatchedTopics() throws IOException {
+        HostPort node = servers.cluster().nodes().get(0).address();
+        int topics = 1_024;
+        while (topics > 0) {
+            WatchRequest.Builder watch = WatchRequest.newBuilder().setWatch(1);
+            IntStream.range(0, topics).forEach(number -> watch.addTopics("watched-" + number));
+            Socket watcher = new Socket(node.host(), node.port());
+            watchers.add(watcher);
+            watcher.getOutputStream()
+                    .write(RawClient.frame(
+                            RequestCode.WATCH, Map.of(), watch.build().toByteArray()));
+            if (RawClient.read(watcher).code() != ResponseCode.SUCCESS) {
+                topics /= 2;
+            }
+        }
     }
 
     @Test

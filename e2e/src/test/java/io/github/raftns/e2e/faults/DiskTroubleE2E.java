@@ -44,7 +44,7 @@ final class DiskTroubleE2E {
     @CsvSource({"steady, 2000, 20m", "fast, 2000, 20m", "fast, 300, 10s"})
     void withSlowSyncsTheLeaderStaysAndItsSuccessorIsElected(String profile, int millis, String snapshotInterval)
             throws Exception {
-        try (TroubledCluster nodes = startWithDelayableSyncs(profile, snapshotInterval)) {
+        try (ObservedCluster nodes = startWithDelayableSyncs(profile, snapshotInterval)) {
             for (RaftnsNode node : nodes.cluster.nodes()) {
                 delaySyncs(node, millis);
             }
@@ -64,13 +64,13 @@ final class DiskTroubleE2E {
             for (RaftnsNode node : nodes.cluster.nodes()) {
                 delaySyncs(node, 0);
             }
-            nodes.assertWholeAgain();
+            nodes.assertRecovered();
         }
     }
 
     @Test
     void aLeaderWithTheOnlySlowDiskHandsOverAtASnapshot() throws Exception {
-        try (TroubledCluster nodes = startWithDelayableSyncs("fast", "10s")) {
+        try (ObservedCluster nodes = startWithDelayableSyncs("fast", "10s")) {
             RaftnsNode slow = nodes.cluster.awaitLeader(PATIENCE);
             delaySyncs(slow, 2_000);
             nodes.cluster.without(slow).awaitLeader(PATIENCE);
@@ -82,7 +82,7 @@ final class DiskTroubleE2E {
 
     @Test
     void aFastNodeAndASlowOneElectALeader() throws Exception {
-        try (TroubledCluster nodes = startWithDelayableSyncs("fast", "20m")) {
+        try (ObservedCluster nodes = startWithDelayableSyncs("fast", "20m")) {
             RaftnsNode leader = nodes.cluster.awaitLeader(PATIENCE);
             delaySyncs(nodes.cluster.without(leader).nodes().get(0), 2_000);
             nodes.writes.awaitMore(5);
@@ -111,7 +111,7 @@ final class DiskTroubleE2E {
     @ParameterizedTest
     @CsvSource({"*.log, false", "*.sst, false", "*, true"})
     void afterACleanerAllAnswerLookupsAndARecoveryLosesNothing(String files, boolean restarted) throws Exception {
-        try (TroubledCluster nodes = new TroubledCluster(lab, id -> NodePlace.LOOPBACK, Map.of())) {
+        try (ObservedCluster nodes = new ObservedCluster(lab, id -> NodePlace.LOOPBACK, Map.of())) {
             String history = Lifecycle.awaitVoters(nodes.cluster).getHistoryId();
             List<String> cleaner = new ArrayList<>(List.of("find"));
             nodes.cluster
@@ -139,7 +139,7 @@ final class DiskTroubleE2E {
                     history,
                     "--http",
                     nodes.cluster.nodes().get(0).addressServer());
-            nodes.assertWholeAgain();
+            nodes.assertRecovered();
         }
     }
 
@@ -157,7 +157,7 @@ final class DiskTroubleE2E {
                         "-c",
                         "mount -t tmpfs -o size=2g,nr_inodes=500 tmpfs \"$0\" && exec \"$@\"",
                         disk);
-        try (TroubledCluster nodes = new TroubledCluster(lab, id -> place, FREQUENT_SNAPSHOTS)) {
+        try (ObservedCluster nodes = new ObservedCluster(lab, id -> place, FREQUENT_SNAPSHOTS)) {
             nodes.awaitAll("the loss of the leader", node -> {
                 runAtAll(nodes, "[ ! -w \"$0\" ] || { " + begin + "; }", disk);
                 return nodes.hasLogged(node, "isolated");
@@ -169,22 +169,22 @@ final class DiskTroubleE2E {
             nodes.assertEveryNodeHasAnswered();
 
             runAtAll(nodes, end, disk);
-            nodes.assertWholeAgain();
+            nodes.assertRecovered();
         }
     }
 
-    private static void runAtAll(TroubledCluster nodes, String script, String disk) throws InterruptedException {
+    private static void runAtAll(ObservedCluster nodes, String script, String disk) throws InterruptedException {
         for (RaftnsNode node : nodes.cluster.nodes()) {
             Command.run("nsenter", "-t", Long.toString(node.pid()), "-m", "sh", "-c", script, disk);
         }
     }
 
-    private TroubledCluster startWithDelayableSyncs(String profile, String snapshotInterval) throws Exception {
+    private ObservedCluster startWithDelayableSyncs(String profile, String snapshotInterval) throws Exception {
         Path library = lab.directory("syncs").resolve("slow-sync.so");
         Path source = Path.of(DiskTroubleE2E.class.getResource("/slow-sync.c").toURI());
         Command.run(
                 "cc", "-Wall", "-Wextra", "-Werror", "-shared", "-fPIC", "-o", library.toString(), source.toString());
-        return new TroubledCluster(
+        return new ObservedCluster(
                 lab,
                 id -> NodePlace.LOOPBACK.within("env", "LD_PRELOAD=" + library, "SLOW_SYNC=" + delayFile(id)),
                 Map.of("raft.profile", profile, "raft.snapshotInterval", snapshotInterval));

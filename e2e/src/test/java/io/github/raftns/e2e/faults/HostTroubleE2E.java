@@ -63,13 +63,13 @@ final class HostTroubleE2E {
         NodePlace place = NodePlace.LOOPBACK.within("sh", "-c", "exec \"$@\" > \"$0\" 2>&1", pipe.toString());
         try (RandomAccessFile unread = new RandomAccessFile(pipe.toFile(), "rw")) {
             unread.writeBytes("\n".repeat(PIPE_BYTES));
-            try (TroubledCluster nodes = new TroubledCluster(lab, id -> place, Map.of())) {
+            try (ObservedCluster nodes = new ObservedCluster(lab, id -> place, Map.of())) {
                 for (RaftnsNode node : nodes.cluster.nodes()) { // an event loop logs this
                     connect(node).getOutputStream().write("GET / HTTP/1.1\r\n\r\n".getBytes(StandardCharsets.US_ASCII));
                 }
                 nodes.assertRoutesFollowBroker("Second");
                 nodes.assertEveryNodeHasAnswered();
-                nodes.assertWholeAgain();
+                nodes.assertRecovered();
                 assertThat(nodes.cluster.nodes().get(0).process().terminate(PATIENCE))
                         .isEqualTo(143);
 
@@ -88,7 +88,7 @@ final class HostTroubleE2E {
     @Test
     void moreClientsThanFilesDisturbNeitherRaftNorEarlierClientsNorBrokers() throws Exception {
         NodePlace place = NodePlace.LOOPBACK.within("prlimit", "--nofile=" + FILES);
-        try (TroubledCluster nodes = new TroubledCluster(lab, id -> place, FREQUENT_SNAPSHOTS)) {
+        try (ObservedCluster nodes = new ObservedCluster(lab, id -> place, FREQUENT_SNAPSHOTS)) {
             List<Socket> earlier = new ArrayList<>();
             for (RaftnsNode node : nodes.cluster.nodes()) {
                 earlier.add(connect(node));
@@ -102,13 +102,13 @@ final class HostTroubleE2E {
 
             for (Socket client : earlier) {
                 client.getOutputStream()
-                        .write(RawClient.frame(RequestCode.LOOKUP_ROUTE, Map.of("topic", TroubledCluster.TOPIC)));
+                        .write(RawClient.frame(RequestCode.LOOKUP_ROUTE, Map.of("topic", ObservedCluster.TOPIC)));
                 assertThat(RawClient.read(client).code()).isZero();
             }
             assertThat(nodes.cluster.nodes()).noneMatch(node -> nodes.hasLogged(node, "unwritable"));
             nodes.assertEveryNodeHasAnswered();
             closeSockets();
-            nodes.assertWholeAgain();
+            nodes.assertRecovered();
         }
     }
 
@@ -122,7 +122,7 @@ final class HostTroubleE2E {
                 "FAKETIME_CACHE_DURATION=1",
                 "FAKETIME_DONT_FAKE_MONOTONIC=1",
                 "FAKETIME_FORCE_MONOTONIC_FIX=0");
-        try (TroubledCluster nodes = new TroubledCluster(lab, id -> place, FREQUENT_SNAPSHOTS)) {
+        try (ObservedCluster nodes = new ObservedCluster(lab, id -> place, FREQUENT_SNAPSHOTS)) {
             for (int days : List.of(1, -1, 0)) {
                 Files.writeString(offset, "%+dd".formatted(days), StandardOpenOption.WRITE);
                 nodes.awaitAll("a log line with the new date, which needs libfaketime,", node -> {
@@ -137,7 +137,7 @@ final class HostTroubleE2E {
                 nodes.cluster.awaitSnapshots(PATIENCE);
                 nodes.assertEveryNodeHasAnswered();
                 nodes.killLeader();
-                nodes.assertWholeAgain();
+                nodes.assertRecovered();
             }
         }
     }
@@ -146,9 +146,10 @@ final class HostTroubleE2E {
     void whileDnsHangsWritesAndElectionsGoOn() throws Exception {
         HostNames dns =
                 HostNames.loopback(lab.directory("names"), List.of("ns-1.lab", "ns-2.lab", "ns-3.lab", "broker-1"));
-        try (TroubledCluster nodes =
-                new TroubledCluster(lab, id -> NodePlace.named("ns-" + id + ".lab"), Map.of(), dns.flags())) {
+        try (ObservedCluster nodes =
+                new ObservedCluster(lab, id -> NodePlace.named("ns-" + id + ".lab"), Map.of(), dns.flags())) {
             nodes.startBroker("Named", "broker-", "1");
+            nodes.observeBroker("Named");
             dns.hang();
 
             nodes.assertRoutesFollowBroker("Second");
@@ -158,14 +159,14 @@ final class HostTroubleE2E {
             nodes.assertEveryNodeHasAnswered();
             assertThat(nodes.cluster.awaitLeader(PATIENCE).meters().removals()).isZero();
             dns.recover();
-            nodes.assertWholeAgain();
+            nodes.assertRecovered();
         }
     }
 
     @Test
     void nodesThatMayStartNoThreadGoOn() throws Exception {
         NodePlace place = RootAccess.require("another user", () -> NodePlace.LOOPBACK.within(AS_ANOTHER_USER));
-        try (TroubledCluster nodes = new TroubledCluster(lab, id -> place, FREQUENT_SNAPSHOTS)) {
+        try (ObservedCluster nodes = new ObservedCluster(lab, id -> place, FREQUENT_SNAPSHOTS)) {
             String usual = Command.run("prlimit", "--nproc", "--output=SOFT", "--noheadings")
                     .strip();
             limitThreads(nodes, "1");
@@ -186,11 +187,11 @@ final class HostTroubleE2E {
 
             nodes.assertEveryNodeHasAnswered();
             limitThreads(nodes, usual);
-            nodes.assertWholeAgain();
+            nodes.assertRecovered();
         }
     }
 
-    private static void limitThreads(TroubledCluster nodes, String softLimit) throws InterruptedException {
+    private static void limitThreads(ObservedCluster nodes, String softLimit) throws InterruptedException {
         for (RaftnsNode node : nodes.cluster.nodes()) {
             List<String> command = new ArrayList<>(List.of(AS_ANOTHER_USER));
             command.addAll(List.of("prlimit", "--pid=" + node.pid(), "--nproc=" + softLimit + ":"));
@@ -201,7 +202,7 @@ final class HostTroubleE2E {
     private Socket connect(RaftnsNode node) throws IOException {
         Socket socket = new Socket(node.address().host(), node.address().port());
         sockets.add(socket);
-        socket.setSoTimeout((int) TroubledCluster.LOOKUP_TIMEOUT.toMillis());
+        socket.setSoTimeout((int) ObservedCluster.LOOKUP_TIMEOUT.toMillis());
         return socket;
     }
 

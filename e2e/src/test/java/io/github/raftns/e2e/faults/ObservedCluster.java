@@ -17,7 +17,10 @@ import io.github.raftns.lab.process.TestJvm;
 import io.github.raftns.lab.traffic.RawClient;
 import io.github.raftns.lab.traffic.SimulatedBrokers;
 import io.github.raftns.rpc.message.ResponseCode;
+import java.io.EOFException;
 import java.io.IOException;
+import java.net.ConnectException;
+import java.net.SocketException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -38,13 +41,13 @@ import java.util.stream.IntStream;
  * Runs three nodes with a simulated broker, a writer and lookups at every node, while a test troubles their hosts. Owned
  * by the test thread.
  */
-final class TroubledCluster implements AutoCloseable {
+final class ObservedCluster implements AutoCloseable {
     static final String TOPIC = "of-First-0";
 
     /** As long as a stock client waits for a route. */
     static final Duration LOOKUP_TIMEOUT = Duration.ofSeconds(3);
 
-    private static final Duration WHOLE_WITHIN = Duration.ofMinutes(1);
+    private static final Duration RECOVERY_TIME_MAX = Duration.ofMinutes(1);
 
     final RaftnsCluster cluster;
     final AcknowledgedWrites writes;
@@ -57,13 +60,14 @@ final class TroubledCluster implements AutoCloseable {
     private final AtomicInteger roundsWithoutAnswer = new AtomicInteger();
     private final long begunNanos = System.nanoTime();
     private volatile boolean allKilled;
+    private volatile String observedTopic = TOPIC;
 
-    TroubledCluster(Lab lab, IntFunction<NodePlace> placeOfNode, Map<String, String> settings)
+    ObservedCluster(Lab lab, IntFunction<NodePlace> placeOfNode, Map<String, String> settings)
             throws InterruptedException {
         this(lab, placeOfNode, settings, List.of());
     }
 
-    TroubledCluster(Lab lab, IntFunction<NodePlace> placeOfNode, Map<String, String> settings, List<String> flags)
+    ObservedCluster(Lab lab, IntFunction<NodePlace> placeOfNode, Map<String, String> settings, List<String> flags)
             throws InterruptedException {
         this.lab = lab;
         List<NodePlace> places =
@@ -94,6 +98,13 @@ final class TroubledCluster implements AutoCloseable {
         return broker;
     }
 
+    /** From now on, the lookups ask for the topic of this broker. */
+    void observeBroker(String brokerCluster) {
+        String topic = "of-" + brokerCluster + "-0";
+        awaitAll("the route of " + topic, node -> codeOf(node, topic) == ResponseCode.SUCCESS);
+        observedTopic = topic;
+    }
+
     /** Checks that a new broker gets into the routes, and leaves them when it is killed. */
     void assertRoutesFollowBroker(String brokerCluster) throws InterruptedException {
         ChildProcess broker = startBroker(brokerCluster);
@@ -109,11 +120,11 @@ final class TroubledCluster implements AutoCloseable {
     private void lookUp() {
         int answers = 0;
         for (RaftnsNode node : cluster.nodes()) {
-            // A node that has lost its leader closes its clients' connections once.
-            Optional<String> failure = whyNoRoute(node).flatMap(first -> whyNoRoute(node));
+            boolean wasKilled = killed.contains(node);
+            Optional<String> failure = whyNoRoute(node);
             if (failure.isEmpty()) {
                 answers++;
-            } else if (!killed.contains(node)) {
+            } else if (!wasKilled && !killed.contains(node)) {
                 failedLookups.add("node " + node.id() + ": " + failure.get());
             }
         }
@@ -121,13 +132,24 @@ final class TroubledCluster implements AutoCloseable {
         rounds.incrementAndGet();
     }
 
-    private static Optional<String> whyNoRoute(RaftnsNode node) {
+    private Optional<String> whyNoRoute(RaftnsNode node) {
         try {
-            return Optional.of(codeOf(node, TOPIC))
+            return Optional.of(codeAfterReconnect(node))
                     .filter(code -> code != ResponseCode.SUCCESS)
                     .map(code -> "code " + code);
         } catch (IOException failure) {
             return Optional.of(failure.toString());
+        }
+    }
+
+    /** A node that has lost its leader closes its clients' connections once. Nothing else is tried again. */
+    private int codeAfterReconnect(RaftnsNode node) throws IOException {
+        try {
+            return codeOf(node, observedTopic);
+        } catch (ConnectException refused) {
+            throw refused;
+        } catch (EOFException | SocketException closed) {
+            return codeOf(node, observedTopic);
         }
     }
 
@@ -173,7 +195,7 @@ final class TroubledCluster implements AutoCloseable {
     }
 
     /** Call it when the trouble has ended. It starts the nodes that the test has killed, and nothing else. */
-    void assertWholeAgain() throws InterruptedException {
+    void assertRecovered() throws InterruptedException {
         long ended = System.nanoTime();
         killed.stream()
                 .map(RaftnsNode::process)
@@ -185,7 +207,8 @@ final class TroubledCluster implements AutoCloseable {
                 "the latest writes",
                 node -> node.meters().values().getOrDefault("raftns_applied_index", 0.0) >= applied);
         cluster.awaitReady(PATIENCE);
-        assertThat(Duration.ofNanos(System.nanoTime() - ended)).isLessThan(WHOLE_WITHIN);
+        assertThat(Duration.ofNanos(System.nanoTime() - ended)).isLessThan(RECOVERY_TIME_MAX);
+        killed.clear();
         assertThat(roundsWithoutAnswer)
                 .as("times at which no node answered a lookup")
                 .hasValue(0);
