@@ -125,7 +125,7 @@ final class ManagedInstance {
         });
         all.removeIf(topic -> !isServed(topic));
         topics = all;
-        instance.forgetAbsence(topics);
+        instance.evictEmptyRoutes(topics);
         if (!agent.options().avoids()) {
             avoidance.ifPresent(BrokerAvoidance::close);
             avoidance = Optional.empty();

@@ -36,7 +36,7 @@ public abstract class Client {
     public abstract Set<String> requestedTopics();
 
     /** Forgets what it has cached about these topics while they had no route, if they have one now. */
-    public abstract void forgetAbsence(Set<String> topics);
+    public abstract void evictEmptyRoutes(Set<String> topics);
 
     /** Looks the topic up and returns whether its cached route changed. It waits for the server, and maybe a lock. */
     public abstract boolean updateRoute(String topic);

@@ -153,7 +153,7 @@ public final class ClientInstance extends Client {
 
     /** A client does not cache that a topic has no route. */
     @Override
-    public void forgetAbsence(Set<String> topics) {}
+    public void evictEmptyRoutes(Set<String> topics) {}
 
     /** Applies {@link BroadcastOffsets} to the present consumers. */
     public void keepBroadcastOffsets() {

@@ -77,7 +77,7 @@ final class ProxyInstance extends Client {
 
     /** The proxy also caches that a topic without a route has no message type, and would go on refusing its messages. */
     @Override
-    public void forgetAbsence(Set<String> topics) {
+    public void evictEmptyRoutes(Set<String> topics) {
         topics.forEach(this::forgetEmptyConfig);
     }
 

@@ -5,7 +5,7 @@ import io.github.raftns.namesrv.node.config.NodeConfig;
 import io.github.raftns.namesrv.replication.config.ReplicationLimits;
 import io.github.raftns.namesrv.replication.disk.DataDirectory;
 import io.github.raftns.namesrv.replication.disk.DirectoryRefused;
-import io.github.raftns.namesrv.replication.disk.WriteTrial;
+import io.github.raftns.namesrv.replication.disk.DiskProbe;
 import io.github.raftns.namesrv.replication.leadership.Leadership;
 import io.github.raftns.namesrv.replication.lifecycle.AdminReplies;
 import io.github.raftns.namesrv.replication.lifecycle.CannotRun;
@@ -294,11 +294,11 @@ public final class NameServerNode implements AutoCloseable {
         boolean caughtUp = replica()
                 .filter(running -> running.parts().memberState.hasCaughtUp())
                 .isPresent();
-        return (caughtUp && now.why().isEmpty()) || !now.ready()
+        return (caughtUp && now.isFullyReady()) || !now.ready()
                 ? now
                 : new Readiness(
                         false,
-                        now.why().isEmpty()
+                        now.isFullyReady()
                                 ? "this node serves its stored state, but has not caught up with a leader since its start"
                                 : now.why(),
                         now.role(),
@@ -380,14 +380,14 @@ public final class NameServerNode implements AutoCloseable {
     private final class Host implements NodeHost {
         @Override
         public Replica start(DiskState disk) throws CannotRun {
-            WriteTrial trial = new WriteTrial(config.dataDirectory());
-            Optional<String> unwritable = trial.whyUnwritable(0);
+            DiskProbe probe = new DiskProbe(config.dataDirectory());
+            Optional<String> unwritable = probe.whyUnwritable(0);
             if (unwritable.isEmpty()) {
                 try {
                     restoreOwnFiles();
                     return start(disk, unwritable);
                 } catch (CannotRun failed) {
-                    unwritable = Optional.of(trial.explain(failed.getMessage()).orElseThrow(() -> failed));
+                    unwritable = Optional.of(probe.explain(failed.getMessage()).orElseThrow(() -> failed));
                 }
             }
             return start(disk, unwritable);

@@ -18,7 +18,7 @@ import io.github.raftns.namesrv.metrics.NodeMetrics;
 import io.github.raftns.namesrv.node.config.NodeConfig;
 import io.github.raftns.namesrv.replication.RaftReplication;
 import io.github.raftns.namesrv.replication.backup.BackupExports;
-import io.github.raftns.namesrv.replication.disk.WriteTrial;
+import io.github.raftns.namesrv.replication.disk.DiskProbe;
 import io.github.raftns.namesrv.replication.forwarding.SubmitLimits;
 import io.github.raftns.namesrv.replication.forwarding.WriteSubmitter;
 import io.github.raftns.namesrv.replication.leadership.LeaderAge;
@@ -248,7 +248,7 @@ final class NodeAssembly {
         watches = newWatchManager();
         deletions = new DeletionHolds(time);
         storage = newStorageWatch();
-        syncs = new DiskSyncMonitor(new WriteTrial(config.dataDirectory())::whyNotSynced, time);
+        syncs = new DiskSyncMonitor(new DiskProbe(config.dataDirectory())::whyNotSynced, time);
         provisional = config.lifecycle().followsBrokers()
                 ? Optional.of(new ProvisionalRoutes(
                         new ProvisionalRoutes.Ports(
@@ -353,7 +353,7 @@ final class NodeAssembly {
     private DiskSpaceMonitor newDiskSpaceMonitor() {
         return new DiskSpaceMonitor(
                 new DiskSpaceMonitor.Ports(
-                        new WriteTrial(config.dataDirectory())::usableBytes,
+                        new DiskProbe(config.dataDirectory())::usableBytes,
                         () -> leadership.current().isLeader(),
                         replication::giveLeadershipUp,
                         diskTime,

@@ -242,7 +242,7 @@ final class NodeGauges {
                 "raftns.space.least.bytes", "The value of raft.minFreeBytes", parts.config.health()::minFreeBytes);
         metrics.gauge(
                 "raftns.disk.sync.seconds",
-                "Time of the fastest of the last three trial writes with an fsync in the data directory",
+                "Time of the fastest of the last three probe writes with an fsync in the data directory",
                 () -> parts.syncs.syncTime().toNanos() / 1e9);
         Supplier<Number> certificateExpiry = () ->
                 parts.security.remoting.notAfter().map(Instant::getEpochSecond).orElse(0L);

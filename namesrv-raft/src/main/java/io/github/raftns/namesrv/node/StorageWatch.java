@@ -3,7 +3,7 @@ package io.github.raftns.namesrv.node;
 import io.github.raftns.namesrv.replication.RaftReplication;
 import io.github.raftns.namesrv.replication.apply.DamagedCheckpoint;
 import io.github.raftns.namesrv.replication.disk.DirectoryInUse;
-import io.github.raftns.namesrv.replication.disk.WriteTrial;
+import io.github.raftns.namesrv.replication.disk.DiskProbe;
 import io.github.raftns.namesrv.replication.lifecycle.DiskState;
 import io.github.raftns.namesrv.replication.lifecycle.StorageState;
 import io.github.raftns.rpc.model.Printable;
@@ -13,8 +13,6 @@ import io.github.raftns.store.StoreSnapshot;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Optional;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -30,7 +28,7 @@ final class StorageWatch {
 
     private final NodeContext node;
     private final DirectoryInUse directory;
-    private final WriteTrial trial;
+    private final DiskProbe probe;
     private final RaftReplication replication;
     private final RestartDelay restart;
     private volatile StorageState state = new StorageState.Writable();
@@ -40,7 +38,7 @@ final class StorageWatch {
         this.node = node;
         this.directory = new DirectoryInUse(
                 node.config().dataDirectory(), disk.incarnation().orElseThrow());
-        this.trial = new WriteTrial(node.config().dataDirectory());
+        this.probe = new DiskProbe(node.config().dataDirectory());
         this.replication = replication;
         this.restart = restart;
     }
@@ -85,7 +83,7 @@ final class StorageWatch {
             change(new StorageState.Lost(lost.get()));
             replication.halt(lost.get());
         } else {
-            directory.renumbered().ifPresent(this::checkRenumbered);
+            directory.pathWithNewInode().ifPresent(this::checkNewInode);
         }
     }
 
@@ -97,7 +95,7 @@ final class StorageWatch {
         }
     }
 
-    private void checkRenumbered(Path path) {
+    private void checkNewInode(Path path) {
         if (state instanceof StorageState.Writable) {
             String why = path + " has another inode number, so this node opens and verifies its files again";
             change(new StorageState.Unwritable(why));
@@ -110,10 +108,7 @@ final class StorageWatch {
     /** Takes the first fault of replication, on a thread that may end the process. A disk that hangs explains nothing. */
     void failed(String reason, Throwable cause) {
         if (state instanceof StorageState.Writable) {
-            CompletableFuture.runAsync(
-                            () -> explain(reason, cause), task -> DaemonThreads.startOrRun("raftns-disk-fault", task))
-                    .completeOnTimeout(null, INTERVAL.toMillis(), TimeUnit.MILLISECONDS)
-                    .join();
+            DaemonThreads.runAndWait("raftns-disk-fault", INTERVAL, () -> explain(reason, cause));
         }
         if (state instanceof StorageState.Writable) {
             node.fatal().fault(reason, cause);
@@ -127,7 +122,7 @@ final class StorageWatch {
         if (!(state instanceof StorageState.Writable)) {
             return;
         }
-        Optional<String> unwritable = trial.explain(reason + ": " + cause);
+        Optional<String> unwritable = probe.explain(reason + ": " + cause);
         if (unwritable.isPresent()) {
             markUnwritable(unwritable.get());
         } else if (cause instanceof DamagedCheckpoint) {
@@ -136,7 +131,7 @@ final class StorageWatch {
     }
 
     private boolean isWritable() {
-        return trial.whyUnwritable(WriteTrial.FREE_BYTES_MIN).isEmpty();
+        return probe.whyUnwritable(DiskProbe.FREE_BYTES_MIN).isEmpty();
     }
 
     private void storeHeldByPeers() {

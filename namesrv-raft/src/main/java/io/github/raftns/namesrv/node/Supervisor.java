@@ -69,7 +69,7 @@ final class Supervisor implements AutoCloseable {
     }
 
     private static String status(Readiness now) {
-        return now.ready() && now.why().isEmpty()
+        return now.isFullyReady()
                 ? now.role().toLowerCase(Locale.ROOT) + " of term " + now.term()
                 : "not ready: " + now.why();
     }

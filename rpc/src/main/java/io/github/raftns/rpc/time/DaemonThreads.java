@@ -1,6 +1,9 @@
 package io.github.raftns.rpc.time;
 
+import java.time.Duration;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ThreadFactory;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 
 /** Makes named daemon threads, which never keep the JVM from exiting. Any thread. */
@@ -23,6 +26,13 @@ public final class DaemonThreads {
         } catch (OutOfMemoryError noThread) {
             task.run();
         }
+    }
+
+    /** Runs a task that may block as {@link #startOrRun} does, and waits for it at most this long. */
+    public static void runAndWait(String name, Duration waitMax, Runnable task) {
+        CompletableFuture.runAsync(task, started -> startOrRun(name, started))
+                .completeOnTimeout(null, waitMax.toNanos(), TimeUnit.NANOSECONDS)
+                .join();
     }
 
     /** For a pool: {@code name-1}, {@code name-2} and so on. */

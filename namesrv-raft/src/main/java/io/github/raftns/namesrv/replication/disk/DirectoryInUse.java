@@ -43,11 +43,11 @@ public final class DirectoryInUse {
     }
 
     /**
-     * Returns a path whose inode number has changed. That is no damage: some file systems renumber their files, and a
+     * Returns a path whose inode number has changed. That is no damage: some file systems change those numbers, and a
      * copy may be complete. But the replica's open files may no longer be those at their paths.
      */
-    public Optional<Path> renumbered() {
-        return kept.keySet().stream().filter(this::isRenumbered).findFirst();
+    public Optional<Path> pathWithNewInode() {
+        return kept.keySet().stream().filter(this::hasNewInode).findFirst();
     }
 
     private boolean lacksIdentity() {
@@ -68,7 +68,7 @@ public final class DirectoryInUse {
         return names != null && names.length == 0;
     }
 
-    private boolean isRenumbered(Path path) {
+    private boolean hasNewInode(Path path) {
         Optional<Object> now = fileKey(path);
         return now.isPresent() && kept.get(path).isPresent() && !now.equals(kept.get(path));
     }

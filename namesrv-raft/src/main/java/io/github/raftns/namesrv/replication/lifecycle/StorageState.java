@@ -5,7 +5,10 @@ public sealed interface StorageState {
     /** Nothing is known to be wrong. */
     record Writable() implements StorageState {}
 
-    /** It takes no writes for now, as when it is full. The replica takes no part in Raft, and answers lookups. */
+    /**
+     * The replica cannot write to it for now: it is full, for example, or the open files may no longer be those at their
+     * paths. The replica takes no part in Raft, and answers lookups.
+     */
     record Unwritable(String why) implements StorageState {}
 
     /** The replica must stop, so that the directory is verified and a new one can start on it. */

@@ -25,28 +25,28 @@ public final class DiskSyncMonitor {
     /** With this, the syncs of an election take about as long as the default election timeout. */
     private static final Duration SLOW = Duration.ofMillis(150);
 
-    /** Only the fastest of this many trials counts, since every disk has a slow sync now and then. */
-    private static final int TRIALS = 3;
+    /** Only the fastest of this many probes counts, since every disk has a slow sync now and then. */
+    private static final int PROBES = 3;
 
-    private final Supplier<Optional<String>> trial;
+    private final Supplier<Optional<String>> probe;
     private final MonotonicClock clock;
-    private final Deque<Duration> latest = new ArrayDeque<>(Collections.nCopies(TRIALS, Duration.ZERO));
+    private final Deque<Duration> latest = new ArrayDeque<>(Collections.nCopies(PROBES, Duration.ZERO));
     private volatile Duration syncTime = Duration.ZERO;
     private volatile Optional<String> failure = Optional.empty();
 
-    /** @param trial writes and syncs a file, and returns why that failed */
-    public DiskSyncMonitor(Supplier<Optional<String>> trial, MonotonicClock clock) {
-        this.trial = trial;
+    /** @param probe writes and syncs a file, and returns why that failed */
+    public DiskSyncMonitor(Supplier<Optional<String>> probe, MonotonicClock clock) {
+        this.probe = probe;
         this.clock = clock;
     }
 
     public void check() {
         boolean wasSlow = isSlow();
         long begun = clock.nanoTime();
-        Optional<String> result = trial.get();
+        Optional<String> result = probe.get();
         if (!result.equals(failure)) {
             LOG.warn(
-                    "event=trial-write result={}",
+                    "event=disk-probe result={}",
                     result.map(why -> "failed reason=" + Printable.quoted(why)).orElse("ok"));
         }
         failure = result;
@@ -58,14 +58,14 @@ public final class DiskSyncMonitor {
         }
     }
 
-    /** Returns the time of the fastest of the latest trials, or zero until there are enough of them. */
+    /** Returns the time of the fastest of the latest probes, or zero until there are enough of them. */
     public Duration syncTime() {
         return syncTime;
     }
 
     /** Returns the line for {@code ns status}. */
     public Optional<String> warning() {
-        return failure.map(why -> "a trial write to the data directory failed: " + why)
+        return failure.map(why -> "a probe write to the data directory failed: " + why)
                 .or(() -> isSlow()
                         ? Optional.of("the disk is slow: one fsync takes " + syncTime.toMillis()
                                 + " ms, and an election needs seven; move raft.dataDir to a faster disk")

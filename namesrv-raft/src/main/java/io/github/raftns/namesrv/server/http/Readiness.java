@@ -18,6 +18,11 @@ public record Readiness(boolean ready, String why, String role, long term, Strin
         Objects.requireNonNull(leader, "leader");
     }
 
+    /** Returns whether the node is ready by itself, and not only because no other can answer better. */
+    public boolean isFullyReady() {
+        return ready && why.isEmpty();
+    }
+
     /** Writes the fields into an object that the caller has opened. */
     public void writeFields(JsonGenerator json) throws IOException {
         json.writeBooleanField("ready", ready);

@@ -10,7 +10,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-class WriteTrialTest {
+class DiskProbeTest {
     @TempDir
     Path directory;
 
@@ -24,19 +24,19 @@ class WriteTrialTest {
     })
     void eachErrorIsNamedForWhatItIs(String error, String reason) throws IOException {
         Files.createDirectories(new Layout(directory).meta());
-        WriteTrial trial = new WriteTrial(directory);
+        DiskProbe probe = new DiskProbe(directory);
 
-        assertThat(trial.explain("cannot write 000012.sst: " + error).orElseThrow())
+        assertThat(probe.explain("cannot write 000012.sst: " + error).orElseThrow())
                 .contains(reason);
-        assertThat(trial.explain("cannot decode entry 12")).isEmpty();
+        assertThat(probe.explain("cannot decode entry 12")).isEmpty();
     }
 
     @Test
     void anUnknownErrorIsNotTakenForAFullDisk() throws IOException {
         Files.createFile(directory.resolve("raft"));
 
-        assertThat(new WriteTrial(directory).whyUnwritable(0).orElseThrow())
-                .contains("write-trial")
+        assertThat(new DiskProbe(directory).whyUnwritable(0).orElseThrow())
+                .contains("disk-probe")
                 .doesNotContain("full");
     }
 }

@@ -15,7 +15,7 @@ import java.util.Optional;
  * Finds out whether the data directory takes writes, and names the reason and the remedy if it does not. It tries a
  * write, as quotas and limits show in no number. Any thread; every method may wait for the disk.
  */
-public final class WriteTrial {
+public final class DiskProbe {
     /** What RocksDB may need to open the log and the state, and to go on for a while. */
     public static final long FREE_BYTES_MIN = 32L << 20;
 
@@ -33,7 +33,7 @@ public final class WriteTrial {
 
     private final Layout layout;
 
-    public WriteTrial(Path directory) {
+    public DiskProbe(Path directory) {
         layout = new Layout(directory);
     }
 
@@ -53,15 +53,15 @@ public final class WriteTrial {
     }
 
     private Optional<String> write(boolean sync) {
-        Path trial = layout.meta().resolve("write-trial");
+        Path probe = layout.meta().resolve("disk-probe");
         try {
-            try (FileChannel file = FileChannel.open(trial, StandardOpenOption.CREATE, StandardOpenOption.WRITE)) {
+            try (FileChannel file = FileChannel.open(probe, StandardOpenOption.CREATE, StandardOpenOption.WRITE)) {
                 Channels.newOutputStream(file).write(new byte[8 << 10]);
                 if (sync) {
                     file.force(true);
                 }
             } finally {
-                Files.deleteIfExists(trial);
+                Files.deleteIfExists(probe);
             }
             return Optional.empty();
         } catch (IOException failed) {
