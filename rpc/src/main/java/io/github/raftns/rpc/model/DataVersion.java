@@ -22,4 +22,13 @@ public record DataVersion(long stateVersion, long timestamp, long counter) {
         }
         return timestamp > other.timestamp || counter > other.counter;
     }
+
+    /**
+     * Whether this version was stamped before the other: it has a lower counter, and neither a later timestamp nor a
+     * later state version. Chunks that share a version are not older than each other. Nor are two versions between
+     * which the store was wiped or the clock set back, as their order is unknown.
+     */
+    public boolean isOlderThan(DataVersion other) {
+        return counter < other.counter && timestamp <= other.timestamp && stateVersion <= other.stateVersion;
+    }
 }

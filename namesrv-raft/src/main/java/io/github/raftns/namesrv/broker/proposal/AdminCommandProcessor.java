@@ -27,7 +27,7 @@ import java.util.concurrent.CompletionStage;
  *
  * <p>The quorum is needed because this node may have been deposed without knowing, and would then miss newer writes.
  * Without a quorum nothing is proposed either: the sender may have given up by then, and a write that it no longer
- * waits for must not take effect later. Confined to the controller's thread.
+ * waits for must not take effect later. Confined to the proposal thread.
  */
 final class AdminCommandProcessor {
     private final ProposalManager.Ports ports;

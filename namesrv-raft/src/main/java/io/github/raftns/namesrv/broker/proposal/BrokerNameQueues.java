@@ -18,7 +18,7 @@ import java.util.function.Supplier;
 
 /**
  * Keeps one FIFO queue of registrations and unregistrations for each broker name. One of them runs at a time, so each
- * is validated against the result of those before it. Confined to the controller's thread.
+ * is validated against the result of those before it. Confined to the proposal thread.
  */
 final class BrokerNameQueues {
     /**
@@ -36,7 +36,7 @@ final class BrokerNameQueues {
     }
 
     /**
-     * Runs the work behind the earlier requests of the name. The stage completes on the controller's thread.
+     * Runs the work behind the earlier requests of the name. The stage completes on the proposal thread.
      *
      * @param enteredAt the leader's applied index when the request arrived
      */
@@ -58,7 +58,7 @@ final class BrokerNameQueues {
                         thread);
     }
 
-    /** Completes on the controller's thread, once the matching requests that are queued now have left. */
+    /** Completes on the proposal thread, once the matching requests that are queued now have left. */
     CompletionStage<Void> afterLast(BrokerName name, Predicate<ControllerRequest> matches) {
         return last(name, matches)
                 .<CompletionStage<Void>>map(Entry::left)

@@ -20,7 +20,7 @@ import org.slf4j.LoggerFactory;
  * conflict, which ends when it has not been seen for that long. At most {@link #LINES_A_MINUTE} warnings are logged a
  * minute. The others are counted and left out, and the next line says how many.
  *
- * <p>The state is kept in the leader's memory only, so a new leader warns again. Confined to the controller's thread.
+ * <p>The state is kept in the leader's memory only, so a new leader warns again. Confined to the proposal thread.
  */
 final class ConflictLog {
     /** Ten times as long as the longest interval between two registrations of a broker, 60 s. */

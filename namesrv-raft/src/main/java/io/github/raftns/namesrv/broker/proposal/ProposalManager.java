@@ -45,9 +45,9 @@ import org.slf4j.LoggerFactory;
  * and other commands go to {@link AdminCommandProcessor}. {@code WriteSubmitter} calls it for this node, and the Raft
  * port for other nodes.
  *
- * <p>Any thread may call. All work is done on one thread, which never blocks: a request that waits for the log or for
- * liveness continues as a later task. Registrations and unregistrations run one at a time for each broker name
- * ({@link BrokerNameQueues}).
+ * <p>Any thread may call. All work is done on the <em>proposal thread</em>, which never blocks: a request that waits
+ * for the log or for liveness continues as a later task. Registrations and unregistrations run one at a time for each
+ * broker name ({@link BrokerNameQueues}).
  */
 public final class ProposalManager implements LeaderApi {
     private static final Logger LOG = LoggerFactory.getLogger(ProposalManager.class);
@@ -55,8 +55,11 @@ public final class ProposalManager implements LeaderApi {
     /** How long to wait for a quorum's confirmation, or for an entry that another node has applied already. */
     static final Duration BARRIER_TIMEOUT = Duration.ofSeconds(1);
 
+    /** The memory of a queued registration besides its topics. */
+    private static final int OVERHEAD_BYTES = 4_096;
+
     /**
-     * The dependencies of the controller.
+     * The dependencies of the manager.
      *
      * @param liveness takes the followers' heartbeat reports, and confirms that a broker is still registered
      * @param thread runs one task at a time, in order. Admission control on the sending nodes bounds its queue
@@ -158,25 +161,25 @@ public final class ProposalManager implements LeaderApi {
         LogIndex enteredAt = queues.last(name, earlier -> registration.equals(registrationIn(earlier)))
                 .map(BrokerNameQueues.Entry::enteredAt)
                 .orElseGet(this::appliedIndex);
-        RegistrationJob job = new RegistrationJob(
+        RegistrationFacts.Request entered = new RegistrationFacts.Request(
                 registration, base, updated, arrival, enteredAt, ports.clock().nanoTime());
-        long bytes = job.bytes();
+        long bytes = OVERHEAD_BYTES + registration.table().topics().bytes();
         if (registrationBytes > 0 && registrationBytes + bytes > registrationBytesMax) {
             shed.add();
             return CompletableFuture.completedStage(new Outcome.Overloaded("registrations"));
         }
         registrationBytes += bytes;
         registrations.incrementAndGet();
-        return queues.add(name, request, enteredAt, () -> evaluate(job)).whenComplete((outcome, fault) -> {
+        return queues.add(name, request, enteredAt, () -> evaluate(entered)).whenComplete((outcome, fault) -> {
             registrationBytes -= bytes;
             registrations.decrementAndGet();
         });
     }
 
-    private CompletionStage<Outcome> evaluate(RegistrationJob job) {
-        return evaluator.evaluate(job).thenApply(outcome -> {
+    private CompletionStage<Outcome> evaluate(RegistrationFacts.Request request) {
+        return evaluator.evaluate(request).thenApply(outcome -> {
             if (outcome.isSuccess()) {
-                refusedBrokers.accepted(job.registration());
+                refusedBrokers.accepted(request.registration());
             }
             return outcome;
         });

@@ -2,12 +2,10 @@ package io.github.raftns.namesrv.broker.proposal;
 
 import static java.util.concurrent.CompletableFuture.completedStage;
 
+import io.github.raftns.namesrv.broker.proposal.RegistrationFacts.FormerProcess;
+import io.github.raftns.namesrv.broker.proposal.RegistrationFacts.Request;
 import io.github.raftns.namesrv.metrics.OverloadSource;
 import io.github.raftns.namesrv.replication.leadership.Leadership;
-import io.github.raftns.namesrv.state.command.Base;
-import io.github.raftns.namesrv.state.command.BrokerProcess;
-import io.github.raftns.namesrv.state.command.ClusterSetting;
-import io.github.raftns.namesrv.state.command.IdClaim;
 import io.github.raftns.namesrv.state.command.MemberRecord;
 import io.github.raftns.namesrv.state.command.Origin;
 import io.github.raftns.namesrv.state.command.Outcome;
@@ -16,10 +14,11 @@ import io.github.raftns.namesrv.state.command.RegisterBroker;
 import io.github.raftns.namesrv.state.view.GroupView;
 import io.github.raftns.namesrv.state.view.RouteView;
 import io.github.raftns.rpc.model.BrokerIdentity;
+import io.github.raftns.rpc.model.BrokerKey;
+import io.github.raftns.rpc.model.DataVersion;
 import io.github.raftns.rpc.model.Epoch;
 import io.github.raftns.rpc.model.LogIndex;
 import io.github.raftns.rpc.model.Printable;
-import io.github.raftns.rpc.model.Registration;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
@@ -29,232 +28,205 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Turns a registration into its difference from the leader's applied state, and proposes that as one log entry.
+ * Takes a registration to its outcome on the leader. It gathers the {@link RegistrationFacts}, lets the
+ * {@link RegistrationRules} decide, and carries the decision out. That yields either the outcome, or a new fact with
+ * which the rules decide again.
  *
- * <pre>
- * evaluating a registration against the route view    result
- * --------------------------------------------------  -----------------------------------------------------
- * it updates a registration that no longer exists     Refused STALE_EPOCH
- * it is an update that a later one has superseded     Unchanged
- * it is a difference from another state               Refused BASE_MOVED
- * its IdClaim fails, and the holder is not dead       Refused, without a log entry
- * it may come from a new process (NewProcessRule)     ask liveness, and evaluate again
- * it is a difference from a new process               Refused BODY_REQUIRED
- * a newer table is applied (DelayedTables)            go on with only the topics that the state lacks
- * nothing differs, liveness confirms it               Unchanged
- * nothing differs, liveness says the broker is gone   evaluate again, three times; then Unknown
- * something differs, and it precedes the epoch        Refused OVERTAKEN
- * something differs, or it is new                     propose the difference, and return the outcome
- * that is refused as BASE_MOVED                       evaluate again, three times; then propose the full
- *                                                     table without a base
- * </pre>
- *
- * <p>An entry names the state that it was computed from as its {@link Base}, so a concurrent deletion or expiry is
- * either seen or causes a refusal. The state machine checks a table without a base topic by topic.
- *
- * <p>Confined to the controller's thread. The {@link ProposalManager} runs one job of a broker name at a time.
+ * <p>Confined to the proposal thread. The {@link ProposalManager} runs one request of a broker name at a time.
  */
 final class RegistrationEvaluator {
     private static final Logger LOG = LoggerFactory.getLogger(RegistrationEvaluator.class);
 
-    /** No broker waits longer for its reply, so by then it may be gone. */
-    private static final Duration QUEUE_WAIT_MAX = Registration.REPLY_TIMEOUT;
+    /** Says what has come of a decision. */
+    private sealed interface Result {}
 
-    private record FormerProcess(BrokerIdentity broker, Epoch epoch, boolean suspected) {}
+    private record Done(Outcome outcome) implements Result {}
+
+    private record DecideAgain(int retries, FormerProcess formerProcess) implements Result {}
+
+    private record ProcessQuery(BrokerIdentity broker, Epoch epoch, boolean suspected) {}
+
+    private record OlderTable(DataVersion stored, DataVersion reported, long sinceNanos) {}
 
     private final ProposalManager.Ports ports;
     private final RefusedBrokers refusedBrokers;
     private final ConflictLog conflicts;
-    private final DelayedTables delayedTables = new DelayedTables();
 
     /** When liveness was asked about each process that it has found to have ended. */
-    private final Map<FormerProcess, Long> endedProcesses = new HashMap<>();
+    private final Map<ProcessQuery, Long> endedProcesses = new HashMap<>();
 
-    /** @param ports its proposer completes each outcome on the controller's thread */
+    /** The last table of each master that was older than the stored one. */
+    private final Map<BrokerKey, OlderTable> olderTables = new HashMap<>();
+
+    /** @param ports its proposer completes each outcome on the proposal thread */
     RegistrationEvaluator(ProposalManager.Ports ports, RefusedBrokers refusedBrokers) {
         this.ports = ports;
         this.refusedBrokers = refusedBrokers;
         this.conflicts = new ConflictLog(ports.clock(), ports.metrics());
     }
 
-    CompletionStage<Outcome> evaluate(RegistrationJob job) {
+    CompletionStage<Outcome> evaluate(Request request) {
+        return evaluate(request, 0, FormerProcess.NOT_ASKED);
+    }
+
+    private CompletionStage<Outcome> evaluate(Request request, int retries, FormerProcess formerProcess) {
         Leadership leadership = ports.leadership().current();
         if (!leadership.isLeader()) {
             return completedStage(ProposalManager.notLeader(leadership));
         }
-        if (ports.clock().nanoTime() - job.enteredNanos() > QUEUE_WAIT_MAX.toNanos()) {
-            return shed("earlier registrations");
-        }
         RouteView view = ports.views().view();
-        if (job.isOrphaned(view)) {
-            return refused(Refusal.STALE_EPOCH, "the registration that it updates no longer exists");
-        }
-        if (job.isSuperseded(view)) {
-            return completedStage(new Outcome.Unchanged(view.at().index()));
-        }
-        if (job.hasStaleBase(view)) {
-            return refused(Refusal.BASE_MOVED, "the state has changed since the difference was computed");
-        }
-        IdClaim claim = RegistrationDifference.claim(view, job.registration());
-        Optional<Outcome.Refused> lost =
-                claim.refusal(() -> view.configuration().settings().isOn(ClusterSetting.STRICT_BROKER_NAMES));
-        if (lost.isPresent()) {
-            return refuseUnlessHolderIsDead(job, view, lost.get());
-        }
-        Optional<Outcome.Refused> late =
-                job.repeatsItsId() ? claim.refusalOfRepeat(ports.wallClock().millis()) : Optional.empty();
-        if (late.isPresent()) {
-            return completedStage(late.get());
-        }
-        return switch (job.process(view)) {
-            case SAME -> write(job, view, BrokerProcess.SAME);
-            case NEW ->
-                job.isDifference()
-                        ? refused(Refusal.BODY_REQUIRED, "a new process must show all its topics")
-                        : write(job, view, NewProcessRule.newProcess(view, job.registration()));
-            case SUSPECTED -> askWhetherProcessEnded(job, view, true);
-            case POSSIBLE -> askWhetherProcessEnded(job, view, false);
-        };
+        Duration waited = Duration.ofNanos(ports.clock().nanoTime() - request.enteredNanos());
+        RegistrationFacts facts = new RegistrationFacts(
+                request, view, ports.wallClock().millis(), waited, retries, formerProcess, olderFor(request, view));
+        return carryOut(RegistrationRules.decide(facts), facts)
+                .thenCompose(result -> result instanceof DecideAgain again
+                        ? evaluate(request, again.retries(), again.formerProcess())
+                        : completedStage(((Done) result).outcome()));
     }
 
-    /** A successor that has lost its store has a lower state version. It need not wait for a dead holder's lease. */
-    private CompletionStage<Outcome> refuseUnlessHolderIsDead(
-            RegistrationJob job, RouteView view, Outcome.Refused refusal) {
-        MemberRecord holder = view.member(job.registration().broker().key());
-        CompletionStage<Boolean> removal = refusal.reason() == Refusal.NEWER_STATE_VERSION && !job.hasRetriedTooOften()
-                ? ports.liveness().removeIfDead(holder.key(), holder.epoch())
-                : completedStage(false);
-        return removal.thenComposeAsync(
-                gone -> {
-                    if (gone) {
-                        job.countRetry();
-                        return evaluate(job);
-                    }
-                    recordConflict(job, view, refusal);
-                    return completedStage(refusal);
-                },
-                ports.thread());
+    /** The stage completes on the proposal thread. */
+    private CompletionStage<Result> carryOut(RegistrationRules.Decision decision, RegistrationFacts facts) {
+        if (decision instanceof RegistrationRules.Propose propose) {
+            return propose(facts, propose.command());
+        }
+        if (decision instanceof RegistrationRules.Confirm) {
+            return confirm(facts);
+        }
+        if (decision instanceof RegistrationRules.AskAboutFormerProcess ask) {
+            return askAboutFormerProcess(facts, ask.suspected());
+        }
+        if (decision instanceof RegistrationRules.RefuseClaim claim) {
+            return refuse(facts, claim);
+        }
+        if (decision instanceof RegistrationRules.Shed shed) {
+            ports.metrics().sheds(OverloadSource.DESK).add();
+            return completedStage(new Done(new Outcome.Overloaded(shed.busyWith())));
+        }
+        return completedStage(new Done(((RegistrationRules.Reply) decision).outcome()));
+    }
+
+    private CompletionStage<Result> propose(RegistrationFacts facts, RegisterBroker command) {
+        if (!command.process().isNew()) {
+            rememberIfOlder(facts);
+        }
+        recordHeartbeat(facts); // also before the write: a pending eviction would enter the log right behind it
+        Origin origin = new Origin(command.leaderTimeMillis(), facts.arrival().requesterFor(facts.broker()), "");
+        return ports.proposer().propose(command, origin).thenApply(outcome -> {
+            recordConflict(facts, outcome);
+            if (outcome instanceof Outcome.Applied) {
+                recordHeartbeat(facts);
+                if (command.process().isNew()) {
+                    logNewProcess(facts.broker(), facts.group());
+                }
+            } else if (outcome instanceof Outcome.Refused refused) {
+                if (refused.reason() == Refusal.TABLE_FULL) {
+                    refusedBrokers.refused(facts.view(), command.registration(), refused.detail());
+                } else if (refused.reason() == Refusal.BASE_MOVED) {
+                    return retry(facts);
+                }
+            }
+            return new Done(outcome);
+        });
+    }
+
+    private CompletionStage<Result> confirm(RegistrationFacts facts) {
+        rememberIfOlder(facts);
+        return ports.liveness()
+                .confirm(facts.broker().key(), facts.stored().epoch())
+                .thenApplyAsync(confirmation -> afterConfirmation(facts, confirmation), ports.thread());
+    }
+
+    private static Result afterConfirmation(RegistrationFacts facts, Outcome confirmation) {
+        if (confirmation instanceof Outcome.Refused) {
+            return facts.retries() < RegistrationRules.RETRIES_MAX
+                    ? retry(facts)
+                    : new Done(new Outcome.Unknown("the broker was removed, but this node has not applied that yet"));
+        }
+        LogIndex comparedAt = facts.view().at().index();
+        return new Done(confirmation.isSuccess() ? new Outcome.Unchanged(comparedAt) : confirmation);
     }
 
     /**
      * A former process that is silent takes a second to ask about, and nodes retry faster than that. So the answer also
-     * holds for the jobs that were queued when it was asked for.
+     * applies to the requests that were queued when it was asked for.
      */
-    private CompletionStage<Outcome> askWhetherProcessEnded(RegistrationJob job, RouteView view, boolean suspected) {
-        BrokerIdentity broker = job.registration().broker();
-        FormerProcess former = new FormerProcess(
-                broker, RegistrationDifference.base(view, broker.key()).epoch(), suspected);
-        Long lastAsked = endedProcesses.get(former);
-        if (lastAsked != null && job.enteredNanos() - lastAsked <= 0) {
-            job.setProcessEnded(true);
-            return evaluate(job);
+    private CompletionStage<Result> askAboutFormerProcess(RegistrationFacts facts, boolean suspected) {
+        Epoch epoch = facts.stored() == null ? Epoch.NONE : facts.stored().epoch();
+        ProcessQuery query = new ProcessQuery(facts.broker(), epoch, suspected);
+        Long lastAsked = endedProcesses.get(query);
+        if (lastAsked != null && facts.request().enteredNanos() - lastAsked <= 0) {
+            return completedStage(new DecideAgain(facts.retries(), FormerProcess.ENDED));
         }
         long now = ports.clock().nanoTime();
         return ports.liveness()
-                .hasProcessEnded(broker, suspected)
-                .thenComposeAsync(
-                        ended -> {
-                            if (ended.isEmpty()) {
-                                return completedStage(ProposalManager.notLeader(
-                                        ports.leadership().current()));
-                            }
-                            if (ended.get()) {
-                                endedProcesses.values().removeIf(asked -> now - asked > QUEUE_WAIT_MAX.toNanos());
-                                endedProcesses.put(former, now);
-                            }
-                            job.setProcessEnded(ended.get());
-                            return evaluate(job);
-                        },
-                        ports.thread());
+                .hasProcessEnded(facts.broker(), suspected)
+                .thenApplyAsync(ended -> afterQuery(facts, query, now, ended), ports.thread());
     }
 
-    /** Proposes what the registration changes, or confirms it if that is nothing. */
-    private CompletionStage<Outcome> write(RegistrationJob job, RouteView view, BrokerProcess process) {
-        boolean delayed = !process.isNew() && delayedTables.isDelayed(view, job);
-        LogIndex endedDeletions = delayed ? LogIndex.NONE : job.endedDeletions(view, process);
-        if (job.hasRetriedTooOften()) {
-            // Without a base, a part of the table would become the whole if the broker were removed meanwhile.
-            return job.isUpdate() || job.isDifference() || delayed
-                    ? shed("changes of one broker")
-                    : propose(job, view, command(job, job.withoutLaterDeletions(view), null, process, endedDeletions));
+    private Result afterQuery(RegistrationFacts facts, ProcessQuery query, long askedNanos, Optional<Boolean> ended) {
+        if (ended.isEmpty()) {
+            return new Done(ProposalManager.notLeader(ports.leadership().current()));
         }
-        Registration registration = delayed ? DelayedTables.additions(view, job.registration()) : job.registration();
-        RegistrationDifference difference =
-                RegistrationDifference.between(view, registration, endedDeletions, job.enteredAt());
-
-        return difference.isEmpty() && !process.isNew()
-                ? confirm(job, view)
-                : propose(
-                        job,
-                        view,
-                        command(job, difference.of(registration), difference.base(), process, endedDeletions));
-    }
-
-    /** Nothing differs from the view, but an expiry or fence may be about to remove the broker. */
-    private CompletionStage<Outcome> confirm(RegistrationJob job, RouteView view) {
-        MemberRecord member = view.member(job.registration().broker().key());
-        return ports.liveness()
-                .confirm(member.key(), member.epoch())
-                .thenComposeAsync(
-                        confirmation -> {
-                            if (!(confirmation instanceof Outcome.Refused)) {
-                                return completedStage(
-                                        confirmation.isSuccess()
-                                                ? new Outcome.Unchanged(
-                                                        view.at().index())
-                                                : confirmation);
-                            }
-                            job.countRetry();
-                            return job.hasRetriedTooOften()
-                                    ? completedStage(new Outcome.Unknown(
-                                            "the broker was removed, but this node has not applied that yet"))
-                                    : evaluate(job);
-                        },
-                        ports.thread());
-    }
-
-    private RegisterBroker command(
-            RegistrationJob job, Registration written, Base base, BrokerProcess process, LogIndex endedDeletions) {
-        return new RegisterBroker(
-                written, base, true, ports.wallClock().millis(), process, endedDeletions, job.sentAfter());
-    }
-
-    private CompletionStage<Outcome> propose(RegistrationJob job, RouteView view, RegisterBroker command) {
-        BrokerIdentity broker = job.registration().broker();
-        if (job.mayBeOvertaken(view, command.process())) {
-            return refused(Refusal.OVERTAKEN, broker.key() + " at " + broker.address());
+        if (!ended.get()) {
+            return new DecideAgain(facts.retries(), FormerProcess.MAY_RUN);
         }
-        recordHeartbeat(job); // also before the write: a pending eviction would enter the log right behind it
-        Origin origin = new Origin(command.leaderTimeMillis(), job.arrival().requesterFor(broker), "");
-        return ports.proposer().propose(command, origin).thenCompose(outcome -> {
-            recordConflict(job, view, outcome);
-            if (outcome instanceof Outcome.Applied) {
-                recordHeartbeat(job);
-                if (command.process().isNew()) {
-                    logNewProcess(broker, view.group(broker.name()));
-                }
-            } else if (outcome instanceof Outcome.Refused refused) {
-                if (refused.reason() == Refusal.TABLE_FULL) {
-                    refusedBrokers.refused(view, command.registration(), refused.detail());
-                } else if (refused.reason() == Refusal.BASE_MOVED) {
-                    job.countRetry();
-                    return evaluate(job);
-                }
-            }
-            return completedStage(outcome);
-        });
+        endedProcesses.values().removeIf(earlier -> askedNanos - earlier > RegistrationRules.WAIT_MAX.toNanos());
+        endedProcesses.put(query, askedNanos);
+        return new DecideAgain(facts.retries(), FormerProcess.ENDED);
     }
 
-    /** Reports a registration that claimed another broker's name in this view. */
-    private void recordConflict(RegistrationJob job, RouteView view, Outcome outcome) {
-        NameConflict.between(view, job.registration()).ifPresent(conflict -> conflicts.record(conflict, outcome));
+    private CompletionStage<Result> refuse(RegistrationFacts facts, RegistrationRules.RefuseClaim claim) {
+        MemberRecord owner = facts.stored();
+        CompletionStage<Boolean> removal = claim.unlessOwnerIsDead()
+                ? ports.liveness().removeIfDead(owner.key(), owner.epoch())
+                : completedStage(false);
+        return removal.thenApplyAsync(
+                removed -> {
+                    if (removed) {
+                        return retry(facts);
+                    }
+                    recordConflict(facts, claim.refusal());
+                    return new Done(claim.refusal());
+                },
+                ports.thread());
     }
 
-    private void recordHeartbeat(RegistrationJob job) {
-        MemberRecord member =
-                ports.views().view().member(job.registration().broker().key());
-        if (member != null && member.identity().equals(job.registration().broker())) {
-            ports.liveness().registered(member.key(), member.epoch(), job.enteredNanos());
+    private static Result retry(RegistrationFacts facts) {
+        return new DecideAgain(facts.retries() + 1, facts.formerProcess());
+    }
+
+    /** Returns zero unless both the reported and the stored version are those of the broker's last older table. */
+    private Duration olderFor(Request request, RouteView view) {
+        BrokerKey broker = request.registration().broker().key();
+        OlderTable last = olderTables.get(broker);
+        MemberRecord stored = view.member(broker);
+        boolean repeated = last != null
+                && stored != null
+                && last.stored().equals(stored.dataVersion())
+                && last.reported().equals(request.registration().table().version());
+        return repeated ? Duration.ofNanos(request.enteredNanos() - last.sinceNanos()) : Duration.ZERO;
+    }
+
+    private void rememberIfOlder(RegistrationFacts facts) {
+        if (facts.isOlderTable() && facts.olderFor().isZero()) {
+            DataVersion stored = facts.stored().dataVersion();
+            long since = facts.request().enteredNanos();
+            olderTables.keySet().removeIf(broker -> facts.view().member(broker) == null);
+            olderTables.put(facts.broker().key(), new OlderTable(stored, facts.version(), since));
+        }
+    }
+
+    /** Reports a registration that claimed another broker's name. */
+    private void recordConflict(RegistrationFacts facts, Outcome outcome) {
+        NameConflict.between(facts.view(), facts.registration())
+                .ifPresent(conflict -> conflicts.record(conflict, outcome));
+    }
+
+    private void recordHeartbeat(RegistrationFacts facts) {
+        MemberRecord current = ports.views().view().member(facts.broker().key());
+        if (current != null && current.identity().equals(facts.broker())) {
+            ports.liveness()
+                    .registered(current.key(), current.epoch(), facts.request().enteredNanos());
         }
     }
 
@@ -264,14 +236,5 @@ final class RegistrationEvaluator {
                 Printable.field(broker.key()),
                 Printable.field(broker.address()),
                 broker.id().isMaster() && before.isWiped());
-    }
-
-    private static CompletionStage<Outcome> refused(Refusal reason, String detail) {
-        return completedStage(new Outcome.Refused(reason, detail));
-    }
-
-    private CompletionStage<Outcome> shed(String what) {
-        ports.metrics().sheds(OverloadSource.DESK).add();
-        return completedStage(new Outcome.Overloaded(what));
     }
 }

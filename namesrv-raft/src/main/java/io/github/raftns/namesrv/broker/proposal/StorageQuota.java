@@ -27,13 +27,13 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Refuses a command that would grow the replicated state beyond {@code raft.tableBytesMax}. It sits between the
- * controller and the log. A command that does not grow the state passes however full the table is: renewals, changes to
- * existing rows, and removals (except topic deletions from names with many members).
+ * {@link ProposalManager} and the log. A command that does not grow the state passes however full that is: renewals,
+ * changes to existing rows, and removals (except topic deletions from names with many members).
  *
  * <p>The check happens before the log entry exists, so that no node's own configuration affects apply: an entry in the
  * log counts on every node. Growth that is proposed but not yet applied is counted too.
  *
- * <p>Confined to the controller's thread, on which the outcomes complete too.
+ * <p>Confined to the proposal thread, on which the outcomes complete too.
  */
 final class StorageQuota implements Proposer {
     private static final Logger LOG = LoggerFactory.getLogger(StorageQuota.class);

@@ -3,6 +3,7 @@ package io.github.raftns.namesrv.broker.registration;
 import io.github.raftns.namesrv.broker.proposal.RegistrationDifference;
 import io.github.raftns.namesrv.state.command.Arrival;
 import io.github.raftns.namesrv.state.command.MemberRecord;
+import io.github.raftns.namesrv.state.command.SentAfter;
 import io.github.raftns.namesrv.state.view.RouteView;
 import io.github.raftns.rpc.codec.BodyException;
 import io.github.raftns.rpc.codec.RegistrationBody;
@@ -11,6 +12,7 @@ import io.github.raftns.rpc.codec.SkippedTopic;
 import io.github.raftns.rpc.message.RegisterBrokerRequest;
 import io.github.raftns.rpc.model.LogIndex;
 import io.github.raftns.rpc.model.Registration;
+import java.util.Collections;
 import java.util.List;
 
 /**
@@ -52,9 +54,7 @@ record ParsedRegistration(PendingRegistration pending, Registration registration
     /** Returns whether the view has a later table of the broker, so that this one is no guide to its topics. */
     boolean isOlderThan(RouteView view) {
         MemberRecord member = view.member(registration.broker().key());
-        return member != null
-                && member.dataVersion().counter()
-                        > registration.table().version().counter();
+        return member != null && registration.table().version().isOlderThan(member.dataVersion());
     }
 
     /** Returns the arrival of the registration, for a request that this node sends to the leader now. */
@@ -64,8 +64,19 @@ record ParsedRegistration(PendingRegistration pending, Registration registration
                 arrival.newConnection(),
                 arrival.nativeBroker(),
                 endedDeletions(view),
-                OvertakenRegistrations.sentAfter(pending),
+                sentAfter(),
                 arrival.requester());
+    }
+
+    /** A stock broker that has since answered a probe on this connection still meant its registration then. */
+    private SentAfter sentAfter() {
+        SentAfter atArrival = pending.arrival().sentAfter();
+        if (pending.arrival().nativeBroker()) {
+            return atArrival;
+        }
+        LogIndex running = Collections.max(
+                List.of(atArrival.node(), pending.context().connection().sentAfter()));
+        return new SentAfter(running, running);
     }
 
     private LogIndex endedDeletions(RouteView view) {

@@ -1,6 +1,7 @@
 package io.github.raftns.namesrv.broker.registration;
 
 import io.github.raftns.namesrv.broker.proposal.RegistrationDifference;
+import io.github.raftns.namesrv.broker.registration.StaleRequestGuard.ProbeResult;
 import io.github.raftns.namesrv.replication.forwarding.WriteSubmitter;
 import io.github.raftns.namesrv.request.RequestContext;
 import io.github.raftns.namesrv.state.command.Arrival;
@@ -10,6 +11,7 @@ import io.github.raftns.namesrv.state.command.Refusal;
 import io.github.raftns.namesrv.state.view.RouteView;
 import io.github.raftns.namesrv.state.view.RouteViewHolder;
 import io.github.raftns.rpc.model.Epoch;
+import io.github.raftns.rpc.model.LogIndex;
 import io.github.raftns.rpc.model.TopicSet;
 import io.github.raftns.rpc.time.MonotonicClock;
 import java.time.Duration;
@@ -93,7 +95,7 @@ public final class RegistrationSubmitter {
         return submitter
                 .submit(request, timeLeft(deadline), parsed.pending()::isWanted)
                 .thenCompose(outcome -> {
-                    if (OvertakenRegistrations.isOvertaken(outcome)) {
+                    if (outcome instanceof Outcome.Refused refused && refused.reason() == Refusal.OVERTAKEN) {
                         return sendAgainIfStillRunning(parsed, outcome, deadline);
                     }
                     return needsWholeTable(request, outcome)
@@ -109,6 +111,12 @@ public final class RegistrationSubmitter {
                 && (refused.reason() == Refusal.BASE_MOVED || refused.reason() == Refusal.BODY_REQUIRED);
     }
 
+    /**
+     * The broker has unregistered or got a new epoch since the registration arrived, so its sender may be a former
+     * process. But it may also have just started, or share its {@link UnregisterRecord} with another broker. A stock
+     * broker unregisters on the connection on which it registers, so an answer there shows that its registration is
+     * still valid. A native broker may have unregistered through another node, so the retry is left to it.
+     */
     private CompletionStage<Outcome> sendAgainIfStillRunning(
             ParsedRegistration parsed, Outcome refusal, long deadline) {
         PendingRegistration pending = parsed.pending();
@@ -118,11 +126,24 @@ public final class RegistrationSubmitter {
         boolean nativeBroker = pending.arrival().nativeBroker();
         return catchUp(nativeBroker ? clock.nanoTime() + NATIVE_CATCH_UP_TIMEOUT.toNanos() : deadline)
                 .thenCompose(caughtUp -> caughtUp
-                        ? OvertakenRegistrations.probeAfter(views.view().at().index(), pending.context())
+                        ? probeAfter(views.view().at().index(), pending.context())
                         : CompletableFuture.completedStage(false))
                 .thenCompose(answered -> answered && !nativeBroker && pending.isWanted()
                         ? sendWhole(parsed, true, deadline)
                         : CompletableFuture.completedStage(refusal));
+    }
+
+    /**
+     * Probes the sender, and returns whether it has answered. It then still ran after this index was applied, and what
+     * the node reads behind the answer was sent later. The stage never fails.
+     */
+    private static CompletionStage<Boolean> probeAfter(LogIndex applied, RequestContext context) {
+        return StaleRequestGuard.probe(context).thenApply(result -> {
+            if (result == ProbeResult.ANSWERED) {
+                context.connection().answeredProbeAfter(applied);
+            }
+            return result == ProbeResult.ANSWERED;
+        });
     }
 
     /** Another node has usually brought the same change. If this node is behind, the leader finds that out. */

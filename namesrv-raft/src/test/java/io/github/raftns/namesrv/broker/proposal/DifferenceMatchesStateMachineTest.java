@@ -33,11 +33,14 @@ import io.github.raftns.namesrv.testing.TestNode;
 import io.github.raftns.rpc.model.ActingMaster;
 import io.github.raftns.rpc.model.BrokerName;
 import io.github.raftns.rpc.model.DataVersion;
+import io.github.raftns.rpc.model.Epoch;
 import io.github.raftns.rpc.model.FilterServers;
+import io.github.raftns.rpc.model.LogIndex;
 import io.github.raftns.rpc.model.Registration;
 import io.github.raftns.rpc.model.ReportedTopic;
 import io.github.raftns.rpc.model.TopicName;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.EnumSet;
@@ -52,7 +55,7 @@ import net.jqwik.api.Property;
 import net.jqwik.api.lifecycle.BeforeTry;
 
 /**
- * Random histories of a few brokers that share names, ids and addresses, through the controller into one log and as
+ * Random histories of a few brokers that share names, ids and addresses, through the leader into one log and as
  * whole tables into another. Marks fill up whichever log is shorter, so that both number alike.
  */
 class DifferenceMatchesStateMachineTest {
@@ -60,18 +63,18 @@ class DifferenceMatchesStateMachineTest {
     private final Set<Refusal> refusals = EnumSet.noneOf(Refusal.class);
     private InMemoryLog byDifferences;
     private InMemoryLog byTables;
-    private ProposalManager controller;
+    private ProposalManager proposals;
     private long nowMillis;
 
     @BeforeTry
     void start() {
         byDifferences = new InMemoryLog();
         byTables = new InMemoryLog();
-        controller = newProposalManager(byDifferences);
+        proposals = newProposalManager(byDifferences);
     }
 
     @Property(tries = 100)
-    void registrationsThroughTheControllerEndInTheRowsOfWholeTables(@ForAll long seed) {
+    void registrationsThroughTheLeaderEndInTheRowsOfWholeTables(@ForAll long seed) {
         Random random = new Random(seed);
         for (int step = 0; step < 40; step++) {
             if (random.nextInt(4) > 0) {
@@ -89,7 +92,7 @@ class DifferenceMatchesStateMachineTest {
     void theHistoriesReachBothRefusals() {
         for (long seed = 1; seed <= 20; seed++) {
             start();
-            registrationsThroughTheControllerEndInTheRowsOfWholeTables(seed);
+            registrationsThroughTheLeaderEndInTheRowsOfWholeTables(seed);
         }
         assertThat(refusals).containsExactlyInAnyOrder(Refusal.NEWER_STATE_VERSION, Refusal.NAME_TAKEN);
     }
@@ -112,7 +115,7 @@ class DifferenceMatchesStateMachineTest {
                         .filter(Outcome.Refused.class::isInstance)
                         .map(Outcome.Refused.class::cast));
         int entriesBefore = byDifferences.entries().size();
-        Outcome outcome = controller
+        Outcome outcome = proposals
                 .handle(new ControllerRequest.Register(broker.registration()))
                 .toCompletableFuture()
                 .join();
@@ -132,16 +135,21 @@ class DifferenceMatchesStateMachineTest {
     private RegisterBroker whole(Brokers broker) {
         RouteView view = byTables.window().view();
         Registration registration = broker.registration();
-        if (NewProcessRule.of(view, registration, Arrival.USUAL) != NewProcessRule.Result.NEW) {
-            return new RegisterBroker(registration, null, true, nowMillis);
-        }
-        return new RegisterBroker(
-                registration,
-                null,
-                true,
+        LogIndex index = view.at().index();
+        RegistrationFacts facts = new RegistrationFacts(
+                new RegistrationFacts.Request(registration, null, Epoch.NONE, Arrival.USUAL, index, 0),
+                view,
                 nowMillis,
-                NewProcessRule.newProcess(view, registration),
-                view.at().index());
+                Duration.ZERO,
+                0,
+                RegistrationFacts.FormerProcess.NOT_ASKED,
+                Duration.ZERO);
+        if (RegistrationRules.decide(facts) instanceof RegistrationRules.Propose propose
+                && propose.command().process().isNew()) {
+            return new RegisterBroker(
+                    registration, null, true, nowMillis, propose.command().process(), index);
+        }
+        return new RegisterBroker(registration, null, true, nowMillis);
     }
 
     private Command direct(Random random) {

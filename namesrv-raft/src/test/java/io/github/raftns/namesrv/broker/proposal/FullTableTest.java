@@ -29,18 +29,18 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** Checks the controller with a table that has room for one broker of 100 topics. */
+/** Checks the leader with a quota that has room for one broker of 100 topics. */
 class FullTableTest {
     private final InMemoryLog log = new InMemoryLog();
     private final ManualTime time = new ManualTime();
 
     private final LeadershipWatch leadership = new LeadershipWatch();
-    private ProposalManager controller;
+    private ProposalManager proposals;
 
     @BeforeEach
     void lead() {
         leadership.publish(Nodes.leads(Nodes.N1, 1));
-        controller = new ProposalManager(
+        proposals = new ProposalManager(
                 new ProposalManager.Ports(
                         log.window(),
                         leadership,
@@ -93,7 +93,7 @@ class FullTableTest {
         CompletableFuture<Outcome> begun = register(holding("b", 0, 100));
         Command item = new PutKv(new KvKey(new KvNamespace("n"), "k"), new KvValue("v"));
 
-        assertFull(controller.handle(new ControllerRequest.Direct(item)).toCompletableFuture());
+        assertFull(proposals.handle(new ControllerRequest.Direct(item)).toCompletableFuture());
 
         log.release();
         assertApplied(begun);
@@ -112,11 +112,11 @@ class FullTableTest {
         for (int attempt = 0; attempt < 3; attempt++) {
             assertFull(register(holding("b", 0, 200)));
             time.advance(Duration.ofSeconds(60));
-            assertThat(controller.troubles()).singleElement().asString().contains("b-0:10911", "raft.tableBytesMax");
+            assertThat(proposals.troubles()).singleElement().asString().contains("b-0:10911", "raft.tableBytesMax");
         }
         time.advance(RefusedBrokers.CURRENT_FOR);
 
-        assertThat(controller.troubles()).isEmpty();
+        assertThat(proposals.troubles()).isEmpty();
     }
 
     @Test
@@ -126,10 +126,10 @@ class FullTableTest {
         log.append(new UnregisterBroker(
                 broker("c").identity(),
                 log.window().view().member(broker("c").identity().key()).epoch()));
-        assertThat(controller.troubles()).hasSize(1);
+        assertThat(proposals.troubles()).hasSize(1);
 
         assertApplied(register(holding("b", 0, 70)));
-        assertThat(controller.troubles()).isEmpty();
+        assertThat(proposals.troubles()).isEmpty();
     }
 
     @Test
@@ -137,11 +137,11 @@ class FullTableTest {
         assertApplied(register(holding("b", 0, 10)));
         assertFull(register(holding("b", 0, 200).versioned(2)));
         assertApplied(register(holding("b", 0, 1).versioned(3)));
-        assertThat(controller.troubles()).hasSize(1);
+        assertThat(proposals.troubles()).hasSize(1);
 
         assertApplied(register(holding("b", 0, 10).versioned(4)));
         time.advance(RefusedBrokers.CURRENT_FOR.plusSeconds(1));
-        assertThat(controller.troubles()).isEmpty();
+        assertThat(proposals.troubles()).isEmpty();
     }
 
     @Test
@@ -151,16 +151,16 @@ class FullTableTest {
             assertApplied(register(holding("b", 0, 10).versioned(2L * round + 1)));
         }
 
-        assertThat(controller.troubles()).hasSize(1);
+        assertThat(proposals.troubles()).hasSize(1);
     }
 
     @Test
     void theTroubleEndsWhenTheBrokerUnregisters() {
         assertFull(register(holding("b", 0, 200)));
-        controller.handle(
+        proposals.handle(
                 new ControllerRequest.Direct(new UnregisterBroker(broker("b").identity(), Epoch.NONE)));
 
-        assertThat(controller.troubles()).isEmpty();
+        assertThat(proposals.troubles()).isEmpty();
     }
 
     @Test
@@ -168,18 +168,18 @@ class FullTableTest {
         for (int i = 0; i < RefusedBrokers.NAMED_MAX + 3; i++) {
             assertFull(register(holding("b" + i, 0, 200)));
         }
-        assertThat(controller.troubles())
+        assertThat(proposals.troubles())
                 .hasSize(RefusedBrokers.NAMED_MAX + 1)
                 .last()
                 .asString()
                 .contains("3 more brokers");
 
         leadership.publish(Nodes.follows(Nodes.N2, 2));
-        assertThat(controller.troubles()).isEmpty();
+        assertThat(proposals.troubles()).isEmpty();
     }
 
     private CompletableFuture<Outcome> register(Brokers broker) {
-        return controller
+        return proposals
                 .handle(new ControllerRequest.Register(broker.registration()))
                 .toCompletableFuture();
     }

@@ -44,14 +44,14 @@ class LeadershipConfirmationTest {
 
     private final InMemoryLog log = new InMemoryLog();
     private final AskedLiveness liveness = new AskedLiveness();
-    private ProposalManager controller;
+    private ProposalManager proposals;
 
     @BeforeEach
     void lead() {
         LeadershipWatch leadership = new LeadershipWatch();
         leadership.publish(Nodes.leads(Nodes.N1, 1));
         ManualTime time = new ManualTime();
-        controller = new ProposalManager(
+        proposals = new ProposalManager(
                 new ProposalManager.Ports(
                         log.window(),
                         leadership,
@@ -72,7 +72,7 @@ class LeadershipConfirmationTest {
     void whatIsWrittenCountsAsAHeartbeatWithoutAnyReport() {
         liveness.heartbeats.clear();
 
-        controller.handle(
+        proposals.handle(
                 new ControllerRequest.Register(BROKER.with("t2").versioned(2).registration()));
 
         ControllerRequest.Confirm heartbeat = new ControllerRequest.Confirm(B, new Epoch(1));
@@ -153,9 +153,8 @@ class LeadershipConfirmationTest {
         log.hold();
         assertThat(direct(new UnregisterBroker(BROKER.identity(), new Epoch(1))))
                 .isNotDone();
-        CompletableFuture<Outcome> result = controller
-                .handle(new ControllerRequest.Confirm(B, new Epoch(1)))
-                .toCompletableFuture();
+        CompletableFuture<Outcome> result =
+                proposals.handle(new ControllerRequest.Confirm(B, new Epoch(1))).toCompletableFuture();
         assertThat(liveness.asked).isEmpty();
 
         log.release();
@@ -166,13 +165,13 @@ class LeadershipConfirmationTest {
     }
 
     private CompletableFuture<Outcome> register() {
-        return controller
+        return proposals
                 .handle(new ControllerRequest.Register(BROKER.registration()))
                 .toCompletableFuture();
     }
 
     private CompletableFuture<Outcome> direct(Command command) {
-        return controller.handle(new ControllerRequest.Direct(command)).toCompletableFuture();
+        return proposals.handle(new ControllerRequest.Direct(command)).toCompletableFuture();
     }
 
     /** Answers when the test says so. */

@@ -57,12 +57,12 @@ class ProposalManagerTest {
     private final SimpleMeterRegistry meters = new SimpleMeterRegistry();
     private final ScriptedBarrier barrier = new ScriptedBarrier();
     private final List<CompletableFuture<Outcome>> started = new ArrayList<>();
-    private ProposalManager controller;
+    private ProposalManager proposals;
 
     @BeforeEach
     void lead() {
         leadership.publish(Nodes.leads(Nodes.N1, 1));
-        controller = newProposalManager(TestNode.UNLIMITED);
+        proposals = newProposalManager(TestNode.UNLIMITED);
     }
 
     @Test
@@ -166,7 +166,7 @@ class ProposalManagerTest {
     }
 
     private Outcome differing(Brokers difference, Base from) {
-        return controller
+        return proposals
                 .handle(new ControllerRequest.Register(difference.registration(), from))
                 .toCompletableFuture()
                 .join();
@@ -176,7 +176,7 @@ class ProposalManagerTest {
     @Test
     void anUpdateOfARegistrationNotYetSeenHereWaitsForIt() {
         barrier.hold();
-        CompletableFuture<Outcome> outcome = controller
+        CompletableFuture<Outcome> outcome = proposals
                 .handle(new ControllerRequest.Update(
                         broker("b").versioned(2).with("t2").registration(), new Epoch(1)))
                 .toCompletableFuture();
@@ -188,7 +188,7 @@ class ProposalManagerTest {
         assertThat(topicsOfB()).containsExactly("t1", "t2");
 
         barrier.hold();
-        CompletableFuture<Outcome> never = controller
+        CompletableFuture<Outcome> never = proposals
                 .handle(new ControllerRequest.Update(
                         broker("b").versioned(3).with("t3").registration(), new Epoch(99)))
                 .toCompletableFuture();
@@ -197,7 +197,7 @@ class ProposalManagerTest {
     }
 
     private Outcome update(Brokers changes, Epoch epoch) {
-        return controller
+        return proposals
                 .handle(new ControllerRequest.Update(changes.registration(), epoch))
                 .toCompletableFuture()
                 .join();
@@ -393,7 +393,7 @@ class ProposalManagerTest {
         assertThat(results.get(0)).isCompletedWithValue(new Outcome.Applied(new LogIndex(1), 0));
         assertThat(results.get(1)).isCompletedWithValue(new Outcome.Unchanged(new LogIndex(1)));
         assertThat(results.get(2)).isCompletedWithValue(new Outcome.Unchanged(new LogIndex(1)));
-        assertThat(controller.inFlight()).isZero();
+        assertThat(proposals.inFlight()).isZero();
     }
 
     @Test
@@ -479,7 +479,7 @@ class ProposalManagerTest {
 
         log.answerNextWith(new Outcome.NotLeader("n2"));
         assertThat(register(broker("b"))).isEqualTo(new Outcome.NotLeader("n2"));
-        assertThat(controller.inFlight()).isZero();
+        assertThat(proposals.inFlight()).isZero();
     }
 
     @Test
@@ -508,14 +508,14 @@ class ProposalManagerTest {
     }
 
     @Test
-    void aFullControllerShedsAtOnceAndSaysSoInTheMetrics() {
-        controller = newProposalManager(new ProposalLimits(10_000, Long.MAX_VALUE));
+    void aFullQueueShedsAtOnceAndSaysSoInTheMetrics() {
+        proposals = newProposalManager(new ProposalLimits(10_000, Long.MAX_VALUE));
         log.hold();
         begin(broker("b").with("t1"));
         begin(broker("b").with("t2"));
 
         assertThat(submit(broker("c"))).isCompletedWithValueMatching(Outcome.Overloaded.class::isInstance);
-        assertThat(controller.inFlight()).isEqualTo(2);
+        assertThat(proposals.inFlight()).isEqualTo(2);
 
         log.release();
         assertThat(register(broker("c")).isSuccess()).isTrue();
@@ -524,13 +524,13 @@ class ProposalManagerTest {
 
     @Test
     void aTableBeyondTheBudgetIsTakenAloneAsOneEntryAndKeepsNoUnregisterOut() {
-        controller = newProposalManager(new ProposalLimits(10_000, Long.MAX_VALUE));
+        proposals = newProposalManager(new ProposalLimits(10_000, Long.MAX_VALUE));
         register(broker("c"));
         log.hold();
         begin(broker("b").with(IntStream.range(0, 10_000).mapToObj(i -> "t" + i).toArray(String[]::new)));
 
         assertThat(submit(broker("d"))).isCompletedWithValueMatching(Outcome.Overloaded.class::isInstance);
-        controller.handle(
+        proposals.handle(
                 new ControllerRequest.Direct(new UnregisterBroker(broker("c").identity(), new Epoch(1))));
 
         log.release();
@@ -544,7 +544,7 @@ class ProposalManagerTest {
         log.hold();
         begin(broker("b").versioned(2).with("t2"));
         begin(broker("b").versioned(3).with("t3"));
-        controller.handle(
+        proposals.handle(
                 new ControllerRequest.Direct(new UnregisterBroker(broker("b").identity(), new Epoch(1))));
 
         log.release();
@@ -562,7 +562,7 @@ class ProposalManagerTest {
         });
 
         assertThat(register(broker("b"))).isInstanceOf(Outcome.Unknown.class);
-        assertThat(controller.inFlight()).isZero();
+        assertThat(proposals.inFlight()).isZero();
         assertThat(register(broker("b", 1))).isInstanceOf(Outcome.Applied.class);
     }
 
@@ -582,7 +582,7 @@ class ProposalManagerTest {
 
     @Test
     void reportsGoToLiveness() {
-        assertThat(controller.handleReport(new HeartbeatReport(Nodes.N2.id(), List.of(), List.of())))
+        assertThat(proposals.handleReport(new HeartbeatReport(Nodes.N2.id(), List.of(), List.of())))
                 .isEqualTo(new HeartbeatReportResult(true, new Term(1), new LogIndex(77)));
     }
 
@@ -592,7 +592,7 @@ class ProposalManagerTest {
     }
 
     private CompletableFuture<Outcome> submit(Brokers broker) {
-        return controller
+        return proposals
                 .handle(new ControllerRequest.Register(broker.registration()))
                 .toCompletableFuture();
     }
@@ -608,7 +608,7 @@ class ProposalManagerTest {
     }
 
     private Outcome direct(Command command) {
-        return controller
+        return proposals
                 .handle(new ControllerRequest.Direct(command))
                 .toCompletableFuture()
                 .join();

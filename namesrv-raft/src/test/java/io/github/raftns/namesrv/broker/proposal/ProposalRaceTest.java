@@ -28,7 +28,7 @@ import java.util.concurrent.Executors;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/** The controller on real threads, with the log on one of its own. */
+/** Runs the {@link ProposalManager} on real threads, with the log on one of its own. */
 @Timeout(60)
 class ProposalRaceTest {
     private static final int BROKERS = 8;
@@ -40,11 +40,11 @@ class ProposalRaceTest {
         InMemoryLog log = new InMemoryLog();
         ExecutorService apply = Executors.newSingleThreadExecutor();
         ExecutorService nodes = Executors.newFixedThreadPool(NODES);
-        try (WorkerPool thread = new WorkerPool("controller", 1, 10_000)) {
-            ProposalManager controller = newProposalManager(log, apply, thread);
+        try (WorkerPool thread = new WorkerPool("proposals", 1, 10_000)) {
+            ProposalManager proposals = newProposalManager(log, apply, thread);
             List<CompletableFuture<List<CompletableFuture<Outcome>>>> arriving = new ArrayList<>();
             for (int node = 0; node < NODES; node++) {
-                arriving.add(CompletableFuture.supplyAsync(() -> registerAll(controller), nodes));
+                arriving.add(CompletableFuture.supplyAsync(() -> registerAll(proposals), nodes));
             }
             for (CompletableFuture<List<CompletableFuture<Outcome>>> results : arriving) {
                 assertThat(results.join())
@@ -53,32 +53,32 @@ class ProposalRaceTest {
                                 result -> assertThat(result.join().isSuccess()).isTrue());
             }
 
-            assertThat(controller.inFlight()).isZero();
+            assertThat(proposals.inFlight()).isZero();
             assertThat(log.window().view().brokerCount()).isEqualTo(BROKERS);
             assertThat(log.window().view().topicCount()).isEqualTo(VERSIONS);
             int logged = log.entries().size();
             assertThat(logged).isBetween(BROKERS, BROKERS * VERSIONS * NODES);
-            CompletableFuture<Outcome> once = handle(controller, 0, VERSIONS);
+            CompletableFuture<Outcome> once = handle(proposals, 0, VERSIONS);
             assertThat(once.join()).isInstanceOf(Outcome.Applied.class);
-            assertThat(handle(controller, 0, VERSIONS).join()).isInstanceOf(Outcome.Unchanged.class);
+            assertThat(handle(proposals, 0, VERSIONS).join()).isInstanceOf(Outcome.Unchanged.class);
         } finally {
             nodes.shutdownNow();
             apply.shutdownNow();
         }
     }
 
-    private static List<CompletableFuture<Outcome>> registerAll(ProposalManager controller) {
+    private static List<CompletableFuture<Outcome>> registerAll(ProposalManager proposals) {
         List<CompletableFuture<Outcome>> results = new ArrayList<>();
         for (int version = 0; version < VERSIONS; version++) {
             for (int number = 0; number < BROKERS; number++) {
-                results.add(handle(controller, number, version));
+                results.add(handle(proposals, number, version));
             }
         }
         return results;
     }
 
-    private static CompletableFuture<Outcome> handle(ProposalManager controller, int number, int version) {
-        return controller
+    private static CompletableFuture<Outcome> handle(ProposalManager proposals, int number, int version) {
+        return proposals
                 .handle(new ControllerRequest.Register(broker("b" + number)
                         .versioned(version)
                         .with("t" + version)
@@ -97,7 +97,7 @@ class ProposalRaceTest {
 
             @Override
             public CompletionStage<Outcome> propose(Command command, Origin origin, Term expectedTerm) {
-                throw new AssertionError("the controller proposes no evictions");
+                throw new AssertionError("the proposals proposes no evictions");
             }
         };
         return new ProposalManager(

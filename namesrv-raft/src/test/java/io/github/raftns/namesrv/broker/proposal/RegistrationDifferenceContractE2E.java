@@ -14,7 +14,7 @@ import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Tag;
 
-/** The difference that the controller proposes, under the state machine's own contract for differences. */
+/** The difference that the leader proposes, under the state machine's own contract for differences. */
 @Tag(Group.SIMULATION)
 class RegistrationDifferenceContractE2E implements DifferenceContract {
     @Override

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.github.raftns.namesrv.state.command.ControllerRequest;
 import io.github.raftns.namesrv.state.command.ExpireBroker;
 import io.github.raftns.namesrv.state.command.Outcome;
+import io.github.raftns.namesrv.state.command.Refusal;
 import io.github.raftns.namesrv.state.command.RegisterBroker;
 import io.github.raftns.namesrv.state.command.UnregisterBroker;
 import io.github.raftns.namesrv.testing.Brokers;
@@ -134,7 +135,10 @@ class OvertakenRegistrationsTest {
 
         Outcome outcome = node.proposals.handle(delayed).toCompletableFuture().join();
 
-        assertThat(OvertakenRegistrations.isOvertaken(outcome)).isTrue();
+        assertThat(outcome)
+                .isInstanceOfSatisfying(
+                        Outcome.Refused.class,
+                        refused -> assertThat(refused.reason()).isEqualTo(Refusal.OVERTAKEN));
         assertThat(brokers()).isZero();
     }
 

@@ -156,7 +156,7 @@ class RegistrationSubmitterTest {
     void whatTheFirstFailedToBringComesWithTheSecond() {
         RecordedCall first = node.register(changed);
         node.register(changedAgain);
-        answer(0, new Outcome.Overloaded("the controller"));
+        answer(0, new Outcome.Overloaded("registrations"));
 
         assertThat(first.answer().code()).isNotZero();
         assertThat(forwardedRequests()).containsExactly(differing(1), bothChanges());

@@ -1,0 +1,127 @@
+package io.github.raftns.namesrv.broker.proposal;
+
+import io.github.raftns.namesrv.state.command.Arrival;
+import io.github.raftns.namesrv.state.command.Base;
+import io.github.raftns.namesrv.state.command.MemberRecord;
+import io.github.raftns.namesrv.state.command.SentAfter;
+import io.github.raftns.namesrv.state.view.GroupView;
+import io.github.raftns.namesrv.state.view.RouteView;
+import io.github.raftns.rpc.model.BrokerIdentity;
+import io.github.raftns.rpc.model.DataVersion;
+import io.github.raftns.rpc.model.Epoch;
+import io.github.raftns.rpc.model.LogIndex;
+import io.github.raftns.rpc.model.Registration;
+import java.time.Duration;
+
+/**
+ * Contains all that the leader knows when it decides about a registration. {@link RegistrationRules} reads nothing else.
+ *
+ * @param view the leader's applied state
+ * @param nowMillis the leader's wall clock
+ * @param waited the time since the request entered the leader's queue
+ * @param retries how often the state has changed under a decision about this request
+ * @param olderFor how long before this request the broker first sent the same {@linkplain #isOlderTable older} version
+ */
+record RegistrationFacts(
+        Request request,
+        RouteView view,
+        long nowMillis,
+        Duration waited,
+        int retries,
+        FormerProcess formerProcess,
+        Duration olderFor) {
+
+    /**
+     * Describes a registration as it has reached the leader.
+     *
+     * @param base null for a full registration; otherwise the omitted topics are as in the state at this base
+     * @param updatedEpoch the registration that this one updates incrementally, or {@link Epoch#NONE}
+     * @param enteredAt the leader's applied index when the registration arrived
+     * @param enteredNanos the arrival time on this node's monotonic clock
+     */
+    record Request(
+            Registration registration,
+            Base base,
+            Epoch updatedEpoch,
+            Arrival arrival,
+            LogIndex enteredAt,
+            long enteredNanos) {}
+
+    /** Says what liveness has found out about the process that last registered as this broker. */
+    enum FormerProcess {
+        NOT_ASKED,
+        MAY_RUN,
+        ENDED
+    }
+
+    Registration registration() {
+        return request.registration();
+    }
+
+    Arrival arrival() {
+        return request.arrival();
+    }
+
+    BrokerIdentity broker() {
+        return registration().broker();
+    }
+
+    DataVersion version() {
+        return registration().table().version();
+    }
+
+    /** Returns the broker that has the claimed id, at whatever address, or null. */
+    MemberRecord stored() {
+        return view.member(broker().key());
+    }
+
+    /** Returns the group of the broker name, or null. */
+    GroupView group() {
+        return view.group(broker().name());
+    }
+
+    /** Whether this very broker has the id already. */
+    boolean isRegistered() {
+        MemberRecord stored = stored();
+        return stored != null && stored.identity().equals(broker());
+    }
+
+    /** Whether the request omits topics, so that only its sender knows the whole table. */
+    boolean isDifference() {
+        return request.base() != null;
+    }
+
+    /** Whether the request is a native broker's incremental update. */
+    boolean isUpdate() {
+        return !request.updatedEpoch().equals(Epoch.NONE);
+    }
+
+    /** Whether a stock broker sends the id that it last used on its connection. */
+    boolean repeatsItsId() {
+        return !arrival().newConnection() && !arrival().nativeBroker();
+    }
+
+    /** Whether the broker name has topics that the request does not list. */
+    boolean lacksTopics() {
+        return !view.hasOnly(broker().name(), registration().table());
+    }
+
+    /** Returns how old the registration can be, or null for an update, which its epoch protects. */
+    SentAfter sentAfter() {
+        return isUpdate() ? null : arrival().sentAfter();
+    }
+
+    /**
+     * Whether a master's table is {@linkplain DataVersion#isOlderThan older} than the stored one. Some versions cannot be
+     * compared: a slave copies its master's over its own, a request without a body has none, and a native broker's
+     * timestamp differs only between two of its processes.
+     */
+    boolean isOlderTable() {
+        return isRegistered()
+                && version().isOlderThan(stored().dataVersion())
+                && broker().id().isMaster()
+                && !version().equals(DataVersion.INITIAL)
+                && (!arrival().nativeBroker()
+                        || version().timestamp() == stored().dataVersion().timestamp());
+    }
+}
