@@ -2,6 +2,7 @@ package io.github.raftns.namesrv.broker.proposal;
 
 import io.github.raftns.namesrv.broker.liveness.LeaderLiveness;
 import io.github.raftns.namesrv.metrics.EventCounter;
+import io.github.raftns.namesrv.metrics.LatencyHistogram;
 import io.github.raftns.namesrv.metrics.NodeMetrics;
 import io.github.raftns.namesrv.metrics.OverloadSource;
 import io.github.raftns.namesrv.replication.leadership.HeartbeatReport;
@@ -88,6 +89,7 @@ public final class ProposalManager implements LeaderApi {
     private final RegistrationEvaluator evaluator;
     private final AdminCommandProcessor adminCommands;
     private final EventCounter shed;
+    private final LatencyHistogram queueDurations = new LatencyHistogram();
     private final AtomicInteger registrations = new AtomicInteger(); // read by a gauge
     private long registrationBytes;
 
@@ -109,15 +111,17 @@ public final class ProposalManager implements LeaderApi {
 
     @Override
     public CompletionStage<Outcome> handle(ControllerRequest request) {
+        long queuedNanos = ports.clock().nanoTime();
         return CompletableFuture.completedStage(request)
-                .thenComposeAsync(this::dispatch, ports.thread())
+                .thenComposeAsync(queued -> dispatch(queued, queuedNanos), ports.thread())
                 .exceptionally(fault -> {
                     LOG.error("event=judging-failed broker={}", Printable.field(subject(request)), fault);
                     return new Outcome.Unknown("the leader failed while handling the request: " + fault);
                 });
     }
 
-    private CompletionStage<Outcome> dispatch(ControllerRequest request) {
+    private CompletionStage<Outcome> dispatch(ControllerRequest request, long queuedNanos) {
+        queueDurations.record(ports.clock().nanoTime() - queuedNanos);
         Leadership leadership = ports.leadership().current();
         if (!leadership.isLeader()) {
             return CompletableFuture.completedStage(notLeader(leadership));
@@ -254,6 +258,11 @@ public final class ProposalManager implements LeaderApi {
     /** Returns the number of registrations that are queued or running. */
     public int inFlight() {
         return registrations.get();
+    }
+
+    /** Returns how long each request has waited until the proposal thread first took it up. */
+    public LatencyHistogram queueDurations() {
+        return queueDurations;
     }
 
     /** Describes the brokers that a full table keeps out, one line each. Empty unless this node leads. */

@@ -581,6 +581,23 @@ class ProposalManagerTest {
     }
 
     @Test
+    void theQueueDurationIsTheWaitForTheThreadAndNotForTheLog() {
+        thread.hold();
+        log.hold();
+        begin(broker("b"));
+        time.advance(Duration.ofSeconds(2));
+        begin(broker("b", 1));
+        time.advance(Duration.ofSeconds(1));
+        thread.release();
+        time.advance(Duration.ofSeconds(10));
+        log.release();
+
+        assertThat(started).allSatisfy(result -> assertThat(result).isCompletedWithValueMatching(Outcome::isSuccess));
+        assertThat(proposals.queueDurations().count()).isEqualTo(2);
+        assertThat(proposals.queueDurations().sumSeconds()).isEqualTo(3 + 1);
+    }
+
+    @Test
     void reportsGoToLiveness() {
         assertThat(proposals.handleReport(new HeartbeatReport(Nodes.N2.id(), List.of(), List.of())))
                 .isEqualTo(new HeartbeatReportResult(true, new Term(1), new LogIndex(77)));
