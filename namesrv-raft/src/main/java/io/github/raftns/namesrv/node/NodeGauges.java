@@ -313,6 +313,10 @@ final class NodeGauges {
                 RequestKind.values(),
                 parts.metrics::requestDurations);
         registry.histogram(
+                "raftns.proposal.queue.duration.seconds",
+                "Time that a request waited for the thread on which the leader decides about writes",
+                parts.proposals.queueDurations());
+        registry.histogram(
                 "raftns.commit.duration.seconds",
                 "Time from a proposal of this leader until it was applied here, or its outcome became unknown",
                 parts.replication.commitDurations());

@@ -37,6 +37,8 @@ class MetricsIT {
                     .isEqualTo(1);
             assertThat(cluster.counter(leader, "raftns_commit_duration_seconds_count"))
                     .isGreaterThan(commits);
+            assertThat(cluster.counter(leader, "raftns_proposal_queue_duration_seconds_count"))
+                    .isPositive();
             assertThat(cluster.counter(running, "raftns_log_fsync_duration_seconds_count"))
                     .isGreaterThan(fsyncs);
             assertThat(cluster.counter(leader, follower("lag_entries", killed))).isPositive();
