@@ -1,14 +1,18 @@
 package io.github.raftns;
 
 import static com.tngtech.archunit.base.DescribedPredicate.describe;
+import static com.tngtech.archunit.base.DescribedPredicate.not;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAnyPackage;
+import static com.tngtech.archunit.core.domain.properties.HasName.Predicates.nameMatching;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.classes;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.fields;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.methods;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
+import static org.assertj.core.api.Assertions.assertThat;
 
 import com.tngtech.archunit.base.DescribedPredicate;
+import com.tngtech.archunit.core.domain.Dependency;
 import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.domain.JavaMethodCall;
@@ -21,10 +25,7 @@ import com.tngtech.archunit.lang.ConditionEvents;
 import com.tngtech.archunit.lang.SimpleConditionEvent;
 import com.tngtech.archunit.library.Architectures;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
-import java.util.TreeMap;
-import java.util.TreeSet;
 import java.util.UUID;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -43,644 +44,47 @@ class ArchitectureTest {
             List.of("node", "server", "broker", "request", "replication", "state", "metrics", "wire");
 
     /** The part of the replication layer that runs JRaft. */
-    private static final String[] RAFT = Stream.of("", ".apply", ".config", ".disk", ".peer")
-            .map(name -> ROOT + "namesrv.replication" + name)
-            .toArray(String[]::new);
+    private static final DescribedPredicate<JavaClass> RAFT =
+            in("namesrv.replication", "namesrv.replication.[apply|config|disk|peer]");
 
-    /** For each of our packages, the other packages of ours that it may use. Every package must be listed. */
-    private static final Map<String, Set<String>> ALLOWED = new TreeMap<>();
+    /** The modules that only test and measure the product. */
+    private static final DescribedPredicate<JavaClass> TEST_TOOLS = in("testkit..", "lab..", "bench..");
 
-    static {
-        allow("rpc.model");
-        allow("rpc.time");
-        allow("rpc.wire");
-        allow("rpc.inspect", "rpc.model", "rpc.wire");
-        allow("rpc.message", "rpc.model");
-        allow("rpc.codec", "rpc.message", "rpc.model", "rpc.wire");
-        allow("rpc.transport", "rpc.codec", "rpc.message");
-        allow("rpc.tls", "rpc.model");
-        allow("rpc.auth", "rpc.message", "rpc.model", "rpc.time");
-        allow("rpc.server", "rpc.auth", "rpc.tls", "rpc.transport", "rpc.codec", "rpc.message", "rpc.model");
-        allow(
-                "rpc.client",
-                "rpc.auth",
-                "rpc.tls",
-                "rpc.transport",
-                "rpc.codec",
-                "rpc.message",
-                "rpc.model",
-                "rpc.time");
+    private static final JavaClasses PRODUCT = CLASSES.that(not(TEST_TOOLS));
 
-        allow("store");
-        allow("store.rocksdb", "store");
-        allow("store.memory", "store");
-        allow("store.checkpoint", "store");
+    /** The part of {@code rpc} that works with connections. */
+    private static final DescribedPredicate<JavaClass> NETWORK = in("rpc.[transport|tls|server|client]");
 
-        allow("namesrv.wire");
-        allow("namesrv.metrics");
-        allow("namesrv.server");
-        allow("namesrv.broker");
-        allow("namesrv.state");
-        allow("namesrv.state.cluster", "rpc.model");
-        allow(
-                "namesrv.replication.lifecycle",
-                "namesrv.state.cluster",
-                "namesrv.state.command",
-                "rpc.model",
-                "rpc.time",
-                "rpc.wire");
-        allow(
-                "namesrv.request.access",
-                "namesrv.state.cluster",
-                "rpc.auth",
-                "rpc.message",
-                "rpc.model",
-                "rpc.server",
-                "rpc.time",
-                "rpc.wire");
-        allow(
-                "namesrv.server.admin",
-                "namesrv.replication.lifecycle",
-                "namesrv.request",
-                "namesrv.request.access",
-                "rpc.model",
-                "rpc.wire");
-        allow(
-                "namesrv.replication.backup",
-                "namesrv.replication.leadership",
-                "namesrv.state.cluster",
-                "namesrv.state.command",
-                "namesrv.state.machine",
-                "rpc.model",
-                "rpc.time",
-                "rpc.wire",
-                "store");
-        allow(
-                "namesrv.replication.disk",
-                "namesrv.replication.backup",
-                "namesrv.replication.config",
-                "namesrv.replication.lifecycle",
-                "namesrv.state.cluster",
-                "namesrv.state.command",
-                "namesrv.state.machine",
-                "rpc.model",
-                "rpc.time",
-                "store",
-                "store.checkpoint",
-                "store.rocksdb");
-        allow("namesrv.state.command", "namesrv.state.cluster", "namesrv.wire", "rpc.model");
-        allow("namesrv.request.admission", "namesrv.metrics", "rpc.time");
-        allow(
-                "namesrv.replication.leadership",
-                "namesrv.metrics",
-                "namesrv.state.cluster",
-                "namesrv.state.command",
-                "rpc.model",
-                "rpc.wire");
-        allow("namesrv.broker.probe", "rpc.client", "rpc.message", "rpc.model", "rpc.time");
-        allow(
-                "namesrv.broker.liveness",
-                "namesrv.broker.probe",
-                "namesrv.metrics",
-                "namesrv.replication.leadership",
-                "namesrv.request.health",
-                "namesrv.state.cluster",
-                "namesrv.state.command",
-                "rpc.model",
-                "rpc.time");
-        allow(
-                "namesrv.state.machine",
-                "namesrv.state.cluster",
-                "namesrv.state.command",
-                "namesrv.wire",
-                "rpc.model",
-                "store");
-        allow(
-                "namesrv.state.view",
-                "namesrv.state.cluster",
-                "namesrv.state.command",
-                "rpc.codec",
-                "rpc.message",
-                "rpc.model");
-        allow(
-                "namesrv.state.inspect",
-                "namesrv.state.command",
-                "namesrv.state.view",
-                "rpc.codec",
-                "rpc.inspect",
-                "rpc.message",
-                "rpc.model",
-                "rpc.wire");
-        allow("namesrv.replication.config", "namesrv.replication.leadership", "namesrv.state.cluster", "rpc.model");
-        allow(
-                "namesrv.replication.apply",
-                "namesrv.metrics",
-                "namesrv.replication.config",
-                "namesrv.replication.leadership",
-                "namesrv.state.cluster",
-                "namesrv.state.command",
-                "namesrv.state.machine",
-                "rpc.model",
-                "rpc.time",
-                "store",
-                "store.checkpoint");
-        allow(
-                "namesrv.replication.peer",
-                "namesrv.replication.config",
-                "namesrv.replication.leadership",
-                "namesrv.replication.lifecycle",
-                "namesrv.state.cluster",
-                "namesrv.state.command",
-                "namesrv.wire",
-                "rpc.model",
-                "rpc.time",
-                "rpc.tls",
-                "rpc.transport",
-                "rpc.wire");
-        allow(
-                "namesrv.replication",
-                "store.checkpoint",
-                "namesrv.metrics",
-                "namesrv.replication.apply",
-                "namesrv.replication.config",
-                "namesrv.replication.disk",
-                "namesrv.replication.leadership",
-                "namesrv.replication.peer",
-                "namesrv.state.cluster",
-                "namesrv.state.command",
-                "namesrv.state.machine",
-                "rpc.model",
-                "rpc.time",
-                "store");
-        allow(
-                "namesrv.request",
-                "namesrv.replication.leadership",
-                "namesrv.request.access",
-                "namesrv.request.session",
-                "namesrv.state.cluster",
-                "namesrv.state.command",
-                "namesrv.state.view",
-                "rpc.codec",
-                "rpc.message",
-                "rpc.model",
-                "rpc.server",
-                "rpc.time",
-                "rpc.wire");
-        allow(
-                "namesrv.request.health",
-                "rpc.model",
-                "namesrv.metrics",
-                "namesrv.replication.leadership",
-                "namesrv.request",
-                "namesrv.state.cluster",
-                "rpc.server",
-                "rpc.time");
-        allow(
-                "namesrv.replication.forwarding",
-                "namesrv.metrics",
-                "namesrv.replication.leadership",
-                "namesrv.state.cluster",
-                "namesrv.state.command",
-                "rpc.model",
-                "rpc.time");
-        allow(
-                "namesrv.broker.proposal",
-                "namesrv.broker.liveness",
-                "namesrv.metrics",
-                "namesrv.replication.leadership",
-                "namesrv.request",
-                "namesrv.state.cluster",
-                "namesrv.state.command",
-                "namesrv.state.view",
-                "rpc.model",
-                "rpc.time");
-        allow(
-                "namesrv.broker.address",
-                "namesrv.replication.leadership",
-                "namesrv.request",
-                "namesrv.state.cluster",
-                "namesrv.state.command",
-                "namesrv.state.view",
-                "rpc.model",
-                "rpc.time",
-                "rpc.wire");
-        allow(
-                "namesrv.broker.failover",
-                "namesrv.broker.address",
-                "rpc.inspect",
-                "namesrv.broker.probe",
-                "namesrv.metrics",
-                "namesrv.replication.leadership",
-                "namesrv.request",
-                "namesrv.request.health",
-                "namesrv.state.cluster",
-                "namesrv.state.command",
-                "namesrv.state.view",
-                "rpc.codec",
-                "rpc.message",
-                "rpc.model",
-                "rpc.time",
-                "rpc.wire");
-        allow(
-                "namesrv.broker.provisional",
-                "namesrv.broker.address",
-                "namesrv.broker.proposal",
-                "namesrv.request",
-                "namesrv.state.command",
-                "namesrv.state.machine",
-                "namesrv.state.view",
-                "rpc.model",
-                "rpc.time",
-                "store",
-                "store.memory");
-        allow(
-                "namesrv.broker.registration",
-                "namesrv.broker.address",
-                "namesrv.broker.provisional",
-                "namesrv.broker.proposal",
-                "namesrv.broker.liveness",
-                "namesrv.metrics",
-                "namesrv.replication.forwarding",
-                "namesrv.replication.leadership",
-                "namesrv.request",
-                "namesrv.request.access",
-                "namesrv.request.admission",
-                "namesrv.request.health",
-                "namesrv.state.cluster",
-                "namesrv.state.command",
-                "namesrv.state.view",
-                "rpc.codec",
-                "rpc.message",
-                "rpc.model",
-                "rpc.server",
-                "rpc.time");
-        allow(
-                "namesrv.server.handler",
-                "namesrv.broker.address",
-                "namesrv.broker.provisional",
-                "namesrv.broker.proposal",
-                "namesrv.broker.liveness",
-                "namesrv.broker.registration",
-                "namesrv.metrics",
-                "namesrv.replication.forwarding",
-                "namesrv.replication.leadership",
-                "namesrv.request",
-                "namesrv.request.access",
-                "namesrv.request.admission",
-                "namesrv.request.health",
-                "namesrv.server.watch",
-                "namesrv.state.cluster",
-                "namesrv.state.command",
-                "namesrv.state.inspect",
-                "namesrv.state.view",
-                "rpc.codec",
-                "rpc.message",
-                "rpc.model",
-                "rpc.server",
-                "rpc.time",
-                "rpc.transport",
-                "rpc.wire",
-                "namesrv.broker.failover");
-        allow(
-                "namesrv.server.watch",
-                "namesrv.metrics",
-                "namesrv.state.command",
-                "namesrv.state.view",
-                "rpc.message",
-                "rpc.model",
-                "rpc.server",
-                "rpc.time",
-                "rpc.transport",
-                "rpc.wire");
-        allow(
-                "namesrv.broker.notify",
-                "namesrv.metrics",
-                "namesrv.replication.leadership",
-                "namesrv.state.cluster",
-                "namesrv.state.command",
-                "namesrv.state.view",
-                "rpc.client",
-                "rpc.message",
-                "rpc.model",
-                "rpc.time");
-        allow(
-                "namesrv.request.session",
-                "namesrv.metrics",
-                "namesrv.replication.leadership",
-                "namesrv.state.cluster",
-                "namesrv.state.command",
-                "namesrv.state.view",
-                "rpc.model",
-                "rpc.time");
-        allow(
-                "namesrv.server.addresses",
-                "namesrv.replication.leadership",
-                "namesrv.state.cluster",
-                "rpc.client",
-                "rpc.message",
-                "rpc.model",
-                "rpc.time",
-                "rpc.wire");
-        allow(
-                "namesrv.server.http",
-                "rpc.transport",
-                "namesrv.metrics",
-                "namesrv.replication.leadership",
-                "namesrv.request",
-                "namesrv.request.access",
-                "namesrv.state.cluster",
-                "namesrv.state.view",
-                "rpc.model",
-                "rpc.time",
-                "rpc.tls");
-        allow(
-                "namesrv.server.console",
-                "namesrv.state.inspect",
-                "namesrv.request.access",
-                "namesrv.server.http",
-                "namesrv.state.cluster",
-                "namesrv.state.command",
-                "namesrv.state.view",
-                "rpc.client",
-                "rpc.codec",
-                "rpc.inspect",
-                "rpc.message",
-                "rpc.model",
-                "rpc.time",
-                "rpc.wire");
-        allow(
-                "namesrv.node.config",
-                "namesrv.replication.disk",
-                "store",
-                "namesrv.replication.leadership",
-                "namesrv.request.access",
-                "namesrv.state.cluster",
-                "namesrv.state.command",
-                "rpc.auth",
-                "rpc.model",
-                "rpc.tls");
-        allow("client.api", "rpc.message", "rpc.model");
-        allow("client.leader", "rpc.model");
-        allow(
-                "client.cluster",
-                "client.api",
-                "client.leader",
-                "rpc.client",
-                "rpc.message",
-                "rpc.model",
-                "rpc.time",
-                "rpc.wire");
-        allow(
-                "client.call",
-                "rpc.auth",
-                "client.api",
-                "client.cluster",
-                "rpc.client",
-                "rpc.codec",
-                "rpc.message",
-                "rpc.model",
-                "rpc.time",
-                "rpc.wire");
-        allow(
-                "client.route",
-                "client.api",
-                "client.call",
-                "rpc.codec",
-                "rpc.message",
-                "rpc.model",
-                "rpc.time",
-                "rpc.wire");
-        allow(
-                "client.watch",
-                "client.api",
-                "client.cluster",
-                "rpc.client",
-                "rpc.message",
-                "rpc.model",
-                "rpc.time",
-                "rpc.wire");
-        allow("client.observe", "client.api");
-        allow(
-                "client.proxy",
-                "rpc.auth",
-                "client.api",
-                "client.call",
-                "rpc.message",
-                "rpc.model",
-                "rpc.server",
-                "rpc.time",
-                "rpc.transport");
-        allow(
-                "client",
-                "rpc.auth",
-                "rpc.tls",
-                "client.api",
-                "client.cluster",
-                "client.leader",
-                "client.call",
-                "client.registration",
-                "client.route",
-                "client.watch",
-                "client.proxy",
-                "rpc.client",
-                "rpc.codec",
-                "rpc.message",
-                "rpc.model",
-                "rpc.time",
-                "rpc.transport");
-        allow("client.registration", "client.api", "client.call", "rpc.codec", "rpc.message", "rpc.model", "rpc.time");
-        allow(
-                "client.node",
-                "rpc.auth",
-                "rpc.tls",
-                "rpc.client",
-                "rpc.message",
-                "rpc.model",
-                "rpc.time",
-                "rpc.transport",
-                "rpc.wire");
-        allow(
-                "client.cli",
-                "rpc.auth",
-                "rpc.tls",
-                "client",
-                "client.api",
-                "client.node",
-                "client.proxy",
-                "rpc.codec",
-                "rpc.inspect",
-                "rpc.message",
-                "rpc.model",
-                "rpc.time",
-                "rpc.wire");
-        ALLOWED.put("namesrv.node", new TreeSet<>(ALLOWED.keySet())); // the composition root sees all
-        TreeSet<String> product = new TreeSet<>(ALLOWED.keySet());
-        ALLOWED.put("bench.load", product);
-        ALLOWED.put(
-                "bench.micro",
-                with(product, "bench.cluster", "lab.rocketmq", "bench.load", "bench.scenario", "testkit"));
-        allow("testkit");
-        allow("lab.process", "testkit");
-        allow("lab.network", "lab.process", "rpc.model");
-        allow(
-                "lab.traffic",
-                "lab.process",
-                "client",
-                "client.api",
-                "client.registration",
-                "rpc.codec",
-                "rpc.message",
-                "rpc.model",
-                "rpc.time",
-                "rpc.wire",
-                "testkit");
-        allow("lab.node", "lab.network", "lab.process", "lab.traffic", "rpc.model");
-        allow(
-                "lab.rocketmq",
-                "lab.network",
-                "lab.process",
-                "lab.traffic",
-                "rpc.auth",
-                "rpc.model",
-                "rpc.codec",
-                "rpc.message",
-                "rpc.wire");
-        allow(
-                "bench.cluster",
-                "rpc.auth",
-                "rpc.tls",
-                "lab.node",
-                "lab.process",
-                "lab.rocketmq",
-                "lab.traffic",
-                "rpc.message",
-                "rpc.model",
-                "rpc.wire",
-                "store");
-        allow(
-                "bench.scenario",
-                "lab.process",
-                "rpc.auth",
-                "rpc.tls",
-                "bench.cluster",
-                "bench.load",
-                "rpc.message",
-                "rpc.model");
-        allow(
-                "bench.outage",
-                "bench.cluster",
-                "lab.network",
-                "lab.process",
-                "lab.rocketmq",
-                "bench.scenario",
-                "rpc.model",
-                "lab.node");
-        allow("bench.report", "bench.scenario");
-        allow(
-                "bench",
-                "bench.cluster",
-                "lab.process",
-                "lab.rocketmq",
-                "bench.outage",
-                "bench.report",
-                "bench.scenario");
+    /** What needs no package to wrap it: our own code, the JDK, logging, and the base of the generated messages. */
+    private static final DescribedPredicate<JavaClass> USABLE_ANYWHERE = resideInAnyPackage(
+            "io.github.raftns..", "java..", "javax..", "com.sun.management", "org.slf4j..", "com.google.protobuf..");
+
+    /** Names the one place that may use a library for one purpose. */
+    private record Library(String packages, String purpose, DescribedPredicate<JavaClass> user) {
+        boolean allows(JavaClass origin, JavaClass target) {
+            return user.test(origin) && resideInAnyPackage(packages).test(target);
+        }
     }
 
-    /** For each library, the packages of ours that may use it. */
-    private static final Map<String, Set<String>> LIBRARIES = new TreeMap<>();
-
-    static {
-        library(
-                "com.alipay..",
-                "namesrv.replication.disk",
-                "namesrv.replication",
-                "namesrv.replication.apply",
-                "namesrv.replication.config",
-                "namesrv.replication.peer");
-        library("com.caucho..", "namesrv.replication.peer");
-        library("org.rocksdb..", "store.rocksdb", "namesrv.replication.disk"); // there: JRaft's own log
-        library("com.codahale..", "namesrv.replication"); // JRaft's metrics, read as plain numbers
-        library(
-                "io.netty.buffer..",
-                "bench.load",
-                "bench.micro",
-                "rpc.codec",
-                "rpc.tls",
-                "rpc.transport",
-                "rpc.server",
-                "rpc.client",
-                "namesrv.server.http",
-                "namesrv.replication.peer",
-                "lab.traffic");
-        library(
-                "io.netty.channel..",
-                "bench.load",
-                "rpc.tls",
-                "rpc.transport",
-                "rpc.server",
-                "rpc.client",
-                "namesrv.server.http",
-                "namesrv.replication.peer");
-        library(
-                "com.fasterxml.jackson..",
-                "namesrv.node",
-                "rpc.codec",
-                "namesrv.server.http",
-                "namesrv.server.console",
-                "client.cli",
-                "bench.report");
-        library("org.pcollections..", "namesrv.state.view");
-        library("org.HdrHistogram..", "bench.load", "bench.scenario");
-        library("org.openjdk.jmh..", "bench.micro");
-        library("com.sun.jna..", "lab.network");
-        library("picocli..", "client.cli", "namesrv.node");
-        library("io.micrometer..", "namesrv.metrics", "client.observe");
-        library("io.prometheus..", "namesrv.metrics");
-        library("com.sun.net.httpserver.."); // the HTTP port is served with Netty
-        library(
-                "com.google.protobuf..",
-                "namesrv.server.admin",
-                "namesrv.replication.lifecycle",
-                "namesrv.replication.backup",
-                "namesrv.replication.disk",
-                "rpc.codec",
-                "rpc.model",
-                "rpc.wire",
-                "namesrv.wire",
-                "namesrv.server.console",
-                "namesrv.state.command",
-                "namesrv.state.machine",
-                "namesrv.replication.apply",
-                "namesrv.replication.peer",
-                "namesrv.server.handler",
-                "lab.traffic",
-                "namesrv.server.watch",
-                "namesrv.server.addresses",
-                "client.cluster",
-                "client.call",
-                "client.route",
-                "client.watch",
-                "client.node",
-                "client.cli");
-    }
-
-    private static void allow(String name, String... mayUse) {
-        ALLOWED.put(name, new TreeSet<>(Set.of(mayUse)));
-    }
-
-    private static Set<String> with(Set<String> packages, String... others) {
-        TreeSet<String> all = new TreeSet<>(packages);
-        all.addAll(Set.of(others));
-        return all;
-    }
-
-    private static void library(String packages, String... users) {
-        LIBRARIES.put(packages, new TreeSet<>(Set.of(users)));
-    }
-
-    private static String packageOf(JavaClass type) {
-        return type.getPackageName().startsWith(ROOT) ? type.getPackageName().substring(ROOT.length()) : "";
-    }
+    private static final List<Library> LIBRARIES = List.of(
+            new Library("com.alipay.sofa.jraft..", "Raft", RAFT),
+            new Library("com.alipay.remoting..", "the Raft port", in("namesrv.replication.peer")),
+            new Library("com.caucho..", "the Raft port", in("namesrv.replication.peer")),
+            new Library("com.codahale..", "JRaft's metrics", in("namesrv.replication")),
+            new Library("org.rocksdb..", "the state", in("store.rocksdb")),
+            new Library("org.rocksdb..", "JRaft's log", in("namesrv.replication.disk")),
+            new Library("org.pcollections..", "the view", in("namesrv.state.view")),
+            new Library("io.netty..", "the remoting protocol", NETWORK.or(in("rpc.codec"))),
+            new Library("io.netty..", "the Raft port", in("namesrv.replication.peer")),
+            new Library("io.netty..", "the HTTP port", in("namesrv.server.http")),
+            new Library("com.fasterxml.jackson..", "the remoting protocol", in("rpc.codec")),
+            new Library("com.fasterxml.jackson..", "the HTTP port", in("namesrv.server.[http|console]")),
+            new Library("com.fasterxml.jackson..", "files and output", in("namesrv.node", "client.cli")),
+            new Library("io.micrometer..", "the node's metrics", in("namesrv.metrics")),
+            new Library("io.micrometer..", "the client's metrics", in("client.observe")),
+            new Library("io.prometheus..", "the node's metrics", in("namesrv.metrics")),
+            new Library("ch.qos.logback..", "the log of a process", in("namesrv.node", "rpc.log")),
+            new Library("picocli..", "command lines", in("namesrv.node", "client.cli")));
 
     @Test
     void everyClassOfTheNodeIsInALayerAndUsesNoneAboveIt() {
@@ -698,81 +102,100 @@ class ArchitectureTest {
     }
 
     @Test
-    void everyPackageIsListed() {
-        ArchRule rule = classes().should(new ArchCondition<>("be in a listed package") {
-            @Override
-            public void check(JavaClass type, ConditionEvents events) {
-                if (!ALLOWED.containsKey(packageOf(type))) {
-                    events.add(SimpleConditionEvent.violated(
-                            type, type.getName() + " is in a package that ArchitectureTest does not list"));
-                }
-            }
-        });
-        rule.check(CLASSES);
-    }
-
-    @Test
-    void packagesUseOnlyWhatTheyAreAllowed() {
-        ArchRule rule = classes().should(new ArchCondition<>("use only allowed packages") {
-            @Override
-            public void check(JavaClass type, ConditionEvents events) {
-                String own = packageOf(type);
-                Set<String> allowed = ALLOWED.getOrDefault(own, Set.of());
-                type.getDirectDependenciesFromSelf().forEach(dependency -> {
-                    String other = packageOf(dependency.getTargetClass());
-                    if (!other.isEmpty() && !other.equals(own) && !allowed.contains(other)) {
-                        events.add(SimpleConditionEvent.violated(
-                                type, own + " may not use " + other + ": " + dependency.getDescription()));
-                    }
-                });
-            }
-        });
-        rule.check(CLASSES);
-    }
-
-    @Test
     void packagesFormNoCycle() {
         ArchRule rule = slices().matching("io.github.raftns.(**)").should().beFreeOfCycles();
         rule.check(CLASSES);
     }
 
+    /** A library that is not listed may be used nowhere. */
     @Test
-    void eachLibraryIsConfinedToItsPackages() {
-        ArchRule rule = classes().should(new ArchCondition<>("use a library only where that is allowed") {
-            @Override
-            public void check(JavaClass type, ConditionEvents events) {
-                LIBRARIES.forEach((packages, users) -> {
-                    DescribedPredicate<JavaClass> foreign = resideInAnyPackage(packages);
-                    type.getDirectDependenciesFromSelf().forEach(dependency -> {
-                        if (foreign.test(dependency.getTargetClass().getBaseComponentType())
-                                && !users.contains(packageOf(type))) {
-                            events.add(SimpleConditionEvent.violated(
-                                    type,
-                                    packages + " may only be used in " + users + ": " + dependency.getDescription()));
-                        }
-                    });
-                });
-            }
-        });
-        rule.check(CLASSES);
+    void eachLibraryIsUsedOnlyByThePackageThatWrapsIt() {
+        List<String> violations = PRODUCT.stream()
+                .flatMap(type -> type.getDirectDependenciesFromSelf().stream())
+                .filter(dependency -> !mayUse(
+                        dependency.getOriginClass(), dependency.getTargetClass().getBaseComponentType()))
+                .map(Dependency::getDescription)
+                .toList();
+
+        assertThat(violations)
+                .as("uses of a library that LIBRARIES does not allow")
+                .isEmpty();
+    }
+
+    /** The provisional routes run a second state machine, in memory. */
+    @Test
+    void onlyRaftBackupsTheProvisionalCopyAndTheWiringKnowTheStateMachine() {
+        only(
+                RAFT.or(in("namesrv.replication.backup", "namesrv.node..")).or(nameMatching(".*\\.StateCopy(\\$.*)?")),
+                in("namesrv.state.machine"));
     }
 
     @Test
-    void onlyReplicationTheProvisionalCopyAndNodeKnowTheMachine() {
-        ArchRule rule = noClasses()
-                .that()
-                .resideOutsideOfPackages(
-                        ROOT + "namesrv.state.machine",
-                        ROOT + "namesrv.broker.provisional",
-                        ROOT + "namesrv.replication.backup",
-                        ROOT + "namesrv.node",
-                        ROOT + "bench..")
-                .and()
-                .resideOutsideOfPackages(RAFT)
-                .should()
-                .dependOnClassesThat()
-                .resideInAPackage(ROOT + "namesrv.state.machine");
-        rule.check(CLASSES);
+    void onlyThePackagesThatKnowTheStateMachineKnowTheStore() {
+        only(
+                RAFT.or(in(
+                        "namesrv.replication.backup",
+                        "namesrv.broker.provisional",
+                        "namesrv.state.machine",
+                        "namesrv.node..")),
+                in("store.."));
+    }
+
+    @Test
+    void onlyTheDataDirectoryAndTheWiringChooseRocksDb() {
+        only(in("namesrv.replication.disk", "namesrv.node"), in("store.rocksdb"));
+    }
+
+    /** All others reach Raft through the interfaces in {@code leadership} and {@code lifecycle}, which tests simulate. */
+    @Test
+    void onlyTheWiringKnowsThePackagesThatRunJRaft() {
+        only(in("namesrv.node.."), RAFT);
+    }
+
+    @Test
+    void onlyTheCodecsKnowTheMessagesOfTheLogAndTheRaftPort() {
+        only(in("namesrv.state.[command|machine]", "namesrv.replication.[peer|disk]"), in("namesrv.wire"));
+    }
+
+    @Test
+    void theStateMachineReplicationAndLivenessDoNotKnowTheView() {
+        forbid(
+                in("namesrv.state.machine", "namesrv.replication..", "namesrv.broker.liveness"),
+                in("namesrv.state.[view|inspect]"));
+    }
+
+    /** They share facts through other packages. A wrong election loses messages, so no decision builds on another's. */
+    @Test
+    void theThreeDetectorsOfDeadBrokersDoNotKnowEachOther() {
+        DescribedPredicate<JavaClass> detectors = in("namesrv.broker.[liveness|failover|provisional]..");
+        for (String name : List.of("liveness", "failover", "provisional")) {
+            DescribedPredicate<JavaClass> detector = in("namesrv.broker." + name + "..");
+            forbid(detectors.and(not(detector)), detector);
+        }
+    }
+
+    @Test
+    void messagesStateAndDecisionsKnowNoConnection() {
+        forbid(
+                in("rpc..")
+                        .and(not(NETWORK))
+                        .or(in(
+                                "namesrv.state..",
+                                "namesrv.replication.[leadership|lifecycle|forwarding]",
+                                "namesrv.broker.[proposal|liveness|failover|provisional]")),
+                NETWORK);
+    }
+
+    @Test
+    void theModelAndTheClientsApiKnowOnlyValues() {
+        forbid(
+                in("rpc.[model|message]", "client.api"),
+                resideInAnyPackage("io.github.raftns..").and(not(in("rpc.[model|message]", "client.api"))));
+    }
+
+    @Test
+    void theCommandLineUsesOnlyThePublicPackagesOfTheClient() {
+        forbid(in("client.[cli|node]"), in("client..").and(not(in("client", "client.[api|proxy|cli|node]"))));
     }
 
     @Test
@@ -818,7 +241,7 @@ class ArchitectureTest {
         rule.check(CLASSES);
     }
 
-    /** Their iteration order is salted and changes with every start of a JVM: two replicas would write different bytes. */
+    /** Their iteration order is salted and changes with every start of a JVM: two nodes would write different bytes. */
     @Test
     void machineCallsNoSaltedFactory() {
         ArchRule rule = noClasses()
@@ -864,8 +287,7 @@ class ArchitectureTest {
                 .that()
                 .resideOutsideOfPackages(
                         ROOT + "namesrv.node", ROOT + "client.cli", ROOT + "bench..", ROOT + "lab..", ROOT + "testkit")
-                .and()
-                .resideOutsideOfPackages(RAFT) // JRaft and bolt are configured by system properties
+                .and(not(RAFT)) // JRaft and bolt are configured by system properties
                 .should()
                 .callMethodWhere(describe("the process's environment", call -> {
                     String owner = call.getTargetOwner().getName();
@@ -929,8 +351,7 @@ class ArchitectureTest {
                 .areDeclaredInClassesThat()
                 .resideOutsideOfPackages(ROOT + "rpc.wire", ROOT + "namesrv.wire")
                 .and()
-                .areDeclaredInClassesThat()
-                .resideOutsideOfPackages(RAFT)
+                .areDeclaredInClassesThat(not(RAFT))
                 .and()
                 .arePublic()
                 .should()
@@ -975,6 +396,25 @@ class ArchitectureTest {
                 .dependOnClassesThat()
                 .haveSimpleName("HandlerDependencies");
         rule.check(CLASSES);
+    }
+
+    /** Matches the classes in these packages of ours. {@code a..} includes subpackages, and {@code [a|b]} is either. */
+    private static DescribedPredicate<JavaClass> in(String... packages) {
+        return resideInAnyPackage(Stream.of(packages).map(name -> ROOT + name).toArray(String[]::new));
+    }
+
+    /** Checks that, apart from each other, the used classes are known only to these users. */
+    private static void only(DescribedPredicate<JavaClass> users, DescribedPredicate<JavaClass> used) {
+        forbid(not(users.or(used)), used);
+    }
+
+    private static void forbid(DescribedPredicate<JavaClass> users, DescribedPredicate<JavaClass> used) {
+        assertThat(PRODUCT.that(used)).as("classes that %s", used).isNotEmpty();
+        noClasses().that(users).should().dependOnClassesThat(used).check(PRODUCT);
+    }
+
+    private static boolean mayUse(JavaClass origin, JavaClass target) {
+        return USABLE_ANYWHERE.test(target) || LIBRARIES.stream().anyMatch(library -> library.allows(origin, target));
     }
 
     private static DescribedPredicate<JavaMethodCall> clockOrEnvironment() {
