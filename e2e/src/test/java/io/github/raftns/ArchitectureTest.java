@@ -146,7 +146,7 @@ class ArchitectureTest {
         only(in("namesrv.replication.disk", "namesrv.node"), in("store.rocksdb"));
     }
 
-    /** All others reach Raft through the interfaces in {@code leadership} and {@code lifecycle}, which tests simulate. */
+    /** All others reach Raft through interfaces in {@code leadership} and {@code lifecycle}, which tests simulate. */
     @Test
     void onlyTheWiringKnowsThePackagesThatRunJRaft() {
         only(in("namesrv.node.."), RAFT);

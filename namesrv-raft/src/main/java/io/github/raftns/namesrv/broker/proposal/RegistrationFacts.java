@@ -14,7 +14,7 @@ import io.github.raftns.rpc.model.Registration;
 import java.time.Duration;
 
 /**
- * Contains all that the leader knows when it decides about a registration. {@link RegistrationRules} reads nothing else.
+ * Contains all that the leader knows when it decides about a registration. {@link RegistrationRules} reads only this.
  *
  * @param view the leader's applied state
  * @param nowMillis the leader's wall clock
@@ -112,8 +112,8 @@ record RegistrationFacts(
     }
 
     /**
-     * Whether a master's table is {@linkplain DataVersion#isOlderThan older} than the stored one. Some versions cannot be
-     * compared: a slave copies its master's over its own, a request without a body has none, and a native broker's
+     * Whether a master's table is {@linkplain DataVersion#isOlderThan older} than the stored one. Some versions cannot
+     * be compared: a slave copies its master's over its own, a request without a body has none, and a native broker's
      * timestamp differs only between two of its processes.
      */
     boolean isOlderTable() {
