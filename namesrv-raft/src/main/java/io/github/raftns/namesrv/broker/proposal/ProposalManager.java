@@ -2,6 +2,7 @@ package io.github.raftns.namesrv.broker.proposal;
 
 import io.github.raftns.namesrv.broker.liveness.LeaderLiveness;
 import io.github.raftns.namesrv.metrics.EventCounter;
+import io.github.raftns.namesrv.metrics.LatencyHistogram;
 import io.github.raftns.namesrv.metrics.NodeMetrics;
 import io.github.raftns.namesrv.metrics.OverloadSource;
 import io.github.raftns.namesrv.replication.leadership.HeartbeatReport;
@@ -45,9 +46,9 @@ import org.slf4j.LoggerFactory;
  * and other commands go to {@link AdminCommandProcessor}. {@code WriteSubmitter} calls it for this node, and the Raft
  * port for other nodes.
  *
- * <p>Any thread may call. All work is done on one thread, which never blocks: a request that waits for the log or for
- * liveness continues as a later task. Registrations and unregistrations run one at a time for each broker name
- * ({@link BrokerNameQueues}).
+ * <p>Any thread may call. All work is done on the <em>proposal thread</em>, which never blocks: a request that waits
+ * for the log or for liveness continues as a later task. Registrations and unregistrations run one at a time for each
+ * broker name ({@link BrokerNameQueues}).
  */
 public final class ProposalManager implements LeaderApi {
     private static final Logger LOG = LoggerFactory.getLogger(ProposalManager.class);
@@ -55,8 +56,11 @@ public final class ProposalManager implements LeaderApi {
     /** How long to wait for a quorum's confirmation, or for an entry that another node has applied already. */
     static final Duration BARRIER_TIMEOUT = Duration.ofSeconds(1);
 
+    /** The memory of a queued registration besides its topics. */
+    private static final int OVERHEAD_BYTES = 4_096;
+
     /**
-     * The dependencies of the controller.
+     * The dependencies of the manager.
      *
      * @param liveness takes the followers' heartbeat reports, and confirms that a broker is still registered
      * @param thread runs one task at a time, in order. Admission control on the sending nodes bounds its queue
@@ -85,6 +89,7 @@ public final class ProposalManager implements LeaderApi {
     private final RegistrationEvaluator evaluator;
     private final AdminCommandProcessor adminCommands;
     private final EventCounter shed;
+    private final LatencyHistogram queueDurations = new LatencyHistogram();
     private final AtomicInteger registrations = new AtomicInteger(); // read by a gauge
     private long registrationBytes;
 
@@ -106,15 +111,17 @@ public final class ProposalManager implements LeaderApi {
 
     @Override
     public CompletionStage<Outcome> handle(ControllerRequest request) {
+        long queuedNanos = ports.clock().nanoTime();
         return CompletableFuture.completedStage(request)
-                .thenComposeAsync(this::dispatch, ports.thread())
+                .thenComposeAsync(queued -> dispatch(queued, queuedNanos), ports.thread())
                 .exceptionally(fault -> {
                     LOG.error("event=judging-failed broker={}", Printable.field(subject(request)), fault);
                     return new Outcome.Unknown("the leader failed while handling the request: " + fault);
                 });
     }
 
-    private CompletionStage<Outcome> dispatch(ControllerRequest request) {
+    private CompletionStage<Outcome> dispatch(ControllerRequest request, long queuedNanos) {
+        queueDurations.record(ports.clock().nanoTime() - queuedNanos);
         Leadership leadership = ports.leadership().current();
         if (!leadership.isLeader()) {
             return CompletableFuture.completedStage(notLeader(leadership));
@@ -158,25 +165,25 @@ public final class ProposalManager implements LeaderApi {
         LogIndex enteredAt = queues.last(name, earlier -> registration.equals(registrationIn(earlier)))
                 .map(BrokerNameQueues.Entry::enteredAt)
                 .orElseGet(this::appliedIndex);
-        RegistrationJob job = new RegistrationJob(
+        RegistrationFacts.Request entered = new RegistrationFacts.Request(
                 registration, base, updated, arrival, enteredAt, ports.clock().nanoTime());
-        long bytes = job.bytes();
+        long bytes = OVERHEAD_BYTES + registration.table().topics().bytes();
         if (registrationBytes > 0 && registrationBytes + bytes > registrationBytesMax) {
             shed.add();
             return CompletableFuture.completedStage(new Outcome.Overloaded("registrations"));
         }
         registrationBytes += bytes;
         registrations.incrementAndGet();
-        return queues.add(name, request, enteredAt, () -> evaluate(job)).whenComplete((outcome, fault) -> {
+        return queues.add(name, request, enteredAt, () -> evaluate(entered)).whenComplete((outcome, fault) -> {
             registrationBytes -= bytes;
             registrations.decrementAndGet();
         });
     }
 
-    private CompletionStage<Outcome> evaluate(RegistrationJob job) {
-        return evaluator.evaluate(job).thenApply(outcome -> {
+    private CompletionStage<Outcome> evaluate(RegistrationFacts.Request request) {
+        return evaluator.evaluate(request).thenApply(outcome -> {
             if (outcome.isSuccess()) {
-                refusedBrokers.accepted(job.registration());
+                refusedBrokers.accepted(request.registration());
             }
             return outcome;
         });
@@ -251,6 +258,11 @@ public final class ProposalManager implements LeaderApi {
     /** Returns the number of registrations that are queued or running. */
     public int inFlight() {
         return registrations.get();
+    }
+
+    /** Returns how long each request has waited until the proposal thread first took it up. */
+    public LatencyHistogram queueDurations() {
+        return queueDurations;
     }
 
     /** Describes the brokers that a full table keeps out, one line each. Empty unless this node leads. */
