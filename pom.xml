@@ -21,6 +21,7 @@
     <module>store</module>
     <module>client</module>
     <module>client-shaded</module>
+    <module>cli</module>
     <module>agent</module>
     <module>namesrv-raft</module>
     <module>dist</module>
@@ -139,6 +140,18 @@
       <dependency>
         <groupId>io.github.raftns</groupId>
         <artifactId>raftns-client</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.github.raftns</groupId>
+        <artifactId>raftns-client</artifactId>
+        <version>${project.version}</version>
+        <type>test-jar</type>
+        <scope>test</scope>
+      </dependency>
+      <dependency>
+        <groupId>io.github.raftns</groupId>
+        <artifactId>raftns-cli</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>

@@ -69,15 +69,6 @@
                 </includes>
               </artifactSet>
               <filters>
-                <!-- The library without the command line. -->
-                <filter>
-                  <artifact>io.github.raftns:*</artifact>
-                  <excludes>
-                    <exclude>io/github/raftns/client/cli/**</exclude>
-                    <exclude>io/github/raftns/client/node/**</exclude>
-                    <exclude>logback-ns.xml</exclude>
-                  </excludes>
-                </filter>
                 <!-- These describe the libraries under their own names, and would mislead the application's copies. -->
                 <filter>
                   <artifact>*:*</artifact>

@@ -8,7 +8,7 @@
   </parent>
   <artifactId>raftns-client</artifactId>
   <name>raftns client</name>
-  <description>The native client and the command line ns</description>
+  <description>The native client</description>
 
   <dependencies>
     <dependency>
@@ -28,21 +28,10 @@
       <artifactId>micrometer-core</artifactId>
       <optional>true</optional>
     </dependency>
-    <!-- What is optional is for the command line: an application that uses the library does not get it, and logs as it likes. -->
-    <dependency>
-      <groupId>info.picocli</groupId>
-      <artifactId>picocli</artifactId>
-      <optional>true</optional>
-    </dependency>
-    <dependency>
-      <groupId>com.fasterxml.jackson.core</groupId>
-      <artifactId>jackson-core</artifactId>
-    </dependency>
     <dependency>
       <groupId>ch.qos.logback</groupId>
       <artifactId>logback-classic</artifactId>
-      <scope>runtime</scope>
-      <optional>true</optional>
+      <scope>test</scope>
     </dependency>
     <dependency>
       <groupId>io.github.raftns</groupId>
@@ -69,6 +58,70 @@
 
   <build>
     <plugins>
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-enforcer-plugin</artifactId>
+        <executions>
+          <execution>
+            <id>small-library</id>
+            <goals>
+              <goal>enforce</goal>
+            </goals>
+            <configuration>
+              <rules>
+                <bannedDependencies>
+                  <message>Every application would get this library. If only ns or the node needs it, declare it there.</message>
+                  <excludes>
+                    <exclude>*:*:*:*:compile</exclude>
+                    <exclude>*:*:*:*:runtime</exclude>
+                  </excludes>
+                  <includes>
+                    <include>io.github.raftns:raftns-rpc</include>
+                    <include>com.fasterxml.jackson.core:jackson-core</include>
+                    <include>com.google.protobuf:protobuf-java</include>
+                    <include>org.slf4j:slf4j-api</include>
+                    <include>io.netty:netty-buffer</include>
+                    <include>io.netty:netty-codec</include>
+                    <include>io.netty:netty-codec-haproxy</include>
+                    <include>io.netty:netty-codec-http</include>
+                    <include>io.netty:netty-common</include>
+                    <include>io.netty:netty-handler</include>
+                    <include>io.netty:netty-resolver</include>
+                    <include>io.netty:netty-transport</include>
+                    <include>io.netty:netty-transport-classes-epoll</include>
+                    <include>io.netty:netty-transport-native-epoll</include>
+                    <include>io.netty:netty-transport-native-unix-common</include>
+                    <!-- Micrometer, which is optional, and its libraries -->
+                    <include>io.micrometer</include>
+                    <include>org.hdrhistogram</include>
+                    <include>org.jspecify</include>
+                    <include>org.latencyutils</include>
+                  </includes>
+                </bannedDependencies>
+              </rules>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
+      <!-- The tests of ns use the same scripted nodes. -->
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-jar-plugin</artifactId>
+        <executions>
+          <execution>
+            <goals>
+              <goal>test-jar</goal>
+            </goals>
+            <configuration>
+              <includes>
+                <include>io/github/raftns/client/testing/**</include>
+                <include>logback-test.xml</include>
+              </includes>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
+      <!-- docs/client.md runs its examples with target/lib. -->
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-dependency-plugin</artifactId>

@@ -12,14 +12,13 @@
   <description>The release archive, raftns-VERSION.tar.gz</description>
 
   <dependencies>
-    <!-- The node also brings the libraries that are optional in the client and that ns needs. -->
     <dependency>
       <groupId>io.github.raftns</groupId>
       <artifactId>raftns-namesrv</artifactId>
     </dependency>
     <dependency>
       <groupId>io.github.raftns</groupId>
-      <artifactId>raftns-client</artifactId>
+      <artifactId>raftns-cli</artifactId>
     </dependency>
     <dependency>
       <groupId>io.github.raftns</groupId>

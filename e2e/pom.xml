@@ -28,6 +28,11 @@
     </dependency>
     <dependency>
       <groupId>io.github.raftns</groupId>
+      <artifactId>raftns-cli</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>io.github.raftns</groupId>
       <artifactId>raftns-namesrv</artifactId>
       <scope>test</scope>
     </dependency>

@@ -20,7 +20,7 @@ raftns_version() {
   printf '%s' "${BASH_REMATCH[1]}"
 }
 
-# raftns_jar MODULE: prints the jar of client or namesrv-raft, and fails when there is none. The name is exact, because
+# raftns_jar MODULE: prints the jar of cli or namesrv-raft, and fails when there is none. The name is exact, because
 # jars of tests, shaded jars and jars of a former version lie beside it.
 raftns_jar() {
   local jar
@@ -91,27 +91,27 @@ raftns_build() {
   if raftns_stale "$@"; then
     printf 'building raftns (the first time takes a few minutes, mostly downloads; log: %s) ...\n' \
       "$RAFTNS_HOME/target/bin-build.log" >&2
-    for module in client namesrv-raft; do
+    for module in client cli namesrv-raft; do
       set_aside "$module"
     done
     if ! (cd "$RAFTNS_HOME" && exec "$mvn" -B -q -DskipTests -Dtests.uncompiled=true -Dcheckstyle.skip -Dspotless.check.skip \
-      -Dmdep.analyze.skip -pl client,namesrv-raft -am package) \
+      -Dmdep.analyze.skip -pl cli,namesrv-raft -am package) \
       > "$RAFTNS_HOME/target/bin-build.log" 2>&1 {lock}>&-; then
-      for module in client namesrv-raft; do
+      for module in client cli namesrv-raft; do
         bring_back "$module"
       done
       tail -n 30 "$RAFTNS_HOME/target/bin-build.log" >&2
       die "the build failed; its full output is in $RAFTNS_HOME/target/bin-build.log"
     fi
-    rm -rf "$RAFTNS_HOME"/{client,namesrv-raft}/target/former
+    rm -rf "$RAFTNS_HOME"/{client,cli,namesrv-raft}/target/former
   fi
   exec {lock}>&-
 }
 
 # ns_jars: sets classpath to the jars of ns.
 ns_jars() {
-  raftns_build client rpc
-  classpath="$(raftns_jar client):$RAFTNS_HOME/client/target/lib/*"
+  raftns_build cli client rpc
+  classpath="$(raftns_jar cli):$RAFTNS_HOME/cli/target/lib/*"
 }
 
 # node_jars: sets classpath to the jars of a node.

@@ -20,7 +20,7 @@ release_jars() {
 }
 
 ns_jars() {
-  release_jars client
+  release_jars cli
 }
 
 node_jars() {

@@ -11,9 +11,9 @@ import org.w3c.dom.Element;
 import org.w3c.dom.NodeList;
 
 class LibraryTest {
-    /** Whoever uses the library has a logger and a command line of his own. */
+    /** The rule {@code small-library} in the POM checks the whole tree, but cannot tell what is optional. */
     @Test
-    void anApplicationGetsNothingThatTheCommandLineAloneNeeds() throws Exception {
+    void anApplicationInheritsOnlyTheLibrariesThatTheClientNeeds() throws Exception {
         Element project = DocumentBuilderFactory.newInstance()
                 .newDocumentBuilder()
                 .parse(Path.of(System.getProperty("raftns.basedir"), "client", "pom.xml")
@@ -28,7 +28,7 @@ class LibraryTest {
                 given.add(text(dependency, "artifactId"));
             }
         }
-        assertThat(given).containsExactlyInAnyOrder("raftns-rpc", "protobuf-java", "slf4j-api", "jackson-core");
+        assertThat(given).containsExactlyInAnyOrder("raftns-rpc", "protobuf-java", "slf4j-api");
     }
 
     private static String text(Element parent, String name) {
