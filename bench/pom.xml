@@ -23,6 +23,12 @@
       <groupId>io.github.raftns</groupId>
       <artifactId>raftns-client</artifactId>
     </dependency>
+    <!-- The lab starts ns from this class path. -->
+    <dependency>
+      <groupId>io.github.raftns</groupId>
+      <artifactId>raftns-cli</artifactId>
+      <scope>runtime</scope>
+    </dependency>
     <dependency>
       <groupId>io.github.raftns</groupId>
       <artifactId>raftns-namesrv</artifactId>

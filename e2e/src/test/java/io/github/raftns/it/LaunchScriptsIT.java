@@ -86,19 +86,19 @@ class LaunchScriptsIT {
     void aCheckoutIgnoresShadedJarsAndThoseOfAFormerVersion() throws IOException, InterruptedException {
         Files.writeString(home.resolve("pom.xml"), "<project><version>1.2</version><version>9</version></project>");
         create(
-                "client/target/raftns-client-1.1.jar",
-                "client/target/raftns-client-1.2-shaded.jar",
-                "client/target/raftns-client-1.2.jar");
+                "cli/target/raftns-cli-1.1.jar",
+                "cli/target/raftns-cli-1.2-shaded.jar",
+                "cli/target/raftns-cli-1.2.jar");
 
         assertThat(run("ns").out().lines())
-                .contains(home + "/client/target/raftns-client-1.2.jar:" + home + "/client/target/lib/*");
+                .contains(home + "/cli/target/raftns-cli-1.2.jar:" + home + "/cli/target/lib/*");
     }
 
     @Test
     void aCheckoutNeedsNoMavenAfterABuildThatKeptTheJar() throws IOException, InterruptedException {
         Files.writeString(home.resolve("pom.xml"), "<version>1.2</version>");
-        create("client/target/raftns-client-1.2.jar", "client/target/lib/raftns-rpc-1.2.jar");
-        Files.setLastModifiedTime(home.resolve("client/target/raftns-client-1.2.jar"), FileTime.fromMillis(0));
+        create("cli/target/raftns-cli-1.2.jar", "cli/target/lib/raftns-rpc-1.2.jar");
+        Files.setLastModifiedTime(home.resolve("cli/target/raftns-cli-1.2.jar"), FileTime.fromMillis(0));
 
         Scripts.Result result = run(Map.of("RAFTNS_BUILD", ""), "ns");
 

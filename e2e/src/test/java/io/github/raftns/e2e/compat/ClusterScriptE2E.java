@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Runs {@code bin/cluster} and {@code bin/ns} with real nodes. The client module tests their refusals and failures with
+ * Runs {@code bin/cluster} and {@code bin/ns} with real nodes. The module cli tests their refusals and failures with
  * fake nodes.
  */
 @Tag(Group.COMPAT)
