@@ -19,7 +19,7 @@ import io.github.raftns.client.watch.RouteWatches;
 import io.github.raftns.rpc.client.ClientLimits;
 import io.github.raftns.rpc.client.ClientSecurity;
 import io.github.raftns.rpc.client.RpcClient;
-import io.github.raftns.rpc.client.WebText;
+import io.github.raftns.rpc.client.WebClient;
 import io.github.raftns.rpc.model.BrokerKey;
 import io.github.raftns.rpc.model.ReportedTopic;
 import io.github.raftns.rpc.time.MonotonicClock;
@@ -112,7 +112,7 @@ final class ClientComponents {
     private AddressSource source() {
         return options.source() != null
                 ? new CustomAddressSource(options.source(), executors.listeners())
-                : AddressText.source(options.addresses(), rpc.resolver(), new WebText(loops, time, rpc.resolver()));
+                : AddressText.source(options.addresses(), rpc.resolver(), new WebClient(loops, time, rpc.resolver()));
     }
 
     Cluster cluster() {

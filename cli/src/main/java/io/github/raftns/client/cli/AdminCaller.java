@@ -1,6 +1,5 @@
 package io.github.raftns.client.cli;
 
-import io.github.raftns.client.node.AdminOverHttp;
 import io.github.raftns.client.node.CallFailed;
 import io.github.raftns.client.node.NodeConnection;
 import io.github.raftns.rpc.model.HostPort;
@@ -193,11 +192,7 @@ final class AdminCaller implements AutoCloseable {
         Round round = new Round();
         round.tryEach(remotingAddresses, request, this::callOnce);
         if (!round.connected) {
-            round.tryEach(
-                    httpAddresses,
-                    withToken(request),
-                    (address, sent) ->
-                            AdminOverHttp.send(address, sent, ns.timeout(), security.tls(), security.credentials()));
+            round.tryEach(httpAddresses, withToken(request), nodes.http()::administer);
         }
         return round;
     }

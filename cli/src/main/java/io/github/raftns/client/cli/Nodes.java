@@ -3,10 +3,10 @@ package io.github.raftns.client.cli;
 import io.github.raftns.client.node.CallFailed;
 import io.github.raftns.client.node.NodeConnection;
 import io.github.raftns.client.node.NodeConnector;
+import io.github.raftns.client.node.NodeHttp;
 import io.github.raftns.rpc.model.HostPort;
 import io.github.raftns.rpc.time.Futures;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
@@ -17,12 +17,11 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 
 /**
- * Holds the connections of one invocation, sends a request to several nodes at once, and waits for all of them. Every
- * request has a deadline. Main thread only.
+ * Sends a request to one node or to several at once, and waits for all of them. Every request has a deadline. Main
+ * thread only.
  */
 final class Nodes implements AutoCloseable {
     private final NodeConnector client;
-    private final Map<HostPort, CompletableFuture<NodeConnection>> connections = new HashMap<>();
 
     Nodes(NodeConnector client) {
         this.client = client;
@@ -36,30 +35,27 @@ final class Nodes implements AutoCloseable {
     <T> List<Answer<T>> askAll(Collection<HostPort> addresses, Function<NodeConnection, CompletableFuture<T>> request) {
         Map<HostPort, CompletableFuture<T>> asked = new HashMap<>();
         for (HostPort address : addresses) {
-            asked.computeIfAbsent(address, to -> connection(to).thenCompose(request));
+            asked.computeIfAbsent(address, to -> client.call(to, request));
         }
-        List<Answer<T>> answers = new ArrayList<>();
-        for (HostPort address : addresses) {
-            Answer<T> answer = await(address, asked.get(address));
-            if (!answer.given()) {
-                forget(address);
-            }
-            answers.add(answer);
-        }
-        return answers;
+        return addresses.stream()
+                .map(address -> await(address, asked.get(address)))
+                .toList();
     }
 
     /** Asks one node, for a caller that needs to know the kind of a failure. */
     <T> T call(HostPort address, Function<NodeConnection, CompletableFuture<T>> request) throws CallFailed {
         try {
-            return connection(address).thenCompose(request).join();
+            return client.call(address, request).join();
         } catch (CompletionException fault) {
             if (fault.getCause() instanceof CallFailed failed) {
-                forget(address);
                 throw failed;
             }
             throw fault;
         }
+    }
+
+    NodeHttp http() {
+        return client.http();
     }
 
     /** A monotonic time in nanoseconds, for deadlines. */
@@ -87,18 +83,6 @@ final class Nodes implements AutoCloseable {
     @Override
     public void close() {
         client.close();
-    }
-
-    private CompletableFuture<NodeConnection> connection(HostPort address) {
-        return connections.computeIfAbsent(address, client::connect);
-    }
-
-    /** The next request gets a new connection: this one may be why there was no answer. */
-    private void forget(HostPort address) {
-        CompletableFuture<NodeConnection> connection = connections.remove(address);
-        if (connection != null && !connection.isCompletedExceptionally()) {
-            connection.join().close();
-        }
     }
 
     private static <T> Answer<T> await(HostPort address, CompletableFuture<T> future) {

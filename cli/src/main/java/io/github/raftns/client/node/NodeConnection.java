@@ -57,10 +57,10 @@ public final class NodeConnection implements AutoCloseable {
     private final HostPort address;
     private final RpcConnection connection;
     private final Duration timeout;
-    private volatile boolean mayNeedTls; // until a plain request has been answered
+    private final boolean encrypted;
 
     NodeConnection(HostPort address, RpcConnection connection, Duration timeout, boolean encrypted) {
-        this.mayNeedTls = !encrypted;
+        this.encrypted = encrypted;
         this.address = address;
         this.connection = connection;
         this.timeout = timeout;
@@ -282,15 +282,12 @@ public final class NodeConnection implements AutoCloseable {
         return connection
                 .send(OutgoingRequest.of(code, fields, body), within)
                 .exceptionallyCompose(fault -> CompletableFuture.failedFuture(explained(CallFailed.of(fault, within))))
-                .thenCompose(response -> {
-                    mayNeedTls = false;
-                    return reading.apply(response);
-                });
+                .thenCompose(reading);
     }
 
     /** A node that enforces TLS closes a plain connection at its first byte. */
     private CallFailed explained(CallFailed failed) {
-        return mayNeedTls && !connection.isOpen()
+        return !encrypted && !connection.hasRead() && !connection.isOpen()
                 ? new CallFailed(
                         failed.kind(),
                         failed.getMessage() + "; it may have stopped, or it may accept only TLS (--tls)",

@@ -3,14 +3,19 @@ package io.github.raftns.client.node;
 import io.github.raftns.rpc.auth.Credentials;
 import io.github.raftns.rpc.client.ClientLimits;
 import io.github.raftns.rpc.client.ClientSecurity;
+import io.github.raftns.rpc.client.ConnectionCache;
 import io.github.raftns.rpc.client.RpcClient;
+import io.github.raftns.rpc.client.RpcException;
+import io.github.raftns.rpc.client.WebClient;
 import io.github.raftns.rpc.model.HostPort;
+import io.github.raftns.rpc.time.Futures;
 import io.github.raftns.rpc.time.SystemTime;
 import io.github.raftns.rpc.tls.ClientTls;
 import io.github.raftns.rpc.transport.EventLoops;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
 
 /**
  * Connects to nodes; owns the connections and the threads under them. It knows no cluster: which node to ask, and which
@@ -22,6 +27,8 @@ public final class NodeConnector implements AutoCloseable {
     private final EventLoops loops = EventLoops.start("raftns-client", IO_THREADS);
     private final SystemTime time = new SystemTime("raftns-client-timer");
     private final RpcClient rpc;
+    private final ConnectionCache connections;
+    private final NodeHttp http;
     private final Duration timeout;
     private final boolean encrypted;
 
@@ -35,14 +42,31 @@ public final class NodeConnector implements AutoCloseable {
         this.timeout = timeout;
         this.encrypted = tls.isPresent();
         rpc = new RpcClient(loops, time, ClientLimits.defaults(), ClientSecurity.of(tls, credentials, time));
+        connections = new ConnectionCache(rpc, time);
+        http = new NodeHttp(new WebClient(loops, time, rpc.resolver()), timeout, tls, credentials);
         rpc.warmUp();
     }
 
-    /** The future ends within the timeout; one that fails does so with {@link CallFailed}. */
+    /** Opens a connection of the caller's own, or fails with {@link CallFailed} within the timeout. */
     public CompletableFuture<NodeConnection> connect(HostPort address) {
         return rpc.connect(address, timeout)
                 .thenApply(connection -> new NodeConnection(address, connection, timeout, encrypted))
                 .exceptionallyCompose(fault -> CompletableFuture.failedFuture(CallFailed.of(fault, timeout)));
+    }
+
+    /** Sends a request over the cached connection to a node. Failing to connect is a {@link CallFailed} too. */
+    public <T> CompletableFuture<T> call(HostPort address, Function<NodeConnection, CompletableFuture<T>> request) {
+        return connections
+                .call(
+                        address,
+                        timeout,
+                        connection -> request.apply(new NodeConnection(address, connection, timeout, encrypted)))
+                .exceptionallyCompose(fault -> CompletableFuture.failedFuture(
+                        Futures.cause(fault) instanceof RpcException ? CallFailed.of(fault, timeout) : fault));
+    }
+
+    public NodeHttp http() {
+        return http;
     }
 
     /** The time of day, in milliseconds since 1970, to tell how old is what a node dates. */

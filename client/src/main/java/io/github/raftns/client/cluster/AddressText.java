@@ -2,7 +2,7 @@ package io.github.raftns.client.cluster;
 
 import io.github.raftns.client.leader.AddressSource;
 import io.github.raftns.rpc.client.HostResolver;
-import io.github.raftns.rpc.client.WebText;
+import io.github.raftns.rpc.client.WebClient;
 import io.github.raftns.rpc.model.HostPort;
 import io.github.raftns.rpc.model.ListText;
 import java.net.URI;
@@ -41,11 +41,11 @@ public final class AddressText {
      *
      * @throws IllegalArgumentException with what is wrong and the forms there are
      */
-    public static AddressSource source(String text, HostResolver resolver, WebText web) {
+    public static AddressSource source(String text, HostResolver resolver, WebClient web) {
         return read(text).apply(resolver, web);
     }
 
-    private static BiFunction<HostResolver, WebText, AddressSource> read(String text) {
+    private static BiFunction<HostResolver, WebClient, AddressSource> read(String text) {
         String trimmed = text.strip();
         if (trimmed.startsWith(DNS)) {
             HostPort name = dnsName(trimmed);

@@ -9,7 +9,7 @@ import io.github.raftns.client.testing.AddressPage;
 import io.github.raftns.client.testing.ManualTime;
 import io.github.raftns.client.testing.Waits;
 import io.github.raftns.rpc.client.HostResolver;
-import io.github.raftns.rpc.client.WebText;
+import io.github.raftns.rpc.client.WebClient;
 import io.github.raftns.rpc.model.HostPort;
 import io.github.raftns.rpc.transport.EventLoops;
 import java.io.IOException;
@@ -27,7 +27,7 @@ class AddressTextTest {
     private final EventLoops loops = EventLoops.start("address-test", 1);
     private final ManualTime time = new ManualTime(); // never moved, so no timeout fires
     private final HostResolver resolver = new HostResolver(time, 4, this::lookUp);
-    private final WebText web = new WebText(loops, time, resolver);
+    private final WebClient web = new WebClient(loops, time, resolver);
     private volatile InetAddress[] nodes = {};
 
     private InetAddress[] lookUp(String name) throws UnknownHostException {

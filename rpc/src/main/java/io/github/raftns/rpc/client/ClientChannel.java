@@ -47,7 +47,7 @@ final class ClientChannel extends SimpleChannelInboundHandler<Frame> {
     private int lastOpaque;
     private boolean closing;
     private volatile RpcException tlsFailure; // null unless the handshake has failed
-    private boolean hasRead;
+    private volatile boolean hasRead;
 
     ClientChannel(HostPort remote, Channel channel, Timers timers, ClientLimits limits) {
         this.remote = remote;
@@ -63,6 +63,10 @@ final class ClientChannel extends SimpleChannelInboundHandler<Frame> {
 
     boolean isOpen() {
         return channel.isActive();
+    }
+
+    boolean hasRead() {
+        return hasRead;
     }
 
     CompletableFuture<Void> onClose() {
@@ -174,7 +178,9 @@ final class ClientChannel extends SimpleChannelInboundHandler<Frame> {
 
     @Override
     protected void channelRead0(ChannelHandlerContext context, Frame frame) {
-        hasRead = true;
+        if (!hasRead) {
+            hasRead = true;
+        }
         if (!frame.header().isResponse()) {
             askedOfUs.take(frame);
             return;

@@ -7,7 +7,6 @@ import io.github.raftns.rpc.transport.FramePipeline;
 import io.github.raftns.rpc.transport.ReceiveBudget;
 import io.netty.bootstrap.Bootstrap;
 import io.netty.channel.Channel;
-import io.netty.channel.ChannelFuture;
 import io.netty.channel.ChannelFutureListener;
 import io.netty.channel.ChannelInitializer;
 import io.netty.channel.ChannelOption;
@@ -16,9 +15,6 @@ import io.netty.channel.group.ChannelGroup;
 import io.netty.channel.group.DefaultChannelGroup;
 import io.netty.handler.flush.FlushConsolidationHandler;
 import io.netty.util.concurrent.GlobalEventExecutor;
-import java.net.InetAddress;
-import java.net.InetSocketAddress;
-import java.net.UnknownHostException;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 
@@ -28,13 +24,10 @@ import java.util.concurrent.CompletableFuture;
  */
 @SuppressWarnings("FutureReturnValueIgnored") // closing cannot fail in a way that anything could be done about
 public final class RpcClient implements AutoCloseable {
-    /** Of the time to connect that may go by before a name's last address is taken because DNS says nothing. */
-    private static final int RESOLVING_PART = 4;
-
     /** Requests that may wait for one flush. */
     private static final int FLUSH_AFTER = 256;
 
-    private final EventLoops loops;
+    private final TcpConnector connector;
     private final Timers timers;
     private final ClientLimits limits;
     private final ClientSecurity security;
@@ -50,11 +43,11 @@ public final class RpcClient implements AutoCloseable {
     /** A connection counts as made before its TLS handshake ends. If that fails, so do its requests, with the reason. */
     public RpcClient(EventLoops loops, Timers timers, ClientLimits limits, ClientSecurity security) {
         this.security = security;
-        this.loops = loops;
         this.timers = timers;
         this.limits = limits;
         this.budget = new ReceiveBudget(limits.frame());
         this.resolver = new HostResolver(timers, limits.resolvingMax());
+        this.connector = new TcpConnector(loops, timers, resolver);
     }
 
     /** By which host names are looked up here; closed with this client. */
@@ -69,32 +62,7 @@ public final class RpcClient implements AutoCloseable {
      * @return fails with {@link RpcException} of kind {@code NOT_CONNECTED}. Cancelling it closes what comes of it
      */
     public CompletableFuture<RpcConnection> connect(HostPort address, Duration timeout) {
-        CompletableFuture<RpcConnection> connected = new CompletableFuture<>();
-        Timers.Timer deadline = timers.after(
-                timeout,
-                () -> connected.completeExceptionally(new RpcException(
-                        RpcException.Kind.NOT_CONNECTED,
-                        "no connection to " + address + " within " + timeout.toMillis() + " ms")));
-        connected.whenComplete((connection, problem) -> deadline.cancel());
-        resolver.resolve(address.host(), timeout.dividedBy(RESOLVING_PART)).whenComplete((resolved, problem) -> {
-            if (problem != null) {
-                connected.completeExceptionally(unresolved(address, problem));
-            } else {
-                new ConnectRace<>(
-                                resolved, timers, host -> open(address, host, timeout), RpcConnection::close, connected)
-                        .run();
-            }
-        });
-        return connected;
-    }
-
-    private static RpcException unresolved(HostPort address, Throwable problem) {
-        return new RpcException(
-                RpcException.Kind.NOT_CONNECTED,
-                problem instanceof UnknownHostException
-                        ? "host of " + address + " is unknown"
-                        : "cannot look " + address + " up: too many look-ups or closed",
-                problem);
+        return connector.connect(address, timeout, bootstrap(address), this::connection, RpcConnection::close);
     }
 
     /**
@@ -102,19 +70,15 @@ public final class RpcClient implements AutoCloseable {
      * machine that takes seconds, which would otherwise count against the first address. Not on an event loop.
      */
     public void warmUp() {
-        bootstrap(new HostPort("localhost", 1), Duration.ZERO)
+        bootstrap(new HostPort("localhost", 1))
                 .register()
                 .addListener(ChannelFutureListener.CLOSE)
                 .awaitUninterruptibly();
     }
 
-    private Bootstrap bootstrap(HostPort address, Duration timeout) {
-        return new Bootstrap()
-                .group(loops.workers())
-                .channel(loops.clientChannel())
-                .option(ChannelOption.TCP_NODELAY, true)
-                .option(ChannelOption.CONNECT_TIMEOUT_MILLIS, (int)
-                        Math.min(Integer.MAX_VALUE, Math.max(1, timeout.toMillis())))
+    private Bootstrap bootstrap(HostPort address) {
+        return connector
+                .bootstrap()
                 .option(
                         ChannelOption.WRITE_BUFFER_WATER_MARK,
                         new WriteBufferWaterMark(limits.unsentBytesMax() / 2, limits.unsentBytesMax()))
@@ -131,25 +95,9 @@ public final class RpcClient implements AutoCloseable {
                 });
     }
 
-    private CompletableFuture<RpcConnection> open(HostPort address, InetAddress host, Duration timeout) {
-        CompletableFuture<RpcConnection> opened = new CompletableFuture<>();
-        bootstrap(address, timeout)
-                .connect(new InetSocketAddress(host, address.port()))
-                .addListener(done -> {
-                    Channel channel = ((ChannelFuture) done).channel();
-                    if (done.isSuccess()) {
-                        channels.add(channel);
-                        opened.complete(
-                                new RpcConnection(channel.pipeline().get(ClientChannel.class), security.signer()));
-                    } else {
-                        opened.completeExceptionally(new RpcException(
-                                RpcException.Kind.NOT_CONNECTED,
-                                "no connection to " + address + ": "
-                                        + done.cause().getMessage(),
-                                done.cause()));
-                    }
-                });
-        return opened;
+    private RpcConnection connection(Channel channel) {
+        channels.add(channel);
+        return new RpcConnection(channel.pipeline().get(ClientChannel.class), security.signer());
     }
 
     /** Closes every connection it made; later ones are closed as they come. Returns at once. */

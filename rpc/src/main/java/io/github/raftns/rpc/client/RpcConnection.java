@@ -30,6 +30,11 @@ public final class RpcConnection {
         return channel.isOpen();
     }
 
+    /** Returns whether any frame has arrived on this connection. */
+    public boolean hasRead() {
+        return channel.hasRead();
+    }
+
     /**
      * Sends a request and waits for its answer.
      *

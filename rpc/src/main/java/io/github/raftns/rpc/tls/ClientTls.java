@@ -2,21 +2,15 @@ package io.github.raftns.rpc.tls;
 
 import io.github.raftns.rpc.model.Printable;
 import io.netty.buffer.ByteBufAllocator;
-import io.netty.handler.ssl.JdkSslContext;
 import io.netty.handler.ssl.SslContext;
 import io.netty.handler.ssl.SslContextBuilder;
 import io.netty.handler.ssl.SslHandler;
 import io.netty.handler.ssl.SslProvider;
 import io.netty.handler.ssl.util.InsecureTrustManagerFactory;
 import java.nio.ByteBuffer;
-import java.security.cert.X509Certificate;
-import java.util.List;
 import java.util.Optional;
-import javax.net.ssl.HttpsURLConnection;
 import javax.net.ssl.SSLException;
 import javax.net.ssl.SSLParameters;
-import javax.net.ssl.SSLPeerUnverifiedException;
-import javax.net.ssl.SSLSession;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -62,23 +56,6 @@ public final class ClientTls {
             handler.engine().setSSLParameters(parameters);
         }
         return handler;
-    }
-
-    /** Applies the same trust and certificate to an HTTPS request that has not connected yet. */
-    public void secure(HttpsURLConnection https) {
-        https.setSSLSocketFactory(((JdkSslContext) context).context().getSocketFactory());
-        // The JDK asks this only if the certificate does not name the host of the URL.
-        https.setHostnameVerifier((host, session) -> !options.verify() || namesServer(session));
-    }
-
-    private boolean namesServer(SSLSession session) {
-        try {
-            List<String> names = CertificateNames.hosts((X509Certificate) session.getPeerCertificates()[0]);
-            return options.serverName().stream()
-                    .anyMatch(server -> names.stream().anyMatch(name -> CertificateNames.covers(name, server)));
-        } catch (SSLPeerUnverifiedException none) {
-            return false;
-        }
     }
 
     /** Uses the files for new connections if they have changed and work. Otherwise it logs the reason once. */

@@ -1,5 +1,6 @@
 package io.github.raftns.namesrv.broker.probe;
 
+import io.github.raftns.rpc.client.ConnectionCache;
 import io.github.raftns.rpc.client.RpcClient;
 import io.github.raftns.rpc.model.BrokerAddress;
 import io.github.raftns.rpc.model.HostPort;
@@ -23,7 +24,7 @@ public final class BrokerProbe implements Prober, AutoCloseable {
     private volatile boolean closed;
 
     /** @param client borrowed; its limits are those of the connections */
-    record Ports(RpcClient client, MonotonicClock clock, Timers timers) {}
+    record Ports(RpcClient client, ConnectionCache connections, MonotonicClock clock, Timers timers) {}
 
     /**
      * @param client borrowed, and best not shared: its limits are those of the connections
@@ -31,7 +32,7 @@ public final class BrokerProbe implements Prober, AutoCloseable {
      *     after twice the time
      */
     public BrokerProbe(RpcClient client, MonotonicClock clock, Timers timers, Duration redialAfter) {
-        this.ports = new Ports(client, clock, timers);
+        this.ports = new Ports(client, new ConnectionCache(client, clock), clock, timers);
         this.redialAfter = redialAfter;
     }
 

@@ -1,5 +1,6 @@
 package io.github.raftns.namesrv.broker.probe;
 
+import io.github.raftns.rpc.client.ConnectionCache;
 import io.github.raftns.rpc.client.RpcConnection;
 import io.github.raftns.rpc.client.RpcException;
 import io.github.raftns.rpc.message.IncomingResponse;
@@ -11,11 +12,12 @@ import io.github.raftns.rpc.time.Futures;
 import io.github.raftns.rpc.time.Timers;
 import java.time.Duration;
 import java.util.Collections;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 
 /**
- * Keeps the one connection to a broker's address and sends probes over it.
+ * Sends probes to one broker address, and decides when its cached connection is replaced.
  *
  * <p>A silent connection does not prove that the broker hangs. A firewall may have dropped it, or the host was cut off
  * and TCP now retransmits at ever longer intervals. So a silent connection is replaced. But a stopped process finds
@@ -48,20 +50,8 @@ final class ProbeConnection {
     private final HostPort target;
     private final Duration redialAfter;
 
-    // guarded by this
-    private CompletableFuture<RpcConnection> dial; // the latest, null before
-    private Dialled dialled; // the same
-    private RpcConnection connection;
-    private long connectedNanos;
-    private Duration replaceAfter;
-    private boolean closed;
-
-    /**
-     * A connection attempt, which concurrent probes share.
-     *
-     * @param end completes once the connection is stored
-     */
-    private record Dialled(CompletableFuture<RpcConnection> end, long begunNanos) {}
+    private Duration replaceAfter; // guarded by this
+    private volatile boolean closed;
 
     ProbeConnection(BrokerProbe.Ports ports, HostPort target, Duration redialAfter) {
         this.ports = ports;
@@ -72,61 +62,58 @@ final class ProbeConnection {
 
     CompletionStage<ProbeResult> ask(Duration timeout) {
         long deadline = ports.clock().nanoTime() + timeout.toNanos();
-        RpcConnection kept = kept();
-        if (kept == null) {
+        Optional<ConnectionCache.Entry> kept = kept();
+        if (kept.isEmpty()) {
             return dialAndAsk(deadline);
         }
-        return ask(kept, deadline)
+        return ask(kept.get(), deadline)
                 .thenCompose(result -> result == ProbeResult.UNREACHABLE // closed meanwhile: says nothing of now
                         ? dialAndAsk(deadline)
                         : CompletableFuture.completedStage(result));
     }
 
-    synchronized boolean isOpen() {
-        return kept() != null;
+    boolean isOpen() {
+        return kept().isPresent();
     }
 
     /** Closes the connection for good. */
     void close() {
-        CompletableFuture<RpcConnection> unfinished;
-        synchronized (this) {
-            closed = true;
-            unfinished = dial;
-            disconnect();
-        }
-        if (unfinished != null) {
-            unfinished.cancel(false); // outside: whoever waits for it goes on at once
-        }
+        closed = true;
+        ports.connections().find(target).ifPresent(ConnectionCache.Entry::evict);
     }
 
-    private synchronized RpcConnection kept() {
-        return connection != null && connection.isOpen() ? connection : null;
+    private Optional<ConnectionCache.Entry> kept() {
+        return ports.connections().find(target).filter(ConnectionCache.Entry::isOpen);
     }
 
     private CompletionStage<ProbeResult> dialAndAsk(long deadline) {
         Duration left = until(deadline);
         CompletableFuture<ProbeResult> result = new CompletableFuture<>();
-        if (left.isNegative() || left.isZero()) {
+        if (closed || left.isNegative() || left.isZero()) {
             return CompletableFuture.completedStage(ProbeResult.UNREACHABLE);
         }
         Timers.Timer guard = ports.timers().after(left, () -> result.complete(ProbeResult.UNREACHABLE));
-        Dialled joined = dialled();
-        CompletionStage<RpcConnection> end = joined.end();
-        end.whenComplete((connected, fault) -> {
+        ConnectionCache.Entry attempt = ports.connections().get(target, DIAL);
+        if (closed) { // by another thread, which may have missed this attempt
+            attempt.evict();
+        }
+        attempt.connection().whenComplete((connected, fault) -> {
             guard.cancel();
             if (result.isDone()) {
                 return;
             }
             if (fault == null) {
-                ask(connected, deadline)
+                ask(attempt, deadline)
                         .thenCompose(asked -> asked == ProbeResult.UNREACHABLE
                                 ? explainClose(deadline)
                                 : CompletableFuture.completedStage(asked))
                         .thenAccept(result::complete);
-            } else if (timedOut(joined)) {
+            } else if (attempt.age().compareTo(DIAL) >= 0) { // one that failed at once would do so again
                 dialAndAsk(deadline).thenAccept(result::complete);
             } else {
-                result.complete(noConnection(fault));
+                ProbeResult failed = noConnection(fault);
+                onResult(attempt, failed);
+                result.complete(failed);
             }
         });
         return result;
@@ -139,7 +126,7 @@ final class ProbeConnection {
      */
     private CompletionStage<ProbeResult> explainClose(long deadline) {
         Duration left = until(deadline).minus(PROXY_CLOSE);
-        if (isClosed() || left.toMillis() <= 0) {
+        if (closed || left.toMillis() <= 0) {
             return CompletableFuture.completedStage(ProbeResult.UNREACHABLE);
         }
         return ports.client()
@@ -159,73 +146,25 @@ final class ProbeConnection {
         });
     }
 
-    private synchronized boolean isClosed() {
-        return closed;
-    }
-
-    /** Whether the dial that failed ran into its timeout; one that failed at once would fail at once again. */
-    private synchronized boolean timedOut(Dialled ended) {
-        return !closed && ports.clock().nanoTime() - ended.begunNanos() >= DIAL.toNanos();
-    }
-
-    /** The connection attempt in flight, or a new one. */
-    private synchronized Dialled dialled() {
-        long now = ports.clock().nanoTime();
-        RpcConnection kept = kept();
-        if (kept != null) {
-            return new Dialled(CompletableFuture.completedFuture(kept), now);
-        }
-        if (closed) {
-            return new Dialled(CompletableFuture.failedFuture(new IllegalStateException("closed")), now);
-        }
-        if (dialled == null || dialled.end().isDone()) {
-            dial = ports.client().connect(target, DIAL);
-            dialled = new Dialled(dial.whenComplete(this::dialEnded), now);
-        }
-        return dialled;
-    }
-
-    private synchronized void dialEnded(RpcConnection connected, Throwable fault) {
-        if (fault != null) {
-            if (noConnection(fault) == ProbeResult.REFUSED) {
-                replaceAfter = redialAfter;
-            }
-            return;
-        }
-        connection = connected;
-        connectedNanos = ports.clock().nanoTime();
-        if (closed) {
-            disconnect();
-        }
-    }
-
-    private CompletionStage<ProbeResult> ask(RpcConnection over, long deadline) {
+    private CompletionStage<ProbeResult> ask(ConnectionCache.Entry over, long deadline) {
         Duration left = until(deadline);
         if (left.isNegative() || left.isZero()) {
             return CompletableFuture.completedStage(ProbeResult.SILENT);
         }
-        return over.send(REQUEST, left).handle((answer, fault) -> {
-            ProbeResult result = fault == null ? resultOf(answer) : noAnswer(fault);
-            onResult(over, result);
-            return result;
-        });
+        return over.connection()
+                .thenCompose(connection -> connection.send(REQUEST, left))
+                .handle((answer, fault) -> {
+                    ProbeResult result = fault == null ? resultOf(answer) : noAnswer(fault);
+                    onResult(over, result);
+                    return result;
+                });
     }
 
-    private synchronized void onResult(RpcConnection over, ProbeResult result) {
-        if (result.isAnswer()) {
+    private synchronized void onResult(ConnectionCache.Entry over, ProbeResult result) {
+        if (result.isAnswer() || result == ProbeResult.REFUSED) {
             replaceAfter = redialAfter;
-        } else if (result == ProbeResult.SILENT
-                && over == connection
-                && ports.clock().nanoTime() - connectedNanos >= replaceAfter.toNanos()) {
+        } else if (result == ProbeResult.SILENT && over.age().compareTo(replaceAfter) >= 0 && over.evict()) {
             replaceAfter = replaceAfter.multipliedBy(2);
-            disconnect();
-        }
-    }
-
-    private synchronized void disconnect() {
-        if (connection != null) {
-            connection.close();
-            connection = null;
         }
     }
 

@@ -2,6 +2,7 @@ package io.github.raftns.namesrv.server.addresses;
 
 import com.google.protobuf.InvalidProtocolBufferException;
 import io.github.raftns.namesrv.state.cluster.Member;
+import io.github.raftns.rpc.client.ConnectionCache;
 import io.github.raftns.rpc.client.RpcClient;
 import io.github.raftns.rpc.client.RpcConnection;
 import io.github.raftns.rpc.message.IncomingResponse;
@@ -11,11 +12,8 @@ import io.github.raftns.rpc.time.MonotonicClock;
 import io.github.raftns.rpc.wire.NodeStatus;
 import java.time.Duration;
 import java.util.Collections;
-import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import java.util.concurrent.ConcurrentHashMap;
 
 /**
  * Asks for a member's status on its remoting port. The point is whether a new client would be served there, so a
@@ -28,48 +26,35 @@ public final class StatusProbe implements MemberProbe {
      */
     static final Duration REDIAL = Duration.ofSeconds(10);
 
-    private final RpcClient client;
-    private final MonotonicClock clock;
-    private final Map<Member, Pooled> idle = new ConcurrentHashMap<>(); // removed while in use
+    private static final OutgoingRequest REQUEST =
+            OutgoingRequest.of(RequestCode.NODE_STATUS, Collections.emptySortedMap());
 
-    private record Pooled(RpcConnection connection, long dialledNanos) {}
+    private final ConnectionCache connections;
+    private final MonotonicClock clock;
 
     /** @param client borrowed; whoever closes it ends the connections */
     public StatusProbe(RpcClient client, MonotonicClock clock) {
-        this.client = client;
+        this.connections = new ConnectionCache(client, clock);
         this.clock = clock;
     }
 
     @Override
     public CompletionStage<Optional<MemberStatus>> ask(Member member, Duration timeout) {
         long deadline = clock.nanoTime() + timeout.toNanos();
-        return connectionTo(member, timeout)
-                .thenCompose(pooled -> askOver(pooled, member, Duration.ofNanos(deadline - clock.nanoTime())))
-                .exceptionally(notConnected -> Optional.empty());
+        connections
+                .find(member.remoting())
+                .filter(entry -> entry.age().compareTo(REDIAL) >= 0)
+                .ifPresent(ConnectionCache.Entry::evict);
+        return connections
+                .call(member.remoting(), timeout, connection -> askOver(connection, member, deadline))
+                .handle((status, noStatus) -> Optional.ofNullable(status));
     }
 
-    private CompletableFuture<Pooled> connectionTo(Member member, Duration timeout) {
-        long now = clock.nanoTime();
-        Pooled pooled = idle.remove(member);
-        if (pooled != null) {
-            if (pooled.connection().isOpen() && now - pooled.dialledNanos() < REDIAL.toNanos()) {
-                return CompletableFuture.completedFuture(pooled);
-            }
-            pooled.connection().close();
-        }
-        return client.connect(member.remoting(), timeout).thenApply(connection -> new Pooled(connection, now));
-    }
-
-    private CompletableFuture<Optional<MemberStatus>> askOver(Pooled pooled, Member member, Duration timeout) {
-        return pooled.connection()
-                .send(OutgoingRequest.of(RequestCode.NODE_STATUS, Collections.emptySortedMap()), timeout)
-                .handle((answer, fault) -> {
-                    Optional<MemberStatus> status = fault == null ? parse(member, answer) : Optional.empty();
-                    if (status.isEmpty() || idle.putIfAbsent(member, pooled) != null) {
-                        pooled.connection().close();
-                    }
-                    return status;
-                });
+    /** Fails without a status, so that the connection is not used again. */
+    private CompletionStage<MemberStatus> askOver(RpcConnection connection, Member member, long deadline) {
+        return connection
+                .send(REQUEST, Duration.ofNanos(deadline - clock.nanoTime()))
+                .thenApply(answer -> parse(member, answer).orElseThrow());
     }
 
     /** Empty also if another node, or another program, answers at that address. */

@@ -2,12 +2,10 @@ package io.github.raftns.namesrv.server.console;
 
 import io.github.raftns.namesrv.server.http.RequestFailed;
 import io.github.raftns.namesrv.state.cluster.Member;
-import io.github.raftns.rpc.client.RpcClient;
-import io.github.raftns.rpc.client.RpcConnection;
+import io.github.raftns.rpc.client.ConnectionCache;
 import io.github.raftns.rpc.message.OutgoingRequest;
 import io.github.raftns.rpc.message.RequestCode;
 import io.github.raftns.rpc.model.EncodedBody;
-import io.github.raftns.rpc.model.HostPort;
 import io.github.raftns.rpc.time.Futures;
 import io.github.raftns.rpc.wire.NodeStatus;
 import io.github.raftns.rpc.wire.StatusRequest;
@@ -19,7 +17,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 
@@ -31,16 +28,17 @@ public final class MemberRequests {
     /** For connecting, and again for the reply. A page waits this long for a leader that hangs. */
     private static final Duration TIMEOUT = Duration.ofSeconds(2);
 
-    private final RpcClient client;
+    private final ConnectionCache connections;
     private final Member self;
     private final Supplier<Optional<Member>> leader;
     private final Supplier<List<Member>> members;
-    private final Map<HostPort, CompletableFuture<RpcConnection>> connections = new ConcurrentHashMap<>();
 
-    /** @param client borrowed; whoever closes it ends the connections */
     public MemberRequests(
-            RpcClient client, Member self, Supplier<Optional<Member>> leader, Supplier<List<Member>> members) {
-        this.client = client;
+            ConnectionCache connections,
+            Member self,
+            Supplier<Optional<Member>> leader,
+            Supplier<List<Member>> members) {
+        this.connections = connections;
         this.self = self;
         this.leader = leader;
         this.members = members;
@@ -106,12 +104,8 @@ public final class MemberRequests {
     }
 
     private CompletableFuture<Answer> ask(Member member, boolean isLeader, OutgoingRequest request) {
-        return connection(member.remoting())
-                .thenCompose(connection -> connection.send(request, TIMEOUT).whenComplete((reply, failure) -> {
-                    if (failure != null) {
-                        connection.close();
-                    }
-                }))
+        return connections
+                .call(member.remoting(), TIMEOUT, connection -> connection.send(request, TIMEOUT))
                 .handle((reply, failure) -> {
                     if (failure == null && reply.isSuccess()) {
                         return new Answer(member, isLeader, reply.body());
@@ -121,13 +115,5 @@ public final class MemberRequests {
                             : "does not answer: " + Futures.cause(failure).getMessage();
                     throw RequestFailed.unavailable("node " + member.id() + " at " + member.remoting() + " " + why);
                 });
-    }
-
-    private CompletableFuture<RpcConnection> connection(HostPort address) {
-        connections
-                .values()
-                .removeIf(made -> made.isDone()
-                        && (made.isCompletedExceptionally() || !made.join().isOpen()));
-        return connections.computeIfAbsent(address, absent -> client.connect(address, TIMEOUT));
     }
 }
