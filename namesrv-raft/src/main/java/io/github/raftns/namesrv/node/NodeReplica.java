@@ -26,6 +26,7 @@ import io.github.raftns.namesrv.state.command.Origin;
 import io.github.raftns.namesrv.state.command.Outcome;
 import io.github.raftns.namesrv.state.command.StateDigest;
 import io.github.raftns.namesrv.state.view.RouteView;
+import io.github.raftns.rpc.client.ConnectionCache;
 import io.github.raftns.rpc.model.LogIndex;
 import io.github.raftns.rpc.server.RpcServer;
 import io.github.raftns.store.StoreFault;
@@ -82,7 +83,7 @@ final class NodeReplica implements Replica {
                 parts.views::view,
                 parts.lostBrokers,
                 new MemberRequests(
-                        parts.memberClient,
+                        new ConnectionCache(parts.memberClient, parts.time),
                         config.self(),
                         () -> parts.leadership.current().leader(),
                         parts.members::joined),

@@ -7,7 +7,7 @@ import io.github.raftns.client.ClientOptions;
 import io.github.raftns.client.NameServerClient;
 import io.github.raftns.client.api.Freshness;
 import io.github.raftns.client.api.NameServerException;
-import io.github.raftns.client.node.AdminOverHttp;
+import io.github.raftns.client.node.NodeConnector;
 import io.github.raftns.client.proxy.NameServerProxy;
 import io.github.raftns.namesrv.request.access.Role;
 import io.github.raftns.rpc.auth.Credentials;
@@ -333,18 +333,14 @@ class SecuredClusterIT {
         assertThat(postFromElsewhere(files.trusting(), SecurityFiles.key(Role.ADMIN)))
                 .isEqualTo(AdminResult.DONE);
         assertThat(postFromElsewhere(adminCertificate, null)).isEqualTo(AdminResult.DONE);
-        assertThat(AdminOverHttp.send(
-                                cluster.files().http(1),
-                                listMembers(),
-                                Cluster.PATIENCE,
-                                Optional.of(new ClientTls(files.trusting())),
-                                Optional.empty())
-                        .getResult())
-                .as("over loopback")
-                .isEqualTo(AdminResult.DONE);
+        try (NodeConnector ns =
+                new NodeConnector(Cluster.PATIENCE, Optional.of(new ClientTls(files.trusting())), Optional.empty())) {
+            AdminReply reply = ns.http().administer(cluster.files().http(1), listMembers());
+            assertThat(reply.getResult()).as("over loopback").isEqualTo(AdminResult.DONE);
+        }
     }
 
-    private static AdminResult postFromElsewhere(TlsOptions tls, Credentials key) throws IOException, TlsFault {
+    private static AdminResult postFromElsewhere(TlsOptions tls, Credentials key) throws IOException {
         HttpsURLConnection post = https("/admin", tls, key);
         post.setRequestProperty("Content-Type", "application/x-protobuf");
         post.setRequestProperty("Forwarded", "for=127.0.0.2");
@@ -359,10 +355,10 @@ class SecuredClusterIT {
                 .build();
     }
 
-    private static HttpsURLConnection https(String path, TlsOptions tls, Credentials key) throws IOException, TlsFault {
+    private static HttpsURLConnection https(String path, TlsOptions tls, Credentials key) throws IOException {
         HttpsURLConnection https = (HttpsURLConnection)
                 URI.create("https://" + cluster.files().http(1) + path).toURL().openConnection(Proxy.NO_PROXY);
-        new ClientTls(tls).secure(https);
+        https.setSSLSocketFactory(SecurityFiles.sockets(tls));
         if (key != null) {
             byte[] password = (key.accessKey() + ":" + key.secret()).getBytes(StandardCharsets.UTF_8);
             https.setRequestProperty(

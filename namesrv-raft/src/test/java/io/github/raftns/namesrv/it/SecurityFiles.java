@@ -2,13 +2,12 @@ package io.github.raftns.namesrv.it;
 
 import io.github.raftns.namesrv.request.access.Role;
 import io.github.raftns.rpc.auth.Credentials;
-import io.github.raftns.rpc.tls.ClientTls;
 import io.github.raftns.rpc.tls.TemporaryAuthority;
-import io.github.raftns.rpc.tls.TlsFault;
 import io.github.raftns.rpc.tls.TlsOptions;
+import io.netty.handler.ssl.JdkSslContext;
+import io.netty.handler.ssl.SslContextBuilder;
+import io.netty.handler.ssl.SslProvider;
 import java.io.IOException;
-import java.net.Proxy;
-import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
@@ -19,7 +18,6 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import javax.net.ssl.HttpsURLConnection;
 import javax.net.ssl.SSLSocketFactory;
 
 /** Writes the certificates, policy and credentials of a secured cluster into one directory. */
@@ -109,10 +107,13 @@ final class SecurityFiles {
     }
 
     /** Returns a factory of sockets that behave as a client with these options, apart from checking host names. */
-    static SSLSocketFactory sockets(TlsOptions options) throws IOException, TlsFault {
-        HttpsURLConnection neverConnected =
-                (HttpsURLConnection) URI.create("https://127.0.0.1:1").toURL().openConnection(Proxy.NO_PROXY);
-        new ClientTls(options).secure(neverConnected);
-        return neverConnected.getSSLSocketFactory();
+    static SSLSocketFactory sockets(TlsOptions options) throws IOException {
+        SslContextBuilder builder = SslContextBuilder.forClient()
+                .sslProvider(SslProvider.JDK)
+                .trustManager(options.authorities().orElseThrow().toFile());
+        options.certificate()
+                .ifPresent(chain -> builder.keyManager(
+                        chain.toFile(), options.key().orElseThrow().toFile()));
+        return ((JdkSslContext) builder.build()).context().getSocketFactory();
     }
 }
