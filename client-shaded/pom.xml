@@ -69,6 +69,13 @@
                 </includes>
               </artifactSet>
               <filters>
+                <!-- Only the node and ns use this package, which needs Logback. -->
+                <filter>
+                  <artifact>io.github.raftns:raftns-rpc</artifact>
+                  <excludes>
+                    <exclude>io/github/raftns/rpc/log/**</exclude>
+                  </excludes>
+                </filter>
                 <!-- These describe the libraries under their own names, and would mislead the application's copies. -->
                 <filter>
                   <artifact>*:*</artifact>

@@ -17,7 +17,7 @@
       <charset>UTF-8</charset>
     </encoder>
   </appender>
-  <appender name="QUEUE" class="io.github.raftns.namesrv.node.NonBlockingAppender">
+  <appender name="QUEUE" class="io.github.raftns.rpc.log.NonBlockingAppender">
     <appender-ref ref="FILES"/>
   </appender>
   <root>

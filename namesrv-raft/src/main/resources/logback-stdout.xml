@@ -6,7 +6,7 @@
       <pattern>${LINE}</pattern>
     </encoder>
   </appender>
-  <appender name="QUEUE" class="io.github.raftns.namesrv.node.NonBlockingAppender">
+  <appender name="QUEUE" class="io.github.raftns.rpc.log.NonBlockingAppender">
     <appender-ref ref="STDOUT"/>
   </appender>
   <root>

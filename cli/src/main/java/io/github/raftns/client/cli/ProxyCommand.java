@@ -3,6 +3,7 @@ package io.github.raftns.client.cli;
 import io.github.raftns.client.ClientOptions;
 import io.github.raftns.client.NameServerClient;
 import io.github.raftns.client.proxy.NameServerProxy;
+import io.github.raftns.rpc.log.NonBlockingAppender;
 import io.github.raftns.rpc.model.HostPort;
 import java.io.IOException;
 import java.net.InetSocketAddress;
@@ -47,8 +48,7 @@ final class ProxyCommand implements Callable<Integer> {
     @Override
     @SuppressWarnings("try") // closed by the hook: a signal ends the process, and no block is left then
     public Integer call() throws CliFailure, InterruptedException {
-        // logback-ns.xml reads it. Other commands report what matters of the client's log in their own words.
-        System.setProperty("raftns.ns.clientLogLevel", "INFO");
+        LogSetup.forProxy();
         String cluster = cluster();
         try (NameServerClient client = NameServerClient.start(options(cluster));
                 NameServerProxy proxy = serve(client)) {
@@ -57,12 +57,13 @@ final class ProxyCommand implements Callable<Integer> {
                             () -> {
                                 proxy.close();
                                 client.close();
+                                NonBlockingAppender.closeLog();
                             },
                             "raftns-proxy-stop"));
             // so that the first application does not have to wait for what comes up with a process
             Optional<String> problem = NsMain.probe(client);
-            problem.ifPresent(ns::note);
             announce(cluster, problem.isEmpty());
+            problem.ifPresent(ns::note); // last, because standard error may be blocked
             new CountDownLatch(1).await(); // the process ends by a signal
         }
         return 0;

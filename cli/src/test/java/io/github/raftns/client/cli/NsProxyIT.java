@@ -29,7 +29,6 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
-import java.util.stream.Collectors;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -109,7 +108,7 @@ class NsProxyIT {
         open.add(page);
         HostPort one = new HostPort("127.0.0.1", FreePorts.one());
         HostPort other = new HostPort("127.0.0.1", FreePorts.one());
-        Process proxy = start(one + "," + other, page.url(), Waits.LIMIT);
+        Process proxy = start(command(one + "," + other, page.url(), Waits.LIMIT));
         assertThat(proxy.inputReader().readLine())
                 .startsWith("proxy on " + one + ", " + other + " for the cluster at " + page.url());
 
@@ -137,7 +136,8 @@ class NsProxyIT {
         List<SocketNode> nodes = List.of(node("1"), node("2"));
         ScriptedNode.cluster(nodes.get(0).node, nodes.get(1).node);
         HostPort address = new HostPort("127.0.0.1", FreePorts.one());
-        Process proxy = start(address, nodes, Waits.LIMIT);
+        Process proxy = start(
+                command(address.toString(), nodes.get(0).node.address + "," + nodes.get(1).node.address, Waits.LIMIT));
         // "yet" on a machine that has no time for a new process
         assertThat(proxy.inputReader().readLine())
                 .startsWith("proxy on " + address + " for the cluster at " + nodes.get(0).node.address + ", "
@@ -162,11 +162,12 @@ class NsProxyIT {
 
     @Test
     @EnabledOnOs(OS.LINUX)
-    void outlivesEveryNodeAndSaysWhatItKnewMeanwhile() throws Exception {
+    void servesKnownRoutesThroughAnOutageAlthoughItsLogIsBlocked() throws Exception {
         SocketNode node = node("1");
         ScriptedNode.cluster(node.node);
         HostPort address = new HostPort("127.0.0.1", FreePorts.one());
-        Process proxy = start(address, List.of(node), Duration.ofSeconds(1)); // it must run out below
+        Duration timeout = Duration.ofSeconds(1); // it must run out below
+        Process proxy = start(withBlockedLog(command(address.toString(), node.node.address.toString(), timeout)));
         assertThat(proxy.inputReader().readLine()).startsWith("proxy on ");
         IncomingResponse first =
                 await().ignoreExceptions().until(() -> ask(connect(address)).get(), IncomingResponse::isSuccess);
@@ -193,14 +194,14 @@ class NsProxyIT {
         return node;
     }
 
-    private Process start(HostPort address, List<SocketNode> nodes, Duration timeout) throws IOException {
-        return start(
-                address.toString(),
-                nodes.stream().map(node -> node.node.address.toString()).collect(Collectors.joining(",")),
-                timeout);
+    /** Makes standard error a pipe that nobody reads, and fills it before the command starts. */
+    private static ProcessBuilder withBlockedLog(ProcessBuilder builder) {
+        String fill = "dd if=/dev/zero of=/dev/fd/3 oflag=nonblock 3>&2 2> /dev/null; exec \"$@\"";
+        builder.command().addAll(0, List.of("bash", "-c", fill, "bash"));
+        return builder.redirectError(ProcessBuilder.Redirect.PIPE);
     }
 
-    private Process start(String listen, String cluster, Duration timeout) throws IOException {
+    private static ProcessBuilder command(String listen, String cluster, Duration timeout) {
         ProcessBuilder builder = new ProcessBuilder(
                         Path.of(System.getProperty("raftns.basedir"), "bin", "ns")
                                 .toString(),
@@ -219,6 +220,10 @@ class NsProxyIT {
                         System.getProperty("java.class.path"),
                         "JAVA_HOME",
                         System.getProperty("java.home")));
+        return builder;
+    }
+
+    private Process start(ProcessBuilder builder) throws IOException {
         Process process = builder.start();
         open.add(process::destroyForcibly);
         return process;

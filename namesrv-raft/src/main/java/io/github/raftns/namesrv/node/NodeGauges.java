@@ -15,6 +15,7 @@ import io.github.raftns.namesrv.state.inspect.BrokerUseCount;
 import io.github.raftns.namesrv.state.inspect.GroupReport;
 import io.github.raftns.namesrv.state.view.GroupView;
 import io.github.raftns.namesrv.state.view.RouteViewHolder;
+import io.github.raftns.rpc.log.NonBlockingAppender;
 import io.github.raftns.rpc.wire.BrokerApplications;
 import java.time.Instant;
 import java.util.List;

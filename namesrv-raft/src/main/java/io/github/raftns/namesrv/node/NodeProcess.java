@@ -3,6 +3,7 @@ package io.github.raftns.namesrv.node;
 import io.github.raftns.namesrv.node.config.NodeConfig;
 import io.github.raftns.namesrv.replication.disk.DataDirectory;
 import io.github.raftns.namesrv.replication.disk.DirectoryRefused;
+import io.github.raftns.rpc.log.NonBlockingAppender;
 import io.github.raftns.rpc.model.Printable;
 import java.security.Security;
 import java.time.Duration;
@@ -38,7 +39,7 @@ final class NodeProcess {
             ran = true;
         } finally {
             if (!ran) {
-                ProcessOutput.closeLog(); // otherwise the shutdown hook does
+                NonBlockingAppender.closeLog(); // otherwise the shutdown hook does
             }
         }
     }
@@ -137,7 +138,7 @@ final class NodeProcess {
                             } catch (InterruptedException interrupted) {
                                 Thread.currentThread().interrupt();
                             }
-                            ProcessOutput.closeLog();
+                            NonBlockingAppender.closeLog();
                             if (stop.isAlive()) {
                                 ProcessOutput.print(
                                         System.err,

@@ -1,13 +1,11 @@
 package io.github.raftns.namesrv.node;
 
-import ch.qos.logback.classic.Logger;
 import io.github.raftns.rpc.time.DaemonThreads;
 import java.io.PrintStream;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
-import org.slf4j.LoggerFactory;
 
-/** Prints and flushes such that an output which nobody reads stops neither the start nor the exit of a node. */
+/** Prints such that an output which nobody reads stops neither the start nor the exit of a node. */
 final class ProcessOutput {
     private static final long PRINT_SECONDS_MAX = 2;
 
@@ -18,16 +16,5 @@ final class ProcessOutput {
         CompletableFuture.runAsync(() -> stream.println(line), task -> DaemonThreads.startOrRun("raftns-print", task))
                 .completeOnTimeout(null, PRINT_SECONDS_MAX, TimeUnit.SECONDS)
                 .join();
-    }
-
-    /** Writes the log lines that are still queued. Nothing is logged afterwards. */
-    static void closeLog() {
-        if (LoggerFactory.getLogger(Logger.ROOT_LOGGER_NAME) instanceof Logger root) {
-            root.iteratorForAppenders().forEachRemaining(appender -> {
-                if (appender instanceof NonBlockingAppender) {
-                    appender.stop();
-                }
-            });
-        }
     }
 }

@@ -9,6 +9,7 @@ import ch.qos.logback.classic.joran.JoranConfigurator;
 import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.classic.spi.LoggingEvent;
 import ch.qos.logback.core.OutputStreamAppender;
+import io.github.raftns.rpc.log.NonBlockingAppender;
 import java.nio.charset.StandardCharsets;
 import org.junit.jupiter.api.Test;
 

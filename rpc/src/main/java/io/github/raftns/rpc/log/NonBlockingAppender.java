@@ -1,4 +1,4 @@
-package io.github.raftns.namesrv.node;
+package io.github.raftns.rpc.log;
 
 import ch.qos.logback.classic.AsyncAppender;
 import ch.qos.logback.classic.Level;
@@ -7,10 +7,11 @@ import ch.qos.logback.classic.LoggerContext;
 import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.classic.spi.LoggingEvent;
 import java.util.concurrent.atomic.LongAdder;
+import org.slf4j.LoggerFactory;
 
 /**
  * Queues log lines for a thread that writes them, so that no other thread waits for a full pipe or a disk that hangs.
- * Lines that do not fit are dropped and counted. The files that {@code logback.xml} includes name this class.
+ * Lines that do not fit are dropped and counted. Logback files name this class, also those of operators.
  * Thread-safe.
  */
 public final class NonBlockingAppender extends AsyncAppender {
@@ -32,8 +33,19 @@ public final class NonBlockingAppender extends AsyncAppender {
     }
 
     /** Returns how many lines this process has dropped. */
-    static long droppedLines() {
+    public static long droppedLines() {
         return DROPPED.sum();
+    }
+
+    /** Writes the log lines that are still queued. Nothing is logged afterwards. */
+    public static void closeLog() {
+        if (LoggerFactory.getLogger(Logger.ROOT_LOGGER_NAME) instanceof Logger root) {
+            root.iteratorForAppenders().forEachRemaining(appender -> {
+                if (appender instanceof NonBlockingAppender) {
+                    appender.stop();
+                }
+            });
+        }
     }
 
     @Override

@@ -1,4 +1,4 @@
-package io.github.raftns.namesrv.node;
+package io.github.raftns.rpc.log;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

@@ -1,0 +1,17 @@
+<!-- The log of ns proxy, which must go on serving while nobody reads its output. -->
+<configuration>
+  <appender name="STDERR" class="ch.qos.logback.core.ConsoleAppender">
+    <target>System.err</target>
+    <encoder>
+      <pattern>%d{yyyy-MM-dd HH:mm:ss.SSS} %level %logger{0}: %replace(%msg){'[\p{Cc}\p{Cf}\p{Zl}\p{Zp}&amp;&amp;[^\t]]', '?'}%n</pattern>
+    </encoder>
+  </appender>
+  <appender name="QUEUE" class="io.github.raftns.rpc.log.NonBlockingAppender">
+    <appender-ref ref="STDERR"/>
+  </appender>
+  <logger name="io.github.raftns.client.NameServerClient" level="INFO"/>
+  <logger name="io.github.raftns.client.proxy" level="INFO"/>
+  <root level="WARN">
+    <appender-ref ref="QUEUE"/>
+  </root>
+</configuration>
