@@ -13,11 +13,21 @@ final class HttpFallback {
             names = "--http",
             paramLabel = "host:port",
             converter = ListConverter.Addresses.class,
-            description = "The HTTP ports to ask when no remoting port accepts a connection."
+            description = "The HTTP ports of the nodes, which also answer while a node is not serving."
                     + " Default: each port of --address plus 20000")
     private List<HostPort> given;
 
     HttpFallback() {}
+
+    /** Returns the same as {@link #addresses}, but fails where that would leave a node out. */
+    List<HostPort> ofEveryNode(List<HostPort> remotingAddresses) throws CliFailure {
+        List<HostPort> found = addresses(remotingAddresses);
+        if (found.size() < remotingAddresses.size()) {
+            throw new CliFailure("the HTTP ports of only " + found.size() + " of the " + remotingAddresses.size()
+                    + " given nodes are known; name them all with --http");
+        }
+        return found;
+    }
 
     List<HostPort> addresses(List<HostPort> remotingAddresses) {
         if (given != null) {

@@ -156,6 +156,7 @@ public final class NsMain {
                 .registerConverter(BrokerName.class, text -> converted(text, BrokerName::new))
                 .registerConverter(Duration.class, text -> converted(text, Timeouts::parse))
                 .registerConverter(NewMember.class, text -> converted(text, NewMember::parse))
+                .registerConverter(StatusWait.Condition.class, text -> converted(text, StatusWait.Condition::parse))
                 .setOut(out)
                 .setErr(err)
                 .setParameterExceptionHandler((wrong, given) -> {

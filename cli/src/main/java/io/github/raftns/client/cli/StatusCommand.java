@@ -3,11 +3,15 @@ package io.github.raftns.client.cli;
 import com.fasterxml.jackson.core.JsonGenerator;
 import io.github.raftns.rpc.wire.NodeStatus;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.ITypeConverter;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ParentCommand;
 
@@ -20,10 +24,12 @@ import picocli.CommandLine.ParentCommand;
                     + " different histories, a node reports a problem, or a failover group is held or has no master."
                     + " A warning does not change the exit code."
         },
-        footer = {"  ns status", "  ns status -n ns-1:9876 --json"})
+        footer = {"  ns status", "  ns status -n ns-1:9876 --json", "  ns status --nodes-only --wait 120s"})
 final class StatusCommand implements Callable<Integer> {
     /** Enough to see by eye whether two are equal; 'verify' and --json show all 32. */
     private static final int DIGEST_DIGITS_SHOWN = 16;
+
+    private static final int EXIT_MISCONFIGURED = 3;
 
     @ParentCommand
     private NsMain ns;
@@ -33,14 +39,68 @@ final class StatusCommand implements Callable<Integer> {
             description = "Failover groups do not change the exit code. Use it to pace a rolling restart.")
     private boolean nodesOnly;
 
+    @Option(
+            names = "--wait",
+            paramLabel = "time",
+            arity = "0..1",
+            fallbackValue = "60s",
+            converter = WaitTime.class,
+            description = "Wait this long for the condition of --until. Without a time: ${FALLBACK-VALUE}")
+    private Optional<Duration> wait = Optional.empty();
+
+    @Option(
+            names = "--until",
+            paramLabel = "condition",
+            description = {
+                "healthy (default): nothing is wrong, and every member has caught up with the leader.",
+                "ready: /readyz of each given node answers 200.",
+                "leader: they also give their status, and there is a leader.",
+                "Once ready or leader holds, the exit code is 0, or 3 for a configuration error or mixed clusters."
+            })
+    private Optional<StatusWait.Condition> until = Optional.empty();
+
+    @Mixin
+    private HttpFallback http;
+
+    /** Reads the time of {@code --wait}, which has no upper limit, because loading a large state has none. */
+    static final class WaitTime implements ITypeConverter<Duration> {
+        @Override
+        public Duration convert(String text) {
+            return NsMain.converted(text, Timeouts::parseAny);
+        }
+    }
+
     StatusCommand() {}
 
     @Override
     public Integer call() throws CliFailure {
-        Survey survey;
+        StatusWait.Condition condition = until.orElse(StatusWait.Condition.HEALTHY);
+        StatusWait.Result result;
         try (Nodes nodes = ns.connect()) {
-            survey = Survey.takeWithGroups(nodes, ns.addresses());
+            if (wait.isEmpty() && until.isEmpty()) {
+                return report(Survey.takeWithGroups(nodes, ns.addresses())) ? 0 : 1;
+            }
+            StatusWait waiting = new StatusWait(ns, nodes, wait.orElse(Duration.ZERO));
+            result = switch (condition) {
+                case HEALTHY -> waiting.untilHealthy(nodesOnly);
+                case READY -> waiting.untilReady(http);
+                case LEADER -> waiting.untilLeader(http);
+            };
         }
+        report(result.survey());
+        if (result.unmet().isPresent()) {
+            throw new CliFailure(result.unmet().get());
+        }
+        for (Survey.Absent node : result.survey().absent()) {
+            if (!node.isAmong(ns.addresses())) {
+                ns.note(node.name() + " is a member, but not one of the nodes that were waited for");
+            }
+        }
+        return result.survey().isMisconfigured() ? EXIT_MISCONFIGURED : 0;
+    }
+
+    /** Prints the status, and returns whether nothing is wrong. */
+    private boolean report(Survey survey) {
         ControllerPorts ports = new ControllerPorts(survey);
         if (ns.json()) {
             Json.print(ns.out(), json -> write(json, survey));
@@ -58,7 +118,7 @@ final class StatusCommand implements Callable<Integer> {
         survey.mixedPoliciesNote().ifPresent(ns::note);
         survey.fencedBrokersNote().ifPresent(ns::note);
         survey.nonMemberNotes().forEach(ns::note);
-        return survey.findings().isEmpty() && (nodesOnly || leader.getGroupProblemsCount() == 0) ? 0 : 1;
+        return survey.findings().isEmpty() && (nodesOnly || leader.getGroupProblemsCount() == 0);
     }
 
     private void print(Survey survey, boolean failover) {

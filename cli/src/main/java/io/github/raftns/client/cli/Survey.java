@@ -29,6 +29,9 @@ record Survey(List<Present> present, List<Absent> absent, List<Absent> nonMember
     static final Comparator<String> BY_ID =
             Comparator.comparingInt(String::length).thenComparing(Comparator.naturalOrder());
 
+    /** The prefix that {@code native.proto} gives such troubles. */
+    private static final String CONFIGURATION_ERROR = "configuration error: ";
+
     /** A node that answered. */
     record Present(HostPort address, NodeStatus status) {
         String id() {
@@ -70,6 +73,10 @@ record Survey(List<Present> present, List<Absent> absent, List<Absent> nonMember
     record Absent(String id, NodeFailure failure) {
         String address() {
             return failure.address();
+        }
+
+        boolean isAmong(List<HostPort> addresses) {
+            return addresses.stream().map(HostPort::toString).anyMatch(address()::equals);
         }
 
         String problem() {
@@ -194,6 +201,14 @@ record Survey(List<Present> present, List<Absent> absent, List<Absent> nonMember
             node.status().getTroublesList().forEach(trouble -> findings.add("node " + node.id() + ": " + trouble));
         }
         return findings;
+    }
+
+    /** Returns whether a node reports a configuration error, or the nodes are not one cluster. */
+    boolean isMisconfigured() {
+        return mixedClusters().isPresent()
+                || present.stream()
+                        .flatMap(node -> node.status().getTroublesList().stream())
+                        .anyMatch(trouble -> trouble.startsWith(CONFIGURATION_ERROR));
     }
 
     /** What the nodes ask the operator to look at although they are well, one line each. */

@@ -6,22 +6,27 @@ import java.util.regex.Pattern;
 
 /** Parses timeouts such as {@code 3}, {@code 3s} and {@code 500ms}. */
 final class Timeouts {
-    private static final Pattern FORM = Pattern.compile("(\\d{1,6})(ms|s)?");
+    private static final Pattern FORM = Pattern.compile("(\\d{1,9})(ms|s)?");
     private static final Duration MAX = Duration.ofMinutes(10);
 
     private Timeouts() {}
 
     static Duration parse(String text) {
+        Duration time = parseAny(text);
+        if (time.isZero() || time.compareTo(MAX) > 0) {
+            throw new IllegalArgumentException("'" + text + "' is not between 1ms and " + MAX.toSeconds() + "s");
+        }
+        return time;
+    }
+
+    /** Also accepts zero, and times that are too long for a request. */
+    static Duration parseAny(String text) {
         Matcher matcher = FORM.matcher(text);
         if (!matcher.matches()) {
             throw new IllegalArgumentException("'" + text + "' is not a time such as 3s or 500ms");
         }
         long number = Long.parseLong(matcher.group(1));
-        Duration time = "ms".equals(matcher.group(2)) ? Duration.ofMillis(number) : Duration.ofSeconds(number);
-        if (time.isZero() || time.compareTo(MAX) > 0) {
-            throw new IllegalArgumentException("'" + text + "' is not between 1ms and " + MAX.toSeconds() + "s");
-        }
-        return time;
+        return "ms".equals(matcher.group(2)) ? Duration.ofMillis(number) : Duration.ofSeconds(number);
     }
 
     /** Writes a time in the form that {@link #parse} reads. */

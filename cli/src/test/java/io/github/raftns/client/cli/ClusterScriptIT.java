@@ -234,7 +234,8 @@ class ClusterScriptIT {
         ClusterScript.Result result = cluster.run("start");
 
         assertThat(result.code()).as(result.err()).isZero();
-        assertThat(result.err()).contains("are not started here");
+        assertThat(result.out())
+                .containsPattern("node 4 .* is a member, but not one of the nodes that were waited for");
         assertThat(runs(cluster.pid(1))).isTrue();
     }
 

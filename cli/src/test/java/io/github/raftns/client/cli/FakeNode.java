@@ -51,10 +51,13 @@ import java.net.InetSocketAddress;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.Queue;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -80,6 +83,9 @@ final class FakeNode implements RequestHandler, AutoCloseable {
     final AtomicInteger puts = new AtomicInteger();
     /** How often a route was asked for. */
     final AtomicInteger lookups = new AtomicInteger();
+
+    /** Each is given once, before {@link #status} is. */
+    final Queue<NodeStatus> firstStatuses = new ConcurrentLinkedQueue<>();
 
     volatile NodeStatus status;
     volatile String topics = "{\"topicList\":[\"zeta\",\"alpha\"]}";
@@ -219,7 +225,7 @@ final class FakeNode implements RequestHandler, AutoCloseable {
     private Response answer(Call call) {
         try {
             return switch (call.header().code()) {
-                case RequestCode.NODE_STATUS -> ok(status);
+                case RequestCode.NODE_STATUS -> ok(Objects.requireNonNullElse(firstStatuses.poll(), status));
                 case RequestCode.ADMINISTER_CLUSTER -> administer(AdminRequest.parseFrom(body(call)));
                 case RequestCode.DIGEST_AT ->
                     ok(digestAt(DigestRequest.parseFrom(body(call)).getIndex()));
