@@ -721,6 +721,8 @@
               <!-- comes with the aggregate, whichever of its parts only tests refer to -->
               <ignoredNonTestScopedDependencies>
                 <ignoredNonTestScopedDependency>io.netty:*</ignoredNonTestScopedDependency>
+                <!-- javac needs it in cli to read the superclass of NonBlockingAppender -->
+                <ignoredNonTestScopedDependency>ch.qos.logback:*</ignoredNonTestScopedDependency>
               </ignoredNonTestScopedDependencies>
               <ignoredUsedUndeclaredDependencies>
                 <ignoredUsedUndeclaredDependency>io.netty:*</ignoredUsedUndeclaredDependency>

@@ -1,6 +1,6 @@
 package io.github.raftns.client.cli;
 
-/** Chooses the Logback file of {@code ns}, unless the user has named one. It must run before the first logger is made. */
+/** Chooses the Logback file of {@code ns}, unless the user has named one. Call it before any logger exists. */
 final class LogSetup {
     private static final String PROPERTY = "logback.configurationFile";
     private static final String FOR_COMMANDS = "logback-ns.xml";

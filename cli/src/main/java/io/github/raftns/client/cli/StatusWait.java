@@ -12,7 +12,7 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** Asks the nodes again and again until a condition holds or the time is up, for {@code ns status}. Main thread only. */
+/** Polls the nodes until a condition holds or the time is up, for {@code ns status}. Main thread only. */
 final class StatusWait {
     private static final Duration POLL_INTERVAL = Duration.ofMillis(200);
 

@@ -26,6 +26,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
@@ -168,6 +169,7 @@ class NsProxyIT {
         HostPort address = new HostPort("127.0.0.1", FreePorts.one());
         Duration timeout = Duration.ofSeconds(1); // it must run out below
         Process proxy = start(withBlockedLog(command(address.toString(), node.node.address.toString(), timeout)));
+        await().until(proxy.inputReader()::ready);
         assertThat(proxy.inputReader().readLine()).startsWith("proxy on ");
         IncomingResponse first =
                 await().ignoreExceptions().until(() -> ask(connect(address)).get(), IncomingResponse::isSuccess);
@@ -198,6 +200,8 @@ class NsProxyIT {
     private static ProcessBuilder withBlockedLog(ProcessBuilder builder) {
         String fill = "dd if=/dev/zero of=/dev/fd/3 oflag=nonblock 3>&2 2> /dev/null; exec \"$@\"";
         builder.command().addAll(0, List.of("bash", "-c", fill, "bash"));
+        // The JVM would report these on standard error before it starts.
+        builder.environment().keySet().removeAll(Set.of("JAVA_TOOL_OPTIONS", "JDK_JAVA_OPTIONS", "_JAVA_OPTIONS"));
         return builder.redirectError(ProcessBuilder.Redirect.PIPE);
     }
 
