@@ -167,7 +167,8 @@ final class ReleaseArchiveE2E {
                 names(top.resolve("lib")).stream().collect(Collectors.partitioningBy(jar -> jar.startsWith("raftns-")));
         assertThat(jars.get(true))
                 .map(jar -> jar.replace("-" + release.version() + ".jar", ""))
-                .containsExactlyInAnyOrder("raftns-cli", "raftns-client", "raftns-namesrv", "raftns-rpc", "raftns-store");
+                .containsExactlyInAnyOrder(
+                        "raftns-cli", "raftns-client", "raftns-namesrv", "raftns-rpc", "raftns-store");
         List<String> listed = Pattern.compile("(?m)^[\\w.-]+:([\\w.-]+):([\\w.-]+)$")
                 .matcher(Files.readString(top.resolve("THIRD-PARTY.txt")))
                 .results()
