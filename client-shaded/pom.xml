@@ -69,13 +69,11 @@
                 </includes>
               </artifactSet>
               <filters>
-                <!-- The library without the command line. -->
+                <!-- Only the node and ns use this package, which needs Logback. -->
                 <filter>
-                  <artifact>io.github.raftns:*</artifact>
+                  <artifact>io.github.raftns:raftns-rpc</artifact>
                   <excludes>
-                    <exclude>io/github/raftns/client/cli/**</exclude>
-                    <exclude>io/github/raftns/client/node/**</exclude>
-                    <exclude>logback-ns.xml</exclude>
+                    <exclude>io/github/raftns/rpc/log/**</exclude>
                   </excludes>
                 </filter>
                 <!-- These describe the libraries under their own names, and would mislead the application's copies. -->

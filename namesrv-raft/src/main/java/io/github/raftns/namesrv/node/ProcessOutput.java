@@ -1,12 +1,13 @@
 package io.github.raftns.namesrv.node;
 
-import ch.qos.logback.classic.Logger;
 import io.github.raftns.rpc.time.DaemonThreads;
 import java.io.PrintStream;
 import java.time.Duration;
 import org.slf4j.LoggerFactory;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 
-/** Prints and flushes such that an output which nobody reads stops neither the start nor the exit of a node. */
+/** Prints such that an output which nobody reads stops neither the start nor the exit of a node. */
 final class ProcessOutput {
     private static final Duration PRINT_WAIT_MAX = Duration.ofSeconds(2);
 
@@ -15,16 +16,5 @@ final class ProcessOutput {
     /** Returns when the line is written, or after a short time. It is then written once the stream takes it. */
     static void print(PrintStream stream, String line) {
         DaemonThreads.runAndWait("raftns-print", PRINT_WAIT_MAX, () -> stream.println(line));
-    }
-
-    /** Writes the log lines that are still queued. Nothing is logged afterwards. */
-    static void closeLog() {
-        if (LoggerFactory.getLogger(Logger.ROOT_LOGGER_NAME) instanceof Logger root) {
-            root.iteratorForAppenders().forEachRemaining(appender -> {
-                if (appender instanceof NonBlockingAppender) {
-                    appender.stop();
-                }
-            });
-        }
     }
 }

@@ -10,6 +10,7 @@ import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.classic.spi.LoggingEvent;
 import ch.qos.logback.core.OutputStreamAppender;
 import java.io.IOException;
+import io.github.raftns.rpc.log.NonBlockingAppender;
 import java.nio.charset.StandardCharsets;
 import org.junit.jupiter.api.Test;
 

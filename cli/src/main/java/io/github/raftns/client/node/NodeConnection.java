@@ -1,0 +1,317 @@
+package io.github.raftns.client.node;
+
+import com.google.protobuf.InvalidProtocolBufferException;
+import com.google.protobuf.MessageLite;
+import com.google.protobuf.Parser;
+import io.github.raftns.rpc.client.RpcConnection;
+import io.github.raftns.rpc.message.IncomingResponse;
+import io.github.raftns.rpc.message.Marker;
+import io.github.raftns.rpc.message.OutgoingRequest;
+import io.github.raftns.rpc.message.RequestCode;
+import io.github.raftns.rpc.message.RequestText;
+import io.github.raftns.rpc.message.ResponseCode;
+import io.github.raftns.rpc.model.EncodedBody;
+import io.github.raftns.rpc.model.HostPort;
+import io.github.raftns.rpc.model.KvKey;
+import io.github.raftns.rpc.model.KvNamespace;
+import io.github.raftns.rpc.model.KvValue;
+import io.github.raftns.rpc.wire.AdminReply;
+import io.github.raftns.rpc.wire.AdminRequest;
+import io.github.raftns.rpc.wire.BrokerTable;
+import io.github.raftns.rpc.wire.BucketReply;
+import io.github.raftns.rpc.wire.BucketRequest;
+import io.github.raftns.rpc.wire.ClientList;
+import io.github.raftns.rpc.wire.ClientQuery;
+import io.github.raftns.rpc.wire.DigestReply;
+import io.github.raftns.rpc.wire.DigestRequest;
+import io.github.raftns.rpc.wire.DrainReply;
+import io.github.raftns.rpc.wire.DrainRequest;
+import io.github.raftns.rpc.wire.EventPage;
+import io.github.raftns.rpc.wire.EventQuery;
+import io.github.raftns.rpc.wire.ExplainRequest;
+import io.github.raftns.rpc.wire.FailoverReply;
+import io.github.raftns.rpc.wire.FailoverRequest;
+import io.github.raftns.rpc.wire.KvNamespaces;
+import io.github.raftns.rpc.wire.MarkReply;
+import io.github.raftns.rpc.wire.NodeStatus;
+import io.github.raftns.rpc.wire.RecountReply;
+import io.github.raftns.rpc.wire.RecountRequest;
+import io.github.raftns.rpc.wire.StatusRequest;
+import io.github.raftns.rpc.wire.TopicExplanation;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
+
+/**
+ * Sends requests to one node, with a typed method for each. Those of RocketMQ's own protocol also work with a stock
+ * NameServer. Every future completes within the connector's timeout ({@link #RECOUNT_TIMEOUT_FACTOR} times that for
+ * recounts) unless the method takes its own, and fails only with {@link CallFailed}. Nothing is retried. Any thread.
+ */
+public final class NodeConnection implements AutoCloseable {
+    /** A recount reads every row. */
+    public static final int RECOUNT_TIMEOUT_FACTOR = 10;
+
+    private final HostPort address;
+    private final RpcConnection connection;
+    private final Duration timeout;
+    private final boolean encrypted;
+
+    NodeConnection(HostPort address, RpcConnection connection, Duration timeout, boolean encrypted) {
+        this.encrypted = encrypted;
+        this.address = address;
+        this.connection = connection;
+        this.timeout = timeout;
+    }
+
+    public HostPort address() {
+        return address;
+    }
+
+    /** What the node is and how far it is. */
+    public CompletableFuture<NodeStatus> status() {
+        return ask(RequestCode.NODE_STATUS, body(StatusRequest.getDefaultInstance()), timeout, NodeStatus.parser());
+    }
+
+    /** Also has a leader judge every failover group, which costs it more. */
+    public CompletableFuture<NodeStatus> statusWithGroups() {
+        StatusRequest request = StatusRequest.newBuilder().setWithGroups(true).build();
+        return ask(RequestCode.NODE_STATUS, body(request), timeout, NodeStatus.parser());
+    }
+
+    /** The digest of the state after the entry of this index, if the node keeps it. */
+    public CompletableFuture<DigestReply> digestAt(long index) {
+        DigestRequest request = DigestRequest.newBuilder().setIndex(index).build();
+        return ask(RequestCode.DIGEST_AT, body(request), timeout, DigestReply.parser());
+    }
+
+    /** Every broker; leases are known to the leader alone. */
+    public CompletableFuture<BrokerTable> brokers() {
+        return ask(RequestCode.BROKER_TABLE, EncodedBody.EMPTY, timeout, BrokerTable.parser());
+    }
+
+    /** Asks why a topic has the route that it has. Only the leader knows of refused registrations. */
+    public CompletableFuture<TopicExplanation> explain(ExplainRequest request) {
+        return ask(RequestCode.EXPLAIN_TOPIC, body(request), timeout, TopicExplanation.parser());
+    }
+
+    /** Reads a page of the history of changes. */
+    public CompletableFuture<EventPage> events(EventQuery query) {
+        return ask(RequestCode.LIST_EVENTS, body(query), timeout, EventPage.parser());
+    }
+
+    /** Lists who is connected to this node. */
+    public CompletableFuture<ClientList> clients(ClientQuery query) {
+        return ask(RequestCode.LIST_CLIENTS, body(query), timeout, ClientList.parser());
+    }
+
+    /** Takes the write permission of a broker name, or gives it back. It may be repeated at any node. */
+    public CompletableFuture<DrainReply> drain(DrainRequest request) {
+        return ask(RequestCode.DRAIN_BROKER, body(request), timeout, DrainReply.parser());
+    }
+
+    /** Lists failover groups or changes one. The reply's own code says whether the cluster agreed. */
+    public CompletableFuture<FailoverReply> failover(FailoverRequest request) {
+        boolean administers =
+                request.getKind() == FailoverRequest.Kind.ADOPT || request.getKind() == FailoverRequest.Kind.IMPORT;
+        return ask(
+                administers ? RequestCode.ADMINISTER_FAILOVER : RequestCode.OPERATE_FAILOVER,
+                body(request),
+                timeout,
+                FailoverReply.parser());
+    }
+
+    /** Sends a request of the controller protocol, for a connection to a stock controller. */
+    public CompletableFuture<IncomingResponse> askController(int code, EncodedBody body) {
+        return send(code, new TreeMap<>(), body, timeout, CompletableFuture::completedFuture);
+    }
+
+    /** Writes a mark into the log; each node keeps its state at that index for a while. */
+    public CompletableFuture<MarkReply> mark() {
+        return ask(RequestCode.MARK_STATE, EncodedBody.EMPTY, timeout, MarkReply.parser());
+    }
+
+    /** Counts the state at a mark anew, from the rows and from the view. */
+    public CompletableFuture<RecountReply> recount(long index) {
+        RecountRequest request = RecountRequest.newBuilder().setIndex(index).build();
+        return ask(
+                RequestCode.RECOUNT,
+                body(request),
+                timeout.multipliedBy(RECOUNT_TIMEOUT_FACTOR),
+                RecountReply.parser());
+    }
+
+    /** The rows of one bucket at a mark. */
+    public CompletableFuture<BucketReply> bucket(long index, int bucket) {
+        BucketRequest request =
+                BucketRequest.newBuilder().setIndex(index).setBucket(bucket).build();
+        return ask(
+                RequestCode.RECOUNT_BUCKET,
+                body(request),
+                timeout.multipliedBy(RECOUNT_TIMEOUT_FACTOR),
+                BucketReply.parser());
+    }
+
+    /** Sends an administration command, with a timeout of its own. A refusal is a reply like any other. */
+    public CompletableFuture<AdminReply> administer(AdminRequest request, Duration within) {
+        return ask(RequestCode.ADMINISTER_CLUSTER, body(request), within, AdminReply.parser());
+    }
+
+    /** The route of a topic as standard JSON, byte for byte as the node sent it; empty when it knows no such topic. */
+    public CompletableFuture<Optional<EncodedBody>> route(String topic) {
+        SortedMap<String, String> fields = new TreeMap<>();
+        fields.put("topic", topic);
+        fields.put("acceptStandardJsonOnly", "true");
+        return send(
+                RequestCode.LOOKUP_ROUTE, fields, EncodedBody.EMPTY, timeout, bodyUnless(ResponseCode.TOPIC_NOT_EXIST));
+    }
+
+    /** The names of all topics, as the JSON that the node sent. */
+    public CompletableFuture<EncodedBody> topics() {
+        return raw(RequestCode.ALL_TOPICS);
+    }
+
+    /** All clusters and brokers, as the node sent them; the keys of {@code brokerAddrs} may be bare numbers. */
+    public CompletableFuture<EncodedBody> clusterInfo() {
+        return raw(RequestCode.CLUSTER_INFO);
+    }
+
+    /** Sets one item of the key-value configuration; done when it is in force. */
+    public CompletableFuture<Void> putKv(KvKey item, KvValue value) {
+        SortedMap<String, String> fields = fields(item);
+        fields.put("value", value.text());
+        return send(RequestCode.PUT_KV, fields, EncodedBody.EMPTY, timeout, NodeConnection::done);
+    }
+
+    /** One item of the key-value configuration; empty when there is none. */
+    public CompletableFuture<Optional<String>> kv(KvKey item) {
+        return send(RequestCode.GET_KV, fields(item), EncodedBody.EMPTY, timeout, response -> {
+            if (response.code() == ResponseCode.QUERY_NOT_FOUND) {
+                return CompletableFuture.completedFuture(Optional.empty());
+            }
+            return response.isSuccess()
+                    ? CompletableFuture.completedFuture(
+                            Optional.ofNullable(response.extFields().get("value")))
+                    : CompletableFuture.failedFuture(refused(response));
+        });
+    }
+
+    /** The items of one namespace, as the JSON that the node sent; empty when it knows no such namespace. */
+    public CompletableFuture<Optional<EncodedBody>> kvTable(KvNamespace namespace) {
+        SortedMap<String, String> fields = new TreeMap<>();
+        fields.put("namespace", namespace.value());
+        return send(RequestCode.LIST_KV, fields, EncodedBody.EMPTY, timeout, bodyUnless(ResponseCode.QUERY_NOT_FOUND));
+    }
+
+    /** The namespaces of the key-value configuration, sorted. */
+    public CompletableFuture<KvNamespaces> kvNamespaces() {
+        return ask(RequestCode.KV_NAMESPACES, EncodedBody.EMPTY, timeout, KvNamespaces.parser());
+    }
+
+    /** The configuration that holds, as the text of properties that the node sent. */
+    public CompletableFuture<EncodedBody> configuration() {
+        return raw(RequestCode.READ_CONFIG);
+    }
+
+    @Override
+    public void close() {
+        connection.close();
+    }
+
+    private static SortedMap<String, String> fields(KvKey item) {
+        SortedMap<String, String> fields = new TreeMap<>();
+        fields.put("namespace", item.namespace().value());
+        fields.put("key", item.key());
+        return fields;
+    }
+
+    private static CompletableFuture<Void> done(IncomingResponse response) {
+        return response.isSuccess()
+                ? CompletableFuture.completedFuture(null)
+                : CompletableFuture.failedFuture(refused(response));
+    }
+
+    /** @param missing the code that means that there is no such thing */
+    private static Function<IncomingResponse, CompletableFuture<Optional<EncodedBody>>> bodyUnless(int missing) {
+        return response -> {
+            if (response.code() == missing) {
+                return CompletableFuture.completedFuture(Optional.empty());
+            }
+            return response.isSuccess()
+                    ? CompletableFuture.completedFuture(Optional.of(response.body()))
+                    : CompletableFuture.failedFuture(refused(response));
+        };
+    }
+
+    private CompletableFuture<EncodedBody> raw(int code) {
+        return send(
+                code,
+                new TreeMap<>(),
+                EncodedBody.EMPTY,
+                timeout,
+                response -> response.isSuccess()
+                        ? CompletableFuture.completedFuture(response.body())
+                        : CompletableFuture.failedFuture(refused(response)));
+    }
+
+    private <T extends MessageLite> CompletableFuture<T> ask(
+            int code, EncodedBody body, Duration within, Parser<T> parser) {
+        return send(code, new TreeMap<>(), body, within, response -> {
+            if (!response.isSuccess()) {
+                return CompletableFuture.failedFuture(refused(response));
+            }
+            try {
+                return CompletableFuture.completedFuture(
+                        parser.parseFrom(response.body().buffer()));
+            } catch (InvalidProtocolBufferException unreadable) {
+                return CompletableFuture.failedFuture(
+                        new CallFailed("its answer to " + RequestText.of(code) + " cannot be read", unreadable));
+            }
+        });
+    }
+
+    private <T> CompletableFuture<T> send(
+            int code,
+            SortedMap<String, String> fields,
+            EncodedBody body,
+            Duration within,
+            Function<IncomingResponse, CompletableFuture<T>> reading) {
+        fields.put(Marker.REQUEST, "1");
+        return connection
+                .send(OutgoingRequest.of(code, fields, body), within)
+                .exceptionallyCompose(fault -> CompletableFuture.failedFuture(explained(CallFailed.of(fault, within))))
+                .thenCompose(reading);
+    }
+
+    /** A node that enforces TLS closes a plain connection at its first byte. */
+    private CallFailed explained(CallFailed failed) {
+        return !encrypted && !connection.hasRead() && !connection.isOpen()
+                ? new CallFailed(
+                        failed.kind(),
+                        failed.getMessage() + "; it may have stopped, or it may accept only TLS (--tls)",
+                        failed)
+                : failed;
+    }
+
+    private static CallFailed refused(IncomingResponse response) {
+        if (response.code() == ResponseCode.REQUEST_CODE_NOT_SUPPORTED) {
+            return new CallFailed(
+                    "it does not know this request: this is not the remoting port of a raftns node, or the node is an older one");
+        }
+        String remark = response.remark() == null ? "" : ": " + firstLine(response.remark());
+        return response.code() == ResponseCode.NO_PERMISSION
+                ? new CallFailed(CallFailed.Kind.NOT_PERMITTED, "no permission" + remark, null)
+                : new CallFailed("it answers code " + response.code() + remark);
+    }
+
+    private static String firstLine(String text) {
+        int end = text.indexOf('\n');
+        return (end < 0 ? text : text.substring(0, end)).strip();
+    }
+
+    private static EncodedBody body(MessageLite message) {
+        return EncodedBody.owning(message.toByteArray());
+    }
+}

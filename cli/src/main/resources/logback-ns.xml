@@ -1,0 +1,14 @@
+<configuration>
+  <!-- stdout belongs to the command's answer -->
+  <appender name="STDERR" class="ch.qos.logback.core.ConsoleAppender">
+    <target>System.err</target>
+    <encoder>
+      <pattern>%level %logger{0}: %replace(%msg){'[\p{Cc}\p{Cf}\p{Zl}\p{Zp}&amp;&amp;[^\t]]', '?'}%n</pattern>
+    </encoder>
+  </appender>
+  <!-- A command reports what matters of this log in its own words. -->
+  <logger name="io.github.raftns.client.NameServerClient" level="ERROR"/>
+  <root level="WARN">
+    <appender-ref ref="STDERR"/>
+  </root>
+</configuration>
