@@ -1,7 +1,7 @@
 package io.github.raftns.namesrv.node;
 
 import io.github.raftns.namesrv.broker.address.AddressVerifier;
-import io.github.raftns.namesrv.broker.address.SenderTable;
+import io.github.raftns.namesrv.broker.address.BrokerContacts;
 import io.github.raftns.namesrv.broker.failover.FailoverService;
 import io.github.raftns.namesrv.broker.liveness.LivenessService;
 import io.github.raftns.namesrv.broker.notify.BrokerNotifier;
@@ -212,7 +212,7 @@ final class NodeAssembly {
         brokerClient = new RpcClient(loops, time, BROKER_CLIENT_LIMITS, security.towardsBrokers());
         brokerAddresses = new AddressVerifier(
                 new AddressVerifier.Ports(
-                        this::otherMembers, replication.failoverPeers(), new SenderTable(time, views::view), time),
+                        this::otherMembers, replication.failoverPeers(), new BrokerContacts(time, views::view), time),
                 ConfiguredLimits.liveness(config).timeout());
         notifier = new BrokerNotifier(
                 leadership,

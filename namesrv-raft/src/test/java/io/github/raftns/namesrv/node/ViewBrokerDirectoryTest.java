@@ -20,7 +20,7 @@ class ViewBrokerDirectoryTest {
         log.append(new RegisterBroker(broker("a").timeout(10_000).registration(), null, true, 1));
         log.append(new RegisterBroker(broker("b").registration(), null, true, 1));
         BrokerKey fenced = broker("a").identity().key();
-        log.append(new FenceBroker(fenced, new Epoch(1), log.term(), FenceCause.ADDRESS_SILENT, 1));
+        log.append(new FenceBroker(fenced, new Epoch(1), log.term(), FenceCause.MERELY_SILENT, 1));
 
         assertThat(new ViewBrokerDirectory(log.window()).take().brokers())
                 .containsExactlyInAnyOrder(
@@ -31,7 +31,7 @@ class ViewBrokerDirectoryTest {
                                 broker("a").identity().cluster(),
                                 broker("a").registration().table().version(),
                                 10_000,
-                                FenceCause.ADDRESS_SILENT),
+                                FenceCause.MERELY_SILENT),
                         new BrokerDirectory.Registered(
                                 broker("b").identity().key(),
                                 new Epoch(2),

@@ -44,7 +44,7 @@ final class JustifiedFenceInvariant implements Invariant {
             return "for " + silence / EventScheduler.MILLI + " ms only its leader ran as leader and did not hear it";
         }
         long unheard = scene.world().now() - scene.lastKnownSign(member.identity(), member.epoch(), leader);
-        if (cause == FenceCause.CHANNEL_SILENT && !broker.manner().isNative() && unheard >= RECONNECTED) {
+        if (cause == FenceCause.SEEMS_GONE && !broker.manner().isNative() && unheard >= RECONNECTED) {
             return scene.answeredOnChannel(broker, member.identity(), leader, ANSWERED) ? "it is connected" : null;
         }
         if (!broker.wasEverDialable() && !(broker.manner().isNative() && broker.hasAnsweredOnChannel())) {

@@ -1,7 +1,7 @@
 package io.github.raftns.namesrv.testing;
 
 import io.github.raftns.namesrv.broker.address.AddressVerifier;
-import io.github.raftns.namesrv.broker.address.SenderTable;
+import io.github.raftns.namesrv.broker.address.BrokerContacts;
 import io.github.raftns.namesrv.replication.leadership.Leadership;
 import io.github.raftns.namesrv.state.cluster.Member;
 import io.github.raftns.namesrv.state.cluster.NodeId;
@@ -50,7 +50,7 @@ public final class Nodes {
                         (member, call, timeout) -> {
                             throw new AssertionError("there is no member to call");
                         },
-                        new SenderTable(clock, new RouteViewHolder()::view),
+                        new BrokerContacts(clock, new RouteViewHolder()::view),
                         clock),
                 Duration.ofMinutes(2));
     }

@@ -43,7 +43,7 @@ public final class AddressVerifier {
 
     /** The dependencies of the verifier. */
     public record Ports(
-            Supplier<List<Member>> otherMembers, FailoverPeers peers, SenderTable senders, MonotonicClock clock) {}
+            Supplier<List<Member>> otherMembers, FailoverPeers peers, BrokerContacts senders, MonotonicClock clock) {}
 
     private final Ports ports;
     private final Duration defaultLease;
@@ -54,7 +54,7 @@ public final class AddressVerifier {
         this.defaultLease = defaultLease;
     }
 
-    public SenderTable senders() {
+    public BrokerContacts senders() {
         return ports.senders();
     }
 

@@ -99,7 +99,7 @@ public final class FailoverService implements FailoverRequests, FailoverPeers.Ha
     }
 
     private final Ports ports;
-    private final HeartbeatTable heartbeats;
+    private final ControllerHeartbeats heartbeats;
     private final AddressProbes probes;
     private final GroupObserver observer;
     private final FailoverLeader leader;
@@ -109,7 +109,7 @@ public final class FailoverService implements FailoverRequests, FailoverPeers.Ha
 
     public FailoverService(Ports ports, long tableBytesMax) {
         this.ports = ports;
-        heartbeats = new HeartbeatTable(ports.self(), ports.clock(), this::isOfKnownBroker);
+        heartbeats = new ControllerHeartbeats(ports.self(), ports.clock(), this::isOfKnownBroker);
         probes = new AddressProbes(ports);
         observer = new GroupObserver(ports, heartbeats);
         leader = new FailoverLeader(ports, observer, tableBytesMax);

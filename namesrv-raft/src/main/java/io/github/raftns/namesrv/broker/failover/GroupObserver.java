@@ -1,7 +1,7 @@
 package io.github.raftns.namesrv.broker.failover;
 
+import io.github.raftns.namesrv.broker.address.BrokerContacts;
 import io.github.raftns.namesrv.broker.address.Sender;
-import io.github.raftns.namesrv.broker.address.SenderTable;
 import io.github.raftns.namesrv.request.BrokerSender;
 import io.github.raftns.namesrv.state.command.ClusterSetting;
 import io.github.raftns.namesrv.state.command.FailoverGroup;
@@ -28,12 +28,12 @@ import java.util.stream.Stream;
 /** Gathers the {@link GroupFacts} from the state, from what this node has heard, and from the members. Thread-safe. */
 final class GroupObserver {
     private final FailoverService.Ports ports;
-    private final HeartbeatTable heartbeats;
-    private final SenderTable senders;
+    private final ControllerHeartbeats heartbeats;
+    private final BrokerContacts senders;
     private final StartingReplicas starting;
     private volatile Long portsOpenedNanos; // null before that
 
-    GroupObserver(FailoverService.Ports ports, HeartbeatTable heartbeats) {
+    GroupObserver(FailoverService.Ports ports, ControllerHeartbeats heartbeats) {
         this.ports = ports;
         this.heartbeats = heartbeats;
         this.senders = ports.addresses().senders();

@@ -1,6 +1,6 @@
 package io.github.raftns.namesrv.broker.failover;
 
-import io.github.raftns.namesrv.broker.address.BoundedTable;
+import io.github.raftns.namesrv.broker.address.BoundedMap;
 import io.github.raftns.namesrv.request.BrokerSender;
 import io.github.raftns.namesrv.state.view.RouteView;
 import io.github.raftns.rpc.time.MonotonicClock;
@@ -29,11 +29,11 @@ final class StartingReplicas {
     private record Asked(long id, long firstNanos, long lastNanos, boolean repeated) {}
 
     private final MonotonicClock clock;
-    private final BoundedTable<BrokerSender, Asked> brokers; // guarded by this
+    private final BoundedMap<BrokerSender, Asked> brokers; // guarded by this
 
     StartingReplicas(MonotonicClock clock, Supplier<RouteView> views) {
         this.clock = clock;
-        this.brokers = BoundedTable.ofBrokers(views);
+        this.brokers = BoundedMap.ofBrokers(views);
     }
 
     synchronized void asked(BrokerSender broker, long id) {

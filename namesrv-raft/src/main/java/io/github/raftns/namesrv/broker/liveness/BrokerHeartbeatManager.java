@@ -30,7 +30,7 @@ import java.util.function.Consumer;
  * broker begins the term with a full lease, because a new leader cannot know what its predecessor received. Results
  * that arrive after {@link #close} start nothing.
  *
- * <p>This class feeds registrations, heartbeats, disconnects and probe results into one {@link BrokerHeartbeatState}
+ * <p>This class feeds registrations, heartbeats, disconnects and probe results into one {@link TrackedBroker}
  * per broker. Each tick it applies changes of the route view, drains the heartbeats, probes silent brokers, unfences
  * those that are alive, and hands what {@link EvictionPolicy} finds due to the {@link EvictionCoordinator}.
  *
@@ -40,9 +40,9 @@ final class BrokerHeartbeatManager implements EvictionCoordinator.Listener {
     private final Term term;
     private final LivenessService.Ports ports;
     private final LivenessLimits limits;
-    private final BrokerContacts contacts;
+    private final HeartbeatBuffer contacts;
     private final ReachabilityTracker reachability;
-    private final BrokerStateTable brokers;
+    private final TrackedBrokers brokers;
     private final TransitionLog transitions;
     private final ProbeScheduler probes;
     private final SelfPreservation selfPreservation;
@@ -64,7 +64,7 @@ final class BrokerHeartbeatManager implements EvictionCoordinator.Listener {
             LivenessService.Ports ports,
             LivenessLimits limits,
             LagAwareProber prober,
-            BrokerContacts contacts,
+            HeartbeatBuffer contacts,
             BrokerChannels channels,
             ReachabilityTracker reachability,
             boolean afterStart,
@@ -77,7 +77,7 @@ final class BrokerHeartbeatManager implements EvictionCoordinator.Listener {
         this.contacts = contacts;
         this.reachability = reachability;
         this.owner = owner;
-        this.brokers = new BrokerStateTable(ports.clock(), nowNanos);
+        this.brokers = new TrackedBrokers(ports.clock(), nowNanos);
         this.transitions = new TransitionLog(term, ports.metrics());
         this.probes = new ProbeScheduler(prober, channels, reachability, limits, owner, this::onProbeResult);
         this.selfPreservation = new SelfPreservation(ports.metrics());
@@ -134,13 +134,13 @@ final class BrokerHeartbeatManager implements EvictionCoordinator.Listener {
             earlyDisconnects.add(disconnect);
             return;
         }
-        BrokerHeartbeatState state = brokers.get(disconnect.broker(), disconnect.epoch());
+        TrackedBroker state = brokers.get(disconnect.broker(), disconnect.epoch());
         if (state != null) {
             drainContacts();
             long at = brokers.termTime(disconnect.atNanos());
             state.onDisconnect(at, brokers.now(), at >= -limits.queryTimeout().toNanos());
             if (state.disconnected()) {
-                markSuspect(state.registered());
+                suspect(state.registered());
                 probes.probeNow(state, brokers.now());
             }
         }
@@ -153,7 +153,7 @@ final class BrokerHeartbeatManager implements EvictionCoordinator.Listener {
 
     /** Passes on what {@link LeaderLiveness#hasProcessEnded} describes. */
     void hasProcessEnded(BrokerIdentity broker, boolean suspected, Consumer<Boolean> next) {
-        Optional<BrokerHeartbeatState> stopped = ports.directory()
+        Optional<TrackedBroker> stopped = ports.directory()
                 .find(broker.key())
                 .map(current -> brokers.get(current.broker(), current.epoch()))
                 .filter(state -> state.stoppedAnswering(brokers.now()));
@@ -165,7 +165,7 @@ final class BrokerHeartbeatManager implements EvictionCoordinator.Listener {
                 new LivenessQuery(ports.self(), term, List.of(LivenessQuery.Suspect.formerProcessOf(broker)));
         FormerProcessQuery.start(ports.members().get(), member -> evictions.ask(member, query), owner, connected -> {
             if (connected) {
-                stopped.ifPresent(BrokerHeartbeatState::onStillConnected);
+                stopped.ifPresent(TrackedBroker::onStillConnected);
             }
             next.accept(!connected);
         });
@@ -178,7 +178,7 @@ final class BrokerHeartbeatManager implements EvictionCoordinator.Listener {
                 .filter(found -> found.epoch().equals(epoch))
                 .isEmpty();
         evictions.afterPending(broker, () -> {
-            BrokerHeartbeatState state = brokers.get(broker, epoch);
+            TrackedBroker state = brokers.get(broker, epoch);
             if (open && state != null && state.hasClosed() && !isGone.getAsBoolean() && evictions.capacity() > 0) {
                 state.onEvictionStarted(brokers.now());
                 evictions.start(List.of(new PendingEviction(state, EvictionCause.REPLACED)));
@@ -197,7 +197,7 @@ final class BrokerHeartbeatManager implements EvictionCoordinator.Listener {
     /** Copies the state of each broker, so that other threads can show it to operators. */
     Map<BrokerKey, LivenessSnapshot> snapshots() {
         Map<BrokerKey, LivenessSnapshot> snapshots = new HashMap<>();
-        for (BrokerHeartbeatState each : brokers.all()) {
+        for (TrackedBroker each : brokers.all()) {
             snapshots.put(
                     each.broker(),
                     new LivenessSnapshot(
@@ -222,7 +222,7 @@ final class BrokerHeartbeatManager implements EvictionCoordinator.Listener {
         Set<BrokerKey> present = new HashSet<>();
         for (BrokerDirectory.Registered each : snapshot.brokers()) {
             present.add(each.broker());
-            BrokerHeartbeatState state = brokers.get(each.broker());
+            TrackedBroker state = brokers.get(each.broker());
             if (state != null && state.registered().epoch().equals(each.epoch())) {
                 update(state, each);
                 continue;
@@ -230,7 +230,7 @@ final class BrokerHeartbeatManager implements EvictionCoordinator.Listener {
             if (state != null) {
                 reportGone(state, "replaced");
             }
-            brokers.put(new BrokerHeartbeatState(each, limits.timeout(), brokers.termTime(nowNanos)));
+            brokers.put(new TrackedBroker(each, limits.timeout(), brokers.termTime(nowNanos)));
             if (initialized) {
                 transitions.registered(each, state != null);
             }
@@ -245,7 +245,7 @@ final class BrokerHeartbeatManager implements EvictionCoordinator.Listener {
     }
 
     /** Stores the current version of a tracked registration, and reports a change of its fence. */
-    private void update(BrokerHeartbeatState state, BrokerDirectory.Registered current) {
+    private void update(TrackedBroker state, BrokerDirectory.Registered current) {
         boolean wasFenced = state.registered().fenced();
         if (wasFenced && !current.fenced()) {
             transitions.unfenced(current, state.silence(brokers.now()), unfencer.isInFlight(current.broker()));
@@ -257,7 +257,7 @@ final class BrokerHeartbeatManager implements EvictionCoordinator.Listener {
     }
 
     /** Reports a registration that left the view, unless the outcome of its eviction reports it. */
-    private void reportGone(BrokerHeartbeatState gone, String reason) {
+    private void reportGone(TrackedBroker gone, String reason) {
         Optional<EvictionCause> unreported = gone.unreportedRemoval();
         if (unreported.isPresent()) {
             transitions.seenInView(gone.registered(), unreported.get());
@@ -270,7 +270,7 @@ final class BrokerHeartbeatManager implements EvictionCoordinator.Listener {
     private void drainContacts() {
         long nowNanos = ports.clock().nanoTime();
         for (LastContact contact : contacts.drain()) {
-            BrokerHeartbeatState state = brokers.get(contact.broker(), contact.epoch());
+            TrackedBroker state = brokers.get(contact.broker(), contact.epoch());
             if (state != null) {
                 reachability.onContact(contact, state.ignoresProbes(), nowNanos);
                 state.onContact(brokers.termTime(contact.atNanos()), brokers.termTime(contact.earliestNanos()));
@@ -279,7 +279,7 @@ final class BrokerHeartbeatManager implements EvictionCoordinator.Listener {
         }
     }
 
-    private void onProbeResult(BrokerHeartbeatState state, ProbePath path, ProbeResult result) {
+    private void onProbeResult(TrackedBroker state, ProbePath path, ProbeResult result) {
         if (open
                 && result.isAnswer()
                 && state.registered().fenced()
@@ -319,7 +319,7 @@ final class BrokerHeartbeatManager implements EvictionCoordinator.Listener {
         selfPreservation.update(
                 followed.brokers(), policy.atRisk(now), ports.clock().nanoTime());
         List<PendingEviction> due = policy.due(now, evictions::has);
-        due.forEach(each -> markSuspect(each.registered()));
+        due.forEach(each -> suspect(each.registered()));
         // Least recently tried first. Some evictions are dropped while a member is down and are due again at once;
         // they must not starve the others.
         due.sort(Comparator.comparingLong(each -> brokers.get(each.broker()).evictionStartedNanos()));
@@ -328,7 +328,7 @@ final class BrokerHeartbeatManager implements EvictionCoordinator.Listener {
         evictions.start(first);
     }
 
-    private void markSuspect(BrokerDirectory.Registered registered) {
+    private void suspect(BrokerDirectory.Registered registered) {
         contacts.suspect(registered.broker(), registered.epoch(), ports.clock().nanoTime());
     }
 
@@ -344,7 +344,7 @@ final class BrokerHeartbeatManager implements EvictionCoordinator.Listener {
                         askedNanos - TimeUnit.MILLISECONDS.toNanos(each.contactAgeMaxMillis()),
                         from.id()));
             }
-            BrokerHeartbeatState state = brokers.get(each.broker(), each.epoch());
+            TrackedBroker state = brokers.get(each.broker(), each.epoch());
             if (state != null) {
                 if (each.answers()) {
                     state.onAnswer(brokers.termTime(askedNanos), brokers.now());
@@ -365,8 +365,7 @@ final class BrokerHeartbeatManager implements EvictionCoordinator.Listener {
 
     @Override
     public void onRemoved(PendingEviction decided) {
-        BrokerHeartbeatState state =
-                brokers.get(decided.broker(), decided.registered().epoch());
+        TrackedBroker state = brokers.get(decided.broker(), decided.registered().epoch());
         if (state != null) {
             state.onRemoved();
         }
@@ -374,8 +373,7 @@ final class BrokerHeartbeatManager implements EvictionCoordinator.Listener {
 
     @Override
     public void onOutcomeUnknown(PendingEviction pending) {
-        BrokerHeartbeatState state =
-                brokers.get(pending.broker(), pending.registered().epoch());
+        TrackedBroker state = brokers.get(pending.broker(), pending.registered().epoch());
         if (state != null) {
             state.onOutcomeUnknown(pending.cause());
         }

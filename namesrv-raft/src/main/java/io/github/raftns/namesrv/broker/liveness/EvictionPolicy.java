@@ -16,7 +16,7 @@ import java.util.function.Predicate;
  * Decides which brokers the leader should remove or fence, and for which {@link EvictionCause}. It proposes nothing.
  * Its only side effect is to extend an expired lease that {@link SelfPreservation} protects.
  *
- * <p>Times are term times of the {@link BrokerStateTable}. Liveness thread only.
+ * <p>Times are term times of the {@link TrackedBrokers}. Liveness thread only.
  */
 final class EvictionPolicy {
     /** A broker whose lease ends within this time is at risk, and counts towards self-preservation. */
@@ -43,9 +43,9 @@ final class EvictionPolicy {
             EvictionCause.REFUSED);
 
     private final LivenessLimits limits;
-    private final BrokerStateTable brokers;
+    private final TrackedBrokers brokers;
     private final boolean afterStart;
-    private final BrokerContacts contacts;
+    private final HeartbeatBuffer contacts;
     private final ReachabilityTracker reachability;
     private final BrokerChannels channels;
     private final SelfPreservation selfPreservation;
@@ -54,9 +54,9 @@ final class EvictionPolicy {
     /** @param afterStart whether the term began soon after this node's start, as after a restart of all nodes */
     EvictionPolicy(
             LivenessLimits limits,
-            BrokerStateTable brokers,
+            TrackedBrokers brokers,
             boolean afterStart,
-            BrokerContacts contacts,
+            HeartbeatBuffer contacts,
             ReachabilityTracker reachability,
             BrokerChannels channels,
             SelfPreservation selfPreservation,
@@ -78,7 +78,7 @@ final class EvictionPolicy {
      */
     List<PendingEviction> due(long now, Predicate<BrokerKey> inFlight) {
         List<PendingEviction> due = new ArrayList<>();
-        for (BrokerHeartbeatState each : brokers.all()) {
+        for (TrackedBroker each : brokers.all()) {
             if (!inFlight.test(each.broker())) {
                 firstCause(each, now).ifPresent(cause -> due.add(new PendingEviction(each, cause)));
             }
@@ -90,7 +90,7 @@ final class EvictionPolicy {
     boolean isStillDue(PendingEviction pending) {
         BrokerKey broker = pending.broker();
         Epoch epoch = pending.registered().epoch();
-        BrokerHeartbeatState state = brokers.get(broker, epoch);
+        TrackedBroker state = brokers.get(broker, epoch);
         if (state == null || !isDue(state, pending.cause(), brokers.now())) {
             return false;
         }
@@ -140,7 +140,7 @@ final class EvictionPolicy {
      * early, so that asking the members does not delay it. A replaced broker gets that long to reconnect.
      */
     Duration remainingDelay(PendingEviction pending) {
-        BrokerHeartbeatState state = brokers.get(pending.broker());
+        TrackedBroker state = brokers.get(pending.broker());
         if (state == null) {
             return Duration.ZERO;
         }
@@ -153,24 +153,24 @@ final class EvictionPolicy {
 
     /** Tells a broker that is merely silent from one that stock would have removed or forgotten. */
     FenceCause fenceCause(PendingEviction pending) {
-        BrokerHeartbeatState state = brokers.get(pending.broker());
+        TrackedBroker state = brokers.get(pending.broker());
         boolean seemsGone = state.hasClosed()
                 || (state.refusing() && !isConnected(pending))
                 || (isUnheardSinceRestart(state) && (pending.cause() == EvictionCause.UNHEARD || !state.contacted()));
-        return seemsGone ? FenceCause.CHANNEL_SILENT : FenceCause.ADDRESS_SILENT;
+        return seemsGone ? FenceCause.SEEMS_GONE : FenceCause.MERELY_SILENT;
     }
 
     /** The brokers that count towards self-preservation. */
     Set<BrokerKey> atRisk(long now) {
         Set<BrokerKey> atRisk = new HashSet<>();
-        for (BrokerHeartbeatState each : brokers.all()) {
+        for (TrackedBroker each : brokers.all()) {
             if (isAtRisk(each, now)) {
                 atRisk.add(each.broker());
             }
         }
         if (limits.fences() && !atRisk.isEmpty()) {
             // Brokers that send heartbeats but stopped answering probes show that the other silent ones may be alive.
-            for (BrokerHeartbeatState each : brokers.all()) {
+            for (TrackedBroker each : brokers.all()) {
                 if (!each.hasClosed() && reachability.hasLostItsPath(each.registered(), brokers.clockTime(now))) {
                     atRisk.add(each.broker());
                 }
@@ -180,7 +180,7 @@ final class EvictionPolicy {
     }
 
     /** Whether the broker would soon be evicted for its silence. A close or a refusal is not silence. */
-    private boolean isAtRisk(BrokerHeartbeatState state, long now) {
+    private boolean isAtRisk(TrackedBroker state, long now) {
         Lease lease = state.lease();
         boolean leaseEnds = lease.deadlineNanos() - now
                 <= Math.min(AT_RISK_WITHIN.toNanos(), lease.timeoutNanos() / AT_RISK_LEASE_DIVISOR);
@@ -188,7 +188,7 @@ final class EvictionPolicy {
         return !state.hasClosed() && (leaseEnds || lease.spared() || (isFenceCandidate(state) && !state.refusing()));
     }
 
-    private Optional<EvictionCause> firstCause(BrokerHeartbeatState state, long now) {
+    private Optional<EvictionCause> firstCause(TrackedBroker state, long now) {
         for (EvictionCause cause : CAUSES) {
             if (isDue(state, cause, now) && !holdBack(state, cause)) {
                 return Optional.of(cause);
@@ -197,14 +197,14 @@ final class EvictionPolicy {
         return Optional.empty();
     }
 
-    private boolean isDue(BrokerHeartbeatState state, EvictionCause cause, long now) {
+    private boolean isDue(TrackedBroker state, EvictionCause cause, long now) {
         return switch (cause) {
             case EXPIRED -> state.lease().deadlineNanos() <= socketsReadUntil(now);
             case REPLACED -> state.hasClosed();
             case DISCONNECTED -> !state.registered().fenced() && hasStayedDisconnected(state, now);
             case UNHEARD -> !state.registered().fenced() && hasStayedUnheard(state, now);
             case GONE ->
-                state.registered().fence() == FenceCause.ADDRESS_SILENT
+                state.registered().fence() == FenceCause.MERELY_SILENT
                         && (hasStayedDisconnected(state, now) || hasStayedUnheard(state, now));
             // Some silence is needed too: a node to which the broker has just reconnected may not know its channel
             // yet.
@@ -232,13 +232,13 @@ final class EvictionPolicy {
     }
 
     /** The time counts only within this term: the previous leader may have had a channel after the close. */
-    private boolean hasStayedDisconnected(BrokerHeartbeatState state, long now) {
+    private boolean hasStayedDisconnected(TrackedBroker state, long now) {
         return state.hasClosed()
                 && Math.min(state.sinceClosed(now), state.sinceContact(now)) >= RECONNECT_MAX.toNanos()
                 && mayFence(state.sinceContact(now));
     }
 
-    private boolean hasStayedUnheard(BrokerHeartbeatState state, long now) {
+    private boolean hasStayedUnheard(TrackedBroker state, long now) {
         return isUnheardSinceRestart(state)
                 && state.lease().timeoutNanos() <= limits.timeout().toNanos()
                 && state.sinceContact(now) >= UNHEARD_MAX.toNanos()
@@ -246,7 +246,7 @@ final class EvictionPolicy {
                 && brokers.all().stream().anyMatch(other -> other.sinceHeard(now) < UNHEARD_MAX.toNanos());
     }
 
-    private boolean isUnheardSinceRestart(BrokerHeartbeatState state) {
+    private boolean isUnheardSinceRestart(TrackedBroker state) {
         return afterStart && !state.wasHeard();
     }
 
@@ -256,7 +256,7 @@ final class EvictionPolicy {
     }
 
     /** Whether the broker is not fenced yet and ignores probes on a path that it has answered on before. */
-    private boolean isFenceCandidate(BrokerHeartbeatState state) {
+    private boolean isFenceCandidate(TrackedBroker state) {
         return limits.fences()
                 && state.ignoresProbes()
                 && !state.registered().fenced()
@@ -268,7 +268,7 @@ final class EvictionPolicy {
      * the term needs a refused connection: the previous leader may have had an answer since, so today's silence may
      * have nothing to do with it.
      */
-    private boolean probesConfirmDisconnect(BrokerHeartbeatState state) {
+    private boolean probesConfirmDisconnect(TrackedBroker state) {
         if (!state.disconnectedRecently()) {
             return reachability.isProven(state.registered()) && state.refusing();
         }
@@ -278,7 +278,7 @@ final class EvictionPolicy {
     }
 
     /** Returns whether self-preservation holds the eviction back. It holds an expiry back by extending the lease. */
-    private boolean holdBack(BrokerHeartbeatState state, EvictionCause cause) {
+    private boolean holdBack(TrackedBroker state, EvictionCause cause) {
         return selfPreservation.protects(state.broker())
                 && (cause == EvictionCause.SILENT || (cause == EvictionCause.EXPIRED && state.spareLease()));
     }

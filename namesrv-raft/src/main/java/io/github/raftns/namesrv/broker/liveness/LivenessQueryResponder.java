@@ -25,7 +25,7 @@ final class LivenessQueryResponder implements LivenessQueryHandler {
     private final Prober prober;
     private final ReachabilityTracker reachability;
     private final BrokerChannels channels;
-    private final BrokerContacts contacts;
+    private final HeartbeatBuffer contacts;
     private final AtomicInteger dialling = new AtomicInteger();
 
     LivenessQueryResponder(
@@ -34,7 +34,7 @@ final class LivenessQueryResponder implements LivenessQueryHandler {
             Prober prober,
             ReachabilityTracker reachability,
             BrokerChannels channels,
-            BrokerContacts contacts) {
+            HeartbeatBuffer contacts) {
         this.ports = ports;
         this.probeTimeout = probeTimeout;
         this.prober = prober;

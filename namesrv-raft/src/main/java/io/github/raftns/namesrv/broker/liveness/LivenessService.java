@@ -51,7 +51,7 @@ import org.slf4j.LoggerFactory;
  * which brokers answer this node's probes. Only removals, fences and unfences enter the log.
  *
  * <p>The public methods may be called on any thread and never block. Everything else belongs to the liveness thread,
- * the timer thread that runs the tick. Event loops reach it through {@link BrokerContacts} and a queue, so a heartbeat
+ * the timer thread that runs the tick. Event loops reach it through {@link HeartbeatBuffer} and a queue, so a heartbeat
  * never waits. Results from other threads come back to it as tasks.
  *
  * <p>Before each task the liveness thread checks how long it did not run. A paused node received no heartbeats, so it
@@ -93,7 +93,7 @@ public final class LivenessService implements BrokerActivity, LeaderLiveness, Li
     private final LagAwareProber prober;
     private final ThreadPauseDetector pauses;
     private final BrokerChannels channels = new BrokerChannels();
-    private final BrokerContacts contacts = new BrokerContacts(channels);
+    private final HeartbeatBuffer contacts = new HeartbeatBuffer(channels);
     private final Queue<ReportedDisconnect> reportedDisconnects = new ConcurrentLinkedQueue<>();
     private final AtomicBoolean flushScheduled = new AtomicBoolean();
     private final AtomicBoolean reporting = new AtomicBoolean();
@@ -459,7 +459,7 @@ public final class LivenessService implements BrokerActivity, LeaderLiveness, Li
         if (leadership.isLeader()) {
             startLeading(leadership.term()); // the manager of an earlier term would lose them
             own.forEach(heartbeatManager::onDisconnect);
-            contacts.markReported(own, leadership.term());
+            contacts.onReported(own, leadership.term());
             for (ReportedDisconnect each = reportedDisconnects.poll();
                     each != null;
                     each = reportedDisconnects.poll()) {
@@ -509,7 +509,7 @@ public final class LivenessService implements BrokerActivity, LeaderLiveness, Li
     /** @param term the term that this node follows; a deposed leader may still respond with an older one */
     private void reported(List<LastContact> drained, List<Disconnect> gone, Term term, HeartbeatReportResult reply) {
         if (reply.accepted()) {
-            contacts.markReported(gone, reply.term());
+            contacts.onReported(gone, reply.term());
         } else {
             drained.forEach(contacts::add);
             ports.metrics().reportFailed();

@@ -21,7 +21,7 @@ final class PendingEviction {
     private boolean heard;
     private boolean proposed;
 
-    PendingEviction(BrokerHeartbeatState state, EvictionCause cause) {
+    PendingEviction(TrackedBroker state, EvictionCause cause) {
         this.registered = state.registered();
         this.cause = cause;
         this.addressInDoubt = state.addressInDoubt();

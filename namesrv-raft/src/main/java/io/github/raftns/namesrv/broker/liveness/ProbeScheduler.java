@@ -42,7 +42,7 @@ final class ProbeScheduler {
 
     /** Receives the result of each conclusive probe. */
     interface Results {
-        void onResult(BrokerHeartbeatState state, ProbePath path, ProbeResult result);
+        void onResult(TrackedBroker state, ProbePath path, ProbeResult result);
     }
 
     private final Prober prober;
@@ -51,7 +51,7 @@ final class ProbeScheduler {
     private final LivenessLimits limits;
     private final Executor owner;
     private final Results results;
-    private final Map<BrokerHeartbeatState, Long> lastDialled = new HashMap<>();
+    private final Map<TrackedBroker, Long> lastDialled = new HashMap<>();
     private int ticksSinceCleanup;
 
     ProbeScheduler(
@@ -69,7 +69,7 @@ final class ProbeScheduler {
         this.results = results;
     }
 
-    void tick(Collection<BrokerHeartbeatState> all, long nowNanos) {
+    void tick(Collection<TrackedBroker> all, long nowNanos) {
         all.forEach(state -> probeIfDue(state, nowNanos));
         ticksSinceCleanup++;
         if (ticksSinceCleanup * limits.tick().toNanos() > IDLE_TIMEOUT.toNanos()) {
@@ -78,20 +78,20 @@ final class ProbeScheduler {
     }
 
     /** Probes the broker if that is due. */
-    void probeIfDue(BrokerHeartbeatState state, long nowNanos) {
+    void probeIfDue(TrackedBroker state, long nowNanos) {
         if (!state.probeInFlight() && isDue(state, nowNanos)) {
             probe(state, nowNanos);
         }
     }
 
     /** Probes the broker regardless of the interval, unless a probe is in flight. */
-    void probeNow(BrokerHeartbeatState state, long nowNanos) {
+    void probeNow(TrackedBroker state, long nowNanos) {
         if (!state.probeInFlight()) {
             probe(state, nowNanos);
         }
     }
 
-    private boolean isDue(BrokerHeartbeatState state, long nowNanos) {
+    private boolean isDue(TrackedBroker state, long nowNanos) {
         if (state.disconnected()) {
             return state.sinceProbed(nowNanos) >= limits.tick().toNanos(); // a refusal comes at once
         }
@@ -101,7 +101,7 @@ final class ProbeScheduler {
     }
 
     /** An address may refuse, which can lead to a removal. A silent channel can only lead to a fence. */
-    private boolean isWorthProbing(BrokerHeartbeatState state) {
+    private boolean isWorthProbing(TrackedBroker state) {
         BrokerDirectory.Registered registered = state.registered();
         return switch (reachability.path(registered)) {
             case NONE, SHARED -> false;
@@ -115,7 +115,7 @@ final class ProbeScheduler {
         };
     }
 
-    private void probe(BrokerHeartbeatState state, long nowNanos) {
+    private void probe(TrackedBroker state, long nowNanos) {
         state.onProbeSent(nowNanos);
         Epoch epoch = state.registered().epoch();
         if (!state.disconnected() && reachability.path(state.registered()) == ProbePath.CHANNEL) {
@@ -127,7 +127,7 @@ final class ProbeScheduler {
         }
     }
 
-    private void dial(BrokerHeartbeatState state, long nowNanos) {
+    private void dial(TrackedBroker state, long nowNanos) {
         lastDialled.put(state, nowNanos);
         GuardedCall.make(
                 () -> prober.ask(state.registered().address(), PROBE_TIMEOUT),
@@ -142,7 +142,7 @@ final class ProbeScheduler {
                 });
     }
 
-    private void probeOnChannels(BrokerHeartbeatState state, Supplier<CompletionStage<ChannelProbe.Result>> probe) {
+    private void probeOnChannels(TrackedBroker state, Supplier<CompletionStage<ChannelProbe.Result>> probe) {
         GuardedCall.make(probe, ChannelProbe.Result.UNKNOWN, owner, result -> {
             switch (result) {
                 case ANSWERED -> results.onResult(state, ProbePath.CHANNEL, ProbeResult.ANSWERED);
@@ -152,9 +152,9 @@ final class ProbeScheduler {
         });
     }
 
-    private void closeIdleConnections(Collection<BrokerHeartbeatState> all, long nowNanos) {
+    private void closeIdleConnections(Collection<TrackedBroker> all, long nowNanos) {
         ticksSinceCleanup = 0;
-        Set<BrokerHeartbeatState> here = Set.copyOf(all);
+        Set<TrackedBroker> here = Set.copyOf(all);
         lastDialled
                 .entrySet()
                 .removeIf(entry ->

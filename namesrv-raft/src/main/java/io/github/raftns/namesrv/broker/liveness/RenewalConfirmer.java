@@ -19,7 +19,7 @@ import java.util.concurrent.CompletableFuture;
  */
 final class RenewalConfirmer {
     private final BrokerDirectory directory;
-    private final BrokerStateTable brokers;
+    private final TrackedBrokers brokers;
     private final LeadershipConfirmations confirmations;
     private final EvictionCoordinator evictions;
     private final Unfencer unfencer;
@@ -29,7 +29,7 @@ final class RenewalConfirmer {
     /** @param drainContacts applies the heartbeats received so far, among them that of the renewal */
     RenewalConfirmer(
             BrokerDirectory directory,
-            BrokerStateTable brokers,
+            TrackedBrokers brokers,
             LeadershipConfirmations confirmations,
             EvictionCoordinator evictions,
             Unfencer unfencer,
@@ -69,7 +69,7 @@ final class RenewalConfirmer {
         }
         Optional<BrokerDirectory.Registered> found =
                 directory.find(broker).filter(each -> each.epoch().equals(epoch));
-        BrokerHeartbeatState state = brokers.get(broker, epoch);
+        TrackedBroker state = brokers.get(broker, epoch);
         if (found.isEmpty()) {
             result.complete(
                     new Outcome.Refused(Refusal.UNKNOWN_BROKER, broker + " is not registered at epoch " + epoch));

@@ -18,7 +18,7 @@ import java.util.function.Consumer;
 
 /**
  * Proposes {@link UnfenceBroker} for fenced brokers that turn out to be alive. At most one proposal is in flight for a
- * broker, and later callers share its outcome. Proposals are tracked here and not in {@link BrokerHeartbeatState},
+ * broker, and later callers share its outcome. Proposals are tracked here and not in {@link TrackedBroker},
  * because one may start before the leader tracks the registration, or end after that.
  *
  * <p>Liveness thread only.
@@ -27,10 +27,10 @@ final class Unfencer {
     private final Term term;
     private final LivenessService.Ports ports;
     private final LivenessLimits limits;
-    private final BrokerStateTable brokers;
+    private final TrackedBrokers brokers;
     private final TransitionLog transitions;
     private final Executor owner;
-    private final BiConsumer<BrokerHeartbeatState, BrokerDirectory.Registered> update;
+    private final BiConsumer<TrackedBroker, BrokerDirectory.Registered> update;
     private final Map<BrokerKey, List<Consumer<Outcome>>> inFlight = new HashMap<>();
 
     /** @param update receives the current version of a tracked registration whenever this class has read it */
@@ -38,10 +38,10 @@ final class Unfencer {
             Term term,
             LivenessService.Ports ports,
             LivenessLimits limits,
-            BrokerStateTable brokers,
+            TrackedBrokers brokers,
             TransitionLog transitions,
             Executor owner,
-            BiConsumer<BrokerHeartbeatState, BrokerDirectory.Registered> update) {
+            BiConsumer<TrackedBroker, BrokerDirectory.Registered> update) {
         this.term = term;
         this.ports = ports;
         this.limits = limits;
@@ -59,12 +59,12 @@ final class Unfencer {
      * Unfences a fenced broker that has sent a heartbeat or answered a probe since it fell silent. An answer at its
      * address may be another process's, so it counts only if its silence is all that spoke against it.
      */
-    void unfenceIfAlive(BrokerHeartbeatState state) {
+    void unfenceIfAlive(TrackedBroker state) {
         if (!state.registered().fenced() || !state.contacted()) {
             return;
         }
         Duration silenceMin = limits.fences() ? limits.fenceAfter().minus(limits.queryTimeout()) : limits.probeAfter();
-        boolean addressCounts = state.registered().fence() == FenceCause.ADDRESS_SILENT && !state.hasClosed();
+        boolean addressCounts = state.registered().fence() == FenceCause.MERELY_SILENT && !state.hasClosed();
         long silence = addressCounts ? state.silence(brokers.now()) : state.sinceHeard(brokers.now());
         if (silence < silenceMin.toNanos()) {
             // The fence may have been lifted since the last tick.
@@ -93,7 +93,7 @@ final class Unfencer {
 
     private void onOutcome(BrokerDirectory.Registered registered, Outcome outcome) {
         if (outcome.isSuccess()) {
-            BrokerHeartbeatState state = brokers.get(registered.broker(), registered.epoch());
+            TrackedBroker state = brokers.get(registered.broker(), registered.epoch());
             if (state != null) {
                 state.onUnfenceApplied();
                 refresh(state);
@@ -105,7 +105,7 @@ final class Unfencer {
     }
 
     /** Updates the state from the current view. Returns the registration, or empty if it has gone. */
-    private Optional<BrokerDirectory.Registered> refresh(BrokerHeartbeatState state) {
+    private Optional<BrokerDirectory.Registered> refresh(TrackedBroker state) {
         Optional<BrokerDirectory.Registered> current = ports.directory()
                 .find(state.broker())
                 .filter(found -> found.epoch().equals(state.registered().epoch()));

@@ -6,12 +6,12 @@
  *
  * <pre>
  * LivenessService              every node: receives heartbeats and disconnects, reports them to the leader
- *   BrokerContacts             the latest heartbeat and disconnect of each broker
+ *   HeartbeatBuffer             the latest heartbeat and disconnect of each broker
  *   ReachabilityTracker        which brokers answer this node's probes
  *   SharedAddresses            the addresses at which an answer may come from another broker
  *   LivenessQueryResponder     answers the leader's queries
  *   BrokerHeartbeatManager     the leader, for one term
- *     BrokerHeartbeatState     everything else that is known of one broker
+ *     TrackedBroker     everything else that is known of one broker
  *     ProbeScheduler           probes silent brokers
  *     EvictionPolicy           decides which removal or fence is due
  *     SelfPreservation         holds evictions back when too many are due at once

@@ -1,6 +1,6 @@
 package io.github.raftns.namesrv.broker.provisional;
 
-import io.github.raftns.namesrv.broker.address.BoundedTable;
+import io.github.raftns.namesrv.broker.address.BoundedMap;
 import io.github.raftns.namesrv.request.BrokerSender;
 import io.github.raftns.namesrv.state.view.RouteView;
 import io.github.raftns.rpc.model.Registration;
@@ -19,11 +19,11 @@ public final class BrokerPresence {
 
     private final MonotonicClock clock;
     private long unheardSinceNanos; // guarded by this
-    private final BoundedTable<BrokerSender, Seen> brokers; // guarded by this
+    private final BoundedMap<BrokerSender, Seen> brokers; // guarded by this
 
     BrokerPresence(MonotonicClock clock, Supplier<RouteView> views) {
         this.clock = clock;
-        this.brokers = BoundedTable.ofBrokers(views);
+        this.brokers = BoundedMap.ofBrokers(views);
         this.unheardSinceNanos = clock.nanoTime();
     }
 

@@ -78,8 +78,7 @@ final class StateCopy {
 
     /** Hides a member from {@link #withoutSilent}, or shows it again. */
     void setSilent(MemberRecord member, boolean silent, long nowMillis) {
-        MemberRecord.Fence fence =
-                new MemberRecord.Fence(machine.applied().index(), nowMillis, FenceCause.CHANNEL_SILENT);
+        MemberRecord.Fence fence = new MemberRecord.Fence(machine.applied().index(), nowMillis, FenceCause.SEEMS_GONE);
         MemberRecord shown = silent ? member.withFence(fence) : member;
         if (isHidden(shown) != isHidden(heard.view().member(member.key()))) {
             heard.publish(copiedAt, List.of(new RouteChange.MemberPut(shown)));

@@ -33,7 +33,6 @@ import io.github.raftns.rpc.wire.RowDigest;
 import io.github.raftns.rpc.wire.SkippedTopicRow;
 import io.github.raftns.rpc.wire.WriteMask;
 import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.function.Supplier;
@@ -230,10 +229,7 @@ final class NativeReplies {
                 .setNotes(lease.notes())
                 .setFenced(fence != null)
                 .setFencedSinceMillis(fence == null ? 0 : fence.sinceMillis())
-                .setFenceCause(
-                        fence == null
-                                ? ""
-                                : fence.cause().name().toLowerCase(Locale.ROOT).replace('_', '-'))
+                .setFenceCause(fence == null ? "" : fence.cause().label())
                 .build();
     }
 

@@ -1,6 +1,6 @@
 package io.github.raftns.namesrv.server.handler;
 
-import io.github.raftns.namesrv.broker.address.SenderTable;
+import io.github.raftns.namesrv.broker.address.BrokerContacts;
 import io.github.raftns.namesrv.broker.registration.HeartbeatHandler;
 import io.github.raftns.namesrv.broker.registration.ProvisionalRequests;
 import io.github.raftns.namesrv.broker.registration.QueryDataVersionHandler;
@@ -103,7 +103,7 @@ public final class RequestRouter implements RequestHandler {
     private final ConnectedClients clients;
     private final FreshReads reads;
     private final Optional<ProvisionalRequests> provisional;
-    private final SenderTable senders;
+    private final BrokerContacts senders;
     private final Handlers handlers;
 
     RequestRouter(
@@ -114,7 +114,7 @@ public final class RequestRouter implements RequestHandler {
             ConnectedClients clients,
             FreshReads reads,
             Optional<ProvisionalRequests> provisional,
-            SenderTable senders,
+            BrokerContacts senders,
             Handlers handlers) {
         this.provisional = provisional;
         this.clusterId = clusterId;

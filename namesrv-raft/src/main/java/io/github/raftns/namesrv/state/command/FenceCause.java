@@ -2,25 +2,31 @@ package io.github.raftns.namesrv.state.command;
 
 /**
  * Says whether a fenced broker is merely silent or seems to be gone. The number is part of log and state and never
- * reused, and the names appear in replies.
+ * reused, and the labels appear in replies.
  */
 public enum FenceCause {
     /**
      * It stopped answering probes, at its address or on a native client's connections, and nothing else speaks against
      * it. A master stays in the routes that have no other writable master.
      */
-    ADDRESS_SILENT(1),
+    MERELY_SILENT(1, "address-silent"),
     /**
      * It has closed its connections, has none and refuses new ones, or has not connected since all nodes restarted. A
      * broker that refuses while it is still connected is merely silent. No route shows a broker with this fence, and an
      * answer at its address does not lift it.
      */
-    CHANNEL_SILENT(2);
+    SEEMS_GONE(2, "channel-silent");
 
     private final int number;
+    private final String label;
 
-    FenceCause(int number) {
+    FenceCause(int number, String label) {
         this.number = number;
+        this.label = label;
+    }
+
+    public String label() {
+        return label;
     }
 
     public int number() {

@@ -80,7 +80,7 @@ public record MemberRecord(
 
     /** Returns whether it is fenced for its silence alone, so that stock would still route to it. */
     public boolean isFencedForSilence() {
-        return fence != null && fence.cause() == FenceCause.ADDRESS_SILENT;
+        return fence != null && fence.cause() == FenceCause.MERELY_SILENT;
     }
 
     /** @param changed null to lift it */

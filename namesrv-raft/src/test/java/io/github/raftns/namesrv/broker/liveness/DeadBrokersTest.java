@@ -81,10 +81,10 @@ class DeadBrokersTest {
 
     @ParameterizedTest
     @CsvSource({
-        "true, false, SILENT, ADDRESS_SILENT",
-        "true, true, SILENT, CHANNEL_SILENT",
-        "true, false, REFUSED, CHANNEL_SILENT",
-        "false, false, SILENT, CHANNEL_SILENT"
+        "true, false, SILENT, MERELY_SILENT",
+        "true, true, SILENT, SEEMS_GONE",
+        "true, false, REFUSED, SEEMS_GONE",
+        "false, false, SILENT, SEEMS_GONE"
     })
     void aFenceRecordsWhetherMoreThanSilenceSpeaksAgainstTheBroker(
             boolean heardSinceRestart, boolean closes, ProbeResult address, FenceCause cause) {
@@ -116,7 +116,7 @@ class DeadBrokersTest {
         assertThat(world.livenessCommands())
                 .singleElement()
                 .isInstanceOfSatisfying(
-                        FenceBroker.class, fence -> assertThat(fence.cause()).isEqualTo(FenceCause.ADDRESS_SILENT));
+                        FenceBroker.class, fence -> assertThat(fence.cause()).isEqualTo(FenceCause.MERELY_SILENT));
     }
 
     @Test
@@ -142,7 +142,7 @@ class DeadBrokersTest {
         Epoch other = world.registered("other");
         world.behaves("a", ProbeResult.SILENT);
         world.log.append(new FenceBroker(
-                LivenessWorld.of("a").identity().key(), epoch, world.log.term(), FenceCause.ADDRESS_SILENT, 1));
+                LivenessWorld.of("a").identity().key(), epoch, world.log.term(), FenceCause.MERELY_SILENT, 1));
 
         world.pass(69_000);
         world.connect("other", other);

@@ -37,7 +37,7 @@ class FenceTest {
         assertThat(world.livenessCommands()).singleElement().isInstanceOfSatisfying(FenceBroker.class, fence -> {
             assertThat(fence.epoch()).isEqualTo(epoch);
             assertThat(fence.term()).isEqualTo(world.log.term());
-            assertThat(fence.cause()).isEqualTo(FenceCause.ADDRESS_SILENT);
+            assertThat(fence.cause()).isEqualTo(FenceCause.MERELY_SILENT);
         });
         assertThat(world.isFenced("a")).isTrue();
         assertThat(world.count(Transition.FENCED)).isEqualTo(1);
@@ -79,7 +79,7 @@ class FenceTest {
         assertThat(world.livenessCommands())
                 .singleElement()
                 .isInstanceOfSatisfying(
-                        FenceBroker.class, fence -> assertThat(fence.cause()).isEqualTo(FenceCause.ADDRESS_SILENT));
+                        FenceBroker.class, fence -> assertThat(fence.cause()).isEqualTo(FenceCause.MERELY_SILENT));
         line = ChannelProbe.Result.ANSWERED;
         world.pass(2_000);
         assertThat(world.isFenced("a")).isFalse();
@@ -411,7 +411,7 @@ class FenceTest {
                 LivenessLimits.DEFAULT.probing(Duration.ofSeconds(3), Duration.ZERO, Duration.ofSeconds(2)));
         Epoch epoch = off.proven("a");
         off.log.append(new FenceBroker(
-                LivenessWorld.of("a").identity().key(), epoch, off.log.term(), FenceCause.ADDRESS_SILENT, 1));
+                LivenessWorld.of("a").identity().key(), epoch, off.log.term(), FenceCause.MERELY_SILENT, 1));
         off.pass(2_000);
         assertThat(off.isFenced("a")).isFalse();
 

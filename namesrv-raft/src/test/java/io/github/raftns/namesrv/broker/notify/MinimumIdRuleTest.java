@@ -244,7 +244,7 @@ class MinimumIdRuleTest {
 
     private Command fences(Brokers broker) {
         MemberRecord member = member(broker);
-        return new FenceBroker(member.key(), member.epoch(), TERM, FenceCause.ADDRESS_SILENT, 1);
+        return new FenceBroker(member.key(), member.epoch(), TERM, FenceCause.MERELY_SILENT, 1);
     }
 
     private Command unfences(Brokers broker) {

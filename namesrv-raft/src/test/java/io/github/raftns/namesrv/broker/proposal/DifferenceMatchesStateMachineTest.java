@@ -165,7 +165,7 @@ class DifferenceMatchesStateMachineTest {
             case 1 -> new ExpireBroker(member.key(), member.epoch(), byTables.term());
             case 2 -> new UnfenceBroker(member.key(), member.epoch(), byTables.term());
             default ->
-                new FenceBroker(member.key(), member.epoch(), byTables.term(), FenceCause.ADDRESS_SILENT, nowMillis);
+                new FenceBroker(member.key(), member.epoch(), byTables.term(), FenceCause.MERELY_SILENT, nowMillis);
         };
     }
 

@@ -98,7 +98,7 @@ class NoOpDetectorTest {
                 .toList();
         if (!members.isEmpty()) {
             MemberRecord member = members.get(random.nextInt(members.size()));
-            log.append(new FenceBroker(member.key(), member.epoch(), log.term(), FenceCause.ADDRESS_SILENT, 1));
+            log.append(new FenceBroker(member.key(), member.epoch(), log.term(), FenceCause.MERELY_SILENT, 1));
         }
     }
 

@@ -20,7 +20,7 @@ class StateCopyTest {
         Brokers broker = Brokers.broker("a").with("orders");
         InMemoryLog log = new InMemoryLog();
         log.append(new RegisterBroker(broker.registration(), null, true, 1));
-        log.append(new FenceBroker(broker.identity().key(), new Epoch(1), log.term(), FenceCause.ADDRESS_SILENT, 1));
+        log.append(new FenceBroker(broker.identity().key(), new Epoch(1), log.term(), FenceCause.MERELY_SILENT, 1));
         StateCopy copy = new StateCopy(log.reads());
         MemberRecord member = copy.view().member(broker.identity().key());
 

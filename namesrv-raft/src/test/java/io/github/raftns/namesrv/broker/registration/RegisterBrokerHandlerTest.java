@@ -204,7 +204,7 @@ class RegisterBrokerHandlerTest {
 
     private void fence(String name) {
         node.log.append(new FenceBroker(
-                broker(name).identity().key(), new Epoch(1), node.log.term(), FenceCause.ADDRESS_SILENT, 0));
+                broker(name).identity().key(), new Epoch(1), node.log.term(), FenceCause.MERELY_SILENT, 0));
         assertThat(isFenced(name)).isTrue();
     }
 

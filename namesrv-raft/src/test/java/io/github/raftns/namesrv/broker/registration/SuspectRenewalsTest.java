@@ -310,7 +310,7 @@ class SuspectRenewalsTest {
     @Test
     void aFencedBrokersHeartbeatIsSentToTheLeaderWhoMayLiftTheFence() {
         acknowledged();
-        node.log.append(new FenceBroker(B, new Epoch(1), node.log.term(), FenceCause.ADDRESS_SILENT, 0));
+        node.log.append(new FenceBroker(B, new Epoch(1), node.log.term(), FenceCause.MERELY_SILENT, 0));
 
         heartbeat(true);
 

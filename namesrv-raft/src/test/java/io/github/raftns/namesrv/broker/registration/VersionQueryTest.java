@@ -62,7 +62,7 @@ class VersionQueryTest {
         assertThat(server.asksForTable(slave)).isFalse();
 
         MemberRecord master = server.view().member(OLD.identity().key());
-        node.log.append(new FenceBroker(master.key(), master.epoch(), node.log.term(), FenceCause.ADDRESS_SILENT, 0));
+        node.log.append(new FenceBroker(master.key(), master.epoch(), node.log.term(), FenceCause.MERELY_SILENT, 0));
         server.register(slave);
         node.log.append(new UnfenceBroker(master.key(), master.epoch(), node.log.term()));
         assertThat(server.asksForTable(OLD)).isTrue();

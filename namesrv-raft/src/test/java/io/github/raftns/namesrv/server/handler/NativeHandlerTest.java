@@ -151,7 +151,7 @@ class NativeHandlerTest {
         MemberRecord member =
                 node.log.window().view().group(new BrokerName("b")).members().get(BrokerId.MASTER);
         node.log.append(new FenceBroker(
-                member.key(), member.epoch(), node.log.term(), FenceCause.CHANNEL_SILENT, 1_700_000_000_123L));
+                member.key(), member.epoch(), node.log.term(), FenceCause.SEEMS_GONE, 1_700_000_000_123L));
 
         BrokerTable table = ask(RequestCode.BROKER_TABLE, BrokerTable.parser());
 

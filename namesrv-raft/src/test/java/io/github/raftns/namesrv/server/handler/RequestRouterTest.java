@@ -122,7 +122,7 @@ class RequestRouterTest {
         node.register(broker("b"));
         node.time.advance(Duration.ofSeconds(5));
         node.log.append(new FenceBroker(
-                broker("b").identity().key(), new Epoch(1), node.log.term(), FenceCause.ADDRESS_SILENT, 0));
+                broker("b").identity().key(), new Epoch(1), node.log.term(), FenceCause.MERELY_SILENT, 0));
 
         Response answer = node.ask(new QueryDataVersionRequest(broker("b").identity(), version(1)))
                 .answer();

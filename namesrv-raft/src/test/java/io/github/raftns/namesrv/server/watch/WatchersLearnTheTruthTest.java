@@ -152,7 +152,7 @@ class WatchersLearnTheTruthTest {
                 break;
             case 2:
                 if (member != null) {
-                    return new FenceBroker(member.key(), member.epoch(), node.log.term(), FenceCause.ADDRESS_SILENT, 0);
+                    return new FenceBroker(member.key(), member.epoch(), node.log.term(), FenceCause.MERELY_SILENT, 0);
                 }
                 break;
             case 3:

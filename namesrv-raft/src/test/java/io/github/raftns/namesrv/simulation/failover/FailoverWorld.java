@@ -1,7 +1,7 @@
 package io.github.raftns.namesrv.simulation.failover;
 
 import io.github.raftns.namesrv.broker.address.AddressVerifier;
-import io.github.raftns.namesrv.broker.address.SenderTable;
+import io.github.raftns.namesrv.broker.address.BrokerContacts;
 import io.github.raftns.namesrv.broker.failover.FailoverService;
 import io.github.raftns.namesrv.broker.probe.ProbeResult;
 import io.github.raftns.namesrv.broker.probe.Prober;
@@ -136,7 +136,7 @@ final class FailoverWorld {
                                 .filter(other -> !other.equals(member))
                                 .toList(),
                         this::call,
-                        new SenderTable(time, this::view),
+                        new BrokerContacts(time, this::view),
                         time),
                 Duration.ofMinutes(2));
         Prober prober = new Prober() {

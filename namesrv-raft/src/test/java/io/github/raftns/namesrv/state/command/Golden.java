@@ -135,7 +135,7 @@ final class Golden {
                         new BrokerKey(new BrokerName("broker-a"), new BrokerId(-1)),
                         new Epoch(7),
                         new Term(2),
-                        FenceCause.CHANNEL_SILENT,
+                        FenceCause.SEEMS_GONE,
                         1_700_000_000_123L,
                         new DataVersion(3, 1_700_000_000_000L, 42)));
         commands.put(
@@ -144,7 +144,7 @@ final class Golden {
                         new BrokerKey(new BrokerName("broker-a"), new BrokerId(-1)),
                         new Epoch(7),
                         new Term(2),
-                        FenceCause.CHANNEL_SILENT,
+                        FenceCause.SEEMS_GONE,
                         1_700_000_000_123L));
         commands.put(
                 "command-1-unfence-broker",

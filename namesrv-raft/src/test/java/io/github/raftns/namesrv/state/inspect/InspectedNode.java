@@ -71,7 +71,7 @@ final class InspectedNode {
                 broker.identity().key(),
                 member(broker).epoch(),
                 node.log.term(),
-                FenceCause.ADDRESS_SILENT,
+                FenceCause.MERELY_SILENT,
                 LEADER.timeMillis(),
                 null));
     }

@@ -109,7 +109,7 @@ public interface DifferenceContract {
                             broker.key(), twins.base(broker.key()), List.of(new TopicName("t" + random.nextInt(4)))));
                 case 7 ->
                     twins.both(new FenceBroker(
-                            broker.key(), twins.epochOf(broker.key()), new Term(1), FenceCause.ADDRESS_SILENT, step));
+                            broker.key(), twins.epochOf(broker.key()), new Term(1), FenceCause.MERELY_SILENT, step));
                 case 8 -> twins.both(new UnfenceBroker(broker.key(), twins.epochOf(broker.key()), new Term(1)));
                 default -> {
                     Optional<RegisterBroker> waiting = judged.remove(slot);

@@ -58,7 +58,7 @@ class FencesTest {
         assertApplied(fence(0), 1);
 
         assertThat(member(0))
-                .isEqualTo(before.withFence(new MemberRecord.Fence(new LogIndex(2), TIME, FenceCause.ADDRESS_SILENT)));
+                .isEqualTo(before.withFence(new MemberRecord.Fence(new LogIndex(2), TIME, FenceCause.MERELY_SILENT)));
         assertThat(node.topic(name("a"), T1)).isPresent();
         assertThat(node.base(key("a", 0)).revision()).isEqualTo(new LogIndex(2));
     }
@@ -70,8 +70,8 @@ class FencesTest {
         SortedMap<String, String> rows = node.rows();
 
         assertApplied(
-                node.append(new FenceBroker(
-                        key("a", 0), member(0).epoch(), node.term(), FenceCause.CHANNEL_SILENT, TIME + 1)),
+                node.append(
+                        new FenceBroker(key("a", 0), member(0).epoch(), node.term(), FenceCause.SEEMS_GONE, TIME + 1)),
                 0);
 
         assertThat(node.rows()).isEqualTo(rows);
@@ -105,7 +105,7 @@ class FencesTest {
         Epoch old = member(0).epoch();
         register(identity("c", "a", 0, "h2"), 1);
 
-        refused(Refusal.STALE_EPOCH, term -> new FenceBroker(key("a", 0), old, term, FenceCause.ADDRESS_SILENT, TIME));
+        refused(Refusal.STALE_EPOCH, term -> new FenceBroker(key("a", 0), old, term, FenceCause.MERELY_SILENT, TIME));
         fence(0);
         refused(Refusal.STALE_EPOCH, term -> new UnfenceBroker(key("a", 0), old, term));
     }
@@ -119,10 +119,10 @@ class FencesTest {
 
         refused(
                 Refusal.WRONG_TERM,
-                term -> new FenceBroker(key("a", 0), epoch, judged, FenceCause.ADDRESS_SILENT, TIME));
+                term -> new FenceBroker(key("a", 0), epoch, judged, FenceCause.MERELY_SILENT, TIME));
         refused(
                 Refusal.WRONG_TERM,
-                term -> new FenceBroker(key("nobody", 0), epoch, judged, FenceCause.ADDRESS_SILENT, TIME));
+                term -> new FenceBroker(key("nobody", 0), epoch, judged, FenceCause.MERELY_SILENT, TIME));
         fence(0);
         refused(Refusal.WRONG_TERM, term -> new UnfenceBroker(key("a", 0), epoch, judged));
     }
@@ -134,7 +134,7 @@ class FencesTest {
 
         refused(
                 Refusal.UNKNOWN_BROKER,
-                term -> new FenceBroker(key("a", 1), epoch, term, FenceCause.ADDRESS_SILENT, TIME));
+                term -> new FenceBroker(key("a", 1), epoch, term, FenceCause.MERELY_SILENT, TIME));
         refused(Refusal.UNKNOWN_BROKER, term -> new UnfenceBroker(key("b", 0), epoch, term));
     }
 
@@ -305,7 +305,7 @@ class FencesTest {
 
     private Outcome fence(long id) {
         return node.append(
-                new FenceBroker(key("a", id), member(id).epoch(), node.term(), FenceCause.ADDRESS_SILENT, TIME));
+                new FenceBroker(key("a", id), member(id).epoch(), node.term(), FenceCause.MERELY_SILENT, TIME));
     }
 
     private Outcome unfence(long id) {

@@ -159,12 +159,7 @@ final class LogRecorder {
         }
         if (command instanceof FenceBroker fence) {
             return new FenceBroker(
-                    fence.broker(),
-                    fence.epoch(),
-                    fence.term(),
-                    FenceCause.CHANNEL_SILENT,
-                    8,
-                    someVersion(fence.broker()));
+                    fence.broker(), fence.epoch(), fence.term(), FenceCause.SEEMS_GONE, 8, someVersion(fence.broker()));
         }
         return command;
     }

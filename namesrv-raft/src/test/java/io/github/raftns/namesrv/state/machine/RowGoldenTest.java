@@ -109,7 +109,7 @@ class RowGoldenTest {
         rows.put(
                 "row-1-member-fenced",
                 new RouteChange.MemberPut(plain.withFence(
-                        new MemberRecord.Fence(new LogIndex(300), 1_700_000_000_123L, FenceCause.ADDRESS_SILENT))));
+                        new MemberRecord.Fence(new LogIndex(300), 1_700_000_000_123L, FenceCause.MERELY_SILENT))));
         TopicChunk chunk = TopicSet.of(List.of(SmallWorld.topic("T", 8), SmallWorld.mapped("Uz", 8)))
                 .chunks()
                 .get(0);

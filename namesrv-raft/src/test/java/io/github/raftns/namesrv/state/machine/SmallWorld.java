@@ -162,7 +162,7 @@ final class SmallWorld {
                                 .map(MemberRecord::epoch)
                                 .orElse(Epoch.NONE)),
                         rightTerm ? node.term() : new Term(node.term().number() + 1),
-                        FenceCause.ADDRESS_SILENT,
+                        FenceCause.MERELY_SILENT,
                         8));
         Arbitrary<Move> unfence = Combinators.combine(
                         registrations(), Arbitraries.of(Aim.class), Arbitraries.of(true, true, true, false))

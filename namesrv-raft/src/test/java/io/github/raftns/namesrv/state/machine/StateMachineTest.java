@@ -434,7 +434,7 @@ class StateMachineTest {
                 Refusal.BASE_MOVED);
         assertRefused(
                 node.append(new FenceBroker(
-                        judged.key(), judged.epoch(), node.term(), FenceCause.ADDRESS_SILENT, 1, judged.dataVersion())),
+                        judged.key(), judged.epoch(), node.term(), FenceCause.MERELY_SILENT, 1, judged.dataVersion())),
                 Refusal.BASE_MOVED);
         assertThat(member(0).isFenced()).isFalse();
 

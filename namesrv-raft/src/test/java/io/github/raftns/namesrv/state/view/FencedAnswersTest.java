@@ -235,7 +235,7 @@ class FencedAnswersTest {
 
     private static Command fence(InMemoryLog log, MemberRecord member) {
         MemberRecord now = now(log, member.key());
-        return new FenceBroker(now.key(), now.epoch(), log.term(), FenceCause.CHANNEL_SILENT, TIME);
+        return new FenceBroker(now.key(), now.epoch(), log.term(), FenceCause.SEEMS_GONE, TIME);
     }
 
     private static Command unfence(InMemoryLog log, MemberRecord member) {

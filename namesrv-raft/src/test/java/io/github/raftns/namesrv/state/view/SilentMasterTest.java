@@ -131,7 +131,7 @@ class SilentMasterTest {
     }
 
     private static RouteChange silent(Rows.MemberSketch member) {
-        MemberRecord.Fence fence = new MemberRecord.Fence(new LogIndex(1), 7, FenceCause.ADDRESS_SILENT);
+        MemberRecord.Fence fence = new MemberRecord.Fence(new LogIndex(1), 7, FenceCause.MERELY_SILENT);
         return new RouteChange.MemberPut(
                 ((RouteChange.MemberPut) member.put()).member().withFence(fence));
     }

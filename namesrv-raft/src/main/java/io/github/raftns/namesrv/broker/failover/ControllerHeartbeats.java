@@ -1,6 +1,6 @@
 package io.github.raftns.namesrv.broker.failover;
 
-import io.github.raftns.namesrv.broker.address.BoundedTable;
+import io.github.raftns.namesrv.broker.address.BoundedMap;
 import io.github.raftns.namesrv.state.cluster.NodeId;
 import io.github.raftns.rpc.model.BrokerName;
 import io.github.raftns.rpc.time.MonotonicClock;
@@ -22,7 +22,7 @@ import java.util.stream.LongStream;
  * Keeps the latest heartbeat of each replica at this node, and on the leader also what the other nodes have told it.
  * Thread-safe; the lock is held only for work in memory.
  */
-final class HeartbeatTable {
+final class ControllerHeartbeats {
     private static final Duration KEPT_FOR = Duration.ofMinutes(10);
 
     /** Copies of one heartbeat reach the nodes within this time. */
@@ -37,13 +37,13 @@ final class HeartbeatTable {
 
     private final NodeId self;
     private final MonotonicClock clock;
-    private final BoundedTable<Source, Seen> latest; // guarded by this
+    private final BoundedMap<Source, Seen> latest; // guarded by this
 
     /** @param isKnown whether the state has the sender of a heartbeat, which is then kept however full the table is */
-    HeartbeatTable(NodeId self, MonotonicClock clock, Predicate<FailoverHeartbeat> isKnown) {
+    ControllerHeartbeats(NodeId self, MonotonicClock clock, Predicate<FailoverHeartbeat> isKnown) {
         this.self = self;
         this.clock = clock;
-        this.latest = new BoundedTable<>(
+        this.latest = new BoundedMap<>(
                 Comparator.comparing(Source::name).thenComparing(Source::node).thenComparingLong(Source::id),
                 (source, seen) -> (long) source.name().length()
                         + seen.heartbeat().getCluster().length()
@@ -111,7 +111,7 @@ final class HeartbeatTable {
     synchronized SortedMap<Long, Contact> contacts(BrokerName name) {
         SortedMap<Long, Contact> contacts = new TreeMap<>();
         group(name.value())
-                .forEach((source, seen) -> contacts.merge(source.id(), contact(seen), HeartbeatTable::later));
+                .forEach((source, seen) -> contacts.merge(source.id(), contact(seen), ControllerHeartbeats::later));
         return contacts;
     }
 

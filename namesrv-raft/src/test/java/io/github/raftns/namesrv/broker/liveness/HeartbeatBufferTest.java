@@ -18,11 +18,11 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 @Timeout(60)
-class BrokerContactsTest {
+class HeartbeatBufferTest {
     private static final NodeId NODE = new NodeId("n1");
     private static final BrokerKey A = new BrokerKey(new BrokerName("a"), BrokerId.MASTER);
 
-    private final BrokerContacts contacts = new BrokerContacts(new BrokerChannels());
+    private final HeartbeatBuffer contacts = new HeartbeatBuffer(new BrokerChannels());
 
     @Test
     void theLatestOfTheLatestEpochIsKept() {
@@ -48,7 +48,7 @@ class BrokerContactsTest {
 
     @Test
     void aSuspicionLastsFromItsLastReasonAndAnOlderEpochDoesNotReplaceIt() {
-        long end = 50 + BrokerContacts.SUSPECT_FOR.toNanos();
+        long end = 50 + HeartbeatBuffer.SUSPECT_FOR.toNanos();
         contacts.suspect(A, new Epoch(2), 10);
         contacts.suspect(A, new Epoch(2), 50);
         contacts.suspect(A, new Epoch(1), 100);

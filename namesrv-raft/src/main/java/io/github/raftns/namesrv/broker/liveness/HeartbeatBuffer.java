@@ -20,7 +20,7 @@ import java.util.function.BiPredicate;
  * <p>A leader knows nothing from before its term, so each new one is told of a disconnect again, until the broker
  * comes back or is removed. Thread-safe; the lock is held only for work in memory.
  */
-final class BrokerContacts {
+final class HeartbeatBuffer {
     /** How long the leader must confirm a broker's renewals after a disconnect or the start of an eviction. */
     static final Duration SUSPECT_FOR = Duration.ofSeconds(10);
 
@@ -41,7 +41,7 @@ final class BrokerContacts {
     private final Set<Seen> undrained = new LinkedHashSet<>(); // guarded by this
     private final Map<NodeId, Long> lastReportNanos = new HashMap<>(); // guarded by this
 
-    BrokerContacts(BrokerChannels channels) {
+    HeartbeatBuffer(BrokerChannels channels) {
         this.channels = channels;
     }
 
@@ -103,7 +103,7 @@ final class BrokerContacts {
     }
 
     /** Records that the leader of that term has accepted these. A newer one of the same broker is still to be reported. */
-    synchronized void markReported(List<Disconnect> accepted, Term term) {
+    synchronized void onReported(List<Disconnect> accepted, Term term) {
         for (Disconnect each : accepted) {
             find(each.broker(), each.epoch())
                     .filter(seen -> each.equals(seen.disconnect))

@@ -12,8 +12,8 @@ import io.github.raftns.rpc.model.DataVersion;
 import io.github.raftns.rpc.model.Epoch;
 import org.junit.jupiter.api.Test;
 
-class BrokerHeartbeatStateTest {
-    private final BrokerHeartbeatState state = new BrokerHeartbeatState(
+class TrackedBrokerTest {
+    private final TrackedBroker state = new TrackedBroker(
             new BrokerDirectory.Registered(
                     new BrokerKey(new BrokerName("a"), BrokerId.MASTER),
                     new Epoch(1),

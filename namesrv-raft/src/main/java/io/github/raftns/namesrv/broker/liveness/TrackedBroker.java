@@ -23,9 +23,9 @@ import java.util.Optional;
  * removed             a removal that is applied            -
  * </pre>
  *
- * <p>Times are term times of the {@link BrokerStateTable}. Liveness thread only.
+ * <p>Times are term times of the {@link TrackedBrokers}. Liveness thread only.
  */
-final class BrokerHeartbeatState {
+final class TrackedBroker {
     /** One probe may be lost, so silence means something only from the second on. */
     private static final int UNANSWERED_MIN = 2;
     /** A new process registers within this time after its address has begun to answer. */
@@ -86,7 +86,7 @@ final class BrokerHeartbeatState {
     private EvictionCause unreportedFence; // null if none
 
     /** Starts tracking a broker; its lease and its silence count from now. */
-    BrokerHeartbeatState(BrokerDirectory.Registered registered, Duration defaultTimeout, long nowNanos) {
+    TrackedBroker(BrokerDirectory.Registered registered, Duration defaultTimeout, long nowNanos) {
         this.defaultTimeout = defaultTimeout;
         this.lease = new Lease(nowNanos, 0, false).lasting(registered.timeoutMillis(), defaultTimeout);
         this.registered = registered;

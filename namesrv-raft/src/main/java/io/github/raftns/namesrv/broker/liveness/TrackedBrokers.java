@@ -10,18 +10,18 @@ import java.util.Set;
 import java.util.function.Consumer;
 
 /**
- * Holds the leader's {@link BrokerHeartbeatState} of each registered broker, and the time base of those states. "Term
+ * Holds the leader's {@link TrackedBroker} of each registered broker, and the time base of those states. "Term
  * time" is nanoseconds since this node began to lead; unlike readings of the monotonic clock, which may overflow, such
  * times compare as plain numbers.
  *
  * <p>Liveness thread only.
  */
-final class BrokerStateTable {
+final class TrackedBrokers {
     private final MonotonicClock clock;
     private final long originNanos;
-    private final Map<BrokerKey, BrokerHeartbeatState> states = new LinkedHashMap<>();
+    private final Map<BrokerKey, TrackedBroker> states = new LinkedHashMap<>();
 
-    BrokerStateTable(MonotonicClock clock, long originNanos) {
+    TrackedBrokers(MonotonicClock clock, long originNanos) {
         this.clock = clock;
         this.originNanos = originNanos;
     }
@@ -40,27 +40,27 @@ final class BrokerStateTable {
     }
 
     /** A live view, in the order in which the brokers were first tracked. */
-    Collection<BrokerHeartbeatState> all() {
+    Collection<TrackedBroker> all() {
         return states.values();
     }
 
     /** Null if the broker is not tracked. */
-    BrokerHeartbeatState get(BrokerKey broker) {
+    TrackedBroker get(BrokerKey broker) {
         return states.get(broker);
     }
 
     /** Null if the broker is not tracked, or under another epoch. */
-    BrokerHeartbeatState get(BrokerKey broker, Epoch epoch) {
-        BrokerHeartbeatState state = states.get(broker);
+    TrackedBroker get(BrokerKey broker, Epoch epoch) {
+        TrackedBroker state = states.get(broker);
         return state != null && state.registered().epoch().equals(epoch) ? state : null;
     }
 
-    void put(BrokerHeartbeatState state) {
+    void put(TrackedBroker state) {
         states.put(state.broker(), state);
     }
 
     /** Removes all other brokers, and passes the state of each to the callback. */
-    void keepOnly(Set<BrokerKey> present, Consumer<BrokerHeartbeatState> onRemoval) {
+    void keepOnly(Set<BrokerKey> present, Consumer<TrackedBroker> onRemoval) {
         states.values().removeIf(state -> {
             boolean gone = !present.contains(state.broker());
             if (gone) {

@@ -18,7 +18,7 @@ import java.util.function.Supplier;
  * Remembers for each address the broker that last named it as its own in a request, at this node or at a member that
  * was asked. It is empty when the node starts. Thread-safe; the lock is held only for work in memory.
  */
-public final class SenderTable {
+public final class BrokerContacts {
     /** Holds the times of one name's last requests at the remoting port and at the controller port. It has at least one. */
     private record Seen(BrokerName name, OptionalLong remotingNanos, long id, OptionalLong controllerNanos) {
         Seen merge(Seen other) {
@@ -43,11 +43,11 @@ public final class SenderTable {
     }
 
     private final MonotonicClock clock;
-    private final BoundedTable<BrokerAddress, Seen> addresses; // guarded by this
+    private final BoundedMap<BrokerAddress, Seen> addresses; // guarded by this
 
-    public SenderTable(MonotonicClock clock, Supplier<RouteView> views) {
+    public BrokerContacts(MonotonicClock clock, Supplier<RouteView> views) {
         this.clock = clock;
-        this.addresses = new BoundedTable<>(
+        this.addresses = new BoundedMap<>(
                 Comparator.<BrokerAddress>naturalOrder(),
                 (address, seen) ->
                         (long) address.value().length() + seen.name().value().length(),

@@ -21,7 +21,7 @@ import java.util.function.UnaryOperator;
  *
  * <p>Not thread-safe.
  */
-public final class BoundedTable<K, V> {
+public final class BoundedMap<K, V> {
     /** About 9,000 entries with ordinary names. */
     private static final long UNKNOWN_BYTES_MAX = 4 << 20;
 
@@ -40,15 +40,15 @@ public final class BoundedTable<K, V> {
     private long growthBytes;
 
     /** @param characters counts those of all names in an entry */
-    public BoundedTable(Comparator<K> order, ToLongBiFunction<K, V> characters, BiPredicate<K, V> isKnown) {
+    public BoundedMap(Comparator<K> order, ToLongBiFunction<K, V> characters, BiPredicate<K, V> isKnown) {
         this.slots = new TreeMap<>(order);
         this.characters = characters;
         this.isKnown = isKnown;
     }
 
     /** Returns a table of brokers whose values hold no names. */
-    public static <V> BoundedTable<BrokerSender, V> ofBrokers(Supplier<RouteView> views) {
-        return new BoundedTable<>(
+    public static <V> BoundedMap<BrokerSender, V> ofBrokers(Supplier<RouteView> views) {
+        return new BoundedMap<>(
                 Comparator.comparing(BrokerSender::name).thenComparing(BrokerSender::address),
                 (broker, value) -> (long) broker.name().value().length()
                         + broker.address().value().length(),
