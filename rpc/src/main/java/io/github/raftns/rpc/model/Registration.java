@@ -19,7 +19,7 @@ public record Registration(
         String zone,
         TopicTable table) {
     /** How long a stock broker of 5.0 or later waits for the reply. No broker waits longer. */
-    public static final Duration REPLY_TIMEOUT = Duration.ofSeconds(24);
+    public static final Duration REPLY_TIMEOUT = StockTiming.REPLY_TIMEOUT;
 
     /** @throws IllegalArgumentException when the timeout is negative, or a text holds half a surrogate pair */
     public Registration {

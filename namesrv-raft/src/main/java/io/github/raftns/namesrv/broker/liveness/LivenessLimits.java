@@ -1,5 +1,6 @@
 package io.github.raftns.namesrv.broker.liveness;
 
+import io.github.raftns.rpc.model.StockTiming;
 import java.time.Duration;
 
 /**
@@ -27,7 +28,7 @@ public record LivenessLimits(
         Duration disconnectGrace,
         Duration refusalGrace) {
     public static final LivenessLimits DEFAULT = new LivenessLimits(
-            Duration.ofSeconds(120),
+            StockTiming.LEASE,
             Duration.ofMillis(500),
             Duration.ofSeconds(1),
             Duration.ofSeconds(1),

@@ -4,6 +4,7 @@ import io.github.raftns.namesrv.broker.probe.ProbeResult;
 import io.github.raftns.namesrv.broker.probe.Prober;
 import io.github.raftns.rpc.model.BrokerKey;
 import io.github.raftns.rpc.model.Printable;
+import io.github.raftns.rpc.model.StockTiming;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -45,7 +46,7 @@ final class ReachabilityTracker {
     private static final Duration RECENT_CONTACT = Duration.ofSeconds(2);
 
     /** How long a lost path suggests that paths to other brokers are lost too: two registration intervals. */
-    private static final Duration RECENT_LOSS = Duration.ofSeconds(60);
+    private static final Duration RECENT_LOSS = StockTiming.USUAL_PERIOD.multipliedBy(2);
 
     /** Bounds concurrent probes, since a restarted node has all brokers to probe. */
     private static final int DIALS_MAX = 32;

@@ -6,6 +6,7 @@ import io.github.raftns.rpc.model.BrokerIdentity;
 import io.github.raftns.rpc.model.Printable;
 import io.github.raftns.rpc.model.Registration;
 import io.github.raftns.rpc.model.ReportedTopic;
+import io.github.raftns.rpc.model.StockTiming;
 import io.github.raftns.rpc.model.TopicName;
 import io.github.raftns.rpc.model.TopicSet;
 import io.github.raftns.rpc.time.MonotonicClock;
@@ -22,7 +23,7 @@ import java.util.Map;
  */
 final class RefusedBrokers {
     /** A stock broker registers at least once a minute. */
-    static final Duration CURRENT_FOR = Duration.ofSeconds(75);
+    static final Duration CURRENT_FOR = StockTiming.LONGEST_UNTIL_DECIDED;
 
     static final int NAMED_MAX = 10;
     private static final int BROKERS_MAX = 4_096;

@@ -10,6 +10,7 @@ import io.github.raftns.rpc.model.BrokerAddress;
 import io.github.raftns.rpc.model.BrokerIdentity;
 import io.github.raftns.rpc.model.BrokerKey;
 import io.github.raftns.rpc.model.Registration;
+import io.github.raftns.rpc.model.StockTiming;
 import io.github.raftns.rpc.time.MonotonicClock;
 import io.github.raftns.rpc.time.Timers;
 import io.github.raftns.rpc.time.WallClock;
@@ -45,12 +46,6 @@ public final class ProvisionalRoutes {
 
     private static final Logger LOG = LoggerFactory.getLogger(ProvisionalRoutes.class);
     private static final Duration INTERVAL = Duration.ofMillis(500);
-
-    /** For one usual registration period, a broker that has left stays out while the new leader finds that out. */
-    private static final Duration USUAL_PERIOD = Duration.ofSeconds(30);
-
-    /** By then every live broker has registered with the cluster, even at its longest period. */
-    private static final Duration LONGEST_PERIOD = Duration.ofSeconds(65);
 
     /** A longer time between two contacts with a leader counts as this much, since brokers may have failed in it. */
     private static final Duration CONTACT_GAP_MAX = Duration.ofSeconds(5);
@@ -192,7 +187,7 @@ public final class ProvisionalRoutes {
             compared = committed;
             claims.clear();
         } else if (copy == null) {
-            presence.forgetOlderThan(LONGEST_PERIOD);
+            presence.forgetOlderThan(StockTiming.LONGEST_GAP);
             return;
         }
         keepAcknowledgedRoutes(committed);
@@ -293,12 +288,13 @@ public final class ProvisionalRoutes {
                 && !holder.address().equals(broker.address())
                 && holder.address().equals(claims.get(broker.key()));
         return hasSuccessor
-                || timeWithLeader.compareTo(LONGEST_PERIOD) >= 0
-                || presence.silence(BrokerSender.of(broker)).compareTo(LONGEST_PERIOD) >= 0;
+                || timeWithLeader.compareTo(StockTiming.LONGEST_GAP) >= 0
+                || presence.silence(BrokerSender.of(broker)).compareTo(StockTiming.LONGEST_GAP) >= 0;
     }
 
+    /** For one usual period, a broker that has left stays out while the new leader finds that out. */
     private boolean hidesBrokersOf(RouteView committed) {
-        return timeWithLeader.compareTo(USUAL_PERIOD) < 0
+        return timeWithLeader.compareTo(StockTiming.USUAL_PERIOD) < 0
                 && members(committed).stream().anyMatch(member -> !member.isFenced() && isAbsent(member));
     }
 

@@ -4,6 +4,7 @@ import io.github.raftns.rpc.model.BrokerId;
 import io.github.raftns.rpc.model.BrokerIdentity;
 import io.github.raftns.rpc.model.ClusterName;
 import io.github.raftns.rpc.model.Registration;
+import io.github.raftns.rpc.model.StockTiming;
 import java.util.Comparator;
 import java.util.Optional;
 import java.util.SortedMap;
@@ -30,8 +31,8 @@ import java.util.stream.Stream;
  * @param members those of the broker name, by id
  */
 public record IdClaim(Registration registration, ClusterName cluster, SortedMap<BrokerId, MemberRecord> members) {
-    /** As long as a broker waits for a reply, and less than the 30 s between its registrations. */
-    private static final long PROTECTED_MILLIS = 24_000;
+    /** Less than the usual period. The state machine applies it, so another value needs a new feature level. */
+    private static final long PROTECTED_MILLIS = StockTiming.REPLY_TIMEOUT.toMillis();
 
     /** Returns why the state refuses the claim. */
     public Optional<Outcome.Refused> refusal(BooleanSupplier strictNames) {

@@ -1,0 +1,45 @@
+package io.github.raftns.rpc.model;
+
+import java.time.Duration;
+
+/** Holds the timing of RocketMQ's own brokers and NameServer, and the waits that follow from it. */
+public final class StockTiming {
+    /** How long a broker of 5.0 or later waits for the reply to a registration. No broker waits longer. */
+    public static final Duration REPLY_TIMEOUT = Duration.ofSeconds(24);
+
+    /** The default of {@code registerNameServerPeriod}. A broker reconnects only when it next registers. */
+    public static final Duration USUAL_PERIOD = Duration.ofSeconds(30);
+
+    /** A broker cuts any longer {@code registerNameServerPeriod} to this. */
+    public static final Duration LONGEST_PERIOD = Duration.ofSeconds(60);
+
+    /** How long a NameServer keeps a silent broker that has announced no timeout. */
+    public static final Duration LEASE = Duration.ofSeconds(120);
+
+    /** The time that is allowed for each step of a registration: connecting, sending, and the leader's decision. */
+    private static final Duration STEP = Duration.ofSeconds(5);
+
+    /** The longest time between two registrations of a live broker on one connection. */
+    public static final Duration LONGEST_GAP = LONGEST_PERIOD.plus(STEP);
+
+    /** By then a broker with the usual period has registered on a new connection. */
+    public static final Duration USUAL_RECONNECT = reconnectTime(USUAL_PERIOD);
+
+    /** By then every live broker has registered on a new connection. */
+    public static final Duration LONGEST_RECONNECT = reconnectTime(LONGEST_PERIOD);
+
+    /** By then the leader has also accepted or refused that registration. */
+    public static final Duration LONGEST_UNTIL_DECIDED = LONGEST_RECONNECT.plus(STEP);
+
+    private StockTiming() {}
+
+    /**
+     * Returns how long a live broker may need to register again after it has lost its connection.
+     *
+     * @param observedPeriod zero if unknown. It counts as at least the usual period, and at most the longest
+     */
+    public static Duration reconnectTime(Duration observedPeriod) {
+        Duration period = observedPeriod.compareTo(USUAL_PERIOD) < 0 ? USUAL_PERIOD : observedPeriod;
+        return (period.compareTo(LONGEST_PERIOD) > 0 ? LONGEST_PERIOD : period).plus(STEP.multipliedBy(2));
+    }
+}
