@@ -1,5 +1,6 @@
 package io.github.raftns.namesrv.broker.liveness;
 
+import io.github.raftns.namesrv.broker.liveness.BrokerFacts.Connection;
 import io.github.raftns.namesrv.broker.probe.ProbeResult;
 import io.github.raftns.namesrv.replication.leadership.LivenessQuery;
 import io.github.raftns.namesrv.replication.leadership.LivenessQueryHandler;
@@ -32,7 +33,7 @@ import java.util.function.Consumer;
  *
  * <p>This class feeds registrations, heartbeats, disconnects and probe results into one {@link TrackedBroker}
  * per broker. Each tick it applies changes of the route view, drains the heartbeats, probes silent brokers, unfences
- * those that are alive, and hands what {@link EvictionPolicy} finds due to the {@link EvictionCoordinator}.
+ * those that are alive, and hands what {@link LivenessRules} finds due to the {@link EvictionCoordinator}.
  *
  * <p>Liveness thread only.
  */
@@ -46,7 +47,9 @@ final class BrokerHeartbeatManager implements EvictionCoordinator.Listener {
     private final TransitionLog transitions;
     private final ProbeScheduler probes;
     private final SelfPreservation selfPreservation;
-    private final EvictionPolicy policy;
+    private final LivenessRules rules;
+    private final BrokerChannels channels;
+    private final boolean afterStart;
     private final EvictionCoordinator evictions;
     private final Unfencer unfencer;
     private final RenewalConfirmer renewals;
@@ -56,6 +59,7 @@ final class BrokerHeartbeatManager implements EvictionCoordinator.Listener {
     private final List<Disconnect> earlyDisconnects = new ArrayList<>();
 
     private BrokerDirectory.Snapshot followed = new BrokerDirectory.Snapshot(LogIndex.NONE, List.of());
+    private long heardAnyNanos = TrackedBrokers.NEVER;
     private boolean initialized;
     private boolean open = true;
 
@@ -81,12 +85,13 @@ final class BrokerHeartbeatManager implements EvictionCoordinator.Listener {
         this.transitions = new TransitionLog(term, ports.metrics());
         this.probes = new ProbeScheduler(prober, channels, reachability, limits, owner, this::onProbeResult);
         this.selfPreservation = new SelfPreservation(ports.metrics());
-        this.policy = new EvictionPolicy(
-                limits, brokers, afterStart, contacts, reachability, channels, selfPreservation, ports.lag());
+        this.rules = new LivenessRules(limits);
+        this.channels = channels;
+        this.afterStart = afterStart;
         LeadershipConfirmations confirmations = new LeadershipConfirmations(ports.barrier(), owner);
         this.evictions = new EvictionCoordinator(
-                term, ports, queryHandler, limits.queryTimeout(), owner, confirmations, policy, transitions, this);
-        this.unfencer = new Unfencer(term, ports, limits, brokers, transitions, owner, this::update);
+                term, ports, queryHandler, limits.queryTimeout(), owner, confirmations, transitions, this);
+        this.unfencer = new Unfencer(term, ports, brokers, transitions, owner, this::update);
         this.renewals = new RenewalConfirmer(
                 ports.directory(), brokers, confirmations, evictions, unfencer, this::drainContacts);
     }
@@ -108,10 +113,11 @@ final class BrokerHeartbeatManager implements EvictionCoordinator.Listener {
         List<Disconnect> early = List.copyOf(earlyDisconnects);
         earlyDisconnects.clear();
         early.forEach(this::onDisconnect);
-        long now = brokers.now();
-        probes.tick(brokers.all(), now);
-        brokers.all().forEach(unfencer::unfenceIfAlive);
-        startEvictions(now);
+        probes.tick(brokers.all(), brokers.now());
+        BrokerFacts.Leader leader = leaderFacts();
+        selfPreservation.update(
+                followed.brokers(), atRisk(leader), ports.clock().nanoTime());
+        startWhatIsDue(leader);
     }
 
     /** Extends all leases and grace periods by a time in which this node could not receive heartbeats. */
@@ -137,9 +143,8 @@ final class BrokerHeartbeatManager implements EvictionCoordinator.Listener {
         TrackedBroker state = brokers.get(disconnect.broker(), disconnect.epoch());
         if (state != null) {
             drainContacts();
-            long at = brokers.termTime(disconnect.atNanos());
-            state.onDisconnect(at, brokers.now(), at >= -limits.queryTimeout().toNanos());
-            if (state.disconnected()) {
+            state.onClose(brokers.termTime(disconnect.atNanos()), brokers.now());
+            if (state.connection() == Connection.CLOSED) {
                 suspect(state.registered());
                 probes.probeNow(state, brokers.now());
             }
@@ -156,7 +161,7 @@ final class BrokerHeartbeatManager implements EvictionCoordinator.Listener {
         Optional<TrackedBroker> stopped = ports.directory()
                 .find(broker.key())
                 .map(current -> brokers.get(current.broker(), current.epoch()))
-                .filter(state -> state.stoppedAnswering(brokers.now()));
+                .filter(state -> state.mayHaveRestarted(brokers.now()));
         if (!suspected && stopped.isEmpty()) {
             next.accept(false);
             return;
@@ -179,8 +184,12 @@ final class BrokerHeartbeatManager implements EvictionCoordinator.Listener {
                 .isEmpty();
         evictions.afterPending(broker, () -> {
             TrackedBroker state = brokers.get(broker, epoch);
-            if (open && state != null && state.hasClosed() && !isGone.getAsBoolean() && evictions.capacity() > 0) {
-                state.onEvictionStarted(brokers.now());
+            if (open
+                    && state != null
+                    && state.connection() != Connection.OPEN
+                    && !isGone.getAsBoolean()
+                    && evictions.capacity() > 0) {
+                state.attempts().onStarted(brokers.now());
                 evictions.start(List.of(new PendingEviction(state, EvictionCause.REPLACED)));
             }
             evictions.afterPending(broker, () -> next.accept(isGone.getAsBoolean()));
@@ -197,20 +206,14 @@ final class BrokerHeartbeatManager implements EvictionCoordinator.Listener {
     /** Copies the state of each broker, so that other threads can show it to operators. */
     Map<BrokerKey, LivenessSnapshot> snapshots() {
         Map<BrokerKey, LivenessSnapshot> snapshots = new HashMap<>();
+        BrokerFacts.Leader leader = leaderFacts();
         for (TrackedBroker each : brokers.all()) {
+            BrokerFacts facts = facts(each, leader, Optional.empty());
+            long deadlineNanos = brokers.clockTime(facts.lease().deadlineNanos());
             snapshots.put(
                     each.broker(),
                     new LivenessSnapshot(
-                            each.registered().epoch(),
-                            brokers.clockTime(each.lease().deadlineNanos()),
-                            reachability.path(each.registered()),
-                            evictions.cause(each.broker()),
-                            each.disconnected(),
-                            each.addressTaken(),
-                            each.unansweredProbes(),
-                            each.refusing(),
-                            each.contacted(),
-                            each.lease().spared()));
+                            each.registered().epoch(), deadlineNanos, facts, evictions.cause(each.broker())));
         }
         return snapshots;
     }
@@ -248,20 +251,22 @@ final class BrokerHeartbeatManager implements EvictionCoordinator.Listener {
     private void update(TrackedBroker state, BrokerDirectory.Registered current) {
         boolean wasFenced = state.registered().fenced();
         if (wasFenced && !current.fenced()) {
-            transitions.unfenced(current, state.silence(brokers.now()), unfencer.isInFlight(current.broker()));
+            transitions.unfenced(
+                    current, brokers.now() - state.silence().beganNanos(), unfencer.isInFlight(current.broker()));
         }
         if (!wasFenced && current.fenced()) {
-            state.takeUnreportedFence().ifPresent(cause -> transitions.seenInView(current, cause));
+            state.attempts().takeUnreportedFence().ifPresent(cause -> transitions.seenInView(current, cause));
         }
         state.update(current);
     }
 
     /** Reports a registration that left the view, unless the outcome of its eviction reports it. */
     private void reportGone(TrackedBroker gone, String reason) {
-        Optional<EvictionCause> unreported = gone.unreportedRemoval();
+        Optional<EvictionCause> unreported = gone.attempts().unreportedRemoval();
         if (unreported.isPresent()) {
             transitions.seenInView(gone.registered(), unreported.get());
-        } else if (evictions.proposed(gone.broker()).isEmpty() && !gone.removed()) {
+        } else if (evictions.proposed(gone.broker()).isEmpty()
+                && !gone.attempts().removed()) {
             transitions.left(gone.registered(), reason);
         }
     }
@@ -272,14 +277,15 @@ final class BrokerHeartbeatManager implements EvictionCoordinator.Listener {
         for (LastContact contact : contacts.drain()) {
             TrackedBroker state = brokers.get(contact.broker(), contact.epoch());
             if (state != null) {
-                reachability.onContact(contact, state.ignoresProbes(), nowNanos);
-                state.onContact(brokers.termTime(contact.atNanos()), brokers.termTime(contact.earliestNanos()));
-                unfencer.unfenceIfAlive(state);
+                reachability.onContact(contact, state.probes().areRepeated(), nowNanos);
+                heardAnyNanos = Math.max(heardAnyNanos, brokers.termTime(contact.atNanos()));
+                state.onHeartbeat(brokers.termTime(contact.atNanos()), brokers.termTime(contact.earliestNanos()));
+                unfenceIfDue(state);
             }
         }
     }
 
-    private void onProbeResult(TrackedBroker state, ProbePath path, ProbeResult result) {
+    private void onProbeResult(TrackedBroker state, ProbePath path, ProbeResult result, long sentNanos) {
         if (open
                 && result.isAnswer()
                 && state.registered().fenced()
@@ -289,42 +295,80 @@ final class BrokerHeartbeatManager implements EvictionCoordinator.Listener {
         if (!open || brokers.get(state.broker()) != state) {
             return;
         }
-        if (path == ProbePath.ADDRESS && result.isAnswer()) {
-            state.onAddressAnswered();
-            if (state.addressInDoubt()) {
-                state.onProbeInconclusive();
-                return;
-            }
-        }
-        state.onProbeResult(result, brokers.now());
-        if (result.isAnswer()) {
-            if (path == ProbePath.ADDRESS) {
-                reachability.prove(state.registered(), result, ports.clock().nanoTime());
-            } else {
-                state.onHeard(brokers.now());
-            }
-            unfencer.unfenceIfAlive(state);
-        } else {
-            // A refusal needs no disconnect: the connections may have closed before the term, or while nodes lagged.
-            boolean closed = state.disconnected() || result == ProbeResult.REFUSED;
-            if (closed && path == ProbePath.ADDRESS && reachability.isProven(state.registered())) {
-                state.onStoppedAnswering(brokers.now());
-            }
+        if (!result.isAnswer()) {
+            state.onProbeFailed(
+                    result, path == ProbePath.ADDRESS && reachability.isProven(state.registered()), brokers.now());
             // Leave no gap between probes: a broker that resumes answers the pending one at once.
             probes.probeIfDue(state, brokers.now());
+        } else if (path == ProbePath.CHANNEL) {
+            state.onAnswer(sentNanos, brokers.now(), true);
+            unfenceIfDue(state);
+        } else if (state.onAnswerAtAddress(sentNanos, brokers.now())) {
+            reachability.prove(state.registered(), result, ports.clock().nanoTime());
+            unfenceIfDue(state);
         }
     }
 
-    private void startEvictions(long now) {
-        selfPreservation.update(
-                followed.brokers(), policy.atRisk(now), ports.clock().nanoTime());
-        List<PendingEviction> due = policy.due(now, evictions::has);
+    /** A sign of life lifts a fence without waiting for the tick. */
+    private void unfenceIfDue(TrackedBroker state) {
+        if (state.registered().fenced()
+                && rules.due(facts(state, leaderFacts(), Optional.empty())) instanceof Due.Unfence) {
+            unfencer.unfence(state);
+        }
+    }
+
+    private BrokerFacts.Leader leaderFacts() {
+        long now = brokers.now();
+        return new BrokerFacts.Leader(now, now - ports.lag().behindNanos(), afterStart, heardAnyNanos);
+    }
+
+    private BrokerFacts facts(TrackedBroker state, BrokerFacts.Leader leader, Optional<BrokerFacts.Replies> replies) {
+        return state.facts(
+                reachability.path(state.registered()),
+                reachability.isProven(state.registered()),
+                selfPreservation.protects(state.broker()),
+                leader,
+                replies);
+    }
+
+    private Set<BrokerKey> atRisk(BrokerFacts.Leader leader) {
+        Set<BrokerKey> atRisk = new HashSet<>();
+        brokers.all().stream()
+                .filter(each -> rules.isAtRisk(facts(each, leader, Optional.empty())))
+                .forEach(each -> atRisk.add(each.broker()));
+        if (limits.fences() && !atRisk.isEmpty()) {
+            // Brokers that send heartbeats but stopped answering probes show that the other silent ones may be alive.
+            brokers.all().stream()
+                    .filter(each -> each.connection() == Connection.OPEN
+                            && reachability.hasLostItsPath(each.registered(), brokers.clockTime(leader.nowNanos())))
+                    .forEach(each -> atRisk.add(each.broker()));
+        }
+        return atRisk;
+    }
+
+    private void startWhatIsDue(BrokerFacts.Leader leader) {
+        List<PendingEviction> toEvict = new ArrayList<>();
+        for (TrackedBroker each : brokers.all()) {
+            Due due = rules.due(facts(each, leader, Optional.empty()));
+            boolean evicting = evictions.has(each.broker());
+            if (due instanceof Due.Unfence) {
+                unfencer.unfence(each);
+            } else if (due instanceof Due.SecondLease && !evicting) {
+                each.grantSecondLease();
+            } else if (due instanceof Due.Eviction eviction && !evicting) {
+                toEvict.add(new PendingEviction(each, eviction.cause()));
+            }
+        }
+        startEvictions(toEvict, leader.nowNanos());
+    }
+
+    private void startEvictions(List<PendingEviction> due, long now) {
         due.forEach(each -> suspect(each.registered()));
         // Least recently tried first. Some evictions are dropped while a member is down and are due again at once;
         // they must not starve the others.
-        due.sort(Comparator.comparingLong(each -> brokers.get(each.broker()).evictionStartedNanos()));
+        due.sort(Comparator.comparingLong(each -> each.attempts().startedNanos()));
         List<PendingEviction> first = due.subList(0, Math.min(due.size(), evictions.capacity()));
-        first.forEach(each -> brokers.get(each.broker()).onEvictionStarted(now));
+        first.forEach(each -> each.attempts().onStarted(now));
         evictions.start(first);
     }
 
@@ -347,7 +391,7 @@ final class BrokerHeartbeatManager implements EvictionCoordinator.Listener {
             TrackedBroker state = brokers.get(each.broker(), each.epoch());
             if (state != null) {
                 if (each.answers()) {
-                    state.onAnswer(brokers.termTime(askedNanos), brokers.now());
+                    state.onAnswer(brokers.termTime(askedNanos), brokers.now(), false);
                 }
                 if (each.channels() > 0) {
                     state.onChannelReported(brokers.termTime(askedNanos));
@@ -358,24 +402,18 @@ final class BrokerHeartbeatManager implements EvictionCoordinator.Listener {
     }
 
     @Override
-    public boolean isStillDue(PendingEviction pending) {
+    public Due due(PendingEviction pending) {
         drainContacts(); // a report may have come in since the last tick
-        return policy.isStillDue(pending);
-    }
-
-    @Override
-    public void onRemoved(PendingEviction decided) {
-        TrackedBroker state = brokers.get(decided.broker(), decided.registered().epoch());
-        if (state != null) {
-            state.onRemoved();
+        Epoch epoch = pending.registered().epoch();
+        TrackedBroker state = brokers.get(pending.broker(), epoch);
+        if (state == null) {
+            return new Due.Nothing();
         }
-    }
-
-    @Override
-    public void onOutcomeUnknown(PendingEviction pending) {
-        TrackedBroker state = brokers.get(pending.broker(), pending.registered().epoch());
-        if (state != null) {
-            state.onOutcomeUnknown(pending.cause());
-        }
+        long recently = ports.clock().nanoTime() - limits.queryTimeout().toNanos();
+        BrokerFacts.Replies replies = pending.replies(
+                channels.open(pending.broker(), epoch) > 0,
+                member -> contacts.hasReportedSince(member, recently),
+                ports.lag().wasBehindSince(brokers.clockTime(state.attempts().startedNanos())));
+        return rules.due(facts(state, leaderFacts(), Optional.of(replies)));
     }
 }

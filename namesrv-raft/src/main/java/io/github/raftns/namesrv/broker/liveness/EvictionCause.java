@@ -37,7 +37,7 @@ enum EvictionCause {
         this.reason = reason;
     }
 
-    /** Returns it in words, for the history of events. */
+    /** Returns it in words, for the event, from which all tools take it. */
     String reason() {
         return reason;
     }
@@ -46,7 +46,10 @@ enum EvictionCause {
         return transition;
     }
 
-    /** Whether members must probe the broker themselves before they reply to the leader's query. */
+    /**
+     * Whether members must probe the broker before they reply to the leader's query. An answer neither renews a lease
+     * nor cancels a close, and the leader itself probes a fenced broker every second.
+     */
     boolean needsProbe() {
         return this != EXPIRED && this != DISCONNECTED && this != GONE;
     }

@@ -8,6 +8,7 @@ import io.github.raftns.namesrv.state.cluster.Member;
 import io.github.raftns.namesrv.state.command.Command;
 import io.github.raftns.namesrv.state.command.ExpireBroker;
 import io.github.raftns.namesrv.state.command.FenceBroker;
+import io.github.raftns.namesrv.state.command.FenceCause;
 import io.github.raftns.namesrv.state.command.Origin;
 import io.github.raftns.namesrv.state.command.Outcome;
 import io.github.raftns.rpc.model.BrokerKey;
@@ -15,12 +16,12 @@ import io.github.raftns.rpc.model.Term;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
-import java.util.stream.Collectors;
 
 /**
  * Takes a due removal or fence through its checks and into the Raft log, at most one for each broker at a time.
@@ -49,14 +50,8 @@ final class EvictionCoordinator {
          */
         void onReply(Member from, LivenessReply reply, long askedNanos);
 
-        /** Whether the eviction is still due, given everything received by now. */
-        boolean isStillDue(PendingEviction pending);
-
-        /** The removal was applied. */
-        void onRemoved(PendingEviction decided);
-
-        /** The outcome of the proposal is unknown; the route view will show it. */
-        void onOutcomeUnknown(PendingEviction pending);
+        /** Returns what is due, given the replies and everything else that was received by now. */
+        Due due(PendingEviction pending);
     }
 
     private final Term term;
@@ -65,7 +60,6 @@ final class EvictionCoordinator {
     private final Duration queryTimeout;
     private final Executor owner;
     private final LeadershipConfirmations confirmations;
-    private final EvictionPolicy policy;
     private final TransitionLog transitions;
     private final Listener listener;
     private final Map<BrokerKey, PendingEviction> inFlight = new HashMap<>();
@@ -78,7 +72,6 @@ final class EvictionCoordinator {
             Duration queryTimeout,
             Executor owner,
             LeadershipConfirmations confirmations,
-            EvictionPolicy policy,
             TransitionLog transitions,
             Listener listener) {
         this.term = term;
@@ -87,7 +80,6 @@ final class EvictionCoordinator {
         this.queryTimeout = queryTimeout;
         this.owner = owner;
         this.confirmations = confirmations;
-        this.policy = policy;
         this.transitions = transitions;
         this.listener = listener;
     }
@@ -162,11 +154,15 @@ final class EvictionCoordinator {
     }
 
     /** Returns those that are still due, and drops the others. */
-    private List<PendingEviction> stillDue(List<PendingEviction> pending) {
-        Map<Boolean, List<PendingEviction>> parts =
-                pending.stream().collect(Collectors.partitioningBy(listener::isStillDue));
-        finish(parts.get(false));
-        return parts.get(true);
+    private Map<PendingEviction, Due.Eviction> stillDue(List<PendingEviction> pending) {
+        Map<PendingEviction, Due.Eviction> due = new LinkedHashMap<>();
+        for (PendingEviction each : pending) {
+            if (listener.due(each) instanceof Due.Eviction eviction) {
+                due.put(each, eviction);
+            }
+        }
+        finish(pending.stream().filter(each -> !due.containsKey(each)).toList());
+        return due;
     }
 
     /** Called when all members have replied or timed out. Waits until the last of the evictions may be proposed. */
@@ -174,9 +170,10 @@ final class EvictionCoordinator {
         if (closed) {
             return;
         }
-        List<PendingEviction> pending = stillDue(replied);
-        Duration wait = pending.stream()
-                .map(policy::remainingDelay)
+        Map<PendingEviction, Due.Eviction> due = stillDue(replied);
+        List<PendingEviction> pending = List.copyOf(due.keySet());
+        Duration wait = due.values().stream()
+                .map(Due.Eviction::delay)
                 .max(Duration::compareTo)
                 .orElse(Duration.ZERO);
         if (wait.isZero() || wait.isNegative()) {
@@ -204,11 +201,11 @@ final class EvictionCoordinator {
         }
     }
 
-    private void propose(PendingEviction pending) {
-        pending.markProposed();
-        Command command = command(pending);
+    private void propose(PendingEviction pending, Due.Eviction due) {
+        pending.onProposed();
+        Command command = command(pending.registered(), due.next());
         Origin origin = Origin.decidedBy(
-                ports.self(), ports.wallClock().millis(), pending.cause().reason());
+                ports.self(), ports.wallClock().millis(), due.cause().reason());
         GuardedCall.make(
                 () -> ports.proposer().propose(command, origin, term),
                 new Outcome.Unknown("a fault while proposing"),
@@ -216,14 +213,13 @@ final class EvictionCoordinator {
                 outcome -> decided(pending, outcome));
     }
 
-    private Command command(PendingEviction pending) {
-        BrokerDirectory.Registered registered = pending.registered();
-        return pending.cause().isFence()
+    private Command command(BrokerDirectory.Registered registered, BrokerState next) {
+        return next != BrokerState.REMOVED
                 ? new FenceBroker(
                         registered.broker(),
                         registered.epoch(),
                         term,
-                        policy.fenceCause(pending),
+                        next == BrokerState.FENCED_GONE ? FenceCause.SEEMS_GONE : FenceCause.MERELY_SILENT,
                         ports.wallClock().millis(),
                         registered.version())
                 : new ExpireBroker(registered.broker(), registered.epoch(), term, registered.version());
@@ -240,9 +236,9 @@ final class EvictionCoordinator {
         }
         transitions.evictionFinished(pending, transition, outcome);
         if (transition == Transition.VERDICT_UNDECIDED) {
-            listener.onOutcomeUnknown(pending);
+            pending.attempts().onOutcomeUnknown(pending.cause());
         } else if (outcome.isSuccess() && !pending.cause().isFence()) {
-            listener.onRemoved(pending);
+            pending.attempts().onRemoved();
         }
         finish(List.of(pending));
     }
@@ -271,7 +267,7 @@ final class EvictionCoordinator {
                         && observation.epoch().equals(each.registered().epoch())) {
                     each.add(observation);
                 } else {
-                    each.markReplyMissing(member.id());
+                    each.onReplyMissing(member.id());
                 }
             }
             awaited--;

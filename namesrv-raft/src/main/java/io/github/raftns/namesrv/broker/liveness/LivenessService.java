@@ -21,6 +21,7 @@ import io.github.raftns.rpc.model.BrokerIdentity;
 import io.github.raftns.rpc.model.BrokerKey;
 import io.github.raftns.rpc.model.Epoch;
 import io.github.raftns.rpc.model.LogIndex;
+import io.github.raftns.rpc.model.StockTiming;
 import io.github.raftns.rpc.model.Term;
 import io.github.raftns.rpc.time.MonotonicClock;
 import io.github.raftns.rpc.time.Timers;
@@ -84,7 +85,7 @@ public final class LivenessService implements BrokerActivity, LeaderLiveness, Li
     /** A disconnect that was accepted from a member, which will not report it again in that term. */
     private record ReportedDisconnect(Term term, Disconnect disconnect) {}
 
-    /** An upper bound on how long a node holds a registration or a confirmation until a leader takes it. */
+    /** An upper bound on how long a node keeps a registration or a confirmation until a leader takes it. */
     private static final Duration FORWARDING_DELAY_MAX = Duration.ofSeconds(10);
 
     private final Ports ports;
@@ -305,11 +306,11 @@ public final class LivenessService implements BrokerActivity, LeaderLiveness, Li
                         .orElse(-1L),
                 seen.map(contact -> contact.ageMillis(now)).orElse(-1L),
                 seen.map(contact -> contact.by().value()).orElse(""),
-                known.map(LivenessSnapshot::path).orElse(ProbePath.NONE),
+                known.map(each -> each.facts().path()).orElse(ProbePath.NONE),
                 known.map(LivenessSnapshot::notes).orElse(""));
     }
 
-    /** Whether this node leads and holds evictions back because too many are due at once. Any thread. */
+    /** Whether this node leads and defers evictions because too many are due at once. Any thread. */
     public boolean selfPreservationOn() {
         return selfPreservationOn;
     }
@@ -366,7 +367,7 @@ public final class LivenessService implements BrokerActivity, LeaderLiveness, Li
         }
         stopLeading();
         noteLeader();
-        boolean afterStart = ports.clock().nanoTime() - firstLeaderNanos < EvictionPolicy.UNHEARD_MAX.toNanos();
+        boolean afterStart = ports.clock().nanoTime() - firstLeaderNanos < StockTiming.LONGEST_RECONNECT.toNanos();
         heartbeatManager = new BrokerHeartbeatManager(
                 term,
                 ports,

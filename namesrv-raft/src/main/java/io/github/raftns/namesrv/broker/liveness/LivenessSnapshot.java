@@ -12,36 +12,26 @@ import java.util.Optional;
  *
  * @param deadlineNanos when its lease runs out, on this node's clock
  * @param eviction the cause of the eviction in flight
- * @param unanswered consecutive probes without an answer
  */
-record LivenessSnapshot(
-        Epoch epoch,
-        long deadlineNanos,
-        ProbePath path,
-        Optional<EvictionCause> eviction,
-        boolean disconnected,
-        boolean addressTaken,
-        int unanswered,
-        boolean refusing,
-        boolean contacted,
-        boolean spared) {
+record LivenessSnapshot(Epoch epoch, long deadlineNanos, BrokerFacts facts, Optional<EvictionCause> eviction) {
     /** What is wrong with the broker; empty if nothing. This text is a value in the JSON of {@code ns brokers}. */
     String notes() {
         List<String> notes = new ArrayList<>();
         eviction.ifPresent(cause -> notes.add("verdict " + cause.name().toLowerCase(Locale.ROOT)));
-        if (disconnected) {
+        if (facts.connection() == BrokerFacts.Connection.CLOSED) {
             notes.add("channel closed");
         }
-        if (addressTaken) {
+        if (facts.address().taken()) {
             notes.add("address taken by another broker");
         }
-        if (unanswered > 0) {
-            notes.add((refusing ? "refuses, " : "silent, ") + unanswered + " probes");
+        if (facts.probes().count() > 0) {
+            notes.add((facts.probes().refusing() ? "refuses, " : "silent, ")
+                    + facts.probes().count() + " probes");
         }
-        if (!contacted) {
+        if (!facts.silence().confirmed()) {
             notes.add("unconfirmed");
         }
-        if (spared) {
+        if (facts.lease().spared()) {
             notes.add("spared by the guard");
         }
         return String.join("; ", notes);

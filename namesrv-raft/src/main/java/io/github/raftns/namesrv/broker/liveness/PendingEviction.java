@@ -6,6 +6,7 @@ import io.github.raftns.namesrv.state.cluster.NodeId;
 import io.github.raftns.rpc.model.BrokerKey;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Predicate;
 
 /**
  * Holds one removal or fence that is in flight, and what the members replied about its broker. Liveness thread only.
@@ -13,6 +14,7 @@ import java.util.List;
 final class PendingEviction {
     private final BrokerDirectory.Registered registered;
     private final EvictionCause cause;
+    private final EvictionAttempts attempts;
     private final boolean addressInDoubt;
     private final List<Runnable> waiting = new ArrayList<>();
     private final List<NodeId> withoutReply = new ArrayList<>();
@@ -24,6 +26,7 @@ final class PendingEviction {
     PendingEviction(TrackedBroker state, EvictionCause cause) {
         this.registered = state.registered();
         this.cause = cause;
+        this.attempts = state.attempts();
         this.addressInDoubt = state.addressInDoubt();
     }
 
@@ -46,6 +49,10 @@ final class PendingEviction {
         return cause;
     }
 
+    EvictionAttempts attempts() {
+        return attempts;
+    }
+
     void add(LivenessReply.Observation observation) {
         connected |= observation.channels() > 0;
         answers |= observation.answers();
@@ -53,34 +60,23 @@ final class PendingEviction {
     }
 
     /** The member did not reply, or its reply left this broker out. */
-    void markReplyMissing(NodeId member) {
+    void onReplyMissing(NodeId member) {
         withoutReply.add(member);
     }
 
-    /** Some member has a channel on which the registration was acknowledged. */
-    boolean isConnected() {
-        return connected;
+    /** @param connectedHere whether the leader has a channel now, which may be newer than its own reply */
+    BrokerFacts.Replies replies(boolean connectedHere, Predicate<NodeId> isRunning, boolean lagged) {
+        return new BrokerFacts.Replies(
+                cause,
+                connected || connectedHere,
+                answers,
+                heard,
+                !withoutReply.isEmpty(),
+                withoutReply.stream().anyMatch(isRunning),
+                lagged);
     }
 
-    /** The broker answered some member's probe. */
-    boolean answers() {
-        return answers;
-    }
-
-    /** Some member has received a heartbeat of the registration since that member started. */
-    boolean wasHeard() {
-        return heard;
-    }
-
-    boolean isReplyMissing() {
-        return !withoutReply.isEmpty();
-    }
-
-    List<NodeId> withoutReply() {
-        return List.copyOf(withoutReply);
-    }
-
-    void markProposed() {
+    void onProposed() {
         proposed = true;
     }
 

@@ -1,11 +1,13 @@
 package io.github.raftns.namesrv.broker.liveness;
 
+import io.github.raftns.namesrv.broker.liveness.BrokerFacts.Connection;
 import io.github.raftns.namesrv.broker.probe.ProbeResult;
 import io.github.raftns.namesrv.broker.probe.Prober;
 import io.github.raftns.rpc.model.Epoch;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletionStage;
@@ -42,7 +44,7 @@ final class ProbeScheduler {
 
     /** Receives the result of each conclusive probe. */
     interface Results {
-        void onResult(TrackedBroker state, ProbePath path, ProbeResult result);
+        void onResult(TrackedBroker state, ProbePath path, ProbeResult result, long sentNanos);
     }
 
     private final Prober prober;
@@ -52,6 +54,7 @@ final class ProbeScheduler {
     private final Executor owner;
     private final Results results;
     private final Map<TrackedBroker, Long> lastDialled = new HashMap<>();
+    private final Set<TrackedBroker> inFlight = new HashSet<>();
     private int ticksSinceCleanup;
 
     ProbeScheduler(
@@ -79,25 +82,36 @@ final class ProbeScheduler {
 
     /** Probes the broker if that is due. */
     void probeIfDue(TrackedBroker state, long nowNanos) {
-        if (!state.probeInFlight() && isDue(state, nowNanos)) {
-            probe(state, nowNanos);
+        if (isDue(state, nowNanos)) {
+            probeNow(state, nowNanos);
         }
     }
 
     /** Probes the broker regardless of the interval, unless a probe is in flight. */
     void probeNow(TrackedBroker state, long nowNanos) {
-        if (!state.probeInFlight()) {
-            probe(state, nowNanos);
+        if (!inFlight.add(state)) {
+            return;
+        }
+        state.onProbeSent(nowNanos);
+        Epoch epoch = state.registered().epoch();
+        if (state.connection() != Connection.CLOSED && reachability.path(state.registered()) == ProbePath.CHANNEL) {
+            probeOnChannels(state, nowNanos, () -> channels.askUnlogged(state.broker(), epoch, PROBE_TIMEOUT));
+        } else if (state.addressInDoubt()) {
+            probeOnChannels(state, nowNanos, () -> channels.ask(state.broker(), epoch, PROBE_TIMEOUT));
+        } else {
+            dial(state, nowNanos);
         }
     }
 
     private boolean isDue(TrackedBroker state, long nowNanos) {
-        if (state.disconnected()) {
-            return state.sinceProbed(nowNanos) >= limits.tick().toNanos(); // a refusal comes at once
+        long sinceProbed = nowNanos - state.probedNanos();
+        if (state.connection() == Connection.CLOSED) {
+            return sinceProbed >= limits.tick().toNanos(); // a refusal comes at once
         }
         boolean fenced = state.registered().fenced();
-        boolean silent = state.silence(nowNanos) >= limits.probeAfter().toNanos();
-        return (fenced || (silent && isWorthProbing(state))) && state.sinceProbed(nowNanos) >= RETRY_INTERVAL.toNanos();
+        boolean silent =
+                nowNanos - state.silence().beganNanos() >= limits.probeAfter().toNanos();
+        return (fenced || (silent && isWorthProbing(state))) && sinceProbed >= RETRY_INTERVAL.toNanos();
     }
 
     /** An address may refuse, which can lead to a removal. A silent channel can only lead to a fence. */
@@ -109,22 +123,10 @@ final class ProbeScheduler {
             // It may have died while all nodes were down. Its first answer ends these probes.
             case LOGGED ->
                 !state.addressInDoubt()
-                        && !state.contacted()
+                        && !state.silence().confirmed()
                         && channels.open(registered.broker(), registered.epoch()) == 0;
             case CHANNEL -> limits.fences();
         };
-    }
-
-    private void probe(TrackedBroker state, long nowNanos) {
-        state.onProbeSent(nowNanos);
-        Epoch epoch = state.registered().epoch();
-        if (!state.disconnected() && reachability.path(state.registered()) == ProbePath.CHANNEL) {
-            probeOnChannels(state, () -> channels.askUnlogged(state.broker(), epoch, PROBE_TIMEOUT));
-        } else if (state.addressInDoubt()) {
-            probeOnChannels(state, () -> channels.ask(state.broker(), epoch, PROBE_TIMEOUT));
-        } else {
-            dial(state, nowNanos);
-        }
     }
 
     private void dial(TrackedBroker state, long nowNanos) {
@@ -134,20 +136,22 @@ final class ProbeScheduler {
                 ProbeResult.UNREACHABLE,
                 owner,
                 result -> {
-                    if (result == ProbeResult.INCONCLUSIVE) {
-                        state.onProbeInconclusive();
-                    } else {
-                        results.onResult(state, ProbePath.ADDRESS, reachability.interpret(state.registered(), result));
+                    inFlight.remove(state);
+                    if (result != ProbeResult.INCONCLUSIVE) {
+                        results.onResult(
+                                state, ProbePath.ADDRESS, reachability.interpret(state.registered(), result), nowNanos);
                     }
                 });
     }
 
-    private void probeOnChannels(TrackedBroker state, Supplier<CompletionStage<ChannelProbe.Result>> probe) {
+    private void probeOnChannels(
+            TrackedBroker state, long nowNanos, Supplier<CompletionStage<ChannelProbe.Result>> probe) {
         GuardedCall.make(probe, ChannelProbe.Result.UNKNOWN, owner, result -> {
-            switch (result) {
-                case ANSWERED -> results.onResult(state, ProbePath.CHANNEL, ProbeResult.ANSWERED);
-                case SILENT -> results.onResult(state, ProbePath.CHANNEL, ProbeResult.SILENT);
-                case UNKNOWN -> state.onProbeInconclusive();
+            inFlight.remove(state);
+            if (result != ChannelProbe.Result.UNKNOWN) {
+                boolean answered = result == ChannelProbe.Result.ANSWERED;
+                results.onResult(
+                        state, ProbePath.CHANNEL, answered ? ProbeResult.ANSWERED : ProbeResult.SILENT, nowNanos);
             }
         });
     }

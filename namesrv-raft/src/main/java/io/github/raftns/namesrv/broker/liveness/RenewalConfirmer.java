@@ -73,7 +73,7 @@ final class RenewalConfirmer {
         if (found.isEmpty()) {
             result.complete(
                     new Outcome.Refused(Refusal.UNKNOWN_BROKER, broker + " is not registered at epoch " + epoch));
-        } else if (found.get().fenced() || (state != null && state.removalMayCommit())) {
+        } else if (found.get().fenced() || (state != null && state.attempts().removalMayCommit())) {
             unfencer.unfence(
                     found.get(),
                     outcome -> result.complete(outcome.isSuccess() ? new Outcome.Unchanged(directory.at()) : outcome));

@@ -16,7 +16,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Holds evictions back when so many brokers are at risk at once that the fault is more likely on the NameServer's side:
+ * Defers evictions when so many brokers are at risk at once that the fault is more likely on the NameServer's side:
  * more than half of at least four, or all of a broker cluster of two or more. While it is on, none of these is fenced
  * for its silence, and each of their leases runs a second time. It ends by itself when they send
  * heartbeats again or have gone.
@@ -79,7 +79,7 @@ final class SelfPreservation {
         return on;
     }
 
-    /** Whether evictions of this broker are held back. */
+    /** Whether evictions of this broker are deferred. */
     boolean protects(BrokerKey broker) {
         return scope.contains(broker);
     }

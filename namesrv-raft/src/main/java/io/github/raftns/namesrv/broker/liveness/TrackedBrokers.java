@@ -17,6 +17,9 @@ import java.util.function.Consumer;
  * <p>Liveness thread only.
  */
 final class TrackedBrokers {
+    /** A term time before all others, from which differences do not overflow. */
+    static final long NEVER = Long.MIN_VALUE / 2;
+
     private final MonotonicClock clock;
     private final long originNanos;
     private final Map<BrokerKey, TrackedBroker> states = new LinkedHashMap<>();

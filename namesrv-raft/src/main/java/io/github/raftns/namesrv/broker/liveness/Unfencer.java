@@ -1,12 +1,10 @@
 package io.github.raftns.namesrv.broker.liveness;
 
-import io.github.raftns.namesrv.state.command.FenceCause;
 import io.github.raftns.namesrv.state.command.Origin;
 import io.github.raftns.namesrv.state.command.Outcome;
 import io.github.raftns.namesrv.state.command.UnfenceBroker;
 import io.github.raftns.rpc.model.BrokerKey;
 import io.github.raftns.rpc.model.Term;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -26,7 +24,6 @@ import java.util.function.Consumer;
 final class Unfencer {
     private final Term term;
     private final LivenessService.Ports ports;
-    private final LivenessLimits limits;
     private final TrackedBrokers brokers;
     private final TransitionLog transitions;
     private final Executor owner;
@@ -37,14 +34,12 @@ final class Unfencer {
     Unfencer(
             Term term,
             LivenessService.Ports ports,
-            LivenessLimits limits,
             TrackedBrokers brokers,
             TransitionLog transitions,
             Executor owner,
             BiConsumer<TrackedBroker, BrokerDirectory.Registered> update) {
         this.term = term;
         this.ports = ports;
-        this.limits = limits;
         this.brokers = brokers;
         this.transitions = transitions;
         this.owner = owner;
@@ -55,23 +50,9 @@ final class Unfencer {
         return inFlight.containsKey(broker);
     }
 
-    /**
-     * Unfences a fenced broker that has sent a heartbeat or answered a probe since it fell silent. An answer at its
-     * address may be another process's, so it counts only if its silence is all that spoke against it.
-     */
-    void unfenceIfAlive(TrackedBroker state) {
-        if (!state.registered().fenced() || !state.contacted()) {
-            return;
-        }
-        Duration silenceMin = limits.fences() ? limits.fenceAfter().minus(limits.queryTimeout()) : limits.probeAfter();
-        boolean addressCounts = state.registered().fence() == FenceCause.MERELY_SILENT && !state.hasClosed();
-        long silence = addressCounts ? state.silence(brokers.now()) : state.sinceHeard(brokers.now());
-        if (silence < silenceMin.toNanos()) {
-            // The fence may have been lifted since the last tick.
-            refresh(state)
-                    .filter(BrokerDirectory.Registered::fenced)
-                    .ifPresent(fenced -> unfence(fenced, outcome -> {}));
-        }
+    /** Unfences a broker, unless its fence has been lifted since the last tick. */
+    void unfence(TrackedBroker state) {
+        refresh(state).filter(BrokerDirectory.Registered::fenced).ifPresent(fenced -> unfence(fenced, outcome -> {}));
     }
 
     /** @param next receives the outcome of the proposal */
@@ -95,7 +76,7 @@ final class Unfencer {
         if (outcome.isSuccess()) {
             TrackedBroker state = brokers.get(registered.broker(), registered.epoch());
             if (state != null) {
-                state.onUnfenceApplied();
+                state.attempts().onUnfenceApplied();
                 refresh(state);
             }
         } else {

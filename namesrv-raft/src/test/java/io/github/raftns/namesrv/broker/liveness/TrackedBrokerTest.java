@@ -2,6 +2,7 @@ package io.github.raftns.namesrv.broker.liveness;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.github.raftns.namesrv.broker.liveness.BrokerFacts.Connection;
 import io.github.raftns.namesrv.broker.probe.ProbeResult;
 import io.github.raftns.rpc.model.BrokerAddress;
 import io.github.raftns.rpc.model.BrokerId;
@@ -10,6 +11,7 @@ import io.github.raftns.rpc.model.BrokerName;
 import io.github.raftns.rpc.model.ClusterName;
 import io.github.raftns.rpc.model.DataVersion;
 import io.github.raftns.rpc.model.Epoch;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 class TrackedBrokerTest {
@@ -28,98 +30,103 @@ class TrackedBrokerTest {
     @Test
     void probesWithoutAnAnswerAreCounted() {
         state.onProbeSent(100);
-        state.onProbeResult(ProbeResult.SILENT, 200);
+        state.onProbeFailed(ProbeResult.SILENT, true, 200);
         state.onProbeSent(200);
-        state.onProbeResult(ProbeResult.SILENT, 300);
+        state.onProbeFailed(ProbeResult.SILENT, true, 300);
 
-        assertThat(state.unansweredProbes()).isEqualTo(2);
+        assertThat(state.probes().count()).isEqualTo(2);
     }
 
     @Test
     void aProbeSentBeforeTheLastHeartbeatProvesNoSilenceAfterIt() {
         state.onProbeSent(100);
-        state.onContact(150, 150);
-        state.onProbeResult(ProbeResult.SILENT, 200);
+        state.onHeartbeat(150, 150);
+        state.onProbeFailed(ProbeResult.SILENT, true, 200);
 
-        assertThat(state.unansweredProbes()).isZero();
+        assertThat(state.probes().count()).isZero();
     }
 
     @Test
     void aHeartbeatThatIsReportedAgainALittleYoungerDoesNotEndTheSilenceAfterIt() {
         state.onProbeSent(100);
-        state.onContact(150, 150);
-        state.onProbeResult(ProbeResult.SILENT, 200);
+        state.onHeartbeat(150, 150);
+        state.onProbeFailed(ProbeResult.SILENT, true, 200);
         state.onProbeSent(400);
-        state.onProbeResult(ProbeResult.SILENT, 500);
-        state.onContact(151, 151);
+        state.onProbeFailed(ProbeResult.SILENT, true, 500);
+        state.onHeartbeat(151, 151);
 
-        assertThat(state.unansweredProbes()).isEqualTo(1);
-        assertThat(state.silence(500)).isEqualTo(349);
+        assertThat(state.probes().count()).isEqualTo(1);
+        assertThat(state.silence().beganNanos()).isEqualTo(151);
     }
 
     @Test
-    void norDoesItWhenItFirstCameDuringALaterProbe() {
+    void aRepeatedHeartbeatThatFirstCameDuringALaterProbeDoesNotEndTheSilence() {
         state.onProbeSent(100);
-        state.onProbeResult(ProbeResult.SILENT, 200);
+        state.onProbeFailed(ProbeResult.SILENT, true, 200);
         state.onProbeSent(300);
-        state.onContact(250, 250);
-        state.onProbeResult(ProbeResult.SILENT, 400);
-        state.onContact(251, 251);
+        state.onHeartbeat(250, 250);
+        state.onProbeFailed(ProbeResult.SILENT, true, 400);
+        state.onHeartbeat(251, 251);
 
-        assertThat(state.unansweredProbes()).isEqualTo(1);
+        assertThat(state.probes().count()).isEqualTo(1);
     }
 
     @Test
     void aNewHeartbeatEndsTheSilence() {
         state.onProbeSent(100);
-        state.onProbeResult(ProbeResult.SILENT, 200);
-        state.onContact(250, 250);
+        state.onProbeFailed(ProbeResult.SILENT, true, 200);
+        state.onHeartbeat(250, 250);
 
-        assertThat(state.unansweredProbes()).isZero();
+        assertThat(state.probes().count()).isZero();
     }
 
     /** A broker may answer and then die, and the disconnect may be processed before the answer. */
     @Test
     void anAnswerToAProbeFromBeforeItDisconnectedIsNoLifeAfterThat() {
         state.onProbeSent(100);
-        state.onDisconnect(150, 150, true);
-        state.onProbeResult(ProbeResult.ANSWERED, 200);
-        assertThat(state.disconnected()).isTrue();
+        state.onClose(150, 150);
+        state.onAnswer(100, 200, false);
+        assertThat(state.connection()).isEqualTo(Connection.CLOSED);
 
         state.onProbeSent(300);
-        state.onProbeResult(ProbeResult.ANSWERED, 400);
-        assertThat(state.disconnected()).isFalse();
+        state.onAnswer(300, 400, false);
+        assertThat(state.connection()).isNotEqualTo(Connection.CLOSED);
     }
 
     @Test
-    void norIsAChannelThatAMemberHadWhenItWasAskedBeforeTheLastOneClosed() {
-        state.onDisconnect(100, 100, true); // on one node
-        state.onDisconnect(200, 200, true); // on the next
+    void aChannelFromBeforeTheLastCloseDoesNotCancelIt() {
+        state.onClose(100, 100); // on one node
+        state.onClose(200, 200); // on the next
         state.onChannelReported(150);
-        state.onContact(250, 190);
-        assertThat(state.disconnected()).isTrue();
-        assertThat(state.sinceDisconnected(300)).as("since the first").isEqualTo(200);
+        state.onHeartbeat(250, 190);
+        assertThat(state.connection()).isEqualTo(Connection.CLOSED);
+        assertThat(close().graceFromNanos()).as("since the first").isEqualTo(100);
 
         state.onChannelReported(250);
-        assertThat(state.disconnected()).isFalse();
+        assertThat(state.connection()).isNotEqualTo(Connection.CLOSED);
     }
 
     @Test
     void aDisconnectThatIsReportedLateSaysNothingOfWhoLivedSince() {
-        state.onContact(150, 140);
-        state.onDisconnect(130, 200, true);
-        assertThat(state.disconnected()).isFalse();
+        state.onHeartbeat(150, 140);
+        state.onClose(130, 200);
+        assertThat(state.connection()).isNotEqualTo(Connection.CLOSED);
 
-        state.onDisconnect(145, 200, true);
-        assertThat(state.disconnected()).isTrue();
+        state.onClose(145, 200);
+        assertThat(state.connection()).isEqualTo(Connection.CLOSED);
     }
 
     @Test
-    void oneFromBeforeTheTermIsKnownSinceTheLeaderHeardOfIt() {
-        state.onDisconnect(-5_000, 100, false);
+    void theGraceOfACloseFromBeforeTheTermBeginsWhenTheLeaderLearnsOfIt() {
+        state.onClose(-5_000, 100);
 
-        assertThat(state.disconnected()).isTrue();
-        assertThat(state.disconnectedRecently()).isFalse();
-        assertThat(state.sinceDisconnected(300)).isEqualTo(200);
+        assertThat(state.connection()).isEqualTo(Connection.CLOSED);
+        assertThat(close().atNanos()).isEqualTo(-5_000);
+        assertThat(close().graceFromNanos()).isEqualTo(100);
+    }
+
+    private Close close() {
+        return state.facts(ProbePath.NONE, false, false, new BrokerFacts.Leader(0, 0, false, 0), Optional.empty())
+                .close();
     }
 }

@@ -1,0 +1,38 @@
+package io.github.raftns.namesrv.broker.liveness;
+
+import io.github.raftns.rpc.model.Epoch;
+import java.util.Optional;
+
+/**
+ * Says whether other brokers have registered a broker's address. A later registration suggests that this broker has
+ * died, so it must show that it is alive, even if the other one leaves again.
+ *
+ * @param shared whether another broker has the address now
+ * @param latest the latest epoch that was seen at the address, at {@code latestNanos}
+ * @param taken whether that is another broker's, and this one has shown no sign of life since {@code takenNanos}
+ */
+record AddressUse(boolean shared, Epoch latest, long latestNanos, boolean taken, long takenNanos) {
+    static AddressUse onlyBy(Epoch epoch) {
+        return new AddressUse(false, epoch, 0, false, 0);
+    }
+
+    /** @param newest the latest epoch at the address now; empty if no other broker has it */
+    AddressUse sharedWith(Optional<Epoch> newest, long nowNanos) {
+        return newest.isPresent() && newest.get().compareTo(latest) > 0
+                ? new AddressUse(true, newest.get(), nowNanos, true, taken ? takenNanos : nowNanos)
+                : new AddressUse(newest.isPresent(), latest, latestNanos, taken, takenNanos);
+    }
+
+    AddressUse aliveAfter(long nanos) {
+        return taken && nanos > latestNanos ? new AddressUse(shared, latest, latestNanos, false, 0) : this;
+    }
+
+    AddressUse postponed(long nanos) {
+        return new AddressUse(shared, latest, latestNanos, taken, takenNanos + nanos);
+    }
+
+    /** Whether an answer at the address may come from another process, and so does not count. */
+    boolean isInDoubt(FailedProbes probes) {
+        return shared || taken || probes.listener() == FailedProbes.Listener.NEW;
+    }
+}

@@ -1,0 +1,92 @@
+package io.github.raftns.namesrv.broker.liveness;
+
+import io.github.raftns.namesrv.state.command.FenceCause;
+import java.time.Duration;
+import java.util.Optional;
+
+/**
+ * Holds all that {@link LivenessRules} knows of one registration at one moment. Times are term times.
+ *
+ * @param proven whether its address has answered this node
+ * @param preserved whether self-preservation protects it
+ * @param replies what the members have said about its pending eviction; empty before they are asked
+ */
+record BrokerFacts(
+        Optional<FenceCause> fence,
+        Lease lease,
+        Silence silence,
+        FailedProbes probes,
+        Close close,
+        Connection connection,
+        AddressUse address,
+        ProbePath path,
+        boolean proven,
+        boolean preserved,
+        Leader leader,
+        Optional<Replies> replies) {
+    /** Says what has followed the broker's last close. */
+    enum Connection {
+        /** It has not closed, or has sent a heartbeat or had a channel since. */
+        OPEN,
+        /** Something has answered since, which may be another process. */
+        CLOSED_BUT_ANSWERED,
+        CLOSED
+    }
+
+    /**
+     * Holds the facts that are the same for all brokers.
+     *
+     * @param readUntilNanos a later heartbeat may be waiting unread in a socket
+     * @param afterStart whether the term began soon after this node's start, as after a restart of all nodes
+     * @param heardAnyNanos the last heartbeat of any broker
+     */
+    record Leader(long nowNanos, long readUntilNanos, boolean afterStart, long heardAnyNanos) {}
+
+    /**
+     * Sums up the members' replies to the query before an eviction.
+     *
+     * @param connected some member has a channel of the broker
+     * @param answered the broker has answered some member's probe
+     * @param heard some member has had a heartbeat of it since that member started
+     * @param missing some member has not replied, and may have a channel
+     * @param missingFromRunning such a member still sends reports, so it is not down
+     * @param lagged this node has lagged since it asked, so a request or an answer may be waiting unread
+     */
+    record Replies(
+            EvictionCause cause,
+            boolean connected,
+            boolean answered,
+            boolean heard,
+            boolean missing,
+            boolean missingFromRunning,
+            boolean lagged) {}
+
+    BrokerState state() {
+        if (fence.isPresent()) {
+            return fence.get() == FenceCause.MERELY_SILENT ? BrokerState.FENCED_SILENT : BrokerState.FENCED_GONE;
+        }
+        return probes.count() > 0 || probes.refusing() || hasClosed() || address.taken() || isUnheardSinceRestart()
+                ? BrokerState.SUSPECT
+                : BrokerState.LIVE;
+    }
+
+    boolean hasClosed() {
+        return connection != Connection.OPEN;
+    }
+
+    boolean isUnheardSinceRestart() {
+        return leader.afterStart() && silence.heardNanos() == TrackedBrokers.NEVER;
+    }
+
+    boolean isSilentFor(Duration time) {
+        return hasPassed(time, silence.beganNanos());
+    }
+
+    boolean hasPassed(Duration time, long sinceNanos) {
+        return leader.nowNanos() - sinceNanos >= time.toNanos();
+    }
+
+    Duration remaining(Duration time, long sinceNanos) {
+        return time.minusNanos(leader.nowNanos() - sinceNanos);
+    }
+}

@@ -1,0 +1,42 @@
+package io.github.raftns.namesrv.broker.liveness;
+
+/**
+ * Counts the leader's probes that have failed since a broker fell silent.
+ *
+ * @param refusing whether the last one was refused, as all have been since {@code refusingNanos}
+ */
+record FailedProbes(int count, long firstSentNanos, boolean refusing, long refusingNanos, Listener listener) {
+    static final FailedProbes NONE = new FailedProbes(0, 0, false, 0, Listener.SAME);
+
+    /** Says which process listens at the broker's address. */
+    enum Listener {
+        SAME,
+        /** A connection was refused. */
+        ENDED,
+        /** The address of the fenced broker has answered after that. A new process listens before it registers. */
+        NEW
+    }
+
+    /** One probe may be lost, so silence means something only from the second on. */
+    boolean areRepeated() {
+        return count >= 2;
+    }
+
+    FailedProbes plus(boolean refused, long sentNanos, long nowNanos) {
+        return new FailedProbes(
+                count + 1,
+                count == 0 ? sentNanos : firstSentNanos,
+                refused,
+                refusing ? refusingNanos : nowNanos,
+                refused && listener == Listener.SAME ? Listener.ENDED : listener);
+    }
+
+    FailedProbes afterAnswerAtFencedAddress() {
+        return listener == Listener.SAME ? this : new FailedProbes(count, firstSentNanos, false, 0, Listener.NEW);
+    }
+
+    /** A paused node may have missed answers, so the count starts again. */
+    FailedProbes postponed(long nanos) {
+        return new FailedProbes(0, firstSentNanos + nanos, refusing, refusingNanos + nanos, listener);
+    }
+}

@@ -1,0 +1,199 @@
+package io.github.raftns.namesrv.broker.liveness;
+
+import static io.github.raftns.namesrv.broker.liveness.EvictionCause.ADDRESS_TAKEN;
+import static io.github.raftns.namesrv.broker.liveness.EvictionCause.DISCONNECTED;
+import static io.github.raftns.namesrv.broker.liveness.EvictionCause.EXPIRED;
+import static io.github.raftns.namesrv.broker.liveness.EvictionCause.GONE;
+import static io.github.raftns.namesrv.broker.liveness.EvictionCause.HUNG_UP;
+import static io.github.raftns.namesrv.broker.liveness.EvictionCause.REFUSED;
+import static io.github.raftns.namesrv.broker.liveness.EvictionCause.REPLACED;
+import static io.github.raftns.namesrv.broker.liveness.EvictionCause.SILENT;
+import static io.github.raftns.namesrv.broker.liveness.EvictionCause.UNHEARD;
+
+import io.github.raftns.namesrv.broker.liveness.BrokerFacts.Connection;
+import io.github.raftns.namesrv.broker.liveness.BrokerFacts.Replies;
+import io.github.raftns.rpc.model.StockTiming;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * Decides what is due for a broker and why, as a pure function of its {@link BrokerFacts}. A test compares it with the
+ * diagram and the table in docs/design/liveness.md.
+ */
+record LivenessRules(LivenessLimits limits) {
+    /** A lease is at risk for this long before its end, but at most for its last quarter. */
+    private static final Duration AT_RISK_WITHIN = Duration.ofSeconds(10);
+
+    /** Once the members have replied, only the eviction that they were asked about can be due. */
+    Due due(BrokerFacts facts) {
+        Optional<Replies> replies = facts.replies();
+        if (replies.isEmpty() && isAliveAgain(facts)) {
+            return new Due.Unfence();
+        }
+        for (EvictionCause cause : causesIn(facts.state())) {
+            if (applies(cause, facts) && (replies.isEmpty() || isConfirmed(cause, facts, replies.get()))) {
+                return cause == EXPIRED
+                                && replies.isEmpty()
+                                && facts.preserved()
+                                && !facts.lease().spared()
+                        ? new Due.SecondLease()
+                        : new Due.Eviction(cause, stateAfter(cause, facts), delay(cause, facts));
+            }
+        }
+        return new Due.Nothing();
+    }
+
+    /** Those that need less come first: a removal after a close may wait for hours for a member that is down. */
+    private static List<EvictionCause> causesIn(BrokerState state) {
+        return switch (state) {
+            case LIVE -> List.of(EXPIRED);
+            case SUSPECT -> List.of(EXPIRED, ADDRESS_TAKEN, DISCONNECTED, UNHEARD, SILENT, HUNG_UP, REFUSED, REPLACED);
+            case FENCED_SILENT -> List.of(EXPIRED, ADDRESS_TAKEN, GONE, HUNG_UP, REFUSED, REPLACED);
+            case FENCED_GONE -> List.of(EXPIRED, ADDRESS_TAKEN, HUNG_UP, REFUSED, REPLACED);
+            case REMOVED -> List.of();
+        };
+    }
+
+    private boolean applies(EvictionCause cause, BrokerFacts facts) {
+        return switch (cause) {
+            case EXPIRED -> facts.lease().deadlineNanos() <= facts.leader().readUntilNanos();
+            case ADDRESS_TAKEN ->
+                facts.address().taken()
+                        && facts.hasPassed(
+                                limits.disconnectGrace(), facts.address().takenNanos());
+            case DISCONNECTED -> hasStayedClosed(facts);
+            case UNHEARD -> hasStayedUnheard(facts);
+            case GONE -> hasStayedClosed(facts) || hasStayedUnheard(facts);
+            case SILENT -> ignoresProbes(facts) && facts.isSilentFor(silenceMax()) && !facts.preserved();
+            case HUNG_UP -> hasHungUp(facts);
+            case REFUSED ->
+                refuses(facts)
+                        && !facts.silence().confirmed()
+                        && facts.hasPassed(limits.refusalGrace(), facts.probes().refusingNanos());
+            // The successor's registration starts the query.
+            case REPLACED -> facts.hasClosed() && facts.replies().isPresent();
+        };
+    }
+
+    private boolean isConfirmed(EvictionCause cause, BrokerFacts facts, Replies replies) {
+        if (cause != replies.cause() || replies.answered()) {
+            return false;
+        }
+        return switch (cause) {
+            case EXPIRED -> true;
+            case ADDRESS_TAKEN ->
+                facts.hasPassed(timeToShowLife(replies), facts.address().takenNanos())
+                        && !(replies.connected() && replies.lagged());
+            case DISCONNECTED, UNHEARD, GONE -> !replies.connected() && !replies.lagged();
+            case SILENT -> !replies.lagged();
+            case HUNG_UP, REFUSED ->
+                !replies.connected() && (!replies.missing() || facts.probes().refusing());
+            case REPLACED -> !replies.connected() && !replies.lagged() && !replies.missingFromRunning();
+        };
+    }
+
+    /** A fence tells a broker that is merely silent from one that stock would have removed or forgotten. */
+    private static BrokerState stateAfter(EvictionCause cause, BrokerFacts facts) {
+        if (!cause.isFence()) {
+            return BrokerState.REMOVED;
+        }
+        boolean seemsGone = cause != SILENT
+                || facts.hasClosed()
+                || (facts.probes().refusing()
+                        && facts.replies().filter(Replies::connected).isEmpty())
+                || (facts.isUnheardSinceRestart() && !facts.silence().confirmed());
+        return seemsGone ? BrokerState.FENCED_GONE : BrokerState.FENCED_SILENT;
+    }
+
+    private Duration delay(EvictionCause cause, BrokerFacts facts) {
+        return switch (cause) {
+            case SILENT -> facts.remaining(limits.fenceAfter(), facts.silence().beganNanos());
+            case REPLACED ->
+                facts.remaining(limits.queryTimeout(), facts.close().waitFromNanos());
+            default -> Duration.ZERO;
+        };
+    }
+
+    /** An answer at the address may be another process's, so it counts only if silence is all that was wrong. */
+    private boolean isAliveAgain(BrokerFacts facts) {
+        Silence silence = facts.silence();
+        boolean addressCounts = facts.state() == BrokerState.FENCED_SILENT && !facts.hasClosed();
+        return facts.fence().isPresent()
+                && silence.confirmed()
+                && !facts.hasPassed(silenceMax(), addressCounts ? silence.beganNanos() : silence.heardNanos());
+    }
+
+    /** A fence starts one query timeout early, so that asking the members does not delay it. */
+    private Duration silenceMax() {
+        return limits.fences() ? limits.fenceAfter().minus(limits.queryTimeout()) : limits.probeAfter();
+    }
+
+    /**
+     * A close needs one failed probe, if probes mean anything at the address. One from before the term needs a refusal,
+     * since the previous leader may have had an answer. Some silence is needed too, because a member to which the broker
+     * has just reconnected may not know its channel yet.
+     */
+    private boolean hasHungUp(BrokerFacts facts) {
+        Close close = facts.close();
+        boolean probesAgree = close.atNanos() < -limits.queryTimeout().toNanos()
+                ? refuses(facts)
+                : close.probeFailed() || !facts.proven() || facts.address().isInDoubt(facts.probes());
+        return facts.connection() == Connection.CLOSED
+                && probesAgree
+                && facts.hasPassed(limits.disconnectGrace(), close.graceFromNanos())
+                && facts.isSilentFor(limits.queryTimeout());
+    }
+
+    /** The time counts only within this term: the previous leader may have had a channel after the close. */
+    private boolean hasStayedClosed(BrokerFacts facts) {
+        long heartbeatNanos = facts.silence().heartbeatNanos();
+        return limits.fences()
+                && facts.hasClosed()
+                && facts.hasPassed(limits.fenceAfter(), heartbeatNanos)
+                && facts.hasPassed(
+                        StockTiming.USUAL_RECONNECT, Math.max(facts.close().waitFromNanos(), heartbeatNanos));
+    }
+
+    private boolean hasStayedUnheard(BrokerFacts facts) {
+        return limits.fences()
+                && facts.isUnheardSinceRestart()
+                && facts.isSilentFor(limits.fenceAfter())
+                && facts.lease().timeoutNanos() <= limits.timeout().toNanos()
+                && facts.hasPassed(
+                        StockTiming.LONGEST_RECONNECT, facts.silence().heartbeatNanos())
+                && !facts.hasPassed(
+                        StockTiming.LONGEST_RECONNECT, facts.leader().heardAnyNanos());
+    }
+
+    private boolean ignoresProbes(BrokerFacts facts) {
+        return limits.fences() && facts.probes().areRepeated() && facts.path().isUsable();
+    }
+
+    private static boolean refuses(BrokerFacts facts) {
+        return facts.proven() && facts.probes().refusing();
+    }
+
+    private Duration timeToShowLife(Replies replies) {
+        if (!replies.heard()) {
+            return StockTiming.USUAL_RECONNECT; // the nodes have restarted, so even a live broker has no channel
+        }
+        // An open channel gets several probes, and a member that may have one gets several queries.
+        return limits.disconnectGrace()
+                .plus(replies.connected() || replies.missing() ? limits.probeAfter() : Duration.ZERO);
+    }
+
+    /**
+     * Returns whether the broker counts towards self-preservation, because its silence would soon evict it. A close or a
+     * refusal is not silence. A second lease counts, or leases that end a little later would lose their protection.
+     */
+    boolean isAtRisk(BrokerFacts facts) {
+        Lease lease = facts.lease();
+        boolean leaseEnds = lease.deadlineNanos() - facts.leader().nowNanos()
+                <= Math.min(AT_RISK_WITHIN.toNanos(), lease.timeoutNanos() / 4);
+        boolean silent = facts.fence().isEmpty()
+                && ignoresProbes(facts)
+                && !facts.probes().refusing();
+        return !facts.hasClosed() && (leaseEnds || lease.spared() || silent);
+    }
+}
