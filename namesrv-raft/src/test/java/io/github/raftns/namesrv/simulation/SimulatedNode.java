@@ -1,9 +1,12 @@
 package io.github.raftns.namesrv.simulation;
 
+import io.github.raftns.namesrv.broker.address.BrokerContacts;
 import io.github.raftns.namesrv.broker.liveness.LivenessLimits;
 import io.github.raftns.namesrv.broker.liveness.LivenessService;
 import io.github.raftns.namesrv.broker.probe.ProbeResult;
 import io.github.raftns.namesrv.broker.probe.Prober;
+import io.github.raftns.namesrv.broker.probe.ProvenAddresses;
+import io.github.raftns.namesrv.broker.probe.SharedProber;
 import io.github.raftns.namesrv.broker.proposal.PendingTables;
 import io.github.raftns.namesrv.broker.proposal.ProposalManager;
 import io.github.raftns.namesrv.broker.registration.DeletionHolds;
@@ -286,6 +289,7 @@ final class SimulatedNode {
         Forwarder forwarder = overrides.forwarder(new SimulatedForwarder(this, nodes, links, listener));
         EventLoopLagMonitor noLoops = new EventLoopLagMonitor(List.of(), time);
         deletions = new DeletionHolds(time);
+        BrokerContacts contacts = new BrokerContacts(time, views::view);
         liveness = new LivenessService(
                 new LivenessService.Ports(
                         member().id(),
@@ -295,9 +299,10 @@ final class SimulatedNode {
                         forwarder,
                         proposer,
                         barrier,
-                        overrides.prober(new FromHere()),
+                        new SharedProber(overrides.prober(new FromHere()), noLoops, time),
                         noLoops,
-                        paths,
+                        new ProvenAddresses(paths),
+                        contacts,
                         overrides.livenessClock(this, time),
                         time,
                         time,
@@ -360,7 +365,7 @@ final class SimulatedNode {
                         here,
                         metrics,
                         Optional.empty(),
-                        Nodes.verifierWithoutMembers(time),
+                        Nodes.verifierWithoutMembers(contacts, time),
                         Optional.empty(),
                         List::of,
                         (request, requester) -> CompletableFuture.failedStage(new AssertionError("no failover here"))),

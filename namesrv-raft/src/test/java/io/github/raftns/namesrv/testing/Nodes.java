@@ -5,7 +5,6 @@ import io.github.raftns.namesrv.broker.address.BrokerContacts;
 import io.github.raftns.namesrv.replication.leadership.Leadership;
 import io.github.raftns.namesrv.state.cluster.Member;
 import io.github.raftns.namesrv.state.cluster.NodeId;
-import io.github.raftns.namesrv.state.view.RouteViewHolder;
 import io.github.raftns.rpc.model.HostPort;
 import io.github.raftns.rpc.model.Term;
 import io.github.raftns.rpc.time.MonotonicClock;
@@ -43,14 +42,14 @@ public final class Nodes {
     }
 
     /** Returns the address verifier of a node that has no other member to ask. */
-    public static AddressVerifier verifierWithoutMembers(MonotonicClock clock) {
+    public static AddressVerifier verifierWithoutMembers(BrokerContacts contacts, MonotonicClock clock) {
         return new AddressVerifier(
                 new AddressVerifier.Ports(
                         List::of,
                         (member, call, timeout) -> {
                             throw new AssertionError("there is no member to call");
                         },
-                        new BrokerContacts(clock, new RouteViewHolder()::view),
+                        contacts,
                         clock),
                 Duration.ofMinutes(2));
     }

@@ -1,7 +1,7 @@
 package io.github.raftns.namesrv.testing;
 
-import io.github.raftns.namesrv.broker.liveness.ReachabilityStore;
-import io.github.raftns.namesrv.broker.liveness.ReachableAddress;
+import io.github.raftns.namesrv.broker.probe.ReachabilityStore;
+import io.github.raftns.namesrv.broker.probe.ReachableAddress;
 import java.util.Collection;
 import java.util.List;
 

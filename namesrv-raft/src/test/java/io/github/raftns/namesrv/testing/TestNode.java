@@ -1,7 +1,10 @@
 package io.github.raftns.namesrv.testing;
 
+import io.github.raftns.namesrv.broker.address.BrokerContacts;
 import io.github.raftns.namesrv.broker.liveness.LivenessLimits;
 import io.github.raftns.namesrv.broker.liveness.LivenessService;
+import io.github.raftns.namesrv.broker.probe.ProvenAddresses;
+import io.github.raftns.namesrv.broker.probe.SharedProber;
 import io.github.raftns.namesrv.broker.proposal.PendingTables;
 import io.github.raftns.namesrv.broker.proposal.ProposalLimits;
 import io.github.raftns.namesrv.broker.proposal.ProposalManager;
@@ -69,6 +72,7 @@ public final class TestNode {
     public final TestPeer peer = new TestPeer();
     public final ProposalManager proposals;
     public final LivenessService liveness;
+    private final BrokerContacts contacts;
     public final RecordedActivity activity;
     public final IsolationMonitor isolation;
     public final PauseDetector pauseDetector;
@@ -100,6 +104,7 @@ public final class TestNode {
     public TestNode(AdmissionLimits admissionLimits, long tableBytesMax) {
         leadership.publish(Nodes.leads(Nodes.N1, 1));
         NodeMetrics metrics = new NodeMetrics(registry);
+        contacts = new BrokerContacts(time, log.window()::view);
         liveness = new LivenessService(
                 new LivenessService.Ports(
                         Nodes.N1.id(),
@@ -109,9 +114,10 @@ public final class TestNode {
                         forwarder,
                         log,
                         barrier,
-                        prober,
+                        new SharedProber(prober, new ScriptedEventLoopLag(time), time),
                         new ScriptedEventLoopLag(time),
-                        new RememberedPaths(),
+                        new ProvenAddresses(new RememberedPaths()),
+                        contacts,
                         time,
                         time,
                         time,
@@ -176,7 +182,7 @@ public final class TestNode {
                 workers,
                 metrics,
                 Optional.empty(),
-                Nodes.verifierWithoutMembers(time),
+                Nodes.verifierWithoutMembers(contacts, time),
                 Optional.empty(),
                 () -> failoverGroups,
                 (request, requester) -> CompletableFuture.failedStage(new AssertionError("no failover here")));

@@ -14,7 +14,7 @@ public final class StockTiming {
     public static final Duration LONGEST_PERIOD = Duration.ofSeconds(60);
 
     /** How long a NameServer keeps a silent broker that has announced no timeout. */
-    public static final Duration LEASE = Duration.ofSeconds(120);
+    public static final Duration LEASE = Duration.ofMinutes(2);
 
     /** The time that is allowed for each step of a registration: connecting, sending, and the leader's decision. */
     private static final Duration STEP = Duration.ofSeconds(5);

@@ -43,7 +43,7 @@ public final class AddressVerifier {
 
     /** The dependencies of the verifier. */
     public record Ports(
-            Supplier<List<Member>> otherMembers, FailoverPeers peers, BrokerContacts senders, MonotonicClock clock) {}
+            Supplier<List<Member>> otherMembers, FailoverPeers peers, BrokerContacts contacts, MonotonicClock clock) {}
 
     private final Ports ports;
     private final Duration defaultLease;
@@ -54,8 +54,8 @@ public final class AddressVerifier {
         this.defaultLease = defaultLease;
     }
 
-    public BrokerContacts senders() {
-        return ports.senders();
+    public BrokerContacts contacts() {
+        return ports.contacts();
     }
 
     /**
@@ -115,7 +115,7 @@ public final class AddressVerifier {
                 ? member.heartbeatTimeoutMillis()
                 : defaultLease.toMillis();
         return !isTaken(view, name, address)
-                && ports.senders()
+                && ports.contacts()
                         .at(address)
                         .filter(sender -> sender.ageMillis().orElse(Long.MAX_VALUE) < leaseMillis)
                         .isPresent();
@@ -126,7 +126,7 @@ public final class AddressVerifier {
         Optional<FailoverGroup.Master> elected = view.failoverGroup(name)
                 .routedMaster()
                 .filter(master -> master.address().equals(address));
-        return ports.senders()
+        return ports.contacts()
                 .at(address)
                 .filter(sender -> elected.map(master -> sender.isOtherThan(name, master.id()))
                         .orElse(!sender.name().equals(name)))
@@ -144,7 +144,7 @@ public final class AddressVerifier {
                 .map(member -> ports.peers()
                         .callFailover(member, query, QUERY_TIMEOUT)
                         .thenAccept(answer -> answer.ifPresent(given -> {
-                            ports.senders().reported(given.getSendersList(), askedNanos);
+                            ports.contacts().reported(given.getSendersList(), askedNanos);
                             answered.accept(member.id(), given);
                         }))
                         .toCompletableFuture())

@@ -46,7 +46,7 @@ public final class BoundedMap<K, V> {
         this.isKnown = isKnown;
     }
 
-    /** Returns a table of brokers whose values hold no names. */
+    /** Returns a map of brokers whose values hold no names. */
     public static <V> BoundedMap<BrokerSender, V> ofBrokers(Supplier<RouteView> views) {
         return new BoundedMap<>(
                 Comparator.comparing(BrokerSender::name).thenComparing(BrokerSender::address),

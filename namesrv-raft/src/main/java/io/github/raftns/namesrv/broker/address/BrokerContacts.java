@@ -6,17 +6,22 @@ import io.github.raftns.rpc.model.BrokerAddress;
 import io.github.raftns.rpc.model.BrokerName;
 import io.github.raftns.rpc.time.MonotonicClock;
 import io.github.raftns.rpc.wire.FailoverAnswer;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 
 /**
- * Remembers for each address the broker that last named it as its own in a request, at this node or at a member that
- * was asked. It is empty when the node starts. Thread-safe; the lock is held only for work in memory.
+ * Records the requests of brokers for all who judge whether they are alive. Liveness reads a broker's period here,
+ * provisional routes read its silence and whether it has left, and failover reads who last named an address as its own,
+ * at this node or at a member that was asked. Nothing here renews a lease or is a controller heartbeat.
+ *
+ * <p>It is empty when the node starts. Thread-safe; the lock is held only for work in memory.
  */
 public final class BrokerContacts {
     /** Holds the times of one name's last requests at the remoting port and at the controller port. It has at least one. */
@@ -43,10 +48,12 @@ public final class BrokerContacts {
     }
 
     private final MonotonicClock clock;
+    private final BoundedMap<BrokerSender, LastRequest> brokers; // guarded by this
     private final BoundedMap<BrokerAddress, Seen> addresses; // guarded by this
 
     public BrokerContacts(MonotonicClock clock, Supplier<RouteView> views) {
         this.clock = clock;
+        this.brokers = BoundedMap.ofBrokers(views);
         this.addresses = new BoundedMap<>(
                 Comparator.<BrokerAddress>naturalOrder(),
                 (address, seen) ->
@@ -55,17 +62,34 @@ public final class BrokerContacts {
     }
 
     /** Records a broker's request at the remoting port. */
-    public void heard(BrokerSender broker) {
-        put(
-                broker.address(),
-                new Seen(broker.name(), OptionalLong.of(clock.nanoTime()), Sender.NO_ID, OptionalLong.empty()));
+    public synchronized void requested(BrokerSender broker, long connection, boolean unregisters) {
+        long now = clock.nanoTime();
+        LastRequest last = brokers.get(broker);
+        LastRequest request = last == null ? LastRequest.first(now, connection) : last.next(now, connection);
+        brokers.put(broker, unregisters ? request.leftAt(now) : request);
+        put(broker.address(), new Seen(broker.name(), OptionalLong.of(now), Sender.NO_ID, OptionalLong.empty()));
     }
 
     /** Records a replica's request at the controller port. */
-    public void heard(BrokerSender broker, long replicaId) {
+    public void requestedAtController(BrokerSender broker, long replicaId) {
         put(
                 broker.address(),
                 new Seen(broker.name(), OptionalLong.empty(), replicaId, OptionalLong.of(clock.nanoTime())));
+    }
+
+    /** Records that stock brokers have closed a connection to the remoting port. */
+    public synchronized void disconnected(long connection) {
+        brokers.replaceIf(last -> last.connection() == connection, last -> last.leftAt(clock.nanoTime()));
+    }
+
+    public synchronized Optional<LastRequest> of(BrokerSender broker) {
+        return Optional.ofNullable(brokers.get(broker));
+    }
+
+    /** Forgets the last requests of these brokers, if they are older than that. */
+    public synchronized void forget(Predicate<BrokerSender> these, Duration age) {
+        long now = clock.nanoTime();
+        brokers.removeIf((broker, last) -> now - last.atNanos() > age.toNanos() && these.test(broker));
     }
 
     public synchronized Optional<Sender> at(BrokerAddress address) {

@@ -39,7 +39,7 @@ final class ControllerHeartbeats {
     private final MonotonicClock clock;
     private final BoundedMap<Source, Seen> latest; // guarded by this
 
-    /** @param isKnown whether the state has the sender of a heartbeat, which is then kept however full the table is */
+    /** @param isKnown whether the state has the sender of a heartbeat, which is then kept however full the map is */
     ControllerHeartbeats(NodeId self, MonotonicClock clock, Predicate<FailoverHeartbeat> isKnown) {
         this.self = self;
         this.clock = clock;

@@ -1,7 +1,8 @@
 package io.github.raftns.namesrv.broker.failover;
 
 import io.github.raftns.namesrv.broker.address.AddressVerifier;
-import io.github.raftns.namesrv.broker.probe.Prober;
+import io.github.raftns.namesrv.broker.probe.ProvenAddresses;
+import io.github.raftns.namesrv.broker.probe.SharedProber;
 import io.github.raftns.namesrv.metrics.NodeMetrics;
 import io.github.raftns.namesrv.replication.leadership.FailoverPeers;
 import io.github.raftns.namesrv.replication.leadership.LeaderAge;
@@ -72,11 +73,7 @@ public final class FailoverService implements FailoverRequests, FailoverPeers.Ha
         CompletionStage<IncomingResponse> send(BrokerAddress address, OutgoingRequest request, Duration timeout);
     }
 
-    /**
-     * The dependencies of the service.
-     *
-     * @param prober not shared, since the service closes its connections
-     */
+    /** The dependencies of the service. */
     public record Ports(
             NodeId self,
             RouteViewHolder views,
@@ -86,7 +83,8 @@ public final class FailoverService implements FailoverRequests, FailoverPeers.Ha
             AddressVerifier addresses,
             Proposer proposer,
             ReadBarrier barrier,
-            Prober prober,
+            SharedProber prober,
+            ProvenAddresses proven,
             Brokers brokers,
             EventLoopLag lag,
             Timers thread,
@@ -106,6 +104,7 @@ public final class FailoverService implements FailoverRequests, FailoverPeers.Ha
     private final MasterWatch watch;
     private final Semaphore free = new Semaphore(REQUESTS_MAX);
     private final AtomicBoolean checkScheduled = new AtomicBoolean();
+    private final AtomicBoolean timersStarted = new AtomicBoolean();
 
     public FailoverService(Ports ports, long tableBytesMax) {
         this.ports = ports;
@@ -116,12 +115,27 @@ public final class FailoverService implements FailoverRequests, FailoverPeers.Ha
         watch = new MasterWatch(ports, observer, leader, probes);
     }
 
-    /** Starts the checks, which end with the thread. Call it when the node has opened its ports. */
+    /** Call it when the node has opened its ports. The checks begin with the first group or heartbeat. */
     public void start() {
         observer.portsOpened();
-        ports.thread().every(CHECK_INTERVAL, watch::check);
-        ports.thread().every(PROOF_INTERVAL, this::proveAddresses);
-        ports.thread().every(Duration.ofMinutes(1), heartbeats::forgetOld);
+        viewChanged();
+    }
+
+    /** A leader without the controller port elects too, so the stored groups say whether failover is in use. */
+    public void viewChanged() {
+        if (!timersStarted.get()
+                && ports.views().view().failoverGroups().findAny().isPresent()) {
+            startTimers();
+        }
+    }
+
+    /** They end with the thread. */
+    private void startTimers() {
+        if (observer.arePortsOpen() && timersStarted.compareAndSet(false, true)) {
+            ports.thread().every(CHECK_INTERVAL, watch::check);
+            ports.thread().every(PROOF_INTERVAL, this::proveAddresses);
+            ports.thread().every(Duration.ofMinutes(1), heartbeats::forgetOld);
+        }
     }
 
     public boolean isLevelReached() {
@@ -148,10 +162,12 @@ public final class FailoverService implements FailoverRequests, FailoverPeers.Ha
 
     /** Ignores one that only claims the id of a replica, since it would take the place of that replica's own. */
     public void heartbeat(FailoverHeartbeat heartbeat, long connection) {
+        startTimers();
         FailoverGroup row = ports.views().view().failoverGroup(new BrokerName(heartbeat.getBroker()));
         ports.addresses()
-                .senders()
-                .heard(new BrokerSender(row.name(), new BrokerAddress(heartbeat.getAddress())), heartbeat.getId());
+                .contacts()
+                .requestedAtController(
+                        new BrokerSender(row.name(), new BrokerAddress(heartbeat.getAddress())), heartbeat.getId());
         FailoverGroup.Replica stored = row.replicas().get(heartbeat.getId());
         boolean foreign = (row.exists() && !row.cluster().value().equals(heartbeat.getCluster()))
                 || (stored != null && !row.isHeld() && !stored.address().value().equals(heartbeat.getAddress()));
@@ -168,7 +184,7 @@ public final class FailoverService implements FailoverRequests, FailoverPeers.Ha
         return view.failoverGroup(name).replicas().containsKey(heartbeat.getId())
                 || (view.hasBrokerAt(name, address)
                         && ports.addresses()
-                                .senders()
+                                .contacts()
                                 .at(address)
                                 .filter(sender -> sender.replicaId() == heartbeat.getId())
                                 .isPresent());

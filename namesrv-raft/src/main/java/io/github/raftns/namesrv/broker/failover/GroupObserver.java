@@ -29,19 +29,23 @@ import java.util.stream.Stream;
 final class GroupObserver {
     private final FailoverService.Ports ports;
     private final ControllerHeartbeats heartbeats;
-    private final BrokerContacts senders;
+    private final BrokerContacts contacts;
     private final StartingReplicas starting;
     private volatile Long portsOpenedNanos; // null before that
 
     GroupObserver(FailoverService.Ports ports, ControllerHeartbeats heartbeats) {
         this.ports = ports;
         this.heartbeats = heartbeats;
-        this.senders = ports.addresses().senders();
+        this.contacts = ports.addresses().contacts();
         this.starting = new StartingReplicas(ports.clock(), ports.views()::view);
     }
 
     void portsOpened() {
         portsOpenedNanos = ports.clock().nanoTime();
+    }
+
+    boolean arePortsOpen() {
+        return portsOpenedNanos != null;
     }
 
     GroupFacts facts(BrokerName name) {
@@ -54,7 +58,7 @@ final class GroupObserver {
                 .distinct()
                 .forEach(address -> {
                     starting.of(new BrokerSender(name, address)).ifPresent(start -> starts.put(address, start));
-                    senders.at(address).ifPresent(sender -> heardFrom.put(address, sender));
+                    contacts.at(address).ifPresent(sender -> heardFrom.put(address, sender));
                 });
         return new GroupFacts(
                 row,
@@ -75,7 +79,7 @@ final class GroupObserver {
             // A claim may be refused, or be a late repetition, so it does not show that the replica of that id starts.
             starting.asked(broker, request.getKind() == Kind.CLAIM_ID ? Sender.NO_ID : request.getId());
             if (request.getKind() != Kind.ASK_FOR_ELECTION) { // which names no address
-                senders.heard(broker, request.getId());
+                contacts.requestedAtController(broker, request.getId());
             }
         });
     }
@@ -109,7 +113,7 @@ final class GroupObserver {
         return FailoverAnswer.newBuilder()
                 .addAllHeard(heartbeats.report(query.getNamesList()))
                 .setKnowsSenders(true)
-                .addAllSenders(senders.report(query.getAddressesList()))
+                .addAllSenders(contacts.report(query.getAddressesList()))
                 .build();
     }
 

@@ -5,7 +5,7 @@
  * {@code ElectionRules}, {@code MasterFailure}, {@code HoldRules} and {@code AdoptionRules} are pure functions of those
  * facts.
  *
- * <p>The failover thread owns all state but the {@code ControllerHeartbeats} and the {@code StartingReplicas}, which have
+ * <p>The failover thread owns all state but {@code ControllerHeartbeats} and {@code StartingReplicas}, which have
  * locks.
  */
 package io.github.raftns.namesrv.broker.failover;

@@ -38,7 +38,7 @@ record BrokerFacts(
      *
      * @param readUntilNanos a later heartbeat may be waiting unread in a socket
      * @param afterStart whether the term began soon after this node's start, as after a restart of all nodes
-     * @param heardAnyNanos the last heartbeat of any broker
+     * @param heardAnyNanos when any of the registered brokers was last heard
      */
     record Leader(long nowNanos, long readUntilNanos, boolean afterStart, long heardAnyNanos) {}
 

@@ -41,7 +41,7 @@ final class BrokerHeartbeatManager implements EvictionCoordinator.Listener {
     private final Term term;
     private final LivenessService.Ports ports;
     private final LivenessLimits limits;
-    private final HeartbeatBuffer contacts;
+    private final HeartbeatBuffer heartbeats;
     private final ReachabilityTracker reachability;
     private final TrackedBrokers brokers;
     private final TransitionLog transitions;
@@ -59,7 +59,7 @@ final class BrokerHeartbeatManager implements EvictionCoordinator.Listener {
     private final List<Disconnect> earlyDisconnects = new ArrayList<>();
 
     private BrokerDirectory.Snapshot followed = new BrokerDirectory.Snapshot(LogIndex.NONE, List.of());
-    private long heardAnyNanos = TrackedBrokers.NEVER;
+    private long heardAnyNanos = TrackedBrokers.NEVER; // as of the last tick
     private boolean initialized;
     private boolean open = true;
 
@@ -67,8 +67,7 @@ final class BrokerHeartbeatManager implements EvictionCoordinator.Listener {
             Term term,
             LivenessService.Ports ports,
             LivenessLimits limits,
-            LagAwareProber prober,
-            HeartbeatBuffer contacts,
+            HeartbeatBuffer heartbeats,
             BrokerChannels channels,
             ReachabilityTracker reachability,
             boolean afterStart,
@@ -78,12 +77,12 @@ final class BrokerHeartbeatManager implements EvictionCoordinator.Listener {
         this.term = term;
         this.ports = ports;
         this.limits = limits;
-        this.contacts = contacts;
+        this.heartbeats = heartbeats;
         this.reachability = reachability;
         this.owner = owner;
         this.brokers = new TrackedBrokers(ports.clock(), nowNanos);
         this.transitions = new TransitionLog(term, ports.metrics());
-        this.probes = new ProbeScheduler(prober, channels, reachability, limits, owner, this::onProbeResult);
+        this.probes = new ProbeScheduler(ports.prober(), channels, reachability, limits, owner, this::onProbeResult);
         this.selfPreservation = new SelfPreservation(ports.metrics());
         this.rules = new LivenessRules(limits);
         this.channels = channels;
@@ -114,6 +113,10 @@ final class BrokerHeartbeatManager implements EvictionCoordinator.Listener {
         earlyDisconnects.clear();
         early.forEach(this::onDisconnect);
         probes.tick(brokers.all(), brokers.now());
+        heardAnyNanos = brokers.all().stream()
+                .mapToLong(each -> each.silence().heardNanos())
+                .max()
+                .orElse(TrackedBrokers.NEVER);
         BrokerFacts.Leader leader = leaderFacts();
         selfPreservation.update(
                 followed.brokers(), atRisk(leader), ports.clock().nanoTime());
@@ -143,7 +146,7 @@ final class BrokerHeartbeatManager implements EvictionCoordinator.Listener {
         TrackedBroker state = brokers.get(disconnect.broker(), disconnect.epoch());
         if (state != null) {
             drainContacts();
-            state.onClose(brokers.termTime(disconnect.atNanos()), brokers.now());
+            state.onClose(brokers.termTime(disconnect.atNanos()), disconnect.period(), brokers.now());
             if (state.connection() == Connection.CLOSED) {
                 suspect(state.registered());
                 probes.probeNow(state, brokers.now());
@@ -274,11 +277,10 @@ final class BrokerHeartbeatManager implements EvictionCoordinator.Listener {
     /** Applies all heartbeats received so far to leases and states. */
     private void drainContacts() {
         long nowNanos = ports.clock().nanoTime();
-        for (LastContact contact : contacts.drain()) {
+        for (LastContact contact : heartbeats.drain()) {
             TrackedBroker state = brokers.get(contact.broker(), contact.epoch());
             if (state != null) {
                 reachability.onContact(contact, state.probes().areRepeated(), nowNanos);
-                heardAnyNanos = Math.max(heardAnyNanos, brokers.termTime(contact.atNanos()));
                 state.onHeartbeat(brokers.termTime(contact.atNanos()), brokers.termTime(contact.earliestNanos()));
                 unfenceIfDue(state);
             }
@@ -373,7 +375,8 @@ final class BrokerHeartbeatManager implements EvictionCoordinator.Listener {
     }
 
     private void suspect(BrokerDirectory.Registered registered) {
-        contacts.suspect(registered.broker(), registered.epoch(), ports.clock().nanoTime());
+        heartbeats.suspect(
+                registered.broker(), registered.epoch(), ports.clock().nanoTime());
     }
 
     @Override
@@ -381,7 +384,7 @@ final class BrokerHeartbeatManager implements EvictionCoordinator.Listener {
         long nowNanos = ports.clock().nanoTime();
         for (LivenessReply.Observation each : reply.observations()) {
             if (each.contactAgeMillis() >= 0) {
-                contacts.add(new LastContact(
+                heartbeats.add(new LastContact(
                         each.broker(),
                         each.epoch(),
                         nowNanos - TimeUnit.MILLISECONDS.toNanos(each.contactAgeMillis()),
@@ -412,7 +415,7 @@ final class BrokerHeartbeatManager implements EvictionCoordinator.Listener {
         long recently = ports.clock().nanoTime() - limits.queryTimeout().toNanos();
         BrokerFacts.Replies replies = pending.replies(
                 channels.open(pending.broker(), epoch) > 0,
-                member -> contacts.hasReportedSince(member, recently),
+                member -> heartbeats.hasReportedSince(member, recently),
                 ports.lag().wasBehindSince(brokers.clockTime(state.attempts().startedNanos())));
         return rules.due(facts(state, leaderFacts(), Optional.of(replies)));
     }

@@ -1,5 +1,7 @@
 package io.github.raftns.namesrv.broker.liveness;
 
+import io.github.raftns.namesrv.request.health.EventLoopLag;
+import io.github.raftns.rpc.time.MonotonicClock;
 import java.time.Duration;
 import java.util.concurrent.CompletionStage;
 
@@ -24,7 +26,18 @@ public interface ChannelProbe {
         return true;
     }
 
-    /** Marks the probe of a connection whose client answers without logging, as the native client does. */
+    /** Returns a probe whose timeout counts only if this node's event loops kept up while it waited. */
+    default ChannelProbe awareOf(EventLoopLag lag, MonotonicClock clock) {
+        ChannelProbe aware = timeout -> {
+            long askedNanos = clock.nanoTime();
+            return ask(timeout)
+                    .thenApply(result ->
+                            result == Result.SILENT && lag.wasBehindSince(askedNanos) ? Result.UNKNOWN : result);
+        };
+        return isLogged() ? aware : unlogged(aware);
+    }
+
+    /** Wraps the probe of a connection whose client answers without logging, as the native client does. */
     static ChannelProbe unlogged(ChannelProbe probe) {
         return new ChannelProbe() {
             @Override

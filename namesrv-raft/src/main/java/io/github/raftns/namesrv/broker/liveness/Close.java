@@ -1,5 +1,7 @@
 package io.github.raftns.namesrv.broker.liveness;
 
+import java.time.Duration;
+
 /**
  * Describes the last time that a broker closed its last channel to some member.
  *
@@ -7,23 +9,29 @@ package io.github.raftns.namesrv.broker.liveness;
  * @param waitFromNanos the same, postponed by pauses
  * @param graceFromNanos when this leader learned of the first close since the broker's last sign of life
  * @param probeFailed whether a probe has failed since then
+ * @param period the longest registration period that was reported with these closes; zero if none was
  */
-record Close(long atNanos, long waitFromNanos, long graceFromNanos, boolean probeFailed) {
-    static final Close NONE = new Close(Long.MIN_VALUE, 0, 0, false);
+record Close(long atNanos, long waitFromNanos, long graceFromNanos, boolean probeFailed, Duration period) {
+    static final Close NONE = new Close(Long.MIN_VALUE, 0, 0, false, Duration.ZERO);
 
-    Close repeatedAt(long nanos) {
-        return nanos > atNanos ? new Close(nanos, nanos, graceFromNanos, probeFailed) : this;
+    Close repeatedAt(long nanos, Duration observed) {
+        return new Close(
+                Math.max(atNanos, nanos),
+                nanos > atNanos ? nanos : waitFromNanos,
+                graceFromNanos,
+                probeFailed,
+                observed.compareTo(period) > 0 ? observed : period);
     }
 
     Close withGraceFrom(long nanos) {
-        return new Close(atNanos, waitFromNanos, nanos, false);
+        return new Close(atNanos, waitFromNanos, nanos, false, period);
     }
 
     Close afterFailedProbe() {
-        return new Close(atNanos, waitFromNanos, graceFromNanos, true);
+        return new Close(atNanos, waitFromNanos, graceFromNanos, true, period);
     }
 
     Close postponed(long nanos) {
-        return new Close(atNanos, waitFromNanos + nanos, graceFromNanos + nanos, false);
+        return new Close(atNanos, waitFromNanos + nanos, graceFromNanos + nanos, false, period);
     }
 }

@@ -2,10 +2,12 @@ package io.github.raftns.namesrv.broker.liveness;
 
 import io.github.raftns.rpc.model.BrokerKey;
 import io.github.raftns.rpc.model.Epoch;
+import java.time.Duration;
 
 /**
  * Records that a broker closed its last channel to some node.
  *
  * @param atNanos on this node's monotonic clock; if another node reported it, the latest possible time
+ * @param period between its requests, as that node has observed it; zero if unknown
  */
-record Disconnect(BrokerKey broker, Epoch epoch, long atNanos) {}
+record Disconnect(BrokerKey broker, Epoch epoch, long atNanos, Duration period) {}

@@ -14,8 +14,8 @@ import java.util.Set;
 import java.util.function.BiPredicate;
 
 /**
- * Holds what this node has seen of each broker: its last heartbeat, its last disconnect, and whether its renewals are
- * suspect. There is one record for a broker, of its latest epoch, so the number of brokers bounds the memory.
+ * Buffers the last heartbeat and disconnect of each registration for the leader, and knows whose renewals are suspect.
+ * There is one record for a broker, of its latest epoch, so the number of brokers bounds the memory.
  *
  * <p>A leader knows nothing from before its term, so each new one is told of a disconnect again, until the broker
  * comes back or is removed. Thread-safe; the lock is held only for work in memory.

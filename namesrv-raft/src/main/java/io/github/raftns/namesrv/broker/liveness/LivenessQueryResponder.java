@@ -1,11 +1,9 @@
 package io.github.raftns.namesrv.broker.liveness;
 
 import io.github.raftns.namesrv.broker.probe.ProbeResult;
-import io.github.raftns.namesrv.broker.probe.Prober;
 import io.github.raftns.namesrv.replication.leadership.LivenessQuery;
 import io.github.raftns.namesrv.replication.leadership.LivenessQueryHandler;
 import io.github.raftns.namesrv.replication.leadership.LivenessReply;
-import io.github.raftns.rpc.model.BrokerAddress;
 import io.github.raftns.rpc.model.Epoch;
 import java.time.Duration;
 import java.util.LinkedHashMap;
@@ -13,7 +11,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import java.util.concurrent.atomic.AtomicInteger;
 
 /**
  * Answers the leader's {@link LivenessQuery} on any member, from the heartbeats and channels that this node has and
@@ -22,30 +19,21 @@ import java.util.concurrent.atomic.AtomicInteger;
 final class LivenessQueryResponder implements LivenessQueryHandler {
     private final LivenessService.Ports ports;
     private final Duration probeTimeout;
-    private final Prober prober;
     private final ReachabilityTracker reachability;
     private final BrokerChannels channels;
-    private final HeartbeatBuffer contacts;
-    private final AtomicInteger dialling = new AtomicInteger();
+    private final HeartbeatBuffer heartbeats;
 
     LivenessQueryResponder(
             LivenessService.Ports ports,
             Duration probeTimeout,
-            Prober prober,
             ReachabilityTracker reachability,
             BrokerChannels channels,
-            HeartbeatBuffer contacts) {
+            HeartbeatBuffer heartbeats) {
         this.ports = ports;
         this.probeTimeout = probeTimeout;
-        this.prober = prober;
         this.reachability = reachability;
         this.channels = channels;
-        this.contacts = contacts;
-    }
-
-    /** While this is true, no probe connection may be closed, or a live broker would be reported as silent. */
-    boolean isDialling() {
-        return dialling.get() > 0;
+        this.heartbeats = heartbeats;
     }
 
     @Override
@@ -71,7 +59,7 @@ final class LivenessQueryResponder implements LivenessQueryHandler {
             return Optional.of(channels.askProcess(suspect.broker(), suspect.formerProcessAt(), probeTimeout)
                     .thenApply(LivenessQueryResponder::answerOrSilence));
         }
-        contacts.suspect(suspect.broker(), suspect.epoch(), ports.clock().nanoTime());
+        heartbeats.suspect(suspect.broker(), suspect.epoch(), ports.clock().nanoTime());
         if (suspect.formerProcessAt() != null) {
             return Optional.of(channels.ask(suspect.broker(), suspect.epoch(), probeTimeout)
                     .thenApply(LivenessQueryResponder::answerOrSilence));
@@ -91,18 +79,12 @@ final class LivenessQueryResponder implements LivenessQueryHandler {
 
     /** Probes the broker's address and its channels. An answer on a channel overrides the result at the address. */
     private CompletionStage<ProbeResult> probeOnAllPaths(BrokerDirectory.Registered broker) {
-        return dial(broker.address())
+        return ports.prober()
+                .ask(broker.address(), probeTimeout)
                 .thenApply(dialled -> reachability.interpret(broker, dialled))
                 .thenCombine(
                         channels.ask(broker.broker(), broker.epoch(), probeTimeout),
                         (dialled, asked) -> asked == ChannelProbe.Result.ANSWERED ? ProbeResult.ANSWERED : dialled);
-    }
-
-    private CompletionStage<ProbeResult> dial(BrokerAddress address) {
-        dialling.incrementAndGet();
-        return CompletableFuture.completedStage(address)
-                .thenCompose(dialled -> prober.ask(dialled, probeTimeout))
-                .whenComplete((result, fault) -> dialling.decrementAndGet());
     }
 
     /**
@@ -115,7 +97,7 @@ final class LivenessQueryResponder implements LivenessQueryHandler {
             return Optional.empty();
         }
         long now = ports.clock().nanoTime();
-        Optional<LastContact> heard = contacts.latest(suspect.broker(), suspect.epoch());
+        Optional<LastContact> heard = heartbeats.latest(suspect.broker(), suspect.epoch());
         return Optional.of(new LivenessReply.Observation(
                 suspect.broker(),
                 suspect.epoch(),

@@ -131,8 +131,8 @@ record LivenessRules(LivenessLimits limits) {
 
     /**
      * A close needs one failed probe, if probes mean anything at the address. One from before the term needs a refusal,
-     * since the previous leader may have had an answer. Some silence is needed too, because a member to which the broker
-     * has just reconnected may not know its channel yet.
+     * since the previous leader may have had an answer. Some silence is needed too, because a member to which the
+     * broker has just reconnected may not know its channel yet.
      */
     private boolean hasHungUp(BrokerFacts facts) {
         Close close = facts.close();
@@ -152,7 +152,8 @@ record LivenessRules(LivenessLimits limits) {
                 && facts.hasClosed()
                 && facts.hasPassed(limits.fenceAfter(), heartbeatNanos)
                 && facts.hasPassed(
-                        StockTiming.USUAL_RECONNECT, Math.max(facts.close().waitFromNanos(), heartbeatNanos));
+                        StockTiming.reconnectTime(facts.close().period()),
+                        Math.max(facts.close().waitFromNanos(), heartbeatNanos));
     }
 
     private boolean hasStayedUnheard(BrokerFacts facts) {
@@ -184,8 +185,8 @@ record LivenessRules(LivenessLimits limits) {
     }
 
     /**
-     * Returns whether the broker counts towards self-preservation, because its silence would soon evict it. A close or a
-     * refusal is not silence. A second lease counts, or leases that end a little later would lose their protection.
+     * Returns whether the broker counts towards self-preservation, because its silence would soon evict it. A close or
+     * a refusal is not silence. A second lease counts, or leases that end a little later would lose their protection.
      */
     boolean isAtRisk(BrokerFacts facts) {
         Lease lease = facts.lease();

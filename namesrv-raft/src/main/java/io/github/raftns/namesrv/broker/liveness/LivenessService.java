@@ -1,6 +1,9 @@
 package io.github.raftns.namesrv.broker.liveness;
 
-import io.github.raftns.namesrv.broker.probe.Prober;
+import io.github.raftns.namesrv.broker.address.BrokerContacts;
+import io.github.raftns.namesrv.broker.address.LastRequest;
+import io.github.raftns.namesrv.broker.probe.ProvenAddresses;
+import io.github.raftns.namesrv.broker.probe.SharedProber;
 import io.github.raftns.namesrv.metrics.NodeMetrics;
 import io.github.raftns.namesrv.replication.leadership.Forwarder;
 import io.github.raftns.namesrv.replication.leadership.HeartbeatReport;
@@ -11,6 +14,7 @@ import io.github.raftns.namesrv.replication.leadership.LivenessQuery;
 import io.github.raftns.namesrv.replication.leadership.LivenessQueryHandler;
 import io.github.raftns.namesrv.replication.leadership.LivenessReply;
 import io.github.raftns.namesrv.replication.leadership.ReadBarrier;
+import io.github.raftns.namesrv.request.BrokerSender;
 import io.github.raftns.namesrv.request.health.EventLoopLag;
 import io.github.raftns.namesrv.request.health.ThreadPauseDetector;
 import io.github.raftns.namesrv.state.cluster.Member;
@@ -32,7 +36,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Queue;
-import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentLinkedQueue;
@@ -74,9 +77,10 @@ public final class LivenessService implements BrokerActivity, LeaderLiveness, Li
             Forwarder forwarder,
             Proposer proposer,
             ReadBarrier barrier,
-            Prober prober,
+            SharedProber prober,
             EventLoopLag lag,
-            ReachabilityStore reachabilityStore,
+            ProvenAddresses proven,
+            BrokerContacts contacts,
             MonotonicClock clock,
             WallClock wallClock,
             Timers timers,
@@ -91,10 +95,9 @@ public final class LivenessService implements BrokerActivity, LeaderLiveness, Li
     private final Ports ports;
     private final LivenessLimits limits;
     private final Executor owner;
-    private final LagAwareProber prober;
     private final ThreadPauseDetector pauses;
     private final BrokerChannels channels = new BrokerChannels();
-    private final HeartbeatBuffer contacts = new HeartbeatBuffer(channels);
+    private final HeartbeatBuffer heartbeats = new HeartbeatBuffer(channels);
     private final Queue<ReportedDisconnect> reportedDisconnects = new ConcurrentLinkedQueue<>();
     private final AtomicBoolean flushScheduled = new AtomicBoolean();
     private final AtomicBoolean reporting = new AtomicBoolean();
@@ -112,20 +115,13 @@ public final class LivenessService implements BrokerActivity, LeaderLiveness, Li
     private volatile Map<BrokerKey, LivenessSnapshot> snapshots = Map.of();
     private volatile boolean selfPreservationOn;
 
-    /** Loads the stored reachable addresses. */
     public LivenessService(Ports ports, LivenessLimits limits) {
         this.ports = ports;
         this.limits = limits;
         this.owner = task -> ports.timers().after(Duration.ZERO, () -> run(task));
-        this.prober = new LagAwareProber(ports.prober(), ports.lag(), ports.clock());
-        this.reachability = new ReachabilityTracker(
-                prober,
-                channels,
-                ports.reachabilityStore(),
-                owner,
-                ports.clock().nanoTime());
-        this.responder = new LivenessQueryResponder(
-                ports, limits.memberProbeTimeout(), prober, reachability, channels, contacts);
+        this.reachability = new ReachabilityTracker(ports.prober(), channels, ports.proven(), owner);
+        this.responder =
+                new LivenessQueryResponder(ports, limits.memberProbeTimeout(), reachability, channels, heartbeats);
         this.pauses = new ThreadPauseDetector(
                 limits.tick(), limits.pauseMin(), ports.clock().nanoTime());
     }
@@ -142,7 +138,7 @@ public final class LivenessService implements BrokerActivity, LeaderLiveness, Li
 
     @Override
     public void recordHeartbeatAt(BrokerKey broker, Epoch epoch, long atNanos) {
-        contacts.add(new LastContact(broker, epoch, atNanos, ports.self()));
+        heartbeats.add(new LastContact(broker, epoch, atNanos, ports.self()));
     }
 
     @Override
@@ -155,12 +151,12 @@ public final class LivenessService implements BrokerActivity, LeaderLiveness, Li
      * within that time.
      */
     private void recordDelayedContact(BrokerKey broker, Epoch epoch, long atNanos, long agoNanos, NodeId by) {
-        contacts.add(new LastContact(broker, epoch, atNanos, atNanos - agoNanos, by));
+        heartbeats.add(new LastContact(broker, epoch, atNanos, atNanos - agoNanos, by));
     }
 
     @Override
     public void opened(BrokerKey broker, Epoch epoch, long connection, ChannelProbe probe) {
-        channels.opened(broker, epoch, connection, prober.on(probe));
+        channels.opened(broker, epoch, connection, probe.awareOf(ports.lag(), ports.clock()));
     }
 
     @Override
@@ -191,8 +187,17 @@ public final class LivenessService implements BrokerActivity, LeaderLiveness, Li
             return;
         }
         long now = ports.clock().nanoTime();
-        orphans.forEach((broker, epoch) -> contacts.disconnected(new Disconnect(broker, epoch, now)));
+        orphans.forEach(
+                (broker, epoch) -> heartbeats.disconnected(new Disconnect(broker, epoch, now, periodOf(broker))));
         scheduleDisconnectFlush();
+    }
+
+    private Duration periodOf(BrokerKey broker) {
+        return ports.directory()
+                .find(broker)
+                .flatMap(found -> ports.contacts().of(new BrokerSender(broker.name(), found.address())))
+                .map(LastRequest::period)
+                .orElse(Duration.ZERO);
     }
 
     /** Schedules one flush for all connections that close together. */
@@ -209,11 +214,12 @@ public final class LivenessService implements BrokerActivity, LeaderLiveness, Li
     @Override
     public boolean isSuspect(BrokerKey broker, Epoch epoch, long timeoutMillis) {
         long now = ports.clock().nanoTime();
-        if (contacts.isSuspect(broker, epoch, now)) {
+        if (heartbeats.isSuspect(broker, epoch, now)) {
             return true;
         }
         long leaseMillis = timeoutMillis > 0 ? timeoutMillis : limits.timeout().toMillis();
-        return contacts.latest(broker, epoch)
+        return heartbeats
+                .latest(broker, epoch)
                 .map(contact -> contact.ageMillis(now) > leaseMillis / 2)
                 .orElse(true);
     }
@@ -271,7 +277,7 @@ public final class LivenessService implements BrokerActivity, LeaderLiveness, Li
             // The report may have waited through the pause, which would make its ages too young. The sender repeats it.
             return HeartbeatReportResult.NOT_ACCEPTED;
         }
-        contacts.reportedBy(report.from(), now);
+        heartbeats.reportedBy(report.from(), now);
         for (HeartbeatReport.Contact heard : report.contacts()) {
             recordDelayedContact(
                     heard.broker(),
@@ -284,7 +290,11 @@ public final class LivenessService implements BrokerActivity, LeaderLiveness, Li
             report.disconnects()
                     .forEach(each -> reportedDisconnects.add(new ReportedDisconnect(
                             leadership.term(),
-                            new Disconnect(each.broker(), each.epoch(), before(now, each.ageMillis())))));
+                            new Disconnect(
+                                    each.broker(),
+                                    each.epoch(),
+                                    before(now, each.ageMillis()),
+                                    Duration.ofMillis(each.periodMillis())))));
             scheduleDisconnectFlush();
         }
         return new HeartbeatReportResult(
@@ -300,7 +310,7 @@ public final class LivenessService implements BrokerActivity, LeaderLiveness, Li
         long now = ports.clock().nanoTime();
         Optional<LivenessSnapshot> known = Optional.ofNullable(snapshots.get(broker))
                 .filter(each -> each.epoch().equals(epoch));
-        Optional<LastContact> seen = contacts.latest(broker, epoch);
+        Optional<LastContact> seen = heartbeats.latest(broker, epoch);
         return new BrokerLiveness(
                 known.map(each -> Math.max(0, TimeUnit.NANOSECONDS.toMillis(each.deadlineNanos() - now)))
                         .orElse(-1L),
@@ -372,8 +382,7 @@ public final class LivenessService implements BrokerActivity, LeaderLiveness, Li
                 term,
                 ports,
                 limits,
-                prober,
-                contacts,
+                heartbeats,
                 channels,
                 reachability,
                 afterStart,
@@ -404,9 +413,7 @@ public final class LivenessService implements BrokerActivity, LeaderLiveness, Li
             // Members report these again to the next leader.
             reportedDisconnects.removeIf(each -> each.term().compareTo(leadership.term()) <= 0);
         }
-        if (!reachability.isDialling() && !responder.isDialling()) {
-            prober.keepOnly(Set.of());
-        }
+        ports.prober().closeUnusedFor(Duration.ZERO);
         // Without a leader the heartbeats stay buffered for the next one, which grants full leases anyway. A node that
         // is elected but has not begun to lead is its own leader, and waits.
         leader(leadership).ifPresent(to -> report(to, leadership.term()));
@@ -447,7 +454,7 @@ public final class LivenessService implements BrokerActivity, LeaderLiveness, Li
         BiPredicate<BrokerKey, Epoch> isGone = (broker, epoch) -> !epoch.beganAfter(snapshot.at())
                 && !(registered.containsKey(broker)
                         && registered.get(broker).epoch().equals(epoch));
-        contacts.forget(isGone);
+        heartbeats.forget(isGone);
         channels.forget(isGone);
         reachability.follow(registered, ports.clock().nanoTime());
         return Optional.of(snapshot);
@@ -456,11 +463,11 @@ public final class LivenessService implements BrokerActivity, LeaderLiveness, Li
     /** Passes disconnects to the heartbeat manager on the leader, and reports them at once on a follower. */
     private void flushDisconnects() {
         Leadership leadership = ports.leadership().current();
-        List<Disconnect> own = contacts.unreported(leadership.term());
+        List<Disconnect> own = heartbeats.unreported(leadership.term());
         if (leadership.isLeader()) {
             startLeading(leadership.term()); // the manager of an earlier term would lose them
             own.forEach(heartbeatManager::onDisconnect);
-            contacts.onReported(own, leadership.term());
+            heartbeats.onReported(own, leadership.term());
             for (ReportedDisconnect each = reportedDisconnects.poll();
                     each != null;
                     each = reportedDisconnects.poll()) {
@@ -476,12 +483,15 @@ public final class LivenessService implements BrokerActivity, LeaderLiveness, Li
             return;
         }
         long now = ports.clock().nanoTime();
-        List<Disconnect> gone = contacts.unreported(term);
+        List<Disconnect> gone = heartbeats.unreported(term);
         List<HeartbeatReport.Disconnected> disconnected = gone.stream()
                 .map(each -> new HeartbeatReport.Disconnected(
-                        each.broker(), each.epoch(), TimeUnit.NANOSECONDS.toMillis(now - each.atNanos())))
+                        each.broker(),
+                        each.epoch(),
+                        TimeUnit.NANOSECONDS.toMillis(now - each.atNanos()),
+                        each.period().toMillis()))
                 .toList();
-        List<LastContact> drained = contacts.drain();
+        List<LastContact> drained = heartbeats.drain();
         drained.forEach(contact -> reachability.onContact(contact, false, now));
         List<HeartbeatReport.Contact> heard = drained.stream()
                 .map(contact -> new HeartbeatReport.Contact(contact.broker(), contact.epoch(), contact.ageMillis(now)))
@@ -510,14 +520,16 @@ public final class LivenessService implements BrokerActivity, LeaderLiveness, Li
     /** @param term the term that this node follows; a deposed leader may still respond with an older one */
     private void reported(List<LastContact> drained, List<Disconnect> gone, Term term, HeartbeatReportResult reply) {
         if (reply.accepted()) {
-            contacts.onReported(gone, reply.term());
+            heartbeats.onReported(gone, reply.term());
         } else {
-            drained.forEach(contacts::add);
+            drained.forEach(heartbeats::add);
             ports.metrics().reportFailed();
         }
         reporting.set(false);
-        if (reply.accepted() && reply.term().compareTo(term) >= 0) {
-            scheduleDisconnectFlush(); // more may have come while this report was in flight
+        if (reply.accepted()
+                && reply.term().compareTo(term) >= 0
+                && !heartbeats.unreported(term).isEmpty()) {
+            scheduleDisconnectFlush(); // more have come while this report was in flight
         }
     }
 

@@ -2,18 +2,15 @@ package io.github.raftns.namesrv.broker.liveness;
 
 import io.github.raftns.namesrv.broker.liveness.BrokerFacts.Connection;
 import io.github.raftns.namesrv.broker.probe.ProbeResult;
-import io.github.raftns.namesrv.broker.probe.Prober;
+import io.github.raftns.namesrv.broker.probe.SharedProber;
 import io.github.raftns.rpc.model.Epoch;
 import java.time.Duration;
 import java.util.Collection;
-import java.util.HashMap;
 import java.util.HashSet;
-import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
 import java.util.function.Supplier;
-import java.util.stream.Collectors;
 
 /**
  * Probes silent brokers on the leader, on the path on which they have answered before. A healthy broker is probed only
@@ -39,7 +36,7 @@ final class ProbeScheduler {
     /** A little less than the timeout, so that the next probe is due when one times out. */
     private static final Duration RETRY_INTERVAL = Duration.ofMillis(900);
 
-    /** Unused probe connections are closed within twice this time. A broker closes them after 120 s, with a warning. */
+    /** Unused probe connections are closed after this time. A broker closes them after 120 s, with a warning. */
     private static final Duration IDLE_TIMEOUT = Duration.ofSeconds(50);
 
     /** Receives the result of each conclusive probe. */
@@ -47,18 +44,16 @@ final class ProbeScheduler {
         void onResult(TrackedBroker state, ProbePath path, ProbeResult result, long sentNanos);
     }
 
-    private final Prober prober;
+    private final SharedProber prober;
     private final BrokerChannels channels;
     private final ReachabilityTracker reachability;
     private final LivenessLimits limits;
     private final Executor owner;
     private final Results results;
-    private final Map<TrackedBroker, Long> lastDialled = new HashMap<>();
     private final Set<TrackedBroker> inFlight = new HashSet<>();
-    private int ticksSinceCleanup;
 
     ProbeScheduler(
-            Prober prober,
+            SharedProber prober,
             BrokerChannels channels,
             ReachabilityTracker reachability,
             LivenessLimits limits,
@@ -74,10 +69,7 @@ final class ProbeScheduler {
 
     void tick(Collection<TrackedBroker> all, long nowNanos) {
         all.forEach(state -> probeIfDue(state, nowNanos));
-        ticksSinceCleanup++;
-        if (ticksSinceCleanup * limits.tick().toNanos() > IDLE_TIMEOUT.toNanos()) {
-            closeIdleConnections(all, nowNanos);
-        }
+        prober.closeUnusedFor(IDLE_TIMEOUT);
     }
 
     /** Probes the broker if that is due. */
@@ -130,7 +122,7 @@ final class ProbeScheduler {
     }
 
     private void dial(TrackedBroker state, long nowNanos) {
-        lastDialled.put(state, nowNanos);
+
         GuardedCall.make(
                 () -> prober.ask(state.registered().address(), PROBE_TIMEOUT),
                 ProbeResult.UNREACHABLE,
@@ -154,17 +146,5 @@ final class ProbeScheduler {
                         state, ProbePath.CHANNEL, answered ? ProbeResult.ANSWERED : ProbeResult.SILENT, nowNanos);
             }
         });
-    }
-
-    private void closeIdleConnections(Collection<TrackedBroker> all, long nowNanos) {
-        ticksSinceCleanup = 0;
-        Set<TrackedBroker> here = Set.copyOf(all);
-        lastDialled
-                .entrySet()
-                .removeIf(entry ->
-                        !here.contains(entry.getKey()) || nowNanos - entry.getValue() > IDLE_TIMEOUT.toNanos());
-        prober.keepOnly(lastDialled.keySet().stream()
-                .map(state -> state.registered().address())
-                .collect(Collectors.toSet()));
     }
 }

@@ -1,17 +1,21 @@
 package io.github.raftns.namesrv.broker.liveness;
 
 import io.github.raftns.namesrv.broker.probe.ProbeResult;
-import io.github.raftns.namesrv.broker.probe.Prober;
+import io.github.raftns.namesrv.broker.probe.ProvenAddresses;
+import io.github.raftns.namesrv.broker.probe.ReachableAddress;
+import io.github.raftns.namesrv.broker.probe.SharedProber;
 import io.github.raftns.rpc.model.BrokerKey;
 import io.github.raftns.rpc.model.Printable;
 import io.github.raftns.rpc.model.StockTiming;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -51,36 +55,34 @@ final class ReachabilityTracker {
     /** Bounds concurrent probes, since a restarted node has all brokers to probe. */
     private static final int DIALS_MAX = 32;
 
-    private final Prober prober;
+    private final SharedProber prober;
     private final BrokerChannels channels;
-    private final ReachabilityStore store;
+    private final ProvenAddresses proven;
     private final Executor owner;
-    private final Map<BrokerKey, Proof> proven = new ConcurrentHashMap<>();
     private final Map<BrokerKey, BrokerDirectory.Registered> answeringOnChannels = new HashMap<>();
+    private final Map<BrokerKey, Long> checkedNanos = new HashMap<>();
+    private final Set<BrokerKey> contradicted = new HashSet<>(); // the probe after their last heartbeat failed
     private final Map<BrokerKey, Attempt> attempts = new TreeMap<>();
     private Map<BrokerKey, BrokerDirectory.Registered> brokers = Map.of();
     private SharedAddresses shared = new SharedAddresses(List.of());
     private int dialling;
 
     /** A stored address is probed again at its broker's first heartbeat, since the network may have changed. */
-    ReachabilityTracker(
-            Prober prober, BrokerChannels channels, ReachabilityStore store, Executor owner, long nowNanos) {
+    ReachabilityTracker(SharedProber prober, BrokerChannels channels, ProvenAddresses proven, Executor owner) {
         this.prober = prober;
         this.channels = channels;
-        this.store = store;
+        this.proven = proven;
         this.owner = owner;
-        for (ReachableAddress path : store.read()) {
-            proven.put(path.broker(), new Proof(path, nowNanos - RECHECK_AFTER.toNanos()));
-        }
     }
 
     /** Forgets brokers that have gone, and schedules a probe for each registration that is not proven. */
     void follow(Map<BrokerKey, BrokerDirectory.Registered> now, long nowNanos) {
         brokers = now;
         shared = new SharedAddresses(brokers.values());
-        boolean changed = proven.values()
-                .removeIf(proof ->
-                        !isOf(proof.path, brokers.get(proof.path.broker())) || shared.contains(proof.path.address()));
+        proven.keepRegistrations(
+                proof -> isOf(proof, brokers.get(proof.broker())) && !shared.contains(proof.address()));
+        checkedNanos.keySet().retainAll(brokers.keySet());
+        contradicted.retainAll(brokers.keySet());
         attempts.keySet().retainAll(brokers.keySet());
         answeringOnChannels
                 .values()
@@ -89,16 +91,13 @@ final class ReachabilityTracker {
         brokers.forEach((key, registered) -> {
             if (shared.contains(registered.address())) {
                 attempts.remove(key);
-            } else if (!proven.containsKey(key)) {
+            } else if (!isProven(registered)) {
                 Attempt known = attempts.get(key);
                 if (known == null || !isSame(known.registered, registered)) {
                     attempts.put(key, new Attempt(registered, nowNanos));
                 }
             }
         });
-        if (changed) {
-            save();
-        }
     }
 
     /**
@@ -121,10 +120,10 @@ final class ReachabilityTracker {
                 || contact.ageMillis(nowNanos) > RECENT_CONTACT.toMillis()) {
             return;
         }
-        Proof proof = proven.get(contact.broker());
-        boolean old = !proof.path.isLogged() && nowNanos - proof.checkedNanos >= RECHECK_AFTER.toNanos();
-        if (silent || proof.contradicted || old) {
-            proof.checkedNanos = nowNanos;
+        Long checked = checkedNanos.get(contact.broker());
+        boolean old = path == ProbePath.ADDRESS && (checked == null || nowNanos - checked >= RECHECK_AFTER.toNanos());
+        if (silent || old || contradicted.contains(contact.broker())) {
+            checkedNanos.put(contact.broker(), nowNanos);
             attempts.put(contact.broker(), new Attempt(registered, nowNanos));
         }
     }
@@ -145,15 +144,15 @@ final class ReachabilityTracker {
 
     /** The path on which probes may recur, the address if both will do; otherwise the reason why there is none. */
     ProbePath path(BrokerDirectory.Registered registered) {
-        boolean isProven = isProven(registered);
-        if (isProven && !proven.get(registered.broker()).path.isLogged()) {
+        Optional<ReachableAddress> proof = proofOf(registered);
+        if (proof.isPresent() && !proof.get().isLogged()) {
             return ProbePath.ADDRESS;
         }
         BrokerDirectory.Registered answering = answeringOnChannels.get(registered.broker());
         if (answering != null && isSame(answering, registered)) {
             return ProbePath.CHANNEL;
         }
-        if (isProven) {
+        if (proof.isPresent()) {
             return ProbePath.LOGGED;
         }
         return shared.contains(registered.address()) ? ProbePath.SHARED : ProbePath.NONE;
@@ -164,16 +163,19 @@ final class ReachabilityTracker {
      * enforce TLS, and a closed connection comes from a proxy in front of it. Any thread.
      */
     ProbeResult interpret(BrokerDirectory.Registered registered, ProbeResult result) {
-        Proof proof = proven.get(registered.broker());
-        boolean sentAnswers =
-                proof != null && isOf(proof.path, registered) && proof.path.answer() != ProbeResult.CLOSED;
+        boolean sentAnswers = proofOf(registered)
+                .filter(proof -> proof.answer() != ProbeResult.CLOSED)
+                .isPresent();
         return result == ProbeResult.CLOSED && sentAnswers ? ProbeResult.UNREACHABLE : result;
     }
 
     /** Whether its own address has answered. */
     boolean isProven(BrokerDirectory.Registered registered) {
-        Proof proof = proven.get(registered.broker());
-        return proof != null && isOf(proof.path, registered);
+        return proofOf(registered).isPresent();
+    }
+
+    private Optional<ReachableAddress> proofOf(BrokerDirectory.Registered registered) {
+        return proven.of(registered.broker()).filter(proof -> isOf(proof, registered));
     }
 
     /**
@@ -193,18 +195,10 @@ final class ReachabilityTracker {
         attempts.remove(registered.broker());
         ReachableAddress path =
                 new ReachableAddress(registered.broker(), registered.epoch(), registered.address(), answer);
-        Proof known = proven.get(registered.broker());
-        if (known != null && known.path.equals(path)) {
-            known.contradicted = false;
-        } else if (!shared.contains(registered.address())) {
-            proven.put(registered.broker(), new Proof(path, nowNanos));
-            save();
+        contradicted.remove(registered.broker());
+        if (!shared.contains(registered.address()) && proven.prove(path)) {
+            checkedNanos.put(registered.broker(), nowNanos);
         }
-    }
-
-    /** Whether a probe is in flight. */
-    boolean isDialling() {
-        return dialling > 0;
     }
 
     private void dial(Attempt attempt, long nowNanos) {
@@ -229,9 +223,8 @@ final class ReachabilityTracker {
             attempt.dueNanos = dialledNanos + 1; // behind all that were due with it
         } else if (result.isAnswer()) {
             prove(attempt.registered, result, attempt.dueNanos);
-        } else if (isProven(attempt.registered) && !proven.get(attempt.registered.broker()).contradicted) {
-            attempts.remove(attempt.registered.broker());
-            proven.get(attempt.registered.broker()).contradicted = true; // it may just have died
+        } else if (isProven(attempt.registered) && contradicted.add(attempt.registered.broker())) {
+            attempts.remove(attempt.registered.broker()); // it may just have died
         } else {
             attempt.lost |= withdraw(attempt.registered);
             attempt.failed();
@@ -242,14 +235,13 @@ final class ReachabilityTracker {
     }
 
     private boolean withdraw(BrokerDirectory.Registered registered) {
-        boolean hadOne = proven.remove(registered.broker()) != null;
+        boolean hadOne = proven.withdraw(registered.broker());
         if (hadOne) {
             LOG.warn(
                     "event=path-lost broker={} address={} epoch={} reason=heard-but-does-not-answer-there",
                     Printable.field(registered.broker()),
                     Printable.field(registered.address()),
                     registered.epoch());
-            save();
         }
         return hadOne;
     }
@@ -270,10 +262,6 @@ final class ReachabilityTracker {
                 });
     }
 
-    private void save() {
-        store.keep(proven.values().stream().map(proof -> proof.path).toList());
-    }
-
     private static boolean isOf(ReachableAddress path, BrokerDirectory.Registered registered) {
         return registered != null
                 && path.epoch().equals(registered.epoch())
@@ -282,18 +270,6 @@ final class ReachabilityTracker {
 
     private static boolean isSame(BrokerDirectory.Registered one, BrokerDirectory.Registered other) {
         return one.epoch().equals(other.epoch()) && one.address().equals(other.address());
-    }
-
-    /** An address that has answered this node. */
-    private static final class Proof {
-        private final ReachableAddress path;
-        private long checkedNanos;
-        private boolean contradicted; // the probe after its broker's last heartbeat failed
-
-        Proof(ReachableAddress path, long checkedNanos) {
-            this.path = path;
-            this.checkedNanos = checkedNanos;
-        }
     }
 
     /** The probing of one registration that is not proven yet, or is being checked again. */

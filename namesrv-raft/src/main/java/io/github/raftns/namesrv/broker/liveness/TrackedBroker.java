@@ -163,8 +163,12 @@ final class TrackedBroker {
     }
 
     /** The broker closed its last channel to some member, at {@code atNanos} or before. */
-    void onClose(long atNanos, long nowNanos) {
-        close = (connection() == Connection.CLOSED ? close : close.withGraceFrom(nowNanos)).repeatedAt(atNanos);
+    void onClose(long atNanos, Duration period, long nowNanos) {
+        close = switch (connection()) {
+            case OPEN -> new Close(atNanos, atNanos, nowNanos, false, period);
+            case CLOSED_BUT_ANSWERED -> close.repeatedAt(atNanos, period).withGraceFrom(nowNanos);
+            case CLOSED -> close.repeatedAt(atNanos, period);
+        };
     }
 
     /** A member that was asked at that time has a channel of the broker. */

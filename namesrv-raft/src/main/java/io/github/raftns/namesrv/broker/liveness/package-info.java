@@ -6,15 +6,15 @@
  *
  * <pre>
  * LivenessService              every node: receives heartbeats and disconnects, reports them to the leader
- *   HeartbeatBuffer             the latest heartbeat and disconnect of each broker
+ *   HeartbeatBuffer            the latest heartbeat and disconnect of each broker
  *   ReachabilityTracker        which brokers answer this node's probes
  *   SharedAddresses            the addresses at which an answer may come from another broker
  *   LivenessQueryResponder     answers the leader's queries
  *   BrokerHeartbeatManager     the leader, for one term
- *     TrackedBroker     everything else that is known of one broker
+ *     TrackedBroker            one broker's Lease, Silence, FailedProbes, Close and AddressUse
  *     ProbeScheduler           probes silent brokers
- *     EvictionPolicy           decides which removal or fence is due
- *     SelfPreservation         holds evictions back when too many are due at once
+ *     LivenessRules            the pure function from BrokerFacts to what is due
+ *     SelfPreservation         defers evictions when too many are due at once
  *     EvictionCoordinator      queries all members, confirms leadership, proposes
  *     Unfencer                 unfences brokers that are alive again
  *     RenewalConfirmer         tells nodes whether a suspect renewal is valid
@@ -25,7 +25,6 @@
  * <p>A channel is a connection on which a broker's registration was acknowledged. An eviction is a removal or a fence.
  *
  * <p>One timer thread, the liveness thread ({@code owner} in the code), owns the state. Event loops and the threads of
- * the Raft port reach it through thread-safe buffers and tasks. The package may depend on {@code command},
- * {@code leadership}, {@code metrics}, {@code probe}, {@code health}, {@code rpc.model} and {@code rpc.time}.
+ * the Raft port reach it through thread-safe buffers and tasks.
  */
 package io.github.raftns.namesrv.broker.liveness;

@@ -39,9 +39,10 @@ final class PendingReports {
                         : withTopics(report, topics.over(earlier.table().topics())));
     }
 
-    /** Adds all that a view has of a member, as if that had reported its whole table. */
-    void addRouteOf(MemberRecord member, RouteView view) {
-        add(withTopics(attributesOf(member), view.topicsOf(member.key().name()).withoutMarked()));
+    /** Adds all that a view has of a broker, as if that had reported its whole table. */
+    void addRouteOf(MemberRecord registered, RouteView view) {
+        add(withTopics(
+                attributesOf(registered), view.topicsOf(registered.key().name()).withoutMarked()));
     }
 
     boolean isEmpty() {
@@ -70,15 +71,15 @@ final class PendingReports {
         boolean changed = false;
         for (Registration report : List.copyOf(reports.values())) {
             BrokerSender broker = BrokerSender.of(report.broker());
-            MemberRecord member = committed.memberByAddress(broker.name(), broker.address());
-            if (member == null || member.isFenced()) {
+            MemberRecord registered = committed.memberByAddress(broker.name(), broker.address());
+            if (registered == null || registered.isFenced()) {
                 continue;
             }
             DataVersion version = report.table().version();
             boolean changesAreNewer = wasCaughtUp
-                    || member.dataVersion().equals(version)
-                    || member.dataVersion().isNewerThan(version);
-            Registration rest = changesAreNewer ? withoutSuperseded(report, member, before, committed) : report;
+                    || registered.dataVersion().equals(version)
+                    || registered.dataVersion().isNewerThan(version);
+            Registration rest = changesAreNewer ? withoutSuperseded(report, registered, before, committed) : report;
             RegistrationDifference lacking = RegistrationDifference.between(committed, rest);
             if (lacking.isEmpty() || lacking.versionAlone()) {
                 reports.remove(broker);
@@ -92,8 +93,8 @@ final class PendingReports {
 
     /** Lets the attributes and the topics that were changed or deleted between two states replace those of a report. */
     private static Registration withoutSuperseded(
-            Registration report, MemberRecord member, RouteView before, RouteView after) {
-        BrokerName name = member.key().name();
+            Registration report, MemberRecord registered, RouteView before, RouteView after) {
+        BrokerName name = registered.key().name();
         if (RegistrationDifference.revision(before, name).equals(RegistrationDifference.revision(after, name))) {
             return report;
         }
@@ -101,21 +102,21 @@ final class PendingReports {
                 .filter(topic -> after.tombstone(name, topic) != null)
                 .toList();
         TopicSet changed = after.topicsOf(name).differenceFrom(before.topicsOf(name));
-        MemberRecord former = before.memberByAddress(name, member.address());
-        Registration attributes = attributesOf(member);
+        MemberRecord former = before.memberByAddress(name, registered.address());
+        Registration attributes = attributesOf(registered);
         return withTopics(
                 former != null && attributesOf(former).equals(attributes) ? report : attributes,
                 report.table().topics().missingFrom(changed).without(deleted));
     }
 
-    private static Registration attributesOf(MemberRecord member) {
+    private static Registration attributesOf(MemberRecord registered) {
         return new Registration(
-                member.identity(),
-                member.haServerAddress(),
-                member.heartbeatTimeoutMillis(),
-                member.actingMaster(),
-                member.zone(),
-                new TopicTable(member.dataVersion(), TopicSet.EMPTY, member.filterServers()));
+                registered.identity(),
+                registered.haServerAddress(),
+                registered.heartbeatTimeoutMillis(),
+                registered.actingMaster(),
+                registered.zone(),
+                new TopicTable(registered.dataVersion(), TopicSet.EMPTY, registered.filterServers()));
     }
 
     private static Registration withTopics(Registration report, TopicSet topics) {

@@ -1,5 +1,7 @@
 package io.github.raftns.namesrv.broker.provisional;
 
+import io.github.raftns.namesrv.broker.address.BrokerContacts;
+import io.github.raftns.namesrv.broker.address.LastRequest;
 import io.github.raftns.namesrv.request.BrokerSender;
 import io.github.raftns.namesrv.state.command.MemberRecord;
 import io.github.raftns.namesrv.state.command.Outcome;
@@ -60,6 +62,7 @@ public final class ProvisionalRoutes {
             RouteViewHolder committed,
             Supplier<StoreSnapshot> committedRows,
             Runnable notifyWatchers,
+            BrokerContacts contacts,
             Timers thread,
             MonotonicClock clock,
             WallClock wallClock) {}
@@ -67,10 +70,9 @@ public final class ProvisionalRoutes {
     private final Ports ports;
     private final Duration defaultLease;
     private final long tableBytesMax;
-    private final BrokerPresence presence;
     private final PendingReports reports = new PendingReports();
 
-    /** The members of the copy that were told without a leader that they are registered, until this node catches up. */
+    /** The brokers of the copy that were told without a leader that they are registered, until this node catches up. */
     private final Set<BrokerSender> acknowledged = ConcurrentHashMap.newKeySet();
 
     /** For the ids in the copy, the address that last claimed each since a leader is back. */
@@ -82,6 +84,7 @@ public final class ProvisionalRoutes {
     private volatile StateCopy copy; // null while the routes are the committed ones
     private volatile boolean withoutLeader;
     private RouteView compared; // the state that the reports were last compared with; null without a copy
+    private long withoutCopyNanos; // when this node last had a leader and no copy
     private long countedUntilNanos;
     private Duration timeWithLeader = Duration.ZERO; // zero until this node has caught up
 
@@ -89,7 +92,7 @@ public final class ProvisionalRoutes {
         this.ports = ports;
         this.defaultLease = defaultLease;
         this.tableBytesMax = tableBytesMax;
-        this.presence = new BrokerPresence(ports.clock(), this::view);
+        this.withoutCopyNanos = ports.clock().nanoTime();
     }
 
     /**
@@ -99,10 +102,6 @@ public final class ProvisionalRoutes {
     public Timers.Timer start(BooleanSupplier isWithoutLeader, LongSupplier leaderAgeMillis) {
         return ports.thread()
                 .every(INTERVAL, () -> update(isWithoutLeader.getAsBoolean(), leaderAgeMillis.getAsLong()));
-    }
-
-    public BrokerPresence presence() {
-        return presence;
     }
 
     /** Returns whether stock clients get the copy. */
@@ -178,20 +177,25 @@ public final class ProvisionalRoutes {
 
     private void update(boolean nowWithoutLeader, long leaderAgeMillis) {
         RouteView committed = ports.committed().view(); // read after the age, so it is at least as new
-        presence.keepOnly(broker -> reports.has(broker)
-                || acknowledged.contains(broker)
-                || committed.memberByAddress(broker.name(), broker.address()) != null);
+        ports.contacts()
+                .forget(
+                        broker -> !reports.has(broker)
+                                && !acknowledged.contains(broker)
+                                && committed.memberByAddress(broker.name(), broker.address()) == null,
+                        StockTiming.REPLY_TIMEOUT);
         if (nowWithoutLeader) {
             countedUntilNanos = ports.clock().nanoTime();
             timeWithLeader = Duration.ZERO;
             compared = committed;
             claims.clear();
         } else if (copy == null) {
-            presence.forgetOlderThan(StockTiming.LONGEST_GAP);
+            // An old request means nothing now: a native broker talks to one node, and may have moved to another.
+            ports.contacts().forget(any -> true, StockTiming.LONGEST_GAP);
+            withoutCopyNanos = ports.clock().nanoTime();
             return;
         }
         keepAcknowledgedRoutes(committed);
-        reports.removeIf(report -> presence.hasLeft(BrokerSender.of(report.broker())));
+        reports.removeIf(report -> hasLeft(BrokerSender.of(report.broker())));
         boolean handedOver = !nowWithoutLeader && handOver(committed, leaderAgeMillis);
         if (hasCaughtUp() && reports.isEmpty() && !hidesBrokersOf(committed)) {
             copy = null;
@@ -218,14 +222,14 @@ public final class ProvisionalRoutes {
         if (copy == null || copy.copiedAt().compareTo(committed.at().index()) >= 0) {
             return;
         }
-        for (MemberRecord member : members(copy.view())) {
-            MemberRecord holder = committed.member(member.key());
-            BrokerSender broker = BrokerSender.of(member.identity());
+        for (MemberRecord registered : brokersOf(copy.view())) {
+            MemberRecord holder = committed.member(registered.key());
+            BrokerSender broker = BrokerSender.of(registered.identity());
             if (acknowledged.contains(broker)
-                    && !isAbsent(member)
+                    && !isAbsent(registered)
                     && !isRoutedIn(committed, broker)
                     && (holder == null || holder.isFenced())) {
-                reports.addRouteOf(member, copy.view());
+                reports.addRouteOf(registered, copy.view());
             }
         }
     }
@@ -255,8 +259,8 @@ public final class ProvisionalRoutes {
     private boolean isOutOfDate(RouteView committed) {
         return copy.copiedAt().compareTo(committed.at().index()) < 0
                 || leftOut.stream()
-                        .anyMatch(broker -> !presence.hasLeft(broker)
-                                && committed.memberByAddress(broker.name(), broker.address()) != null);
+                        .anyMatch(broker ->
+                                !hasLeft(broker) && committed.memberByAddress(broker.name(), broker.address()) != null);
     }
 
     private StateCopy newCopy() {
@@ -271,12 +275,13 @@ public final class ProvisionalRoutes {
     }
 
     private void followPresence(StateCopy target) {
-        for (MemberRecord member : members(target.view())) {
-            if (presence.hasLeft(BrokerSender.of(member.identity()))) {
-                target.remove(member);
-                leftOut.add(BrokerSender.of(member.identity()));
+        for (MemberRecord registered : brokersOf(target.view())) {
+            if (hasLeft(BrokerSender.of(registered.identity()))) {
+                target.remove(registered);
+                leftOut.add(BrokerSender.of(registered.identity()));
             } else {
-                target.setSilent(member, isAbsent(member), ports.wallClock().millis());
+                target.setSilent(
+                        registered, isAbsent(registered), ports.wallClock().millis());
             }
         }
     }
@@ -289,28 +294,38 @@ public final class ProvisionalRoutes {
                 && holder.address().equals(claims.get(broker.key()));
         return hasSuccessor
                 || timeWithLeader.compareTo(StockTiming.LONGEST_GAP) >= 0
-                || presence.silence(BrokerSender.of(broker)).compareTo(StockTiming.LONGEST_GAP) >= 0;
+                || silence(BrokerSender.of(broker)).compareTo(StockTiming.LONGEST_GAP) >= 0;
     }
 
     /** For one usual period, a broker that has left stays out while the new leader finds that out. */
     private boolean hidesBrokersOf(RouteView committed) {
         return timeWithLeader.compareTo(StockTiming.USUAL_PERIOD) < 0
-                && members(committed).stream().anyMatch(member -> !member.isFenced() && isAbsent(member));
+                && brokersOf(committed).stream().anyMatch(registered -> !registered.isFenced() && isAbsent(registered));
     }
 
-    private boolean isAbsent(MemberRecord member) {
-        BrokerSender broker = BrokerSender.of(member.identity());
-        Duration lease =
-                member.heartbeatTimeoutMillis() > 0 ? Duration.ofMillis(member.heartbeatTimeoutMillis()) : defaultLease;
-        return presence.hasLeft(broker) || presence.silence(broker).compareTo(lease) > 0;
+    private boolean isAbsent(MemberRecord registered) {
+        BrokerSender broker = BrokerSender.of(registered.identity());
+        Duration lease = registered.heartbeatTimeoutMillis() > 0
+                ? Duration.ofMillis(registered.heartbeatTimeoutMillis())
+                : defaultLease;
+        return hasLeft(broker) || silence(broker).compareTo(lease) > 0;
+    }
+
+    private boolean hasLeft(BrokerSender broker) {
+        return ports.contacts().of(broker).filter(LastRequest::left).isPresent();
+    }
+
+    private Duration silence(BrokerSender broker) {
+        long sinceNanos = ports.contacts().of(broker).map(LastRequest::atNanos).orElse(withoutCopyNanos);
+        return Duration.ofNanos(ports.clock().nanoTime() - sinceNanos);
     }
 
     private static boolean isRoutedIn(RouteView view, BrokerSender broker) {
-        MemberRecord member = view.memberByAddress(broker.name(), broker.address());
-        return member != null && !member.isFenced();
+        MemberRecord registered = view.memberByAddress(broker.name(), broker.address());
+        return registered != null && !registered.isFenced();
     }
 
-    private static List<MemberRecord> members(RouteView view) {
+    private static List<MemberRecord> brokersOf(RouteView view) {
         return view.groups().stream()
                 .flatMap(group -> group.members().values().stream())
                 .toList();

@@ -60,7 +60,7 @@ final class StateCopy {
         return heard.view();
     }
 
-    /** Any deletion is older than its hold by now, and an election may have been missed, so the broker is the authority. */
+    /** No deletion is still protected by now, and an election may have been missed, so the broker is the authority. */
     Outcome register(Registration registration, long nowMillis) {
         FailoverGroup group = view().failoverGroup(registration.broker().name());
         if (group.routedMaster().isPresent()) {
@@ -72,21 +72,21 @@ final class StateCopy {
         return apply(new RegisterBroker(registration, null, true, nowMillis, BrokerProcess.SAME, copiedAt()));
     }
 
-    void remove(MemberRecord member) {
-        apply(new UnregisterBroker(member.identity(), member.epoch()));
+    void remove(MemberRecord registered) {
+        apply(new UnregisterBroker(registered.identity(), registered.epoch()));
     }
 
-    /** Hides a member from {@link #withoutSilent}, or shows it again. */
-    void setSilent(MemberRecord member, boolean silent, long nowMillis) {
+    /** Hides a broker from {@link #withoutSilent}, or shows it again. */
+    void setSilent(MemberRecord registered, boolean silent, long nowMillis) {
         MemberRecord.Fence fence = new MemberRecord.Fence(machine.applied().index(), nowMillis, FenceCause.SEEMS_GONE);
-        MemberRecord shown = silent ? member.withFence(fence) : member;
-        if (isHidden(shown) != isHidden(heard.view().member(member.key()))) {
+        MemberRecord shown = silent ? registered.withFence(fence) : registered;
+        if (isHidden(shown) != isHidden(heard.view().member(registered.key()))) {
             heard.publish(copiedAt, List.of(new RouteChange.MemberPut(shown)));
         }
     }
 
-    private static boolean isHidden(MemberRecord member) {
-        return member.isFenced() && !member.isFencedForSilence();
+    private static boolean isHidden(MemberRecord registered) {
+        return registered.isFenced() && !registered.isFencedForSilence();
     }
 
     private Outcome apply(Command command) {

@@ -1,6 +1,6 @@
 /**
  * Keeps provisional routes on a node that has no leader, under {@code raft.withoutQuorum=follow-brokers}.
- * {@code BrokerPresence} knows which brokers reach this node, {@code StateCopy} runs the state machine and the view on
+ * {@code BrokerContacts} knows which brokers reach this node, {@code StateCopy} runs the state machine and the view on
  * a copy in memory, {@code PendingReports} holds what the committed state lacks, and
  * {@code ProvisionalRoutes} decides when that copy is made, changed and dropped.
  *

@@ -164,8 +164,11 @@ final class Findings {
                 "fenced",
                 List.of(member.key().name()),
                 fenceOrigin(member),
-                fence(member) + " No other member is live, so the name is left out of the route.",
-                "Check whether the broker hangs or is cut off. It returns to the route as soon as it answers.");
+                fence(member) + " No other broker of that name is live, so the name is left out of the route.",
+                member.isFencedForSilence()
+                        ? "Check whether the broker hangs or is cut off. It returns to the route as soon as it answers."
+                        : "Check that the broker runs and reaches the nodes. It returns to the route with its next"
+                                + " registration or heartbeat, and an answer at its address is not enough.");
     }
 
     Finding fencedInRoute(MemberRecord master) {
@@ -213,9 +216,9 @@ final class Findings {
         return facts.origin(member.fence().since(), member.fence().sinceMillis());
     }
 
-    private static String fence(MemberRecord member) {
-        return EventText.member(member.key().name(), Event.Member.of(member))
-                + " is fenced because it stopped answering probes.";
+    private String fence(MemberRecord member) {
+        return EventText.member(member.key().name(), Event.Member.of(member)) + " is fenced because "
+                + FenceReasons.orByCause(fenceOrigin(member).reason(), member.fence()) + ".";
     }
 
     Finding zoneFiltered(GroupView group) {

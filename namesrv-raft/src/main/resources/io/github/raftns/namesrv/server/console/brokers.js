@@ -26,7 +26,7 @@ import {
 const STATES = {
   live: { tone: "good", meaning: "In the routes, and not suspected" },
   suspect: { tone: "warn", meaning: "Still in the routes, but the leader doubts that it is alive" },
-  fenced: { tone: "bad", meaning: "Registered, but its traffic goes to other brokers until it answers again" },
+  fenced: { tone: "bad", meaning: "Registered, but its traffic goes to other brokers until it is heard again" },
   "no-master": { tone: "bad", meaning: "A slave whose master is not in the routes" },
   drained: { tone: "warn", meaning: "Not writable until it is undrained" },
   wiped: { tone: "warn", meaning: "Not writable until the permission is restored or the master restarts" },
@@ -152,7 +152,7 @@ function unregistered({ replica }) {
 function state({ states, broker, mask }) {
   return [
     states.map((each) => html("span", { title: STATES[each].meaning }, badge(STATES[each].tone, each))),
-    broker?.fenced && detail("Fenced ", ago(broker.fencedSinceMillis), `: ${broker.fenceCause}`),
+    broker?.fenced && detail("Fenced ", ago(broker.fencedSinceMillis), broker.fenceReason && `: ${broker.fenceReason}`),
     mask && detail(mask.drained ? "Drained " : "Write permission wiped ", ago(mask.sinceMillis)),
     states.includes("suspect") && detail(broker?.notes),
   ];

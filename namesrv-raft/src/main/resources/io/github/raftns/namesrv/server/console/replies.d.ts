@@ -64,6 +64,7 @@ export interface Broker {
   fenced: boolean;
   fencedSinceMillis: number;
   fenceCause: string;
+  fenceReason: string;
   noFenceReason: string;
   notes: string;
   skippedTopics: { name: string; reason: string }[];

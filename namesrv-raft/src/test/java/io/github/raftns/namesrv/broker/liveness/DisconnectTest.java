@@ -220,7 +220,7 @@ class DisconnectTest {
 
         assertThat(world.forwarder.reported()).hasSize(before + 1);
         assertThat(world.forwarder.reported().get(before).signs().disconnects())
-                .containsExactly(new HeartbeatReport.Disconnected(a, epoch, 0));
+                .containsExactly(new HeartbeatReport.Disconnected(a, epoch, 0, 0));
     }
 
     @Test
@@ -234,7 +234,7 @@ class DisconnectTest {
         fail(1);
         world.pass(2_500);
         assertThat(world.forwarder.reported().get(2).signs().disconnects())
-                .containsExactly(new HeartbeatReport.Disconnected(a, epoch, 500));
+                .containsExactly(new HeartbeatReport.Disconnected(a, epoch, 500, 0));
 
         world.forwarder.reported().get(2).word().complete(accepted());
         world.pass(500);
@@ -348,8 +348,8 @@ class DisconnectTest {
         world.log.nextTerm();
         world.leads();
 
-        world.service.handleReport(
-                new HeartbeatReport(Nodes.N2.id(), List.of(), List.of(new HeartbeatReport.Disconnected(a, epoch, 0))));
+        world.service.handleReport(new HeartbeatReport(
+                Nodes.N2.id(), List.of(), List.of(new HeartbeatReport.Disconnected(a, epoch, 0, 0))));
         world.pass(3_500);
 
         assertThat(world.isRegistered("a")).isFalse();
@@ -390,8 +390,8 @@ class DisconnectTest {
         world.service.closed(1, false); // its channel here went before
         world.behaves("a", ProbeResult.REFUSED);
 
-        world.service.handleReport(
-                new HeartbeatReport(Nodes.N2.id(), List.of(), List.of(new HeartbeatReport.Disconnected(a, epoch, 0))));
+        world.service.handleReport(new HeartbeatReport(
+                Nodes.N2.id(), List.of(), List.of(new HeartbeatReport.Disconnected(a, epoch, 0, 0))));
         world.pass(3_000);
 
         assertThat(world.isRegistered("a")).isFalse();
@@ -412,8 +412,8 @@ class DisconnectTest {
     @Test
     void aMembersReportCountsThoughTheRegistrationIsAppliedThereFirst() {
         Epoch next = new Epoch(world.log.window().view().at().index().value() + 1);
-        world.service.handleReport(
-                new HeartbeatReport(Nodes.N2.id(), List.of(), List.of(new HeartbeatReport.Disconnected(a, next, 0))));
+        world.service.handleReport(new HeartbeatReport(
+                Nodes.N2.id(), List.of(), List.of(new HeartbeatReport.Disconnected(a, next, 0, 0))));
         world.pass(1_000);
 
         assertThat(world.registered("a")).isEqualTo(next);

@@ -3,6 +3,9 @@ package io.github.raftns.namesrv.broker.liveness;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
 
+import io.github.raftns.namesrv.broker.address.BrokerContacts;
+import io.github.raftns.namesrv.broker.probe.ProvenAddresses;
+import io.github.raftns.namesrv.broker.probe.SharedProber;
 import io.github.raftns.namesrv.metrics.NodeMetrics;
 import io.github.raftns.namesrv.replication.leadership.HeartbeatReport;
 import io.github.raftns.namesrv.replication.leadership.HeartbeatReportResult;
@@ -13,6 +16,7 @@ import io.github.raftns.namesrv.state.command.Origin;
 import io.github.raftns.namesrv.state.command.Outcome;
 import io.github.raftns.namesrv.state.command.Proposer;
 import io.github.raftns.namesrv.state.command.Refusal;
+import io.github.raftns.namesrv.state.view.RouteViewHolder;
 import io.github.raftns.namesrv.testing.ManualTime;
 import io.github.raftns.namesrv.testing.Nodes;
 import io.github.raftns.namesrv.testing.RememberedPaths;
@@ -87,9 +91,10 @@ class LivenessServiceTest {
                         forwarder,
                         proposer,
                         new ScriptedBarrier(),
-                        new ScriptedProber(),
+                        new SharedProber(new ScriptedProber(), new ScriptedEventLoopLag(time), time),
                         new ScriptedEventLoopLag(time),
-                        new RememberedPaths(),
+                        new ProvenAddresses(new RememberedPaths()),
+                        new BrokerContacts(time, new RouteViewHolder()::view),
                         time,
                         time,
                         time,

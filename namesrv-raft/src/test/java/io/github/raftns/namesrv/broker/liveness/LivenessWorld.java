@@ -2,7 +2,10 @@ package io.github.raftns.namesrv.broker.liveness;
 
 import static io.github.raftns.namesrv.testing.Brokers.broker;
 
+import io.github.raftns.namesrv.broker.address.BrokerContacts;
 import io.github.raftns.namesrv.broker.probe.ProbeResult;
+import io.github.raftns.namesrv.broker.probe.ProvenAddresses;
+import io.github.raftns.namesrv.broker.probe.SharedProber;
 import io.github.raftns.namesrv.metrics.NodeMetrics;
 import io.github.raftns.namesrv.metrics.Transition;
 import io.github.raftns.namesrv.node.ViewBrokerDirectory;
@@ -50,6 +53,8 @@ final class LivenessWorld {
     final Addresses addresses = new Addresses(time);
     final ScriptedEventLoopLag lag = new ScriptedEventLoopLag(time);
     final RememberedPaths paths = new RememberedPaths();
+    final ProvenAddresses proven = new ProvenAddresses(paths);
+    final BrokerContacts contacts = new BrokerContacts(time, log.window()::view);
     final SimpleMeterRegistry registry = new SimpleMeterRegistry();
     final LivenessService service;
     private long connections;
@@ -68,9 +73,10 @@ final class LivenessWorld {
                         forwarder,
                         log,
                         barrier,
-                        addresses,
+                        new SharedProber(addresses, lag, time),
                         lag,
-                        paths,
+                        proven,
+                        contacts,
                         time,
                         time,
                         time,

@@ -3,6 +3,7 @@ package io.github.raftns.namesrv.broker.liveness;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.github.raftns.namesrv.broker.probe.ProbeResult;
+import io.github.raftns.namesrv.broker.probe.ReachableAddress;
 import io.github.raftns.namesrv.metrics.Transition;
 import io.github.raftns.rpc.model.BrokerIdentity;
 import io.github.raftns.rpc.model.Epoch;

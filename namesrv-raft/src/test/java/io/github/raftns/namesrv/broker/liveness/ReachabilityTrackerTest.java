@@ -3,11 +3,15 @@ package io.github.raftns.namesrv.broker.liveness;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.github.raftns.namesrv.broker.probe.ProbeResult;
+import io.github.raftns.namesrv.broker.probe.ProvenAddresses;
 import io.github.raftns.namesrv.replication.leadership.HeartbeatReportResult;
 import io.github.raftns.namesrv.state.command.UnregisterBroker;
 import io.github.raftns.namesrv.testing.Brokers;
+import io.github.raftns.rpc.model.BrokerIdentity;
 import io.github.raftns.rpc.model.Epoch;
 import io.github.raftns.rpc.model.LogIndex;
+import java.util.List;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 
 /** Tests how a node finds out which brokers' addresses answer its probes. */
@@ -107,7 +111,31 @@ class ReachabilityTrackerTest {
     }
 
     @Test
-    void whoGoesIsForgotten() {
+    void theProofOfAReplicaOutlastsItsRegistrationButNotItsGroup() {
+        BrokerIdentity broker = LivenessWorld.of("a").identity();
+        Epoch epoch = world.proven("a");
+        world.proven.keepReplicas(Set.of(broker.address()));
+        world.log.append(new UnregisterBroker(broker, epoch));
+        world.pass(500);
+        assertThat(world.proven.hasAnsweredSinceStart(broker.address())).isTrue();
+
+        world.proven.keepReplicas(Set.of());
+        assertThat(world.proven.hasAnsweredSinceStart(broker.address())).isFalse();
+    }
+
+    @Test
+    void failoverCountsNeitherAStoredProofNorAWithdrawnOne() {
+        BrokerIdentity broker = LivenessWorld.of("a").identity();
+        world.proven("a");
+        ProvenAddresses restarted = new ProvenAddresses(world.paths);
+        world.proven.withdraw(broker.key());
+
+        assertThat(restarted.of(broker.key())).isPresent();
+        assertThat(List.of(restarted, world.proven)).noneMatch(each -> each.hasAnsweredSinceStart(broker.address()));
+    }
+
+    @Test
+    void theProofOfABrokerThatUnregistersIsForgotten() {
         Epoch epoch = world.proven("a");
         world.log.append(new UnregisterBroker(LivenessWorld.of("a").identity(), epoch));
         world.pass(500);

@@ -11,6 +11,7 @@ import io.github.raftns.rpc.model.BrokerName;
 import io.github.raftns.rpc.model.ClusterName;
 import io.github.raftns.rpc.model.DataVersion;
 import io.github.raftns.rpc.model.Epoch;
+import java.time.Duration;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
@@ -84,7 +85,7 @@ class TrackedBrokerTest {
     @Test
     void anAnswerToAProbeFromBeforeItDisconnectedIsNoLifeAfterThat() {
         state.onProbeSent(100);
-        state.onClose(150, 150);
+        state.onClose(150, Duration.ZERO, 150);
         state.onAnswer(100, 200, false);
         assertThat(state.connection()).isEqualTo(Connection.CLOSED);
 
@@ -95,8 +96,8 @@ class TrackedBrokerTest {
 
     @Test
     void aChannelFromBeforeTheLastCloseDoesNotCancelIt() {
-        state.onClose(100, 100); // on one node
-        state.onClose(200, 200); // on the next
+        state.onClose(100, Duration.ZERO, 100); // on one node
+        state.onClose(200, Duration.ZERO, 200); // on the next
         state.onChannelReported(150);
         state.onHeartbeat(250, 190);
         assertThat(state.connection()).isEqualTo(Connection.CLOSED);
@@ -109,16 +110,16 @@ class TrackedBrokerTest {
     @Test
     void aDisconnectThatIsReportedLateSaysNothingOfWhoLivedSince() {
         state.onHeartbeat(150, 140);
-        state.onClose(130, 200);
+        state.onClose(130, Duration.ZERO, 200);
         assertThat(state.connection()).isNotEqualTo(Connection.CLOSED);
 
-        state.onClose(145, 200);
+        state.onClose(145, Duration.ZERO, 200);
         assertThat(state.connection()).isEqualTo(Connection.CLOSED);
     }
 
     @Test
     void theGraceOfACloseFromBeforeTheTermBeginsWhenTheLeaderLearnsOfIt() {
-        state.onClose(-5_000, 100);
+        state.onClose(-5_000, Duration.ZERO, 100);
 
         assertThat(state.connection()).isEqualTo(Connection.CLOSED);
         assertThat(close().atNanos()).isEqualTo(-5_000);

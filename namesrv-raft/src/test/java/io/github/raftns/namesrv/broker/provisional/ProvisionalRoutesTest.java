@@ -2,6 +2,7 @@ package io.github.raftns.namesrv.broker.provisional;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.github.raftns.namesrv.broker.address.BrokerContacts;
 import io.github.raftns.namesrv.request.BrokerSender;
 import io.github.raftns.namesrv.state.command.DeleteTopic;
 import io.github.raftns.namesrv.state.command.ExpireBroker;
@@ -25,8 +26,9 @@ class ProvisionalRoutesTest {
 
     private final ManualTime time = new ManualTime();
     private final InMemoryLog log = new InMemoryLog();
+    private final BrokerContacts contacts = new BrokerContacts(time, log.window()::view);
     private final ProvisionalRoutes routes = new ProvisionalRoutes(
-            new ProvisionalRoutes.Ports(log.window(), log::snapshot, () -> {}, time, time, time),
+            new ProvisionalRoutes.Ports(log.window(), log::snapshot, () -> {}, contacts, time, time, time),
             Duration.ofMinutes(2),
             Long.MAX_VALUE);
     private boolean withoutLeader = true;
@@ -174,7 +176,7 @@ class ProvisionalRoutesTest {
     }
 
     private void hear(Brokers broker) {
-        routes.presence().heard(BrokerSender.of(broker.identity()), 1);
+        contacts.requested(BrokerSender.of(broker.identity()), 1, false);
         if (routes.takesBrokers()) {
             routes.acknowledges(BrokerSender.of(broker.identity()));
         }

@@ -3,6 +3,8 @@ package io.github.raftns.namesrv.simulation.failover;
 import static io.github.raftns.namesrv.simulation.failover.FailoverWorld.request;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.github.raftns.namesrv.broker.probe.ReachableAddress;
+import io.github.raftns.namesrv.request.BrokerSender;
 import io.github.raftns.namesrv.simulation.failover.ModelBroker.State;
 import io.github.raftns.namesrv.state.command.ChangeFailoverGroup;
 import io.github.raftns.namesrv.state.command.EventKind;
@@ -15,6 +17,8 @@ import io.github.raftns.namesrv.testing.Brokers;
 import io.github.raftns.rpc.message.ControllerCode;
 import io.github.raftns.rpc.model.BrokerAddress;
 import io.github.raftns.rpc.model.BrokerId;
+import io.github.raftns.rpc.model.BrokerKey;
+import io.github.raftns.rpc.model.Epoch;
 import io.github.raftns.rpc.model.Term;
 import io.github.raftns.rpc.model.TopicName;
 import io.github.raftns.rpc.wire.FailoverHeartbeat;
@@ -23,6 +27,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Random;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
@@ -74,6 +79,50 @@ class FailoverScenariosTest extends GroupScenario {
 
         assertReplacedBetween(18_900, 22_000);
         assertThat(world.notified).hasSize(3).startsWith(master.address);
+    }
+
+    @Test
+    void neitherAnAnswerToAProbeNorANameServerRequestIsAControllerHeartbeat() {
+        BrokerSender sender = new BrokerSender(group.name, new BrokerAddress(master.address));
+        master.cutFrom.addAll(List.of(0, 1, 2));
+        world.time.every(
+                Duration.ofMillis(500),
+                () -> world.reachableFrom(slave).forEach(node -> {
+                    node.addresses().contacts().requested(sender, 1, false);
+                    node.prober()
+                            .ask(sender.address(), Duration.ofSeconds(1))
+                            .thenAccept(answer -> node.proven()
+                                    .prove(new ReachableAddress(
+                                            new BrokerKey(group.name, BrokerId.MASTER),
+                                            new Epoch(1),
+                                            sender.address(),
+                                            answer)));
+                }));
+
+        world.pass(11_000);
+        assertThat(world.node(0).groups().get(0).getLacksMaster()).isTrue();
+        assertReplacedBetween(7_900, 11_000);
+    }
+
+    @Test
+    void noTimerRunsUntilThereIsAGroup() {
+        FailoverWorld empty = new FailoverWorld(new Random(1));
+        int timers = empty.time.pending();
+
+        empty.restartNodes();
+        assertThat(empty.time.pending()).isEqualTo(timers);
+        empty.log.append(new ChangeFailoverGroup(
+                new FailoverGroup(
+                        group.name,
+                        group.row().cluster(),
+                        1,
+                        group.row().nextId(),
+                        group.row().replicas(),
+                        group.row().roles(),
+                        group.row().status()),
+                EventKind.GROUP_HELD,
+                empty.log.term()));
+        assertThat(empty.time.pending()).isGreaterThan(timers);
     }
 
     @Test

@@ -5,6 +5,8 @@ import io.github.raftns.namesrv.broker.address.BrokerContacts;
 import io.github.raftns.namesrv.broker.failover.FailoverService;
 import io.github.raftns.namesrv.broker.probe.ProbeResult;
 import io.github.raftns.namesrv.broker.probe.Prober;
+import io.github.raftns.namesrv.broker.probe.ProvenAddresses;
+import io.github.raftns.namesrv.broker.probe.SharedProber;
 import io.github.raftns.namesrv.metrics.NodeMetrics;
 import io.github.raftns.namesrv.replication.leadership.LeadershipWatch;
 import io.github.raftns.namesrv.request.BrokerSender;
@@ -23,6 +25,7 @@ import io.github.raftns.namesrv.testing.InMemoryLog;
 import io.github.raftns.namesrv.testing.ManualTime;
 import io.github.raftns.namesrv.testing.Memberships;
 import io.github.raftns.namesrv.testing.Nodes;
+import io.github.raftns.namesrv.testing.RememberedPaths;
 import io.github.raftns.namesrv.testing.ScriptedBarrier;
 import io.github.raftns.namesrv.testing.ScriptedEventLoopLag;
 import io.github.raftns.rpc.message.IncomingResponse;
@@ -66,7 +69,12 @@ final class FailoverWorld {
     /** Stands for the liveness service, which after a restart of all nodes takes this long to hide a dead broker. */
     private static final long ROW_STAYS_MILLIS = 40_000;
 
-    record Node(FailoverService failover, AddressVerifier addresses, LeadershipWatch leadership) {}
+    record Node(
+            FailoverService failover,
+            AddressVerifier addresses,
+            SharedProber prober,
+            ProvenAddresses proven,
+            LeadershipWatch leadership) {}
 
     final ManualTime time = new ManualTime();
     final List<ModelGroup> groups = new ArrayList<>();
@@ -112,10 +120,13 @@ final class FailoverWorld {
                         old.name(), old.cluster(), 1, old.nextId(), old.replicas(), old.roles(), old.status()),
                 EventKind.GROUP_HELD,
                 log.term())));
-        log.follow((before, changes, after) -> groups.stream()
-                .filter(group -> after.failoverGroup(group.name).roles().masterEpoch()
-                        > before.failoverGroup(group.name).roles().masterEpoch())
-                .forEach(group -> group.masterReplaced(before.failoverGroup(group.name))));
+        log.follow((before, changes, after) -> {
+            nodes.forEach(node -> node.failover().viewChanged());
+            groups.stream()
+                    .filter(group -> after.failoverGroup(group.name).roles().masterEpoch()
+                            > before.failoverGroup(group.name).roles().masterEpoch())
+                    .forEach(group -> group.masterReplaced(before.failoverGroup(group.name)));
+        });
         restartNodes();
     }
 
@@ -149,6 +160,8 @@ final class FailoverWorld {
             @Override
             public void keepOnly(Set<BrokerAddress> addresses) {}
         };
+        SharedProber shared = new SharedProber(prober, new ScriptedEventLoopLag(time), time);
+        ProvenAddresses proven = new ProvenAddresses(new RememberedPaths());
         FailoverService service = new FailoverService(
                 new FailoverService.Ports(
                         member.id(),
@@ -159,7 +172,8 @@ final class FailoverWorld {
                         addresses,
                         log,
                         new ScriptedBarrier(),
-                        prober,
+                        shared,
+                        proven,
                         this::notice,
                         new ScriptedEventLoopLag(time),
                         time,
@@ -168,7 +182,7 @@ final class FailoverWorld {
                         NodeMetrics.discarding()),
                 Long.MAX_VALUE);
         service.start();
-        nodes.add(new Node(service, addresses, leadership));
+        nodes.add(new Node(service, addresses, shared, proven, leadership));
     }
 
     private CompletionStage<Optional<FailoverAnswer>> call(Member to, FailoverCall call, Duration timeout) {
@@ -237,7 +251,7 @@ final class FailoverWorld {
     CompletionStage<Optional<String>> register(ModelBroker broker, Registration registration) {
         List<Node> reached = reachableFrom(broker);
         BrokerSender sender = BrokerSender.of(registration.broker());
-        reached.forEach(node -> node.addresses().senders().heard(sender));
+        reached.forEach(node -> node.addresses().contacts().requested(sender, 1, false));
         if (!hasLeader() || reached.isEmpty()) {
             return CompletableFuture.completedStage(Optional.empty());
         }

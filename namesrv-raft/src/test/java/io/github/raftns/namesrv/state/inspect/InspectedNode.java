@@ -25,6 +25,7 @@ import io.github.raftns.rpc.message.UnregisterBrokerRequest;
 import io.github.raftns.rpc.model.BrokerName;
 import io.github.raftns.rpc.model.EncodedBody;
 import io.github.raftns.rpc.model.TopicName;
+import io.github.raftns.rpc.wire.BrokerTable;
 import io.github.raftns.rpc.wire.DrainReply;
 import io.github.raftns.rpc.wire.DrainRequest;
 import io.github.raftns.rpc.wire.EventPage;
@@ -74,6 +75,16 @@ final class InspectedNode {
                 FenceCause.MERELY_SILENT,
                 LEADER.timeMillis(),
                 null));
+    }
+
+    void fenceAsGone(Brokers broker, String reason) {
+        Command fence = new FenceBroker(
+                broker.identity().key(), member(broker).epoch(), node.log.term(), FenceCause.SEEMS_GONE, 1);
+        node.log.append(new CommandEntry(fence, new Origin(1, "node 1", reason)));
+    }
+
+    BrokerTable brokers() {
+        return ask(RequestCode.BROKER_TABLE, BrokerTable.getDefaultInstance(), BrokerTable.parser());
     }
 
     void expire(Brokers broker) {

@@ -19,6 +19,7 @@ import io.github.raftns.rpc.model.Permission;
 import io.github.raftns.rpc.model.ReportedTopic;
 import io.github.raftns.rpc.model.TopicConfig;
 import io.github.raftns.rpc.model.TopicName;
+import io.github.raftns.rpc.wire.BrokerRow;
 import io.github.raftns.rpc.wire.DrainReply;
 import io.github.raftns.rpc.wire.FailoverStatus;
 import io.github.raftns.rpc.wire.Finding;
@@ -27,6 +28,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class TopicExplainerTest {
     private static final Brokers A = broker("broker-a").with("Orders", "Payments");
@@ -84,6 +87,21 @@ class TopicExplainerTest {
             cluster.register(A.with("broker-a", "c1").versioned(version));
         }
         assertThat(only("Orders", "dropped").getRequester()).isEqualTo(A.address());
+    }
+
+    @ParameterizedTest
+    @CsvSource({"it closed its connections, it closed its connections", "'', it seems to be gone"})
+    void theExplanationAndTheBrokerListGiveTheReasonThatTheLeaderRecorded(String recorded, String shown) {
+        cluster.register(A);
+        cluster.fenceAsGone(A, recorded);
+        cluster.register(broker("broker-b").with("Other"));
+
+        Finding finding = only("Orders", "fenced");
+        assertThat(finding.getDetail()).contains("is fenced because " + shown + ".");
+        assertThat(finding.getAdvice()).contains("next registration").doesNotContain("as soon as it answers");
+        assertThat(cluster.brokers().getBrokersList())
+                .extracting(BrokerRow::getFenceReason)
+                .containsExactly(shown, "");
     }
 
     @Test

@@ -1,4 +1,4 @@
-package io.github.raftns.namesrv.broker.liveness;
+package io.github.raftns.namesrv.broker.probe;
 
 import java.util.Collection;
 

@@ -1,6 +1,5 @@
-package io.github.raftns.namesrv.broker.liveness;
+package io.github.raftns.namesrv.broker.probe;
 
-import io.github.raftns.namesrv.broker.probe.ProbeResult;
 import io.github.raftns.rpc.model.BrokerAddress;
 import io.github.raftns.rpc.model.BrokerKey;
 import io.github.raftns.rpc.model.Epoch;
