@@ -12,6 +12,8 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Prints the rows of a broker table, as text or JSON. */
 final class BrokerRows {
@@ -86,13 +88,14 @@ final class BrokerRows {
                 "WHY", unregistered.state() + ", not registered");
     }
 
-    /** What the leader suspects, and then why it could not fence the broker. */
+    /** Why the broker is fenced, what the leader suspects, and why it could not fence the broker early. */
     private static String why(BrokerRow row) {
-        if (row.getNoFenceReason().isEmpty()) {
-            return row.getNotes();
-        }
-        return (row.getNotes().isEmpty() ? "" : row.getNotes() + "; ") + "cannot be fenced early: "
-                + row.getNoFenceReason();
+        return Stream.of(
+                        row.getFenceReason().isEmpty() ? "" : "fenced because " + row.getFenceReason(),
+                        row.getNotes(),
+                        row.getNoFenceReason().isEmpty() ? "" : "cannot be fenced early: " + row.getNoFenceReason())
+                .filter(part -> !part.isEmpty())
+                .collect(Collectors.joining("; "));
     }
 
     /** Where the broker answers probes. */
@@ -170,6 +173,7 @@ final class BrokerRows {
         if (row.getFenced()) {
             json.writeNumberField("fencedSinceMillis", row.getFencedSinceMillis());
             json.writeStringField("fenceCause", row.getFenceCause());
+            json.writeStringField("fenceReason", row.getFenceReason());
         }
         json.writeStringField("noFenceReason", row.getNoFenceReason());
         writeMask(json, Masks.of(row, brokers), now);

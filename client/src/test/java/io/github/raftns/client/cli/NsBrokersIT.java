@@ -96,15 +96,18 @@ class NsBrokersIT {
                 .addBrokers(cluster.node(1).brokers.getBrokers(0).toBuilder()
                         .setFenced(true)
                         .setFencedSinceMillis(since)
+                        .setFenceReason("it hangs")
                         .setFenceCause("address-silent"))
                 .build();
 
         Ns table = Ns.ask(cluster.all(), "brokers");
         Ns json = Ns.ask(cluster.all(), "brokers", "--json");
 
-        assertThat(table.lines().get(1)).contains("  address-silent 3 h ago  -");
+        assertThat(table.lines().get(1)).contains("  address-silent 3 h ago  -", "fenced because it hangs");
         assertThat(json.out())
-                .contains("\"fenced\":true,\"fencedSinceMillis\":" + since + ",\"fenceCause\":\"address-silent\"");
+                .contains(
+                        "\"fenced\":true,\"fencedSinceMillis\":" + since + ",\"fenceCause\":\"address-silent\"",
+                        "\"fenceReason\":\"it hangs\"");
     }
 
     @Test

@@ -7,6 +7,8 @@ import io.github.raftns.namesrv.broker.liveness.LivenessService;
 import io.github.raftns.namesrv.broker.notify.BrokerNotifier;
 import io.github.raftns.namesrv.broker.notify.NoticeLimits;
 import io.github.raftns.namesrv.broker.probe.BrokerProbe;
+import io.github.raftns.namesrv.broker.probe.ProvenAddresses;
+import io.github.raftns.namesrv.broker.probe.SharedProber;
 import io.github.raftns.namesrv.broker.proposal.PendingTables;
 import io.github.raftns.namesrv.broker.proposal.ProposalLimits;
 import io.github.raftns.namesrv.broker.proposal.ProposalManager;
@@ -56,6 +58,7 @@ import io.github.raftns.namesrv.state.command.EventHistory;
 import io.github.raftns.namesrv.state.command.Origin;
 import io.github.raftns.namesrv.state.inspect.LostBrokers;
 import io.github.raftns.namesrv.state.machine.StoredEvents;
+import io.github.raftns.namesrv.state.view.RouteView;
 import io.github.raftns.namesrv.state.view.RouteViewHolder;
 import io.github.raftns.rpc.client.ClientLimits;
 import io.github.raftns.rpc.client.RpcClient;
@@ -145,6 +148,8 @@ final class NodeAssembly {
     final BrokerNotifier notifier;
     final AddressList addresses;
     private final BrokerProbe probe;
+    private final SharedProber prober;
+    private final ProvenAddresses proven;
     final LivenessService liveness;
     final FailoverService failover;
     private final PendingTables pendingTables;
@@ -212,7 +217,10 @@ final class NodeAssembly {
         brokerClient = new RpcClient(loops, time, BROKER_CLIENT_LIMITS, security.towardsBrokers());
         brokerAddresses = new AddressVerifier(
                 new AddressVerifier.Ports(
-                        this::otherMembers, replication.failoverPeers(), new BrokerContacts(time, views::view), time),
+                        this::otherMembers,
+                        replication.failoverPeers(),
+                        new BrokerContacts(time, this::routedView),
+                        time),
                 ConfiguredLimits.liveness(config).timeout());
         notifier = new BrokerNotifier(
                 leadership,
@@ -231,6 +239,8 @@ final class NodeAssembly {
         // Each of these methods reads only fields that are assigned above its call.
         marked = new MarkedStates(replication.digests(), time);
         loopLag = new EventLoopLagMonitor(loops.threads(), time);
+        prober = new SharedProber(probe, loopLag, time);
+        proven = new ProvenAddresses(new ReachableAddressFile(config.dataDirectory(), diskTime));
         liveness = newLivenessService();
         failover = newFailoverService();
         pendingTables = new PendingTables(time);
@@ -252,10 +262,20 @@ final class NodeAssembly {
         provisional = config.lifecycle().followsBrokers()
                 ? Optional.of(new ProvisionalRoutes(
                         new ProvisionalRoutes.Ports(
-                                views, replication::stateSnapshot, watches::notifyOfAll, provisionalTime, time, time),
+                                views,
+                                replication::stateSnapshot,
+                                watches::notifyOfAll,
+                                brokerAddresses.contacts(),
+                                provisionalTime,
+                                time,
+                                time),
                         ConfiguredLimits.liveness(config).timeout(),
                         config.tableBytesMax()))
                 : Optional.empty();
+    }
+
+    private RouteView routedView() {
+        return provisional.map(ProvisionalRoutes::view).orElseGet(views::view);
     }
 
     private List<Member> otherMembers() {
@@ -274,9 +294,10 @@ final class NodeAssembly {
                         replication.forwarder(),
                         replication.proposer(),
                         replication.barrier(),
-                        probe,
+                        prober,
                         loopLag,
-                        new ReachableAddressFile(config.dataDirectory(), diskTime),
+                        proven,
+                        brokerAddresses.contacts(),
                         livenessTime,
                         time,
                         livenessTime,
@@ -295,7 +316,8 @@ final class NodeAssembly {
                         brokerAddresses,
                         replication.proposer(),
                         replication.barrier(),
-                        new BrokerProbe(probeClient, time, time, PROBE_REDIAL),
+                        prober,
+                        proven,
                         notifier::ask,
                         loopLag,
                         failoverTime,

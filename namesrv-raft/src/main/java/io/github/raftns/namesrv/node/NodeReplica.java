@@ -131,6 +131,7 @@ final class NodeReplica implements Replica {
                 parts.notifier,
                 parts.watches,
                 parts.deletions,
+                parts.failover,
                 parts.storage,
                 parts.context);
         try {

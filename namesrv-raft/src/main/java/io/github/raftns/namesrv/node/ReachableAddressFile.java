@@ -1,8 +1,8 @@
 package io.github.raftns.namesrv.node;
 
-import io.github.raftns.namesrv.broker.liveness.ReachabilityStore;
-import io.github.raftns.namesrv.broker.liveness.ReachableAddress;
 import io.github.raftns.namesrv.broker.probe.ProbeResult;
+import io.github.raftns.namesrv.broker.probe.ReachabilityStore;
+import io.github.raftns.namesrv.broker.probe.ReachableAddress;
 import io.github.raftns.rpc.model.BrokerAddress;
 import io.github.raftns.rpc.model.BrokerId;
 import io.github.raftns.rpc.model.BrokerKey;

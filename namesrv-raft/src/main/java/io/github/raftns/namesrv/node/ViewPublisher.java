@@ -1,5 +1,6 @@
 package io.github.raftns.namesrv.node;
 
+import io.github.raftns.namesrv.broker.failover.FailoverService;
 import io.github.raftns.namesrv.broker.notify.BrokerNotifier;
 import io.github.raftns.namesrv.broker.registration.DeletionHolds;
 import io.github.raftns.namesrv.replication.apply.StateListener;
@@ -32,6 +33,7 @@ final class ViewPublisher implements StateListener {
     private final BrokerNotifier notifier;
     private final WatchManager watches;
     private final DeletionHolds deletions;
+    private final FailoverService failover;
     private final StorageWatch storage;
     private final NodeContext node;
 
@@ -41,6 +43,7 @@ final class ViewPublisher implements StateListener {
             BrokerNotifier notifier,
             WatchManager watches,
             DeletionHolds deletions,
+            FailoverService failover,
             StorageWatch storage,
             NodeContext node) {
         this.storage = storage;
@@ -49,6 +52,7 @@ final class ViewPublisher implements StateListener {
         this.notifier = notifier;
         this.watches = watches;
         this.deletions = deletions;
+        this.failover = failover;
         this.node = node;
     }
 
@@ -59,6 +63,7 @@ final class ViewPublisher implements StateListener {
         views.publish(point, changes);
         notifier.applied(before, changes);
         watches.applied(before, changes, views.view());
+        failover.viewChanged();
         reportMembership(before);
     }
 
@@ -72,6 +77,7 @@ final class ViewPublisher implements StateListener {
         RouteView before = views.view();
         views.reset(point, sink -> StateRows.forEach(rows, sink));
         watches.reset(views.view());
+        failover.viewChanged();
         reportMembership(before);
     }
 

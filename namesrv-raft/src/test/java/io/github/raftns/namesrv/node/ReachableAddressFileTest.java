@@ -2,8 +2,8 @@ package io.github.raftns.namesrv.node;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.github.raftns.namesrv.broker.liveness.ReachableAddress;
 import io.github.raftns.namesrv.broker.probe.ProbeResult;
+import io.github.raftns.namesrv.broker.probe.ReachableAddress;
 import io.github.raftns.namesrv.state.command.Vocabulary;
 import io.github.raftns.namesrv.testing.ManualTime;
 import io.github.raftns.rpc.model.BrokerAddress;

@@ -182,7 +182,7 @@ class ReplicaGroupIT {
                     List.of(new HeartbeatReport.Contact(
                             Brokers.registration("b").broker().key(), new Epoch(7), 120)),
                     List.of(new HeartbeatReport.Disconnected(
-                            Brokers.registration("c").broker().key(), new Epoch(8), 3)));
+                            Brokers.registration("c").broker().key(), new Epoch(8), 3, 60_000)));
             HeartbeatReportResult reply = follower.replication()
                     .forwarder()
                     .report(leader.member(), report, ReplicaGroup.STABLE)

@@ -24,7 +24,6 @@ import io.github.raftns.rpc.message.Response;
 import io.github.raftns.rpc.message.SystemTopicsRequest;
 import io.github.raftns.rpc.message.TopicListRequest;
 import io.github.raftns.rpc.message.UnitTopicsRequest;
-import io.github.raftns.rpc.message.UnregisterBrokerRequest;
 import io.github.raftns.rpc.model.BrokerIdentity;
 import io.github.raftns.rpc.model.EncodedBody;
 import io.github.raftns.rpc.model.Printable;
@@ -89,14 +88,9 @@ public final class ProvisionalRequests {
         return lists ? Optional.of(routes::view) : Optional.empty();
     }
 
-    /** Notes a broker's request, and answers it if it is not to go to a leader. Returns whether it did. */
+    /** Answers a broker's request if it is not to go to a leader. Returns whether it did. */
     public boolean answer(RequestContext context, Request request, BrokerSender sender) {
         boolean stock = !context.connection().isNative();
-        if (request instanceof UnregisterBrokerRequest) {
-            routes.presence().unregistered(sender, context.peer().connectionId());
-        } else {
-            routes.presence().heard(sender, context.peer().connectionId());
-        }
         if (!stock || !routes.takesBrokers()) {
             if (request instanceof RegisterBrokerRequest register) {
                 routes.registersWithLeader(register.broker());
@@ -118,7 +112,7 @@ public final class ProvisionalRequests {
     public void closed(Peer peer, Ending ending) {
         BrokerConnection connection = BrokerConnection.find(peer);
         if (connection != null && ending.byPeer() && !connection.isNative()) {
-            routes.presence().disconnected(peer.connectionId());
+            addresses.contacts().disconnected(peer.connectionId());
         }
     }
 

@@ -34,8 +34,9 @@ public record HeartbeatReport(NodeId from, List<Contact> contacts, List<Disconne
      * A registration that has no channel on the reporting node any more.
      *
      * @param ageMillis how long before the report was sent the last one closed
+     * @param periodMillis between its requests, as the node has observed it; 0 if unknown
      */
-    public record Disconnected(BrokerKey broker, Epoch epoch, long ageMillis) {
+    public record Disconnected(BrokerKey broker, Epoch epoch, long ageMillis, long periodMillis) {
         public Disconnected {
             Objects.requireNonNull(broker, "broker");
             Objects.requireNonNull(epoch, "epoch");

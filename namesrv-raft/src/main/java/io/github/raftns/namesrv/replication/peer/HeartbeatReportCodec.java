@@ -23,7 +23,8 @@ final class HeartbeatReportCodec {
             message.addContacts(entry(contact.broker(), contact.epoch(), contact.ageMillis()));
         }
         for (HeartbeatReport.Disconnected disconnect : report.disconnects()) {
-            message.addDisconnects(entry(disconnect.broker(), disconnect.epoch(), disconnect.ageMillis()));
+            message.addDisconnects(entry(disconnect.broker(), disconnect.epoch(), disconnect.ageMillis())
+                    .setPeriodMillis(disconnect.periodMillis()));
         }
         return message.build().toByteArray();
     }
@@ -44,13 +45,12 @@ final class HeartbeatReportCodec {
         }
     }
 
-    private static PeerMessages.HeartbeatReport.Entry entry(BrokerKey broker, Epoch epoch, long ageMillis) {
+    private static PeerMessages.HeartbeatReport.Entry.Builder entry(BrokerKey broker, Epoch epoch, long ageMillis) {
         return PeerMessages.HeartbeatReport.Entry.newBuilder()
                 .setBrokerName(broker.name().value())
                 .setBrokerId(broker.id().value())
                 .setEpoch(epoch.index())
-                .setAgeMillis(ageMillis)
-                .build();
+                .setAgeMillis(ageMillis);
     }
 
     private static PeerRegistration registration(PeerMessages.HeartbeatReport.Entry message) {
@@ -64,7 +64,8 @@ final class HeartbeatReportCodec {
 
     private static HeartbeatReport.Disconnected disconnect(PeerMessages.HeartbeatReport.Entry message) {
         PeerRegistration registration = registration(message);
-        return new HeartbeatReport.Disconnected(registration.broker(), registration.epoch(), message.getAgeMillis());
+        return new HeartbeatReport.Disconnected(
+                registration.broker(), registration.epoch(), message.getAgeMillis(), message.getPeriodMillis());
     }
 
     static byte[] encode(HeartbeatReportResult reply) {

@@ -99,7 +99,7 @@ public final class HandlerWiring {
                 node.provisional()
                         .map(routes ->
                                 new ProvisionalRequests(routes, node.admission(), node.decoder(), node.addresses())),
-                node.addresses().senders(),
+                node.addresses().contacts(),
                 handlers());
     }
 
@@ -175,6 +175,7 @@ public final class HandlerWiring {
                 node.liveness(),
                 skippedTopics,
                 node.audit(),
+                node.events(),
                 node.controllerAddress().map(HostPort::port).orElse(0),
                 node.failoverGroups());
         return new NativeHandler(

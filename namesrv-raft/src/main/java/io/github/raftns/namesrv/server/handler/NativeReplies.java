@@ -14,8 +14,10 @@ import io.github.raftns.namesrv.state.cluster.ClusterMember;
 import io.github.raftns.namesrv.state.cluster.Member;
 import io.github.raftns.namesrv.state.cluster.MemberRole;
 import io.github.raftns.namesrv.state.cluster.Membership;
+import io.github.raftns.namesrv.state.command.EventHistory;
 import io.github.raftns.namesrv.state.command.GroupRecord;
 import io.github.raftns.namesrv.state.command.MemberRecord;
+import io.github.raftns.namesrv.state.inspect.FenceReasons;
 import io.github.raftns.namesrv.state.inspect.GroupReport;
 import io.github.raftns.namesrv.state.view.GroupView;
 import io.github.raftns.namesrv.state.view.RouteView;
@@ -46,6 +48,7 @@ final class NativeReplies {
     private final BrokerActivity liveness;
     private final SkippedTopics skippedTopics;
     private final StateAudit audit;
+    private final Supplier<EventHistory> events;
     private final int controllerPort;
     private final Supplier<List<FailoverStatus>> failoverGroups;
 
@@ -58,6 +61,7 @@ final class NativeReplies {
             BrokerActivity liveness,
             SkippedTopics skippedTopics,
             StateAudit audit,
+            Supplier<EventHistory> events,
             int controllerPort,
             Supplier<List<FailoverStatus>> failoverGroups) {
         this.nodeInfo = nodeInfo;
@@ -67,6 +71,7 @@ final class NativeReplies {
         this.liveness = liveness;
         this.skippedTopics = skippedTopics;
         this.audit = audit;
+        this.events = events;
         this.controllerPort = controllerPort;
         this.failoverGroups = failoverGroups;
     }
@@ -145,11 +150,12 @@ final class NativeReplies {
     }
 
     BrokerTable brokers(RouteView view) {
+        FenceReasons reasons = new FenceReasons(view, events);
         BrokerTable.Builder table =
                 BrokerTable.newBuilder().setIndex(view.at().index().value());
         for (GroupView group : view.groups()) {
             for (MemberRecord member : group.members().values()) {
-                table.addBrokers(broker(group, member));
+                table.addBrokers(broker(group, member, reasons));
             }
             if (group.isMasked()) {
                 table.addMasks(WriteMask.newBuilder()
@@ -195,7 +201,7 @@ final class NativeReplies {
                 .build();
     }
 
-    private BrokerRow broker(GroupView group, MemberRecord member) {
+    private BrokerRow broker(GroupView group, MemberRecord member, FenceReasons reasons) {
         BrokerLiveness lease = liveness.describe(member.key(), member.epoch());
         GroupRecord.Mask mask = group.row().mask();
         MemberRecord.Fence fence = member.fence();
@@ -229,6 +235,7 @@ final class NativeReplies {
                 .setNotes(lease.notes())
                 .setFenced(fence != null)
                 .setFencedSinceMillis(fence == null ? 0 : fence.sinceMillis())
+                .setFenceReason(fence == null ? "" : reasons.of(fence))
                 .setFenceCause(fence == null ? "" : fence.cause().label())
                 .build();
     }

@@ -103,7 +103,7 @@ public final class RequestRouter implements RequestHandler {
     private final ConnectedClients clients;
     private final FreshReads reads;
     private final Optional<ProvisionalRequests> provisional;
-    private final BrokerContacts senders;
+    private final BrokerContacts contacts;
     private final Handlers handlers;
 
     RequestRouter(
@@ -114,7 +114,7 @@ public final class RequestRouter implements RequestHandler {
             ConnectedClients clients,
             FreshReads reads,
             Optional<ProvisionalRequests> provisional,
-            BrokerContacts senders,
+            BrokerContacts contacts,
             Handlers handlers) {
         this.provisional = provisional;
         this.clusterId = clusterId;
@@ -123,7 +123,7 @@ public final class RequestRouter implements RequestHandler {
         this.connections = connections;
         this.clients = clients;
         this.reads = reads;
-        this.senders = senders;
+        this.contacts = contacts;
         this.handlers = handlers;
     }
 
@@ -146,7 +146,7 @@ public final class RequestRouter implements RequestHandler {
         RequestContext context = contextsFor(call).create(call, decision);
         BrokerSender broker = BrokerSender.of(call.request());
         if (broker != null) {
-            senders.heard(broker);
+            contacts.requested(broker, call.peer().connectionId(), call.request() instanceof UnregisterBrokerRequest);
         }
         if (broker == null || provisional.isEmpty() || !provisional.get().answer(context, call.request(), broker)) {
             call.request().accept(new Dispatch(context));

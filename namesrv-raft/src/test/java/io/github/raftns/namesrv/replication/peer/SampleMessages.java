@@ -67,7 +67,7 @@ final class SampleMessages {
     static final HeartbeatReport REPORT = new HeartbeatReport(
             NODE.id(),
             List.of(new HeartbeatReport.Contact(BROKER, EPOCH, 40)),
-            List.of(new HeartbeatReport.Disconnected(BROKER, EPOCH, 30)));
+            List.of(new HeartbeatReport.Disconnected(BROKER, EPOCH, 30, 0)));
     static final HeartbeatReportResult REPORT_RESULT = new HeartbeatReportResult(true, new Term(4), new LogIndex(300));
     static final LivenessQuery QUERY = new LivenessQuery(
             NODE.id(),
