@@ -132,6 +132,7 @@ final class NodeReplica implements Replica {
                 parts.notifier,
                 parts.watches,
                 parts.deletions,
+                parts.failover,
                 parts.storage,
                 parts.context);
         try {

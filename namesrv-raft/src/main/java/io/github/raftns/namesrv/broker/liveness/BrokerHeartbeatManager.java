@@ -1,5 +1,6 @@
 package io.github.raftns.namesrv.broker.liveness;
 
+import io.github.raftns.namesrv.broker.liveness.BrokerFacts.Connection;
 import io.github.raftns.namesrv.broker.probe.ProbeResult;
 import io.github.raftns.namesrv.replication.leadership.LivenessQuery;
 import io.github.raftns.namesrv.replication.leadership.LivenessQueryHandler;
@@ -30,9 +31,9 @@ import java.util.function.Consumer;
  * broker begins the term with a full lease, because a new leader cannot know what its predecessor received. Results
  * that arrive after {@link #close} start nothing.
  *
- * <p>This class feeds registrations, heartbeats, disconnects and probe results into one {@link BrokerHeartbeatState}
+ * <p>This class feeds registrations, heartbeats, disconnects and probe results into one {@link TrackedBroker}
  * per broker. Each tick it applies changes of the route view, drains the heartbeats, probes silent brokers, unfences
- * those that are alive, and hands what {@link EvictionPolicy} finds due to the {@link EvictionCoordinator}.
+ * those that are alive, and hands what {@link LivenessRules} finds due to the {@link EvictionCoordinator}.
  *
  * <p>Liveness thread only.
  */
@@ -40,13 +41,15 @@ final class BrokerHeartbeatManager implements EvictionCoordinator.Listener {
     private final Term term;
     private final LivenessService.Ports ports;
     private final LivenessLimits limits;
-    private final BrokerContacts contacts;
+    private final HeartbeatBuffer heartbeats;
     private final ReachabilityTracker reachability;
-    private final BrokerStateTable brokers;
+    private final TrackedBrokers brokers;
     private final TransitionLog transitions;
     private final ProbeScheduler probes;
     private final SelfPreservation selfPreservation;
-    private final EvictionPolicy policy;
+    private final LivenessRules rules;
+    private final BrokerChannels channels;
+    private final boolean afterStart;
     private final EvictionCoordinator evictions;
     private final Unfencer unfencer;
     private final RenewalConfirmer renewals;
@@ -56,6 +59,7 @@ final class BrokerHeartbeatManager implements EvictionCoordinator.Listener {
     private final List<Disconnect> earlyDisconnects = new ArrayList<>();
 
     private BrokerDirectory.Snapshot followed = new BrokerDirectory.Snapshot(LogIndex.NONE, List.of());
+    private long heardAnyNanos = TrackedBrokers.NEVER; // as of the last tick
     private boolean initialized;
     private boolean open = true;
 
@@ -63,8 +67,7 @@ final class BrokerHeartbeatManager implements EvictionCoordinator.Listener {
             Term term,
             LivenessService.Ports ports,
             LivenessLimits limits,
-            LagAwareProber prober,
-            BrokerContacts contacts,
+            HeartbeatBuffer heartbeats,
             BrokerChannels channels,
             ReachabilityTracker reachability,
             boolean afterStart,
@@ -74,19 +77,20 @@ final class BrokerHeartbeatManager implements EvictionCoordinator.Listener {
         this.term = term;
         this.ports = ports;
         this.limits = limits;
-        this.contacts = contacts;
+        this.heartbeats = heartbeats;
         this.reachability = reachability;
         this.owner = owner;
-        this.brokers = new BrokerStateTable(ports.clock(), nowNanos);
+        this.brokers = new TrackedBrokers(ports.clock(), nowNanos);
         this.transitions = new TransitionLog(term, ports.metrics());
-        this.probes = new ProbeScheduler(prober, channels, reachability, limits, owner, this::onProbeResult);
+        this.probes = new ProbeScheduler(ports.prober(), channels, reachability, limits, owner, this::onProbeResult);
         this.selfPreservation = new SelfPreservation(ports.metrics());
-        this.policy = new EvictionPolicy(
-                limits, brokers, afterStart, contacts, reachability, channels, selfPreservation, ports.lag());
+        this.rules = new LivenessRules(limits);
+        this.channels = channels;
+        this.afterStart = afterStart;
         LeadershipConfirmations confirmations = new LeadershipConfirmations(ports.barrier(), owner);
         this.evictions = new EvictionCoordinator(
-                term, ports, queryHandler, limits.queryTimeout(), owner, confirmations, policy, transitions, this);
-        this.unfencer = new Unfencer(term, ports, limits, brokers, transitions, owner, this::update);
+                term, ports, queryHandler, limits.queryTimeout(), owner, confirmations, transitions, this);
+        this.unfencer = new Unfencer(term, ports, brokers, transitions, owner, this::update);
         this.renewals = new RenewalConfirmer(
                 ports.directory(), brokers, confirmations, evictions, unfencer, this::drainContacts);
     }
@@ -108,10 +112,15 @@ final class BrokerHeartbeatManager implements EvictionCoordinator.Listener {
         List<Disconnect> early = List.copyOf(earlyDisconnects);
         earlyDisconnects.clear();
         early.forEach(this::onDisconnect);
-        long now = brokers.now();
-        probes.tick(brokers.all(), now);
-        brokers.all().forEach(unfencer::unfenceIfAlive);
-        startEvictions(now);
+        probes.tick(brokers.all(), brokers.now());
+        heardAnyNanos = brokers.all().stream()
+                .mapToLong(each -> each.silence().heardNanos())
+                .max()
+                .orElse(TrackedBrokers.NEVER);
+        BrokerFacts.Leader leader = leaderFacts();
+        selfPreservation.update(
+                followed.brokers(), atRisk(leader), ports.clock().nanoTime());
+        startWhatIsDue(leader);
     }
 
     /** Extends all leases and grace periods by a time in which this node could not receive heartbeats. */
@@ -134,13 +143,12 @@ final class BrokerHeartbeatManager implements EvictionCoordinator.Listener {
             earlyDisconnects.add(disconnect);
             return;
         }
-        BrokerHeartbeatState state = brokers.get(disconnect.broker(), disconnect.epoch());
+        TrackedBroker state = brokers.get(disconnect.broker(), disconnect.epoch());
         if (state != null) {
             drainContacts();
-            long at = brokers.termTime(disconnect.atNanos());
-            state.onDisconnect(at, brokers.now(), at >= -limits.queryTimeout().toNanos());
-            if (state.disconnected()) {
-                markSuspect(state.registered());
+            state.onClose(brokers.termTime(disconnect.atNanos()), disconnect.period(), brokers.now());
+            if (state.connection() == Connection.CLOSED) {
+                suspect(state.registered());
                 probes.probeNow(state, brokers.now());
             }
         }
@@ -153,10 +161,10 @@ final class BrokerHeartbeatManager implements EvictionCoordinator.Listener {
 
     /** Passes on what {@link LeaderLiveness#hasProcessEnded} describes. */
     void hasProcessEnded(BrokerIdentity broker, boolean suspected, Consumer<Boolean> next) {
-        Optional<BrokerHeartbeatState> stopped = ports.directory()
+        Optional<TrackedBroker> stopped = ports.directory()
                 .find(broker.key())
                 .map(current -> brokers.get(current.broker(), current.epoch()))
-                .filter(state -> state.stoppedAnswering(brokers.now()));
+                .filter(state -> state.mayHaveRestarted(brokers.now()));
         if (!suspected && stopped.isEmpty()) {
             next.accept(false);
             return;
@@ -165,7 +173,7 @@ final class BrokerHeartbeatManager implements EvictionCoordinator.Listener {
                 new LivenessQuery(ports.self(), term, List.of(LivenessQuery.Suspect.formerProcessOf(broker)));
         FormerProcessQuery.start(ports.members().get(), member -> evictions.ask(member, query), owner, connected -> {
             if (connected) {
-                stopped.ifPresent(BrokerHeartbeatState::onStillConnected);
+                stopped.ifPresent(TrackedBroker::onStillConnected);
             }
             next.accept(!connected);
         });
@@ -178,9 +186,13 @@ final class BrokerHeartbeatManager implements EvictionCoordinator.Listener {
                 .filter(found -> found.epoch().equals(epoch))
                 .isEmpty();
         evictions.afterPending(broker, () -> {
-            BrokerHeartbeatState state = brokers.get(broker, epoch);
-            if (open && state != null && state.hasClosed() && !isGone.getAsBoolean() && evictions.capacity() > 0) {
-                state.onEvictionStarted(brokers.now());
+            TrackedBroker state = brokers.get(broker, epoch);
+            if (open
+                    && state != null
+                    && state.connection() != Connection.OPEN
+                    && !isGone.getAsBoolean()
+                    && evictions.capacity() > 0) {
+                state.attempts().onStarted(brokers.now());
                 evictions.start(List.of(new PendingEviction(state, EvictionCause.REPLACED)));
             }
             evictions.afterPending(broker, () -> next.accept(isGone.getAsBoolean()));
@@ -197,20 +209,14 @@ final class BrokerHeartbeatManager implements EvictionCoordinator.Listener {
     /** Copies the state of each broker, so that other threads can show it to operators. */
     Map<BrokerKey, LivenessSnapshot> snapshots() {
         Map<BrokerKey, LivenessSnapshot> snapshots = new HashMap<>();
-        for (BrokerHeartbeatState each : brokers.all()) {
+        BrokerFacts.Leader leader = leaderFacts();
+        for (TrackedBroker each : brokers.all()) {
+            BrokerFacts facts = facts(each, leader, Optional.empty());
+            long deadlineNanos = brokers.clockTime(facts.lease().deadlineNanos());
             snapshots.put(
                     each.broker(),
                     new LivenessSnapshot(
-                            each.registered().epoch(),
-                            brokers.clockTime(each.lease().deadlineNanos()),
-                            reachability.path(each.registered()),
-                            evictions.cause(each.broker()),
-                            each.disconnected(),
-                            each.addressTaken(),
-                            each.unansweredProbes(),
-                            each.refusing(),
-                            each.contacted(),
-                            each.lease().spared()));
+                            each.registered().epoch(), deadlineNanos, facts, evictions.cause(each.broker())));
         }
         return snapshots;
     }
@@ -222,7 +228,7 @@ final class BrokerHeartbeatManager implements EvictionCoordinator.Listener {
         Set<BrokerKey> present = new HashSet<>();
         for (BrokerDirectory.Registered each : snapshot.brokers()) {
             present.add(each.broker());
-            BrokerHeartbeatState state = brokers.get(each.broker());
+            TrackedBroker state = brokers.get(each.broker());
             if (state != null && state.registered().epoch().equals(each.epoch())) {
                 update(state, each);
                 continue;
@@ -230,7 +236,7 @@ final class BrokerHeartbeatManager implements EvictionCoordinator.Listener {
             if (state != null) {
                 reportGone(state, "replaced");
             }
-            brokers.put(new BrokerHeartbeatState(each, limits.timeout(), brokers.termTime(nowNanos)));
+            brokers.put(new TrackedBroker(each, limits.timeout(), brokers.termTime(nowNanos)));
             if (initialized) {
                 transitions.registered(each, state != null);
             }
@@ -245,23 +251,25 @@ final class BrokerHeartbeatManager implements EvictionCoordinator.Listener {
     }
 
     /** Stores the current version of a tracked registration, and reports a change of its fence. */
-    private void update(BrokerHeartbeatState state, BrokerDirectory.Registered current) {
+    private void update(TrackedBroker state, BrokerDirectory.Registered current) {
         boolean wasFenced = state.registered().fenced();
         if (wasFenced && !current.fenced()) {
-            transitions.unfenced(current, state.silence(brokers.now()), unfencer.isInFlight(current.broker()));
+            transitions.unfenced(
+                    current, brokers.now() - state.silence().beganNanos(), unfencer.isInFlight(current.broker()));
         }
         if (!wasFenced && current.fenced()) {
-            state.takeUnreportedFence().ifPresent(cause -> transitions.seenInView(current, cause));
+            state.attempts().takeUnreportedFence().ifPresent(cause -> transitions.seenInView(current, cause));
         }
         state.update(current);
     }
 
     /** Reports a registration that left the view, unless the outcome of its eviction reports it. */
-    private void reportGone(BrokerHeartbeatState gone, String reason) {
-        Optional<EvictionCause> unreported = gone.unreportedRemoval();
+    private void reportGone(TrackedBroker gone, String reason) {
+        Optional<EvictionCause> unreported = gone.attempts().unreportedRemoval();
         if (unreported.isPresent()) {
             transitions.seenInView(gone.registered(), unreported.get());
-        } else if (evictions.proposed(gone.broker()).isEmpty() && !gone.removed()) {
+        } else if (evictions.proposed(gone.broker()).isEmpty()
+                && !gone.attempts().removed()) {
             transitions.left(gone.registered(), reason);
         }
     }
@@ -269,17 +277,17 @@ final class BrokerHeartbeatManager implements EvictionCoordinator.Listener {
     /** Applies all heartbeats received so far to leases and states. */
     private void drainContacts() {
         long nowNanos = ports.clock().nanoTime();
-        for (LastContact contact : contacts.drain()) {
-            BrokerHeartbeatState state = brokers.get(contact.broker(), contact.epoch());
+        for (LastContact contact : heartbeats.drain()) {
+            TrackedBroker state = brokers.get(contact.broker(), contact.epoch());
             if (state != null) {
-                reachability.onContact(contact, state.ignoresProbes(), nowNanos);
-                state.onContact(brokers.termTime(contact.atNanos()), brokers.termTime(contact.earliestNanos()));
-                unfencer.unfenceIfAlive(state);
+                reachability.onContact(contact, state.probes().areRepeated(), nowNanos);
+                state.onHeartbeat(brokers.termTime(contact.atNanos()), brokers.termTime(contact.earliestNanos()));
+                unfenceIfDue(state);
             }
         }
     }
 
-    private void onProbeResult(BrokerHeartbeatState state, ProbePath path, ProbeResult result) {
+    private void onProbeResult(TrackedBroker state, ProbePath path, ProbeResult result, long sentNanos) {
         if (open
                 && result.isAnswer()
                 && state.registered().fenced()
@@ -289,47 +297,86 @@ final class BrokerHeartbeatManager implements EvictionCoordinator.Listener {
         if (!open || brokers.get(state.broker()) != state) {
             return;
         }
-        if (path == ProbePath.ADDRESS && result.isAnswer()) {
-            state.onAddressAnswered();
-            if (state.addressInDoubt()) {
-                state.onProbeInconclusive();
-                return;
-            }
-        }
-        state.onProbeResult(result, brokers.now());
-        if (result.isAnswer()) {
-            if (path == ProbePath.ADDRESS) {
-                reachability.prove(state.registered(), result, ports.clock().nanoTime());
-            } else {
-                state.onHeard(brokers.now());
-            }
-            unfencer.unfenceIfAlive(state);
-        } else {
-            // A refusal needs no disconnect: the connections may have closed before the term, or while nodes lagged.
-            boolean closed = state.disconnected() || result == ProbeResult.REFUSED;
-            if (closed && path == ProbePath.ADDRESS && reachability.isProven(state.registered())) {
-                state.onStoppedAnswering(brokers.now());
-            }
+        if (!result.isAnswer()) {
+            state.onProbeFailed(
+                    result, path == ProbePath.ADDRESS && reachability.isProven(state.registered()), brokers.now());
             // Leave no gap between probes: a broker that resumes answers the pending one at once.
             probes.probeIfDue(state, brokers.now());
+        } else if (path == ProbePath.CHANNEL) {
+            state.onAnswer(sentNanos, brokers.now(), true);
+            unfenceIfDue(state);
+        } else if (state.onAnswerAtAddress(sentNanos, brokers.now())) {
+            reachability.prove(state.registered(), result, ports.clock().nanoTime());
+            unfenceIfDue(state);
         }
     }
 
-    private void startEvictions(long now) {
-        selfPreservation.update(
-                followed.brokers(), policy.atRisk(now), ports.clock().nanoTime());
-        List<PendingEviction> due = policy.due(now, evictions::has);
-        due.forEach(each -> markSuspect(each.registered()));
+    /** A sign of life lifts a fence without waiting for the tick. */
+    private void unfenceIfDue(TrackedBroker state) {
+        if (state.registered().fenced()
+                && rules.due(facts(state, leaderFacts(), Optional.empty())) instanceof Due.Unfence) {
+            unfencer.unfence(state);
+        }
+    }
+
+    private BrokerFacts.Leader leaderFacts() {
+        long now = brokers.now();
+        return new BrokerFacts.Leader(now, now - ports.lag().behindNanos(), afterStart, heardAnyNanos);
+    }
+
+    private BrokerFacts facts(TrackedBroker state, BrokerFacts.Leader leader, Optional<BrokerFacts.Replies> replies) {
+        return state.facts(
+                reachability.path(state.registered()),
+                reachability.isProven(state.registered()),
+                selfPreservation.protects(state.broker()),
+                leader,
+                replies);
+    }
+
+    private Set<BrokerKey> atRisk(BrokerFacts.Leader leader) {
+        Set<BrokerKey> atRisk = new HashSet<>();
+        brokers.all().stream()
+                .filter(each -> rules.isAtRisk(facts(each, leader, Optional.empty())))
+                .forEach(each -> atRisk.add(each.broker()));
+        if (limits.fences() && !atRisk.isEmpty()) {
+            // Brokers that send heartbeats but stopped answering probes show that the other silent ones may be alive.
+            brokers.all().stream()
+                    .filter(each -> each.connection() == Connection.OPEN
+                            && reachability.hasLostItsPath(each.registered(), brokers.clockTime(leader.nowNanos())))
+                    .forEach(each -> atRisk.add(each.broker()));
+        }
+        return atRisk;
+    }
+
+    private void startWhatIsDue(BrokerFacts.Leader leader) {
+        List<PendingEviction> toEvict = new ArrayList<>();
+        for (TrackedBroker each : brokers.all()) {
+            Due due = rules.due(facts(each, leader, Optional.empty()));
+            boolean evicting = evictions.has(each.broker());
+            if (due instanceof Due.Unfence) {
+                unfencer.unfence(each);
+            } else if (due instanceof Due.SecondLease && !evicting) {
+                each.grantSecondLease();
+            } else if (due instanceof Due.Eviction eviction && !evicting) {
+                toEvict.add(new PendingEviction(each, eviction.cause()));
+            }
+        }
+        startEvictions(toEvict, leader.nowNanos());
+    }
+
+    private void startEvictions(List<PendingEviction> due, long now) {
+        due.forEach(each -> suspect(each.registered()));
         // Least recently tried first. Some evictions are dropped while a member is down and are due again at once;
         // they must not starve the others.
-        due.sort(Comparator.comparingLong(each -> brokers.get(each.broker()).evictionStartedNanos()));
+        due.sort(Comparator.comparingLong(each -> each.attempts().startedNanos()));
         List<PendingEviction> first = due.subList(0, Math.min(due.size(), evictions.capacity()));
-        first.forEach(each -> brokers.get(each.broker()).onEvictionStarted(now));
+        first.forEach(each -> each.attempts().onStarted(now));
         evictions.start(first);
     }
 
-    private void markSuspect(BrokerDirectory.Registered registered) {
-        contacts.suspect(registered.broker(), registered.epoch(), ports.clock().nanoTime());
+    private void suspect(BrokerDirectory.Registered registered) {
+        heartbeats.suspect(
+                registered.broker(), registered.epoch(), ports.clock().nanoTime());
     }
 
     @Override
@@ -337,17 +384,17 @@ final class BrokerHeartbeatManager implements EvictionCoordinator.Listener {
         long nowNanos = ports.clock().nanoTime();
         for (LivenessReply.Observation each : reply.observations()) {
             if (each.contactAgeMillis() >= 0) {
-                contacts.add(new LastContact(
+                heartbeats.add(new LastContact(
                         each.broker(),
                         each.epoch(),
                         nowNanos - TimeUnit.MILLISECONDS.toNanos(each.contactAgeMillis()),
                         askedNanos - TimeUnit.MILLISECONDS.toNanos(each.contactAgeMaxMillis()),
                         from.id()));
             }
-            BrokerHeartbeatState state = brokers.get(each.broker(), each.epoch());
+            TrackedBroker state = brokers.get(each.broker(), each.epoch());
             if (state != null) {
                 if (each.answers()) {
-                    state.onAnswer(brokers.termTime(askedNanos), brokers.now());
+                    state.onAnswer(brokers.termTime(askedNanos), brokers.now(), false);
                 }
                 if (each.channels() > 0) {
                     state.onChannelReported(brokers.termTime(askedNanos));
@@ -358,26 +405,18 @@ final class BrokerHeartbeatManager implements EvictionCoordinator.Listener {
     }
 
     @Override
-    public boolean isStillDue(PendingEviction pending) {
+    public Due due(PendingEviction pending) {
         drainContacts(); // a report may have come in since the last tick
-        return policy.isStillDue(pending);
-    }
-
-    @Override
-    public void onRemoved(PendingEviction decided) {
-        BrokerHeartbeatState state =
-                brokers.get(decided.broker(), decided.registered().epoch());
-        if (state != null) {
-            state.onRemoved();
+        Epoch epoch = pending.registered().epoch();
+        TrackedBroker state = brokers.get(pending.broker(), epoch);
+        if (state == null) {
+            return new Due.Nothing();
         }
-    }
-
-    @Override
-    public void onOutcomeUnknown(PendingEviction pending) {
-        BrokerHeartbeatState state =
-                brokers.get(pending.broker(), pending.registered().epoch());
-        if (state != null) {
-            state.onOutcomeUnknown(pending.cause());
-        }
+        long recently = ports.clock().nanoTime() - limits.queryTimeout().toNanos();
+        BrokerFacts.Replies replies = pending.replies(
+                channels.open(pending.broker(), epoch) > 0,
+                member -> heartbeats.hasReportedSince(member, recently),
+                ports.lag().wasBehindSince(brokers.clockTime(state.attempts().startedNanos())));
+        return rules.due(facts(state, leaderFacts(), Optional.of(replies)));
     }
 }

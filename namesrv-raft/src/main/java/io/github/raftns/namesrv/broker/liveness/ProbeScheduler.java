@@ -1,17 +1,16 @@
 package io.github.raftns.namesrv.broker.liveness;
 
+import io.github.raftns.namesrv.broker.liveness.BrokerFacts.Connection;
 import io.github.raftns.namesrv.broker.probe.ProbeResult;
-import io.github.raftns.namesrv.broker.probe.Prober;
+import io.github.raftns.namesrv.broker.probe.SharedProber;
 import io.github.raftns.rpc.model.Epoch;
 import java.time.Duration;
 import java.util.Collection;
-import java.util.HashMap;
-import java.util.Map;
+import java.util.HashSet;
 import java.util.Set;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
 import java.util.function.Supplier;
-import java.util.stream.Collectors;
 
 /**
  * Probes silent brokers on the leader, on the path on which they have answered before. A healthy broker is probed only
@@ -37,25 +36,24 @@ final class ProbeScheduler {
     /** A little less than the timeout, so that the next probe is due when one times out. */
     private static final Duration RETRY_INTERVAL = Duration.ofMillis(900);
 
-    /** Unused probe connections are closed within twice this time. A broker closes them after 120 s, with a warning. */
+    /** Unused probe connections are closed after this time. A broker closes them after 120 s, with a warning. */
     private static final Duration IDLE_TIMEOUT = Duration.ofSeconds(50);
 
     /** Receives the result of each conclusive probe. */
     interface Results {
-        void onResult(BrokerHeartbeatState state, ProbePath path, ProbeResult result);
+        void onResult(TrackedBroker state, ProbePath path, ProbeResult result, long sentNanos);
     }
 
-    private final Prober prober;
+    private final SharedProber prober;
     private final BrokerChannels channels;
     private final ReachabilityTracker reachability;
     private final LivenessLimits limits;
     private final Executor owner;
     private final Results results;
-    private final Map<BrokerHeartbeatState, Long> lastDialled = new HashMap<>();
-    private int ticksSinceCleanup;
+    private final Set<TrackedBroker> inFlight = new HashSet<>();
 
     ProbeScheduler(
-            Prober prober,
+            SharedProber prober,
             BrokerChannels channels,
             ReachabilityTracker reachability,
             LivenessLimits limits,
@@ -69,39 +67,47 @@ final class ProbeScheduler {
         this.results = results;
     }
 
-    void tick(Collection<BrokerHeartbeatState> all, long nowNanos) {
+    void tick(Collection<TrackedBroker> all, long nowNanos) {
         all.forEach(state -> probeIfDue(state, nowNanos));
-        ticksSinceCleanup++;
-        if (ticksSinceCleanup * limits.tick().toNanos() > IDLE_TIMEOUT.toNanos()) {
-            closeIdleConnections(all, nowNanos);
-        }
+        prober.closeUnusedFor(IDLE_TIMEOUT);
     }
 
     /** Probes the broker if that is due. */
-    void probeIfDue(BrokerHeartbeatState state, long nowNanos) {
-        if (!state.probeInFlight() && isDue(state, nowNanos)) {
-            probe(state, nowNanos);
+    void probeIfDue(TrackedBroker state, long nowNanos) {
+        if (isDue(state, nowNanos)) {
+            probeNow(state, nowNanos);
         }
     }
 
     /** Probes the broker regardless of the interval, unless a probe is in flight. */
-    void probeNow(BrokerHeartbeatState state, long nowNanos) {
-        if (!state.probeInFlight()) {
-            probe(state, nowNanos);
+    void probeNow(TrackedBroker state, long nowNanos) {
+        if (!inFlight.add(state)) {
+            return;
+        }
+        state.onProbeSent(nowNanos);
+        Epoch epoch = state.registered().epoch();
+        if (state.connection() != Connection.CLOSED && reachability.path(state.registered()) == ProbePath.CHANNEL) {
+            probeOnChannels(state, nowNanos, () -> channels.askUnlogged(state.broker(), epoch, PROBE_TIMEOUT));
+        } else if (state.addressInDoubt()) {
+            probeOnChannels(state, nowNanos, () -> channels.ask(state.broker(), epoch, PROBE_TIMEOUT));
+        } else {
+            dial(state, nowNanos);
         }
     }
 
-    private boolean isDue(BrokerHeartbeatState state, long nowNanos) {
-        if (state.disconnected()) {
-            return state.sinceProbed(nowNanos) >= limits.tick().toNanos(); // a refusal comes at once
+    private boolean isDue(TrackedBroker state, long nowNanos) {
+        long sinceProbed = nowNanos - state.probedNanos();
+        if (state.connection() == Connection.CLOSED) {
+            return sinceProbed >= limits.tick().toNanos(); // a refusal comes at once
         }
         boolean fenced = state.registered().fenced();
-        boolean silent = state.silence(nowNanos) >= limits.probeAfter().toNanos();
-        return (fenced || (silent && isWorthProbing(state))) && state.sinceProbed(nowNanos) >= RETRY_INTERVAL.toNanos();
+        boolean silent =
+                nowNanos - state.silence().beganNanos() >= limits.probeAfter().toNanos();
+        return (fenced || (silent && isWorthProbing(state))) && sinceProbed >= RETRY_INTERVAL.toNanos();
     }
 
     /** An address may refuse, which can lead to a removal. A silent channel can only lead to a fence. */
-    private boolean isWorthProbing(BrokerHeartbeatState state) {
+    private boolean isWorthProbing(TrackedBroker state) {
         BrokerDirectory.Registered registered = state.registered();
         return switch (reachability.path(registered)) {
             case NONE, SHARED -> false;
@@ -109,58 +115,36 @@ final class ProbeScheduler {
             // It may have died while all nodes were down. Its first answer ends these probes.
             case LOGGED ->
                 !state.addressInDoubt()
-                        && !state.contacted()
+                        && !state.silence().confirmed()
                         && channels.open(registered.broker(), registered.epoch()) == 0;
             case CHANNEL -> limits.fences();
         };
     }
 
-    private void probe(BrokerHeartbeatState state, long nowNanos) {
-        state.onProbeSent(nowNanos);
-        Epoch epoch = state.registered().epoch();
-        if (!state.disconnected() && reachability.path(state.registered()) == ProbePath.CHANNEL) {
-            probeOnChannels(state, () -> channels.askUnlogged(state.broker(), epoch, PROBE_TIMEOUT));
-        } else if (state.addressInDoubt()) {
-            probeOnChannels(state, () -> channels.ask(state.broker(), epoch, PROBE_TIMEOUT));
-        } else {
-            dial(state, nowNanos);
-        }
-    }
+    private void dial(TrackedBroker state, long nowNanos) {
 
-    private void dial(BrokerHeartbeatState state, long nowNanos) {
-        lastDialled.put(state, nowNanos);
         GuardedCall.make(
                 () -> prober.ask(state.registered().address(), PROBE_TIMEOUT),
                 ProbeResult.UNREACHABLE,
                 owner,
                 result -> {
-                    if (result == ProbeResult.INCONCLUSIVE) {
-                        state.onProbeInconclusive();
-                    } else {
-                        results.onResult(state, ProbePath.ADDRESS, reachability.interpret(state.registered(), result));
+                    inFlight.remove(state);
+                    if (result != ProbeResult.INCONCLUSIVE) {
+                        results.onResult(
+                                state, ProbePath.ADDRESS, reachability.interpret(state.registered(), result), nowNanos);
                     }
                 });
     }
 
-    private void probeOnChannels(BrokerHeartbeatState state, Supplier<CompletionStage<ChannelProbe.Result>> probe) {
+    private void probeOnChannels(
+            TrackedBroker state, long nowNanos, Supplier<CompletionStage<ChannelProbe.Result>> probe) {
         GuardedCall.make(probe, ChannelProbe.Result.UNKNOWN, owner, result -> {
-            switch (result) {
-                case ANSWERED -> results.onResult(state, ProbePath.CHANNEL, ProbeResult.ANSWERED);
-                case SILENT -> results.onResult(state, ProbePath.CHANNEL, ProbeResult.SILENT);
-                case UNKNOWN -> state.onProbeInconclusive();
+            inFlight.remove(state);
+            if (result != ChannelProbe.Result.UNKNOWN) {
+                boolean answered = result == ChannelProbe.Result.ANSWERED;
+                results.onResult(
+                        state, ProbePath.CHANNEL, answered ? ProbeResult.ANSWERED : ProbeResult.SILENT, nowNanos);
             }
         });
-    }
-
-    private void closeIdleConnections(Collection<BrokerHeartbeatState> all, long nowNanos) {
-        ticksSinceCleanup = 0;
-        Set<BrokerHeartbeatState> here = Set.copyOf(all);
-        lastDialled
-                .entrySet()
-                .removeIf(entry ->
-                        !here.contains(entry.getKey()) || nowNanos - entry.getValue() > IDLE_TIMEOUT.toNanos());
-        prober.keepOnly(lastDialled.keySet().stream()
-                .map(state -> state.registered().address())
-                .collect(Collectors.toSet()));
     }
 }

@@ -1,12 +1,10 @@
 package io.github.raftns.namesrv.broker.liveness;
 
-import io.github.raftns.namesrv.state.command.FenceCause;
 import io.github.raftns.namesrv.state.command.Origin;
 import io.github.raftns.namesrv.state.command.Outcome;
 import io.github.raftns.namesrv.state.command.UnfenceBroker;
 import io.github.raftns.rpc.model.BrokerKey;
 import io.github.raftns.rpc.model.Term;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -18,7 +16,7 @@ import java.util.function.Consumer;
 
 /**
  * Proposes {@link UnfenceBroker} for fenced brokers that turn out to be alive. At most one proposal is in flight for a
- * broker, and later callers share its outcome. Proposals are tracked here and not in {@link BrokerHeartbeatState},
+ * broker, and later callers share its outcome. Proposals are tracked here and not in {@link TrackedBroker},
  * because one may start before the leader tracks the registration, or end after that.
  *
  * <p>Liveness thread only.
@@ -26,25 +24,22 @@ import java.util.function.Consumer;
 final class Unfencer {
     private final Term term;
     private final LivenessService.Ports ports;
-    private final LivenessLimits limits;
-    private final BrokerStateTable brokers;
+    private final TrackedBrokers brokers;
     private final TransitionLog transitions;
     private final Executor owner;
-    private final BiConsumer<BrokerHeartbeatState, BrokerDirectory.Registered> update;
+    private final BiConsumer<TrackedBroker, BrokerDirectory.Registered> update;
     private final Map<BrokerKey, List<Consumer<Outcome>>> inFlight = new HashMap<>();
 
     /** @param update receives the current version of a tracked registration whenever this class has read it */
     Unfencer(
             Term term,
             LivenessService.Ports ports,
-            LivenessLimits limits,
-            BrokerStateTable brokers,
+            TrackedBrokers brokers,
             TransitionLog transitions,
             Executor owner,
-            BiConsumer<BrokerHeartbeatState, BrokerDirectory.Registered> update) {
+            BiConsumer<TrackedBroker, BrokerDirectory.Registered> update) {
         this.term = term;
         this.ports = ports;
-        this.limits = limits;
         this.brokers = brokers;
         this.transitions = transitions;
         this.owner = owner;
@@ -55,23 +50,9 @@ final class Unfencer {
         return inFlight.containsKey(broker);
     }
 
-    /**
-     * Unfences a fenced broker that has sent a heartbeat or answered a probe since it fell silent. An answer at its
-     * address may be another process's, so it counts only if its silence is all that spoke against it.
-     */
-    void unfenceIfAlive(BrokerHeartbeatState state) {
-        if (!state.registered().fenced() || !state.contacted()) {
-            return;
-        }
-        Duration silenceMin = limits.fences() ? limits.fenceAfter().minus(limits.queryTimeout()) : limits.probeAfter();
-        boolean addressCounts = state.registered().fence() == FenceCause.ADDRESS_SILENT && !state.hasClosed();
-        long silence = addressCounts ? state.silence(brokers.now()) : state.sinceHeard(brokers.now());
-        if (silence < silenceMin.toNanos()) {
-            // The fence may have been lifted since the last tick.
-            refresh(state)
-                    .filter(BrokerDirectory.Registered::fenced)
-                    .ifPresent(fenced -> unfence(fenced, outcome -> {}));
-        }
+    /** Unfences a broker, unless its fence has been lifted since the last tick. */
+    void unfence(TrackedBroker state) {
+        refresh(state).filter(BrokerDirectory.Registered::fenced).ifPresent(fenced -> unfence(fenced, outcome -> {}));
     }
 
     /** @param next receives the outcome of the proposal */
@@ -93,9 +74,9 @@ final class Unfencer {
 
     private void onOutcome(BrokerDirectory.Registered registered, Outcome outcome) {
         if (outcome.isSuccess()) {
-            BrokerHeartbeatState state = brokers.get(registered.broker(), registered.epoch());
+            TrackedBroker state = brokers.get(registered.broker(), registered.epoch());
             if (state != null) {
-                state.onUnfenceApplied();
+                state.attempts().onUnfenceApplied();
                 refresh(state);
             }
         } else {
@@ -105,7 +86,7 @@ final class Unfencer {
     }
 
     /** Updates the state from the current view. Returns the registration, or empty if it has gone. */
-    private Optional<BrokerDirectory.Registered> refresh(BrokerHeartbeatState state) {
+    private Optional<BrokerDirectory.Registered> refresh(TrackedBroker state) {
         Optional<BrokerDirectory.Registered> current = ports.directory()
                 .find(state.broker())
                 .filter(found -> found.epoch().equals(state.registered().epoch()));
