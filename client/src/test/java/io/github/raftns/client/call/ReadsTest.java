@@ -189,6 +189,7 @@ class ReadsTest {
     void errorThatAllNodesGiveIsTheAnswer() {
         scene.nodes.forEach(node -> node.answer(ResponseCode.SYSTEM_ERROR, "field topic is missing"));
         assertThat(scene.read().join().code()).isEqualTo(ResponseCode.SYSTEM_ERROR);
+        assertThat(scene.nodes).allSatisfy(node -> assertThat(node.requests).hasSize(1));
     }
 
     @Test

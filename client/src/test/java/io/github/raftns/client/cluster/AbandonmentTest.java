@@ -247,7 +247,7 @@ class AbandonmentTest {
     /** They find nobody again, and must not be woken for that. */
     @Test
     @Timeout(Waits.LIMIT_SECONDS)
-    void thousandsOfCallsThatWaitAreWokenOnceAtATime() {
+    void eachWakeUpRetriesEveryWaitingCallOnce() {
         scene.nodes.forEach(node -> {
             node.refusing = true;
             scene.net.cut(node);
@@ -257,7 +257,10 @@ class AbandonmentTest {
             waiting.add(scene.read());
         }
         for (int i = 0; i < 10; i++) {
+            int timers = scene.time.pending();
             scene.calls.wakeWaiting();
+            // A call that is woken finds no node, and sets one timer for its next attempt.
+            assertThat(scene.time.pending() - timers).as("calls woken").isEqualTo(waiting.size());
         }
         scene.advance(1_200);
         scene.third.refusing = false;

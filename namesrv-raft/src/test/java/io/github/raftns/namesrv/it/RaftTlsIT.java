@@ -12,6 +12,7 @@ import java.io.IOException;
 import java.net.InetAddress;
 import java.net.Socket;
 import java.net.SocketException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
@@ -121,6 +122,11 @@ class RaftTlsIT {
             cluster.start(1);
             cluster.awaitReady(1);
 
+            assertThat(cluster.broker("broker-a").holds("Orders").register(1).code())
+                    .isZero();
+            assertThat(cluster.lookup(1, "Orders").body().toByteArray())
+                    .asString(StandardCharsets.UTF_8)
+                    .contains("broker-a");
             assertThat(new Operator(cluster).fail("status"))
                     .contains("the certificate of the Raft port, which expired");
         }

@@ -4,6 +4,7 @@ import io.github.raftns.store.Disk;
 import io.github.raftns.store.StoreFault;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.Set;
@@ -46,6 +47,25 @@ public final class DirectoryLock {
             throw inUse(directory, "another process");
         }
         return new DirectoryLock(held, locked);
+    }
+
+    /** Returns whether somebody has the lock. It writes nothing, so the directory may be read-only. */
+    public static boolean isHeld(Path directory) {
+        Path file = directory.resolve(FILE_NAME);
+        if (!Files.isRegularFile(file)) {
+            return false;
+        }
+        Path held = realPath(directory);
+        if (!HELD.add(held)) {
+            return true;
+        }
+        try (FileChannel channel = FileChannel.open(file, StandardOpenOption.READ)) {
+            return channel.tryLock(0, Long.MAX_VALUE, true) == null;
+        } catch (IOException e) {
+            throw Disk.fault("read", file, e);
+        } finally {
+            HELD.remove(held);
+        }
     }
 
     /** Once. */

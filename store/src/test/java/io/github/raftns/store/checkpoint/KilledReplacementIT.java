@@ -24,11 +24,12 @@ class KilledReplacementIT {
     void aKilledReplacementLeavesTheOldStateOrTheNewOneWhole(@TempDir Path parent) throws Exception {
         Path directory = parent.resolve("state");
         Path temporary = Files.createDirectory(parent.resolve("tmp"));
-        long seed = new Random().nextLong();
+        long seed = Long.parseLong(System.getProperty("raftns.seed", "1"));
         Random random = new Random(seed);
         Stamp before = new Stamp(ReplacingWriter.CLEAN, 0);
         for (int round = 0; round < ROUNDS; round++) {
             List<String> acknowledged = runAndKill(directory, parent.resolve("work"), temporary, random);
+            assertThat(DirectoryLock.isHeld(directory)).isFalse();
             long last = Long.parseLong(acknowledged.get(acknowledged.size() - 1));
             try (StateDirectory state = StateDirectory.open(directory, RocksStore.opener(ReplacingWriter.SETTINGS))) {
                 Stamp found = Stamp.of(state.current());
@@ -51,6 +52,7 @@ class KilledReplacementIT {
             assertThatThrownBy(() -> StateDirectory.open(directory, RocksStore.opener(ReplacingWriter.SETTINGS)))
                     .isInstanceOf(StoreFault.class)
                     .hasMessageContaining(directory + " is in use by another process");
+            assertThat(DirectoryLock.isHeld(directory)).isTrue();
             writer.runFor(random.nextInt(60));
             return writer.kill();
         }

@@ -22,7 +22,7 @@ class KilledWriterIT {
     void aKilledWriterLeavesWholeBatchesAndEveryAcknowledgedOne(@TempDir Path parent) throws Exception {
         Path directory = Files.createDirectory(parent.resolve("store"));
         Path temporary = Files.createDirectory(parent.resolve("tmp"));
-        long seed = new Random().nextLong();
+        long seed = Long.parseLong(System.getProperty("raftns.seed", "1"));
         Random random = new Random(seed);
         long applied = 0;
         try (MemoryStore model = new MemoryStore()) {

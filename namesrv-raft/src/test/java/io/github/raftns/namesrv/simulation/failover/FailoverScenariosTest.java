@@ -323,8 +323,13 @@ class FailoverScenariosTest extends GroupScenario {
 
     @Test
     void theRunningMasterIsNotCleaned() {
+        FailoverGroup before = group.row();
+
         assertThat(world.ask(request(Kind.CLEAN, 0).addIds(master.id).setEvenIfAlive(true))
                         .getCode())
                 .isEqualTo(ControllerCode.INVALID_CLEAN_BROKER_METADATA);
+
+        assertStaysFor(1_000);
+        assertThat(group.row()).isEqualTo(before);
     }
 }
