@@ -11,7 +11,7 @@ import java.util.function.Consumer;
  * Lengthens JRaft's election timers by the time that the disks need. A candidate saves its term and vote once, and a
  * voter twice. JRaft counts those saves against one election timeout, so with slow disks every term would fail.
  *
- * <p>A node's timers start again when it has saved its vote, and run for an allowance longer. The allowance covers a
+ * <p>A node's timers start again when it has saved its vote, with an extra timeout. That is enough for a
  * voter whose disk is like this node's. In case that one is slower, it is at least as long as the term before took, if
  * that has just failed. With fast disks it is otherwise a few milliseconds. The time to notice a dead leader never
  * changes.
@@ -20,7 +20,7 @@ import java.util.function.Consumer;
  */
 final class ElectionTimers {
     /** The voter's two saves, and one more as a margin. */
-    private static final int SAVES_ALLOWED = 3;
+    private static final int SAVES_AWAITED = 3;
 
     /** A longer time between two votes was one without a quorum, and says nothing about the disks. */
     private static final Duration FAILED_TERM_MAX = ReplicationTiming.VOTE_MAX.multipliedBy(3);
@@ -29,26 +29,26 @@ final class ElectionTimers {
     private final MonotonicClock clock;
     private volatile OptionalLong lastVoteNanos = OptionalLong.empty();
 
-    /** @param restart starts the timers of a candidate and of a voter again, with this allowance */
+    /** @param restart starts the timers of a candidate and of a voter again, with this extra timeout */
     ElectionTimers(Consumer<Duration> restart, MonotonicClock clock) {
         this.restart = restart;
         this.clock = clock;
     }
 
     /** Runs a save of the term, with or without a vote, and returns whether it has succeeded. */
-    boolean around(BooleanSupplier save, boolean withVote) {
+    boolean saveAndRestart(BooleanSupplier save, boolean withVote) {
         long begun = clock.nanoTime();
         restart.accept(ReplicationTiming.VOTE_MAX); // so that no timer expires during the save
         boolean saved = save.getAsBoolean();
-        restart.accept(withVote ? allowance(begun) : Duration.ZERO);
+        restart.accept(withVote ? extraTimeout(begun) : Duration.ZERO);
         return saved;
     }
 
-    private Duration allowance(long saveBegunNanos) {
+    private Duration extraTimeout(long saveBegunNanos) {
         long sinceLastVote = saveBegunNanos - lastVoteNanos.orElse(saveBegunNanos);
         long failedTerm = sinceLastVote <= FAILED_TERM_MAX.toNanos() ? sinceLastVote : 0;
         lastVoteNanos = OptionalLong.of(saveBegunNanos);
-        long needed = Math.max(SAVES_ALLOWED * (clock.nanoTime() - saveBegunNanos), failedTerm);
+        long needed = Math.max(SAVES_AWAITED * (clock.nanoTime() - saveBegunNanos), failedTerm);
         return Duration.ofNanos(Math.min(needed, ReplicationTiming.VOTE_MAX.toNanos()));
     }
 

@@ -37,10 +37,10 @@ final class JRaftFields {
 
     /**
      * Makes a candidate wait for votes, and a follower for a leader, for the election timeout and this much longer from
-     * now. A leader's next call takes the allowance away. The caller holds the node's lock.
+     * now. A leader's next call takes the extra timeout away. The caller holds the node's lock.
      */
-    static void restartElectionTimers(NodeImpl node, Duration allowance) {
-        int millis = Math.toIntExact(allowance.toMillis());
+    static void restartElectionTimers(NodeImpl node, Duration extraTimeout) {
+        int millis = Math.toIntExact(extraTimeout.toMillis());
         ((RepeatedTimer) read(node, "voteTimer")).reset(node.getOptions().getElectionTimeoutMs() + millis);
         write(node, "lastLeaderTimestamp", Utils.monotonicMs() + millis);
     }
@@ -62,13 +62,17 @@ final class JRaftFields {
 
     /** Returns the pools without a queue that all nodes of the process share. */
     static List<ThreadPoolExecutor> closurePools() {
-        return Stream.concat(
-                        Stream.of(ThreadPoolsFactory.class.getDeclaredClasses())
-                                .filter(nested -> nested.getSimpleName().endsWith("Holder"))
-                                .map(holder -> read(holder, null, "INSTANCE")),
-                        Stream.of(read(RpcUtils.class, null, "RPC_CLOSURE_EXECUTOR")))
-                .map(ThreadPoolExecutor.class::cast)
-                .toList();
+        return List.of(poolIn("GlobalThreadPoolHolder"), poolIn("InternalClosureExecutorHolder"), (ThreadPoolExecutor)
+                read(RpcUtils.class, null, "RPC_CLOSURE_EXECUTOR"));
+    }
+
+    private static ThreadPoolExecutor poolIn(String holder) {
+        try {
+            return (ThreadPoolExecutor)
+                    read(Class.forName(ThreadPoolsFactory.class.getName() + "$" + holder), null, "INSTANCE");
+        } catch (ClassNotFoundException changed) {
+            throw missing(holder + ".INSTANCE", changed);
+        }
     }
 
     /** Returns the pool that takes the replies of peers, except those to appends. */

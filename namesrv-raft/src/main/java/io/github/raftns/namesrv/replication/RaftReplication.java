@@ -164,7 +164,7 @@ public final class RaftReplication implements AutoCloseable {
 
     private ElectionTimers newElectionTimers() {
         ElectionTimers elections =
-                new ElectionTimers(allowance -> JRaftFields.restartElectionTimers(node, allowance), clock);
+                new ElectionTimers(extraTimeout -> JRaftFields.restartElectionTimers(node, extraTimeout), clock);
         watch.onChange(changed -> changed.leader().ifPresent(leader -> elections.leaderKnown()));
         return elections;
     }

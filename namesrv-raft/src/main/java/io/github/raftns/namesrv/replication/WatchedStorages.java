@@ -36,6 +36,6 @@ final class WatchedStorages extends DurableStorages {
 
     @Override
     protected boolean saveTerm(BooleanSupplier save, boolean withVote) {
-        return elections.around(save, withVote);
+        return elections.saveAndRestart(save, withVote);
     }
 }

@@ -7,8 +7,8 @@ import org.junit.jupiter.api.Test;
 
 class ElectionTimersTest {
     private final ManualTimers time = new ManualTimers();
-    private Duration allowance = Duration.ZERO;
-    private final ElectionTimers timers = new ElectionTimers(next -> allowance = next, time);
+    private Duration extraTimeout = Duration.ZERO;
+    private final ElectionTimers timers = new ElectionTimers(next -> extraTimeout = next, time);
 
     @Test
     void aCandidateWaitsForTheTwoSavesOfAVoterWithTheSameDisk() {
@@ -21,7 +21,7 @@ class ElectionTimersTest {
     }
 
     @Test
-    void withAFastDiskTheAllowanceGrowsOnlyWhileTermsFail() {
+    void withAFastDiskTheExtraTimeoutGrowsOnlyWhileTermsFail() {
         assertThat(save(Duration.ofMillis(1), true)).isLessThan(Duration.ofMillis(5));
 
         time.advance(Duration.ofSeconds(8));
@@ -40,13 +40,13 @@ class ElectionTimersTest {
     }
 
     private Duration save(Duration taken, boolean withVote) {
-        timers.around(
+        timers.saveAndRestart(
                 () -> {
-                    assertThat(allowance).as("during the save").isGreaterThan(taken);
+                    assertThat(extraTimeout).as("during the save").isGreaterThan(taken);
                     time.advance(taken);
                     return true;
                 },
                 withVote);
-        return allowance;
+        return extraTimeout;
     }
 }
