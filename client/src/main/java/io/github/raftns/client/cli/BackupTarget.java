@@ -87,6 +87,16 @@ final class BackupTarget implements AutoCloseable {
         if (!MessageDigest.isEqual(sha256.digest(), checksum.toByteArray())) {
             throw damaged("its SHA-256 checksum does not match");
         }
+        publish();
+    }
+
+    /** Returns the temporary file, for a caller that writes and verifies it by itself. */
+    Path temporary() {
+        return temporary;
+    }
+
+    /** Syncs the file, and moves it to its name. */
+    void publish() throws CliFailure, IOException {
         channel.force(true);
         if (replace) {
             Files.move(temporary, file, StandardCopyOption.ATOMIC_MOVE);

@@ -20,6 +20,9 @@ public final class JvmSettings {
                 // they take the replies to appends, one for each follower if there are enough
                 "jraft.append.entries.threads.send",
                 "8",
+                // protobuf would warn of each of JRaft's messages, which an old protoc generated
+                "com.google.protobuf.use_unsafe_pre22_gencode",
+                "true",
                 // JRaft needs this, and warns when it has to set it
                 "bolt.rpc.dispatch-msg-list-in-default-executor",
                 "false",

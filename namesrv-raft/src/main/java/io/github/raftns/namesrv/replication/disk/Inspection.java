@@ -17,6 +17,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.stream.Stream;
 
 /**
  * Reads all files of a data directory that is not empty, changes none, and decides whether it still holds everything
@@ -105,8 +106,21 @@ final class Inspection implements AutoCloseable {
                 : "";
     }
 
-    /** Returns the replay that ends last; of two that end at the same entry, the shorter. */
-    Replay furthestReplay() {
+    Optional<Identity> identity() {
+        return identity;
+    }
+
+    Optional<StoredLog> log() {
+        return log;
+    }
+
+    /** Returns what was found so far. */
+    List<Damage> damages() {
+        return List.copyOf(damages);
+    }
+
+    /** Returns those of the state, the snapshot and the saved state that are whole, without any later entry. */
+    List<Replay> storedStates() {
         List<Replay> candidates = new ArrayList<>();
         state.ifPresent(rows -> candidates.add(Replay.of(state, rows.position())));
         snapshotRows()
@@ -115,8 +129,12 @@ final class Inspection implements AutoCloseable {
         SavedState.newest(layout)
                 .flatMap(folder -> read(() -> StoredState.verify(folder)))
                 .ifPresent(rows -> candidates.add(Replay.of(Optional.of(rows), rows.position())));
-        candidates.add(Replay.of(Optional.empty(), LogPosition.NONE));
-        return candidates.stream()
+        return candidates;
+    }
+
+    /** Returns the replay that ends last; of two that end at the same entry, the shorter. */
+    Replay furthestReplay() {
+        return Stream.concat(storedStates().stream(), Stream.of(Replay.of(Optional.empty(), LogPosition.NONE)))
                 .map(replay -> log.map(replay::extendedBy).orElse(replay))
                 .max(Comparator.comparing(Replay::end).thenComparing(Replay::start))
                 .orElseThrow();

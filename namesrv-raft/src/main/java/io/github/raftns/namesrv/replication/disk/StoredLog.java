@@ -98,12 +98,28 @@ final class StoredLog implements AutoCloseable {
         return firstIndex;
     }
 
+    /** Returns the index before the first if the log has no entries. */
+    long lastIndex() throws Damage {
+        try (RocksIterator rows = db.newIterator(entries())) {
+            rows.seekToLast();
+            rows.status();
+            return Math.max(
+                    firstIndex - 1, rows.isValid() ? ByteBuffer.wrap(rows.key()).getLong() : 0);
+        } catch (RocksDBException failed) {
+            throw damage(failed);
+        }
+    }
+
     OptionalLong termAt(long index) throws Damage {
+        return entryAt(index).stream()
+                .mapToLong(entry -> entry.getId().getTerm())
+                .findFirst();
+    }
+
+    Optional<LogEntry> entryAt(long index) throws Damage {
         try {
             byte[] value = index < firstIndex ? null : db.get(entries(), key(index));
-            return value == null
-                    ? OptionalLong.empty()
-                    : OptionalLong.of(decode(index, value).getId().getTerm());
+            return value == null ? Optional.empty() : Optional.of(decode(index, value));
         } catch (RocksDBException failed) {
             throw damage(failed);
         }
