@@ -70,6 +70,7 @@ import picocli.CommandLine.Spec;
             LeaderCommand.class,
             BackupCommand.class,
             RecoverCommand.class,
+            InspectCommand.class,
             UpgradeCommand.class,
             ImportKvCommand.class,
             CompareCommand.class,

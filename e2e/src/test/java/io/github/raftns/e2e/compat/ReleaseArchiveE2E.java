@@ -118,6 +118,10 @@ final class ReleaseArchiveE2E {
         }
         assertThat(succeeds("ns", "status", "--address", "127.0.0.1:" + port)).contains("LEADER");
         assertLogsAreHealthy(nodes);
+
+        assertThat(release.run("cluster", "stop").code()).isZero();
+        assertThat(succeeds("ns", "inspect", cluster().resolve("node-1/data").toString()))
+                .contains("intact");
     }
 
     @Test

@@ -6,6 +6,7 @@ import io.github.raftns.store.KeyValueStore;
 import io.github.raftns.store.StoreFault;
 import io.github.raftns.store.StoreOpener;
 import io.github.raftns.store.StoreSnapshot;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.function.Consumer;
 import org.slf4j.Logger;
@@ -67,6 +68,11 @@ public final class StateDirectory implements AutoCloseable {
      */
     public static Path currentGeneration(Path directory) {
         return new Generations(directory).current();
+    }
+
+    /** Returns whether a state directory was created at this path. */
+    public static boolean exists(Path directory) {
+        return Files.exists(directory.resolve(Generations.POINTER));
     }
 
     /**

@@ -20,7 +20,6 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
-import java.nio.file.StandardOpenOption;
 import java.security.DigestOutputStream;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
@@ -60,9 +59,15 @@ public final class BackupFile {
      */
     public static BackupHeader write(Path file, Reads state, UUID clusterId, UUID historyId, Instant time)
             throws IOException {
-        AppliedPoint applied = StateRows.appliedPoint(state);
+        return overwrite(Files.createFile(file), state, StateRows.appliedPoint(state), clusterId, historyId, time);
+    }
+
+    /** Does the same to a file that may exist, and gives the header this index, term and digest. */
+    public static BackupHeader overwrite(
+            Path file, Reads state, AppliedPoint applied, UUID clusterId, UUID historyId, Instant time)
+            throws IOException {
         BackupHeader header = new BackupHeader(
-                StateRows.membership(state).featureLevel(),
+                StateRows.membership(state).featureLevelOrFirst(), // the rows of 0.1.0 have no level
                 clusterId,
                 historyId,
                 applied.index().value(),
@@ -72,7 +77,7 @@ public final class BackupFile {
                 Instant.ofEpochMilli(time.toEpochMilli()),
                 "");
         MessageDigest sha256 = sha256();
-        try (OutputStream out = Files.newOutputStream(file, StandardOpenOption.CREATE_NEW)) {
+        try (OutputStream out = Files.newOutputStream(file)) {
             OutputStream hashed = new DigestOutputStream(out, sha256);
             hashed.write(headerBytes(header));
             try (GZIPOutputStream gzip = new GZIPOutputStream(hashed, BUFFER_BYTES)) {
