@@ -13,7 +13,7 @@ import org.slf4j.Marker;
  * names this class.
  */
 public final class UnreachablePeerFilter extends TurboFilter {
-    private static final List<String> FORMATS = List.of(
+    static final List<String> FORMATS = List.of(
             "Fail to check replicator connection",
             "Fail to check install snapshot connection",
             "Fail to issue RPC to",

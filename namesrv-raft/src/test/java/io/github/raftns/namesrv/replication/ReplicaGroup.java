@@ -3,6 +3,7 @@ package io.github.raftns.namesrv.replication;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import com.alipay.sofa.jraft.core.NodeImpl;
 import io.github.raftns.namesrv.replication.config.ReplicationConfig;
 import io.github.raftns.namesrv.replication.config.ReplicationLimits;
 import io.github.raftns.namesrv.replication.config.ReplicationTiming;
@@ -10,6 +11,9 @@ import io.github.raftns.namesrv.state.cluster.Member;
 import io.github.raftns.namesrv.state.cluster.Membership;
 import io.github.raftns.namesrv.state.cluster.NodeId;
 import io.github.raftns.namesrv.state.cluster.Peer;
+import io.github.raftns.namesrv.state.cluster.RaftConfiguration;
+import io.github.raftns.namesrv.state.command.ChangeMembership;
+import io.github.raftns.namesrv.state.command.Origin;
 import io.github.raftns.namesrv.state.command.StateDigest;
 import io.github.raftns.namesrv.testing.ElectionControl;
 import io.github.raftns.rpc.model.HostPort;
@@ -32,6 +36,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.UUID;
+import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
@@ -156,6 +161,21 @@ public final class ReplicaGroup implements AutoCloseable {
         incarnations.set(index, UUID.randomUUID());
     }
 
+    void reconfigure(Replica leader, RaftConfiguration target) {
+        // a change fails while the leader has no connection to the newcomer yet
+        await().atMost(STABLE)
+                .ignoreExceptionsMatching(failure -> failure.getCause() instanceof ConfigurationNotChanged)
+                .untilAsserted(() -> leader.replication()
+                        .group()
+                        .reconfigure(
+                                target,
+                                () -> leader.replication()
+                                        .proposer()
+                                        .propose(new ChangeMembership(Membership.NONE), Origin.NONE))
+                        .toCompletableFuture()
+                        .get(20, TimeUnit.SECONDS));
+    }
+
     void cut(int one, int other) {
         links.cut(members.get(one), members.get(other));
     }
@@ -182,6 +202,10 @@ public final class ReplicaGroup implements AutoCloseable {
 
     void heal() {
         links.heal();
+    }
+
+    NodeImpl jraftNode(Replica replica) {
+        return elections.find(replica.member()).orElseThrow();
     }
 
     Member member(int index) {

@@ -11,10 +11,8 @@ import io.github.raftns.namesrv.replication.leadership.LivenessQuery;
 import io.github.raftns.namesrv.replication.leadership.LivenessReply;
 import io.github.raftns.namesrv.replication.leadership.ReadPolicy;
 import io.github.raftns.namesrv.state.cluster.Member;
-import io.github.raftns.namesrv.state.cluster.Membership;
 import io.github.raftns.namesrv.state.cluster.NodeId;
 import io.github.raftns.namesrv.state.cluster.RaftConfiguration;
-import io.github.raftns.namesrv.state.command.ChangeMembership;
 import io.github.raftns.namesrv.state.command.ChangePermission;
 import io.github.raftns.namesrv.state.command.Command;
 import io.github.raftns.namesrv.state.command.ControllerRequest;
@@ -403,18 +401,7 @@ class ReplicaGroupIT {
             Replica fresh = group.start(lost);
             RaftConfiguration target =
                     RaftConfiguration.of(Set.of(group.peer(0), group.peer(1), group.peer(2)), Set.of());
-            // a change fails while the leader has no connection to the newcomer yet
-            await().atMost(ReplicaGroup.STABLE)
-                    .ignoreExceptionsMatching(failure -> failure.getCause() instanceof ConfigurationNotChanged)
-                    .untilAsserted(() -> leader.replication()
-                            .group()
-                            .reconfigure(
-                                    target,
-                                    () -> leader.replication()
-                                            .proposer()
-                                            .propose(new ChangeMembership(Membership.NONE), Origin.NONE))
-                            .toCompletableFuture()
-                            .get(20, TimeUnit.SECONDS));
+            group.reconfigure(leader, target);
             assertThat(leader.replication().group().configuration()).isEqualTo(target);
 
             Outcome word = leader.propose(Brokers.register("after"));

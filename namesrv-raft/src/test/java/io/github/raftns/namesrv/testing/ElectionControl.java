@@ -99,7 +99,8 @@ public final class ElectionControl {
         }
     }
 
-    private Optional<NodeImpl> find(Member member) {
+    /** Returns the JRaft node of a member that runs. */
+    public Optional<NodeImpl> find(Member member) {
         return NodeManager.getInstance().getAllNodes().stream()
                 .filter(node -> directory
                         .apply(member)

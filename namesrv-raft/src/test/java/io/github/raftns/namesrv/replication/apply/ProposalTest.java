@@ -3,9 +3,12 @@ package io.github.raftns.namesrv.replication.apply;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.alipay.sofa.jraft.Status;
+import com.alipay.sofa.jraft.core.NodeImpl;
 import com.alipay.sofa.jraft.error.RaftError;
 import io.github.raftns.namesrv.state.command.Outcome;
+import io.github.raftns.namesrv.testing.ClassTexts;
 import io.github.raftns.rpc.model.LogIndex;
+import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -38,6 +41,12 @@ class ProposalTest {
         assertThat(outcomeOn(RaftError.ENODESHUTDOWN, "Node is shutting down.")).isEqualTo(new Outcome.NotLeader("n2"));
         assertThat(outcomeOn(RaftError.EBUSY, "Node is busy, has too many tasks, queue is full and bufferSize=4"))
                 .isInstanceOf(Outcome.Overloaded.class);
+    }
+
+    @Test
+    void theTextsOfCertainRefusalsAreThoseOfJRaft() throws IOException {
+        assertThat(List.of("Is not leader.", "expected_term=", "Is transferring leadership.", "Node is shutting down."))
+                .allMatch(ClassTexts.of(NodeImpl.class)::contains);
     }
 
     @Test

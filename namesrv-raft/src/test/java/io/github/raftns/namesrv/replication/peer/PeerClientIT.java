@@ -7,10 +7,15 @@ import static org.awaitility.Awaitility.await;
 import com.alipay.remoting.Connection;
 import com.alipay.remoting.ConnectionPool;
 import com.alipay.remoting.DefaultConnectionManager;
+import com.alipay.remoting.InvokeCallback;
+import com.alipay.remoting.InvokeContext;
 import com.alipay.remoting.RandomSelectStrategy;
 import com.alipay.remoting.rpc.RpcClient;
 import com.alipay.remoting.util.RunStateRecordedFutureTask;
+import com.alipay.sofa.jraft.entity.RaftOutter.EntryMeta;
 import com.alipay.sofa.jraft.option.RpcOptions;
+import com.alipay.sofa.jraft.rpc.RpcRequests.AppendEntriesRequest;
+import com.alipay.sofa.jraft.rpc.RpcRequests.RequestVoteRequest;
 import com.alipay.sofa.jraft.util.Endpoint;
 import io.github.raftns.namesrv.replication.config.JvmSettings;
 import io.github.raftns.namesrv.replication.config.ReplicationLimits;
@@ -21,6 +26,8 @@ import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
@@ -34,7 +41,14 @@ import org.junit.jupiter.params.provider.ValueSource;
 class PeerClientIT {
     private static final Duration TIMEOUT = Duration.ofSeconds(60);
 
-    private final RpcClient bolt = new RpcClient();
+    private final List<Duration> callTimeouts = new ArrayList<>();
+    private final RpcClient bolt = new RpcClient() {
+        @Override
+        public void invokeWithCallback(
+                String address, Object request, InvokeContext context, InvokeCallback callback, int timeoutMillis) {
+            callTimeouts.add(Duration.ofMillis(timeoutMillis));
+        }
+    };
     private final AddressResolver resolver = new AddressResolver(System::nanoTime);
     private final PeerClient client = new PeerClient(
             bolt,
@@ -150,6 +164,27 @@ class PeerClientIT {
                 }
             }
         }
+    }
+
+    @Test
+    void onlyCallsThatThePeerMustSyncGetALongerTimeout() throws Exception {
+        awaitConnection();
+        for (Object request : List.of(
+                RequestVoteRequest.newBuilder().setPreVote(true).buildPartial(),
+                RequestVoteRequest.newBuilder().setPreVote(false).buildPartial(),
+                AppendEntriesRequest.getDefaultInstance(),
+                AppendEntriesRequest.newBuilder()
+                        .addEntries(EntryMeta.getDefaultInstance())
+                        .buildPartial())) {
+            client.invokeAsync(peer, request, null, (reply, failure) -> {}, TIMEOUT.toMillis());
+        }
+
+        assertThat(callTimeouts)
+                .containsExactly(
+                        TIMEOUT,
+                        TIMEOUT.plus(ReplicationTiming.VOTE_MAX),
+                        TIMEOUT,
+                        TIMEOUT.plus(ReplicationTiming.APPEND_MAX));
     }
 
     private void awaitConnection() {

@@ -1,0 +1,138 @@
+package io.github.raftns.namesrv.replication;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import com.alipay.sofa.jraft.core.NodeImpl;
+import com.alipay.sofa.jraft.entity.Task;
+import com.alipay.sofa.jraft.util.ThreadPoolsFactory;
+import io.github.raftns.namesrv.state.cluster.LogPosition;
+import io.github.raftns.namesrv.state.cluster.RaftConfiguration;
+import io.github.raftns.namesrv.testing.ManualTime;
+import io.github.raftns.store.Disk;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.Future;
+import java.util.concurrent.ThreadPoolExecutor;
+import java.util.concurrent.atomic.AtomicInteger;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Checks those workarounds for JRaft that no other test needs. CONTRIBUTING.md lists all of them. */
+@Timeout(180)
+class JRaftWorkaroundsIT {
+    private static ReplicaGroup single;
+    private static NodeImpl node;
+
+    @BeforeAll
+    static void start(@TempDir Path directory) {
+        single = ReplicaGroup.single(directory);
+        node = single.jraftNode(single.leader());
+    }
+
+    @AfterAll
+    static void close() {
+        single.close();
+    }
+
+    @Test
+    void thePoolsOfAStartedNodeHaveAllTheirThreads() {
+        List<ThreadPoolExecutor> pools = new ArrayList<>(JRaftFields.closurePools());
+        pools.add(JRaftFields.replyPool(node));
+
+        assertThat(pools).hasSize(4).allMatch(pool -> pool.getPoolSize() >= pool.getMaximumPoolSize());
+    }
+
+    @Test
+    void closuresThatWaitForEachOtherAllRunAlthoughThePoolsAreSmall() {
+        CompletableFuture<Void> last = new CompletableFuture<>();
+        List<Future<?>> closures = new ArrayList<>();
+        try {
+            for (int i = 0; i < 8; i++) {
+                closures.add(ThreadPoolsFactory.runInThread(node.getGroupId(), last::join));
+            }
+            closures.add(ThreadPoolsFactory.runInThread(node.getGroupId(), () -> last.complete(null)));
+
+            assertThat(closures).allSatisfy(closure -> assertThat(closure).succeedsWithin(ReplicaGroup.STABLE));
+        } finally {
+            last.complete(null);
+        }
+    }
+
+    @Test
+    void theLastEntryAndTheLastSyncedOneAreKnownWithTheirTerm() {
+        Replica leader = single.leader();
+        long index = leader.applied(Brokers.register("b")).index().value();
+        LogPosition last = new LogPosition(leader.watch().current().term().number(), index);
+        RaftGroup group = leader.replication().group();
+
+        assertThat(group.lastLog()).isEqualTo(last);
+        await().atMost(ReplicaGroup.STABLE)
+                .until(() -> group.held(new LogPosition(last.term(), index + 1)), last::equals);
+    }
+
+    @Test
+    void noOpsAreProposedUntilAChangeOfTheConfigurationEnds() {
+        ManualTime time = new ManualTime();
+        CompletableFuture<Runnable> end = new CompletableFuture<>();
+        LiveNode live = new LiveNode(node);
+        live.open();
+        RaftGroup group = new RaftGroup(node, live, new RaftMetrics(node), time, end::complete);
+        AtomicInteger noOps = new AtomicInteger();
+
+        CompletionStage<Void> change = group.reconfigure(group.configuration(), noOps::incrementAndGet);
+        time.advance(Duration.ofMillis(350));
+        end.join().run();
+        time.advance(Duration.ofSeconds(1));
+
+        assertThat(change.toCompletableFuture()).isDone();
+        assertThat(noOps).hasValue(3);
+    }
+
+    @Test
+    void aNodeThatHasNotStartedIsNotCalled() {
+        LiveNode live = new LiveNode(new NodeImpl());
+
+        assertThat(live.call(open -> open.apply(new Task()))).isFalse();
+    }
+
+    @Test
+    void aRestartedLearnerOfOneVoterAppliesItsLogAndNoticesASilentLeader(@TempDir Path directory) {
+        try (ReplicaGroup group = ReplicaGroup.started(directory)) {
+            Replica leader = group.leader();
+            int learner = group.indexOf(group.follower());
+            group.stop(learner);
+            group.wipe(learner);
+            Replica joined = group.start(learner);
+            group.reconfigure(
+                    leader, RaftConfiguration.of(Set.of(leader.config().peer()), Set.of(group.peer(learner))));
+            leader.applied(Brokers.register("b"));
+            awaitBroker(joined);
+
+            group.stop(learner);
+            Disk.deleteTree(joined.config().stateDirectory()); // so that the state is behind the log
+            Replica restarted = group.start(learner);
+            awaitBroker(restarted);
+            group.leaderAmong(List.of(leader, restarted));
+
+            group.isolate(learner);
+            await("the learner gives its leader up")
+                    .atMost(ReplicaGroup.STABLE)
+                    .until(() -> restarted.watch().current().leader().isEmpty());
+        }
+    }
+
+    private static void awaitBroker(Replica learner) {
+        await("the learner applies its log")
+                .atMost(ReplicaGroup.STABLE)
+                .until(() -> learner.listener().brokers().contains("b"));
+    }
+}
