@@ -79,14 +79,14 @@ final class InspectCommand implements Callable<Integer> {
             names = "--store",
             paramLabel = "NAME",
             converter = StoreConverter.class,
-            description =
-                    "With --rows or --backup: read state, saved-state or snapshot. Default: the newest that is not damaged.")
+            description = "With --rows or --backup: read state, saved-state or snapshot."
+                    + " Default: the newest that is not damaged.")
     private StoreKind store;
 
     @Option(
             names = "--apply-log",
-            description =
-                    "With --rows or --backup: also apply the log entries that follow the state, committed or not, as ns recover does.")
+            description = "With --rows or --backup: also apply the log entries that follow the state,"
+                    + " committed or not, as ns recover does.")
     private boolean applyLog;
 
     InspectCommand() {}

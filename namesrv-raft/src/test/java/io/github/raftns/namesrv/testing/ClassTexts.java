@@ -4,7 +4,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 
-/** Reads the string constants of a library's classes, for code that recognizes that library's messages by their text. */
+/** Reads the string constants of a library's classes, for code that matches the text of its messages. */
 public final class ClassTexts {
     private ClassTexts() {}
 

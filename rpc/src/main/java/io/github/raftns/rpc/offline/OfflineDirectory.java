@@ -51,7 +51,7 @@ public interface OfflineDirectory extends AutoCloseable {
         /** Visits the rows whose keys start with the prefix, in stored order. Each topic counts as a row of its own. */
         void forEachRow(String prefix, Predicate<Row> visitor) throws OfflineFailure;
 
-        /** Overwrites the file with a backup, and verifies it. The caller syncs the file, or deletes it after a failure. */
+        /** Overwrites the file with a verified backup. The caller syncs it, or deletes it after a failure. */
         Backup writeBackup(Path file, Instant time) throws OfflineFailure, IOException;
     }
 

@@ -72,8 +72,8 @@ record OfflineState(
     @Override
     public Backup writeBackup(Path file, Instant time) throws OfflineFailure, IOException {
         if (!verified) {
-            throw new OfflineFailure(
-                    "this state is damaged, so no backup was written; take another --store, or the directory of another node");
+            throw new OfflineFailure("this state is damaged, so no backup was written;"
+                    + " take another --store, or the directory of another node");
         }
         if (position.index() == 0) {
             throw new OfflineFailure("this state is empty, so no backup was written; "
