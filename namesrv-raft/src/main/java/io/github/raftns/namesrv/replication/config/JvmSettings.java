@@ -23,6 +23,9 @@ public final class JvmSettings {
                 // each thread that has ever replicated would keep its send buffers, of up to 4 MiB each
                 "jraft.recyclers.maxCapacityPerThread",
                 "0",
+                // protobuf would warn of each of JRaft's messages, which an old protoc generated
+                "com.google.protobuf.use_unsafe_pre22_gencode",
+                "true",
                 // JRaft needs this, and warns when it has to set it
                 "bolt.rpc.dispatch-msg-list-in-default-executor",
                 "false",
