@@ -18,7 +18,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Sends a Raft heartbeat to each follower and learner as soon as it can apply another entry. JRaft alone passes the
- * commit index on with the next entry or periodic heartbeat, up to a tenth of the election timeout later.
+ * commit index on with the next entry or periodic heartbeat, up to a fifth of the election timeout later.
  *
  * <p>A heartbeat commits only entries that its receiver has acknowledged. So one is due when the leader has applied an
  * entry and the follower has acknowledged it, whichever happens last. A node that does not lead has no replicators, and

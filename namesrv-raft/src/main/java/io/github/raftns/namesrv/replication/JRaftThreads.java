@@ -1,12 +1,16 @@
 package io.github.raftns.namesrv.replication;
 
 import com.alipay.sofa.jraft.core.NodeImpl;
+import com.alipay.sofa.jraft.util.concurrent.DefaultFixedThreadsExecutorGroup;
+import com.alipay.sofa.jraft.util.concurrent.FixedThreadsExecutorGroup;
 import io.github.raftns.namesrv.replication.config.JvmSettings;
 import io.github.raftns.namesrv.replication.peer.ThreadPools;
 import java.util.concurrent.Executor;
+import java.util.concurrent.ExecutorService;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.IntStream;
 
 /**
  * Keeps JRaft's pools from starting threads while Raft runs. At the host's limit on threads a start throws an error in
@@ -18,6 +22,16 @@ final class JRaftThreads {
     private static final int CLOSURE_THREADS = 2;
     private static final int OVERFLOW_THREADS_MAX = 512;
     private static final int REPLY_THREADS = 4;
+    private static final int APPEND_REPLY_THREADS = 8;
+
+    /**
+     * Takes the replies to appends, with a thread for each follower if there are enough. The requests in flight bound the
+     * queues. JRaft's own threads for this wake every second.
+     */
+    static final FixedThreadsExecutorGroup APPEND_REPLIES =
+            new DefaultFixedThreadsExecutorGroup(IntStream.range(0, APPEND_REPLY_THREADS)
+                    .mapToObj(number -> ThreadPools.completing("raft-replies-" + number))
+                    .toArray(ExecutorService[]::new));
 
     /** Closures may wait for each other, so they are queued only if they can get no thread. */
     private static final Executor OVERFLOW = ThreadPools.direct("raft-closure", OVERFLOW_THREADS_MAX);
@@ -37,7 +51,6 @@ final class JRaftThreads {
     @SuppressWarnings("FutureReturnValueIgnored") // the tasks do nothing
     static void start(NodeImpl node) {
         startFixed(JRaftFields.replyPool(node), REPLY_THREADS);
-        node.getOptions().getAppendEntriesExecutors().forEach(executor -> executor.execute(() -> {}));
         // A scheduler starts one more thread for each task until it has all.
         for (int thread = 0; thread < node.getOptions().getTimerPoolSize(); thread++) {
             node.getTimerManager().schedule(() -> {}, 0, TimeUnit.SECONDS);

@@ -48,6 +48,7 @@ final class NodeOptionsWriter {
         options.setSharedStepDownTimer(true);
         options.setSharedSnapshotTimer(true);
         options.setTimerPoolSize(JvmSettings.TIMER_THREADS);
+        options.setAppendEntriesExecutors(JRaftThreads.APPEND_REPLIES);
         options.setEnableMetrics(true);
         options.setApplyTaskMode(ApplyTaskMode.NonBlocking); // a full queue answers at once
         options.setRaftOptions(raftOptions(config));
@@ -60,6 +61,7 @@ final class NodeOptionsWriter {
         options.setSyncMeta(true);
         options.setEnableLogEntryChecksum(true);
         options.setMaxElectionDelayMs(millis(config.timing().electionDelayMax()));
+        options.setElectionHeartbeatFactor(config.timing().heartbeatsPerElectionTimeout());
         options.setApplyBatch(APPLY_BATCH);
         options.setMaxReplicatorInflightMsgs(APPENDS_IN_FLIGHT_MAX);
         options.setDisruptorBufferSize(config.limits().ringEntriesMax());

@@ -17,9 +17,7 @@ public final class JvmSettings {
     /** @param dumps where JRaft writes what a SIGUSR2 asks for */
     public static void apply(Path dumps) {
         Map<String, String> settings = Map.of(
-                // they take the replies to appends, one for each follower if there are enough
-                "jraft.append.entries.threads.send",
-                "8",
+
                 // JRaft needs this, and warns when it has to set it
                 "bolt.rpc.dispatch-msg-list-in-default-executor",
                 "false",

@@ -62,6 +62,14 @@ public record ReplicationTiming(
                 Duration.ofMinutes(20));
     }
 
+    /**
+     * Returns how many heartbeats a leader sends within one election timeout. They are most of an idle node's work. But
+     * their interval shortens the pause that an idle leader survives, and a short timeout has no time to spare.
+     */
+    public int heartbeatsPerElectionTimeout() {
+        return electionTimeout.compareTo(DEFAULT.electionTimeout) < 0 ? 10 : 5;
+    }
+
     public ReplicationTiming withSnapshotInterval(Duration interval) {
         return new ReplicationTiming(
                 electionTimeout, electionDelayMax, connectTimeout, rpcTimeout, proposalTimeout, stallTimeout, interval);

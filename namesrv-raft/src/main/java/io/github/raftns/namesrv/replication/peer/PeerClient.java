@@ -20,6 +20,7 @@ import com.alipay.sofa.jraft.util.Endpoint;
 import io.github.raftns.namesrv.replication.config.ReplicationTiming;
 import io.github.raftns.rpc.model.HostPort;
 import java.time.Duration;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.Executor;
 import java.util.function.Function;
@@ -59,7 +60,9 @@ final class PeerClient implements RpcClient {
     public boolean init(RpcOptions options) {
         RpcOptions own = new RpcOptions();
         own.setEnableBoltReconnect(false);
-        return bolt.init(own);
+        boolean started = bolt.init(own);
+        BoltThreads.configure();
+        return started;
     }
 
     @Override
@@ -225,7 +228,7 @@ final class PeerClient implements RpcClient {
 
         @Override
         public Executor executor() {
-            return callback.executor();
+            return Objects.requireNonNullElseGet(callback.executor(), BoltThreads::callbackPool);
         }
     }
 }
