@@ -289,10 +289,10 @@ public final class RaftReplication implements AutoCloseable {
         keepConnections();
         watch.onChange(changed -> confirmLeadership());
         Duration timeout = config.timing().electionTimeout();
-        toClose.push(timers.every(timeout.dividedBy(2), this::confirmLeadership)::cancel);
-        toClose.push(timers.every(
-                timeout.dividedBy(2),
-                () -> leadership.leaderSilent(JRaftFields.millisSinceLeaderCalled(node) > timeout.toMillis()))::cancel);
+        toClose.push(timers.every(timeout.dividedBy(2), () -> {
+            confirmLeadership();
+            leadership.leaderSilent(JRaftFields.millisSinceLeaderCalled(node) > timeout.toMillis());
+        })::cancel);
         LOG.info(
                 "node {} is in group {} at {}",
                 config.self().id(),
@@ -304,7 +304,14 @@ public final class RaftReplication implements AutoCloseable {
         ExecutorService worker = ThreadPools.bounded("standby-connections", 1, 1);
         StandbyConnections standby = new StandbyConnections(this::expectedPeers, this::dial, worker);
         toClose.push(worker::shutdownNow);
-        toClose.push(standby.keep(timers)::cancel);
+        toClose.push(standby.keep(timers, config.timing().electionTimeout(), this::leaderSilentMillis)::cancel);
+    }
+
+    private long leaderSilentMillis() {
+        if (watch.current().isLeader()) {
+            return 0;
+        }
+        return watch.current().hasLeader() ? JRaftFields.millisSinceLeaderCalled(node) : Long.MAX_VALUE;
     }
 
     private List<Endpoint> expectedPeers() {

@@ -26,7 +26,8 @@ public record LifecycleSettings(
 
     /**
      * Longer than the interval at which the members of an existing cluster greet each other. That is half a second, plus
-     * a second by default while any host is silent, as this node's host may have been until now.
+     * a second by default while any host is silent, as this node's host may have been until now. An idle cluster
+     * pauses for longer, but only after a round in which this node still answered as a member.
      */
     public static final Duration LISTEN_BEFORE_FOUNDING = Duration.ofSeconds(2);
 

@@ -65,6 +65,7 @@ public final class NodeLifecycle implements PeerCallHandler, AutoCloseable {
     private final LifecycleSettings settings;
     private final Ports ports;
     private final RoundScheduler rounds;
+    private final IdleRounds idle;
     private final Surveyor surveyor;
     private final FoundingRules founding;
     private final LifecycleRules rules;
@@ -84,7 +85,9 @@ public final class NodeLifecycle implements PeerCallHandler, AutoCloseable {
     public NodeLifecycle(LifecycleSettings settings, Ports ports) {
         this.settings = settings;
         this.ports = ports;
-        this.rounds = new RoundScheduler(ports.timers(), INTERVAL, SHORT_INTERVAL, () -> guarded(this::beginRound));
+        this.rounds =
+                new RoundScheduler(ports.timers(), INTERVAL, SHORT_INTERVAL, woken -> guarded(() -> beginRound(woken)));
+        this.idle = new IdleRounds(ports.clock());
         this.surveyor = new Surveyor(settings, ports.calls());
         this.founding = new FoundingRules(settings, ports.backups(), ports.ids(), ports.clock());
         this.rules = new LifecycleRules(founding);
@@ -101,7 +104,7 @@ public final class NodeLifecycle implements PeerCallHandler, AutoCloseable {
                         Duration.ZERO,
                         () -> guarded(() -> {
                             inspect();
-                            beginRound();
+                            beginRound(true);
                         }));
     }
 
@@ -199,10 +202,15 @@ public final class NodeLifecycle implements PeerCallHandler, AutoCloseable {
         }
     }
 
-    private void beginRound() {
+    private void beginRound(boolean woken) {
         List<AdminCommands.Call> calls = new ArrayList<>();
         queuedCalls.drainTo(calls);
         NodeReport own = publishReport();
+        if (!woken && calls.isEmpty() && idle.maySkip(own)) {
+            rounds.ended();
+            return;
+        }
+        idle.begun();
         Hello hello = new Hello(own, digestIndex);
         digestIndex = own.raft().map(RaftStatus::appliedIndex).orElse(0L);
         surveyor.ask(hello)
@@ -257,6 +265,7 @@ public final class NodeLifecycle implements PeerCallHandler, AutoCloseable {
         if (Surveyor.differ(hello.sender(), now)) {
             wake();
         }
+        idle.ended(survey, !status.alarms().isEmpty() || links.isGreetingOverdue());
         rounds.ended();
     }
 

@@ -30,6 +30,8 @@ final class PeerLinks {
     /** A link counts as broken after this many rounds, and as many times the longest wait for an answer. */
     private static final int ROUNDS_MIN = 5;
 
+    private static final Duration GREETING_OVERDUE = IdleRounds.INTERVAL.plusSeconds(1);
+
     /** Counts rounds as well as time, so that a pause of this node proves nothing. */
     private record Streak(long sinceNanos, int rounds) {}
 
@@ -69,6 +71,12 @@ final class PeerLinks {
                         TimeUnit.NANOSECONDS.toSeconds(clock.nanoTime() - streak.sinceNanos()));
             }
         }
+    }
+
+    /** Returns whether a member has not called for longer than the rounds of an idle cluster explain. */
+    boolean isGreetingOverdue() {
+        return notCalling.values().stream()
+                .anyMatch(streak -> clock.nanoTime() - streak.sinceNanos() > GREETING_OVERDUE.toNanos());
     }
 
     /** Returns the line for {@code ns status} if some members cannot call this node. */

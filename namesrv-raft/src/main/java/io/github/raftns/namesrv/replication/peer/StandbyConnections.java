@@ -7,19 +7,21 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.function.Consumer;
+import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Keeps connections to all other members, not only to the leader. JRaft's client never waits for a dial, so
- * a candidate can ask for votes only over connections that exist already. State belongs to the timer thread.
+ * Connects to all other members when an election may be near. JRaft's client never waits for a dial, so a candidate can
+ * ask for votes only over connections that exist already. While a leader is heard, the lifecycle's rounds keep those
+ * open. State belongs to the timer thread.
  */
 public final class StandbyConnections {
     private static final Logger LOG = LoggerFactory.getLogger(StandbyConnections.class);
 
-    /** Shorter than the shortest election timeout that is of use. */
-    static final Duration POLL_INTERVAL = Duration.ofMillis(200);
+    /** Fewer than there are heartbeats in that time. */
+    private static final int POLLS_PER_TIMEOUT = 4;
 
     private final Supplier<List<Endpoint>> peers;
     private final Consumer<Endpoint> connector;
@@ -33,11 +35,21 @@ public final class StandbyConnections {
         this.worker = worker;
     }
 
-    public Timers.Timer keep(Timers timers) {
-        return timers.every(POLL_INTERVAL, this::poll);
+    /**
+     * Dials from the first heartbeat that is missing, which leaves half of the election timeout for the connections.
+     *
+     * @param leaderSilentMillis for how long no leader has been heard; must not block
+     */
+    public Timers.Timer keep(Timers timers, Duration electionTimeout, LongSupplier leaderSilentMillis) {
+        Duration interval = electionTimeout.dividedBy(POLLS_PER_TIMEOUT);
+        return timers.every(interval, () -> {
+            if (leaderSilentMillis.getAsLong() > interval.toMillis()) {
+                startRound();
+            }
+        });
     }
 
-    private void poll() {
+    private void startRound() {
         if (round.isDone()) {
             round = CompletableFuture.runAsync(this::connect, worker).exceptionally(failure -> {
                 LOG.debug("no connection in advance; whoever needs one dials", failure);

@@ -13,7 +13,7 @@ class RoundSchedulerTest {
 
     private final ManualTime time = new ManualTime();
     private final AtomicInteger rounds = new AtomicInteger();
-    private final RoundScheduler scheduler = new RoundScheduler(time, LONG, SHORT, rounds::incrementAndGet);
+    private final RoundScheduler scheduler = new RoundScheduler(time, LONG, SHORT, woken -> rounds.incrementAndGet());
 
     @Test
     void theNextRoundStartsALongPauseAfterTheLastHasEnded() {

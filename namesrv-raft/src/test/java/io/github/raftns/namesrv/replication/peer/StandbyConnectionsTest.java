@@ -3,14 +3,17 @@ package io.github.raftns.namesrv.replication.peer;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.alipay.sofa.jraft.util.Endpoint;
+import io.github.raftns.namesrv.replication.config.ReplicationTiming;
 import io.github.raftns.namesrv.testing.ManualTime;
 import io.github.raftns.namesrv.testing.ManualWorkers;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.Test;
 
 class StandbyConnectionsTest {
+    private static final Duration ELECTION_TIMEOUT = Duration.ofSeconds(1);
     private static final Endpoint A = new Endpoint("a", 1);
     private static final Endpoint B = new Endpoint("b", 1);
 
@@ -19,11 +22,35 @@ class StandbyConnectionsTest {
     private final List<Endpoint> dialled = new ArrayList<>();
 
     @Test
+    void nothingIsDialledWhileHeartbeatsArrive() {
+        long betweenHeartbeats = ELECTION_TIMEOUT.toMillis()
+                / ReplicationTiming.electing(ELECTION_TIMEOUT).heartbeatsPerElectionTimeout();
+        new StandbyConnections(() -> List.of(A, B), dialled::add, worker)
+                .keep(time, ELECTION_TIMEOUT, () -> betweenHeartbeats);
+
+        time.advance(Duration.ofMinutes(1));
+
+        assertThat(dialled).isEmpty();
+    }
+
+    @Test
+    void allPeersAreDialledWithinHalfAnElectionTimeoutOfTheLastHeartbeat() {
+        long lastHeartbeat = time.millis();
+        new StandbyConnections(() -> List.of(A, B), dialled::add, worker)
+                .keep(time, ELECTION_TIMEOUT, () -> time.millis() - lastHeartbeat);
+
+        time.advance(ELECTION_TIMEOUT.dividedBy(2));
+
+        assertThat(dialled).containsExactly(A, B);
+    }
+
+    @Test
     void noRoundsPileUpBehindOneThatHangs() {
-        new StandbyConnections(() -> List.of(A, B), dialled::add, worker).keep(time);
+        new StandbyConnections(() -> List.of(A, B), dialled::add, worker)
+                .keep(time, ELECTION_TIMEOUT, () -> Long.MAX_VALUE);
         worker.hold();
 
-        time.advance(StandbyConnections.POLL_INTERVAL.multipliedBy(10));
+        time.advance(ELECTION_TIMEOUT.multipliedBy(3));
         worker.release();
 
         assertThat(dialled).containsExactly(A, B);
@@ -35,9 +62,9 @@ class StandbyConnectionsTest {
             dialled.add(peer);
             throw new IllegalStateException("broken");
         };
-        new StandbyConnections(() -> List.of(A), broken, worker).keep(time);
+        new StandbyConnections(() -> List.of(A), broken, worker).keep(time, ELECTION_TIMEOUT, () -> Long.MAX_VALUE);
 
-        time.advance(StandbyConnections.POLL_INTERVAL.multipliedBy(2));
+        time.advance(ELECTION_TIMEOUT.dividedBy(2));
 
         assertThat(dialled).containsExactly(A, A);
     }

@@ -1,0 +1,56 @@
+package io.github.raftns.namesrv.replication.lifecycle;
+
+import io.github.raftns.rpc.time.MonotonicClock;
+import java.time.Duration;
+
+/**
+ * Decides whether a round can be skipped, because the cluster is whole and nothing changes. Each log entry changes this
+ * node's report, so the members learn of each other's entries and digests as early as without it. The lifecycle's
+ * thread owns the state.
+ */
+final class IdleRounds {
+    /**
+     * The time between the rounds of an idle cluster. A member that has answered in one of them and is wiped at once
+     * must be greeted again within {@link LifecycleSettings#LISTEN_BEFORE_FOUNDING}.
+     */
+    static final Duration INTERVAL = Duration.ofSeconds(2);
+
+    private final MonotonicClock clock;
+
+    private Survey last; // null before the first round has ended
+    private long begunNanos;
+    private boolean idle;
+
+    IdleRounds(MonotonicClock clock) {
+        this.clock = clock;
+    }
+
+    void begun() {
+        begunNanos = clock.nanoTime();
+    }
+
+    /** @param troubled whether this node knows of a fault that the survey does not show */
+    void ended(Survey survey, boolean troubled) {
+        idle = !troubled && survey.equals(last) && isWhole(survey);
+        last = survey;
+    }
+
+    boolean maySkip(NodeReport own) {
+        return idle && clock.nanoTime() - begunNanos < INTERVAL.toNanos() && own.equals(last.self());
+    }
+
+    /** Returns whether there is a leader, and exactly the members answered, all active and with the same log. */
+    private static boolean isWhole(Survey survey) {
+        NodeReport self = survey.self();
+        return survey.ownLeader().isPresent()
+                && !self.configuration().isChanging()
+                && survey.all().count() == self.membership().members().size()
+                && self.membership().members().stream()
+                        .allMatch(row ->
+                                !row.leaving() && row.peer().flatMap(survey::of).isPresent())
+                && survey.all()
+                        .allMatch(report -> report.raft().isPresent()
+                                && report.waitingFor().isEmpty()
+                                && report.lastLog().equals(self.lastLog()));
+    }
+}
