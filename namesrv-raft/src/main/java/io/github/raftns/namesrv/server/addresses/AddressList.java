@@ -20,6 +20,9 @@ import org.slf4j.LoggerFactory;
  * status is valid for {@link #FRESH}, so a member that hangs, is partitioned or has closed its client port is off the
  * list within that time. One that only accepts no new connections goes {@link StatusProbe#REDIAL} later.
  *
+ * <p>Most clusters have no client that reads the list. Until one does, a healthy member is asked only when its status is
+ * about to expire, which is every other second.
+ *
  * <p>If few members look healthy, this node may be the one that is partitioned. So the list is the first of these sets
  * that holds a majority of the cluster:
  *
@@ -41,10 +44,17 @@ public final class AddressList {
 
     private static final Duration TIMEOUT = Duration.ofSeconds(1);
 
+    /** A poll is skipped only if the next one has this long for its response before the status expires. */
+    private static final Duration RESPONSE_MARGIN = Duration.ofMillis(400);
+
+    /** The list counts as in use for this long after it was read. Stock clients read it every two minutes. */
+    static final Duration IN_USE = Duration.ofMinutes(5);
+
     private final Supplier<List<Member>> members;
     private final MemberProbe probe;
     private final MonotonicClock clock;
     private final Map<NodeId, Sample> samples = new ConcurrentHashMap<>();
+    private volatile long inUseUntilNanos;
     private String announced; // of the timer thread
 
     /** @param askedNanos read before the request was sent, so the status is at least that new */
@@ -72,6 +82,7 @@ public final class AddressList {
         this.members = members;
         this.probe = probe;
         this.clock = clock;
+        this.inUseUntilNanos = clock.nanoTime();
     }
 
     /** Starts polling; the handle stops it. */
@@ -81,6 +92,7 @@ public final class AddressList {
 
     /** The list as stock clients read it, {@code host:port;host:port}, in configuration order; never empty. */
     public String text() {
+        inUseUntilNanos = clock.nanoTime() + IN_USE.toNanos();
         return text(listed());
     }
 
@@ -92,6 +104,9 @@ public final class AddressList {
     private void poll() {
         for (Member member : members.get()) {
             long asked = clock.nanoTime();
+            if (maySkip(member, asked)) {
+                continue;
+            }
             probe.ask(member, TIMEOUT)
                     .thenAccept(answer -> answer.ifPresent(
                             sample -> samples.merge(member.id(), new Sample(sample, asked), Sample::orNewer)));
@@ -99,8 +114,17 @@ public final class AddressList {
         announce();
     }
 
+    private boolean maySkip(Member member, long now) {
+        Sample sample = samples.get(member.id());
+        long nextResponse = now + INTERVAL.plus(RESPONSE_MARGIN).toNanos();
+        return now - inUseUntilNanos >= 0
+                && sample != null
+                && sample.isReady(nextResponse)
+                && sample.followsLeader(nextResponse);
+    }
+
     private void announce() {
-        String now = text();
+        String now = text(listed());
         if (!now.equals(announced)) {
             announced = now;
             LOG.info(

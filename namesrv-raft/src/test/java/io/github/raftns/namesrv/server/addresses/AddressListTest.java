@@ -6,6 +6,7 @@ import io.github.raftns.namesrv.state.cluster.Member;
 import io.github.raftns.namesrv.testing.ManualTime;
 import io.github.raftns.namesrv.testing.Nodes;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -22,10 +23,14 @@ class AddressListTest {
 
     private final ManualTime time = new ManualTime();
     private final Map<Member, MemberStatus> statuses = new HashMap<>();
+    private final List<Member> asked = new ArrayList<>();
     private List<Member> members = List.of(Nodes.N1, Nodes.N2, Nodes.N3);
     private final AddressList list = new AddressList(
             () -> members,
-            (member, timeout) -> CompletableFuture.completedFuture(Optional.ofNullable(statuses.get(member))),
+            (member, timeout) -> {
+                asked.add(member);
+                return CompletableFuture.completedFuture(Optional.ofNullable(statuses.get(member)));
+            },
             time);
 
     @BeforeEach
@@ -135,6 +140,33 @@ class AddressListTest {
         statuses.clear();
         time.advance(WITHIN);
         assertListed(Nodes.N3);
+    }
+
+    @Test
+    void whileNobodyReadsTheListHealthyMembersAreAskedHalfAsOftenAndStayListed() {
+        statuses.remove(Nodes.N3);
+        time.advance(AddressList.IN_USE);
+        asked.clear();
+
+        for (int step = 0; step < 100; step++) {
+            time.advance(Duration.ofMillis(100));
+            assertThat(list.size()).isEqualTo(2);
+        }
+
+        assertThat(asked).filteredOn(Nodes.N2::equals).hasSize(5);
+        assertThat(asked).filteredOn(Nodes.N3::equals).hasSize(10);
+    }
+
+    @Test
+    void theFirstReaderGetsNoMemberThatHasHungForThreeSecondsAndAllAreAskedEachSecondAgain() {
+        time.advance(AddressList.IN_USE.multipliedBy(2));
+        statuses.remove(Nodes.N2);
+        time.advance(AddressList.FRESH);
+        assertListed(Nodes.N1, Nodes.N3);
+
+        asked.clear();
+        time.advance(Duration.ofSeconds(10));
+        assertThat(asked).hasSize(30);
     }
 
     private void assertListed(Member... expected) {
