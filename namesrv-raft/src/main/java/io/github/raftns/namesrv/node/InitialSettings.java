@@ -67,6 +67,9 @@ final class InitialSettings {
 
     /** Starts checking, until the returned timer is cancelled. */
     Timers.Timer start() {
+        if (pending.isEmpty()) {
+            return () -> {};
+        }
         ports.leadership().onChange(leadership -> {
             if (leadership.isLeader()) {
                 ports.timers().after(Duration.ZERO, this::check); // off replication's thread

@@ -148,7 +148,6 @@ final class NodeReplica implements Replica {
 
     private void startPeriodicTasks() {
         toClose.push(parts.liveness.start()::cancel);
-        toClose.push(parts.watches.start()::cancel);
         toClose.push(parts.idleSessions.start()::cancel);
         RowPurger purger = new RowPurger(parts.views, parts.leadership, parts.replication.proposer(), parts.time);
         toClose.push(purger.start(parts.time)::cancel);

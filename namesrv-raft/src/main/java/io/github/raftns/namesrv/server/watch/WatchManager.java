@@ -64,6 +64,7 @@ public final class WatchManager {
     private long nextRoundNanos;
     private long watchedNanos; // when there was a watch
     private boolean roundIsScheduled;
+    private Timers.Timer polling; // runs unless the log is suspended
 
     /**
      * @param thread a thread of its own
@@ -82,11 +83,6 @@ public final class WatchManager {
         this.log = new TopicChangeLog(limits.goneMax());
         this.nextRoundNanos = ports.clock().nanoTime();
         this.watchedNanos = nextRoundNanos;
-    }
-
-    /** Starts the periodic check of all watches, which runs until the handle is cancelled. */
-    public Timers.Timer start() {
-        return ports.thread().every(POLL_INTERVAL, this::poll);
     }
 
     // --- events; any thread
@@ -217,6 +213,7 @@ public final class WatchManager {
         registry.add(watch);
         if (log.isSuspended()) {
             log.restart(view.at().index().value(), view.routedTopics());
+            polling = ports.thread().every(POLL_INTERVAL, this::poll);
         }
         watch.begin(log, afterIndex);
         queue(watch);
@@ -369,6 +366,7 @@ public final class WatchManager {
             watchedNanos = now;
         } else if (now - watchedNanos > limits.unwatchedMax().toNanos()) {
             log.suspend();
+            polling.cancel();
         }
         tasks.drain();
     }

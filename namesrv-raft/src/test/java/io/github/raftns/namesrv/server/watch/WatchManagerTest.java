@@ -297,6 +297,21 @@ class WatchManagerTest {
     }
 
     @Test
+    void noTimerRunsWhileNobodyWatches() {
+        assertThat(node.time.pending()).isZero();
+
+        for (Watcher each : List.of(watcher, new Watcher(8))) {
+            each.watch(node.watches);
+            node.settle();
+            assertThat(node.time.pending()).isOne();
+
+            node.watches.closed(each);
+            node.pass(WatchLimits.DEFAULT.unwatchedMax().plusSeconds(1));
+            assertThat(node.time.pending()).isZero();
+        }
+    }
+
+    @Test
     void aNodeThatKnowsLessIsSilentUntilItHasCaughtUp() {
         node.register(broker("b").with("T"));
         watcher.knowsUpTo(node.index() + 2);

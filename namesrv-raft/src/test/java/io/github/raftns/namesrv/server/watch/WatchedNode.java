@@ -40,7 +40,6 @@ final class WatchedNode {
                 limits,
                 HostShares.WHOLE_PERCENT);
         log.follow(this::follow);
-        watches.start();
     }
 
     private void follow(RouteView before, List<RouteChange> changes, RouteView after) {
