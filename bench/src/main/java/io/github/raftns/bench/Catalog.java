@@ -196,6 +196,7 @@ final class Catalog {
     private void addIdle() {
         Idle idle = add(new Idle(), "versus");
         row(idle, Figure.IDLE_CPU, timesStock(4), STOCK);
+        row(idle, Figure.WAKE_UPS, atMost(200), NONE);
         row(idle, Figure.RESIDENT_MEMORY, timesStock(2), STOCK);
     }
 

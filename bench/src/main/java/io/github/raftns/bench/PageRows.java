@@ -24,6 +24,7 @@ final class PageRows {
             new Choice("flood-300x10000-shared", Figure.LIVE_HEAP, "a server after that flood: live heap"),
             new Choice("flood-300x10000-shared", Figure.RESTART, "its restart: until it has all routes"),
             new Choice("idle", Figure.IDLE_CPU, "an idle server: CPU"),
+            new Choice("idle", Figure.WAKE_UPS, "an idle server: wake-ups"),
             new Choice("idle", Figure.RESIDENT_MEMORY, "an idle server: resident memory"),
             new Choice(MasterLoss.KILLED.name(), Figure.MASTER_ROUTED, "a master is killed: until the new route"),
             new Choice(MasterLoss.KILLED.name(), Figure.FIRST_SEND, "the same, until a send with the agent succeeds"),

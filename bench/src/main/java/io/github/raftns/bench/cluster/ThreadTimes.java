@@ -14,7 +14,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** Holds one reading of the CPU time that the threads of some JVMs have used, from Linux's {@code /proc}. */
+/** Holds one reading of the CPU time and the wake-ups of the threads of some JVMs, from Linux's {@code /proc}. */
 public final class ThreadTimes {
     /** Groups threads by the beginning of their names. A stock server has only compilers and others. */
     public enum Kind {
@@ -42,9 +42,12 @@ public final class ThreadTimes {
     /** A thread's name, which the kernel cuts to 15 characters, then eleven other fields, its user and system time. */
     private static final Pattern STAT = Pattern.compile("\\((.*)\\)(?: \\S+){11} (\\d+) (\\d+) ");
 
+    /** A thread that waits gives its core up voluntarily, and is woken once for each such switch. */
+    private static final Pattern WAKE_UPS = Pattern.compile("\\nvoluntary_ctxt_switches:\\s+(\\d+)");
+
     private static final Duration TICK = Duration.ofMillis(10);
 
-    private record Reading(Kind kind, long ticks) {}
+    private record Reading(Kind kind, long ticks, long wakeUps) {}
 
     private final Map<Path, Reading> byThread = new HashMap<>();
 
@@ -66,9 +69,10 @@ public final class ThreadTimes {
     private void read(Path thread) throws IOException {
         try {
             Matcher stat = STAT.matcher(Files.readString(thread.resolve("stat")));
-            if (stat.find()) {
+            Matcher wakeUps = WAKE_UPS.matcher(Files.readString(thread.resolve("status")));
+            if (stat.find() && wakeUps.find()) {
                 long ticks = Long.parseLong(stat.group(2)) + Long.parseLong(stat.group(3));
-                byThread.put(thread, new Reading(Kind.of(stat.group(1)), ticks));
+                byThread.put(thread, new Reading(Kind.of(stat.group(1)), ticks, Long.parseLong(wakeUps.group(1))));
             }
         } catch (IOException unreadable) {
             if (Files.exists(thread)) { // otherwise it has ended since it was listed
@@ -86,5 +90,15 @@ public final class ThreadTimes {
                     now.kind(), TICK.multipliedBy(now.ticks() - (before == null ? 0 : before.ticks())), Duration::plus);
         });
         return used;
+    }
+
+    /** Returns how often all threads were woken since an earlier reading, without threads that have ended. */
+    public long wakeUpsSince(ThreadTimes earlier) {
+        long wakeUps = 0;
+        for (Map.Entry<Path, Reading> now : byThread.entrySet()) {
+            Reading before = earlier.byThread.get(now.getKey());
+            wakeUps += now.getValue().wakeUps() - (before == null ? 0 : before.wakeUps());
+        }
+        return wakeUps;
     }
 }

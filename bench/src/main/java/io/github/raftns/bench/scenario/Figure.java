@@ -14,6 +14,7 @@ public enum Figure {
     LIVE_HEAP("live heap", "MiB"),
     RESIDENT_MEMORY("resident memory", "MiB"),
     IDLE_CPU("CPU", "% of a core"),
+    WAKE_UPS("wake-ups", "per second"),
     RESTART("restart to the first right answer", "s"),
     CPU("CPU", "µs"),
     OPEN_CPU("CPU with everything off", "µs"),

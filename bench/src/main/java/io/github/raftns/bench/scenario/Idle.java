@@ -1,9 +1,10 @@
 package io.github.raftns.bench.scenario;
 
 import io.github.raftns.bench.cluster.Server;
+import io.github.raftns.bench.cluster.ThreadTimes;
 import io.github.raftns.lab.process.DueTime;
 
-/** Measures the CPU time and the resident memory of one server that has no broker and no client. */
+/** Measures the CPU time, the wake-ups and the resident memory of one server that has no broker and no client. */
 public final class Idle extends RequestScenario {
     /** At the full pace, the warm-ups of both sides then take two minutes, and a round spans many clock ticks. */
     private static final int TIMES_LONGER = 3;
@@ -25,11 +26,15 @@ public final class Idle extends RequestScenario {
         int servers = server.addresses().size();
         return time -> {
             CpuMeter.Measurement cpu = meter.start();
+            ThreadTimes before = server.threadTimes();
             long begun = System.nanoTime();
             DueTime.after(time.multipliedBy(TIMES_LONGER));
             CpuMeter.Usage usage = cpu.finish();
+            long wakeUps = server.threadTimes().wakeUpsSince(before);
+            double serverNanos = (double) (System.nanoTime() - begun) * servers;
             return usage.shares()
-                    .with(Figure.IDLE_CPU, 100.0 * usage.time().toNanos() / (System.nanoTime() - begun) / servers)
+                    .with(Figure.IDLE_CPU, 100.0 * usage.time().toNanos() / serverNanos)
+                    .with(Figure.WAKE_UPS, 1e9 * wakeUps / serverNanos)
                     .with(Figure.RESIDENT_MEMORY, server.residentBytes() / MEBIBYTE / servers);
         };
     }

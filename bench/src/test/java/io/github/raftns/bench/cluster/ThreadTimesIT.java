@@ -6,8 +6,10 @@ import java.lang.management.ManagementFactory;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
+import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.condition.EnabledOnOs;
@@ -36,6 +38,20 @@ final class ThreadTimesIT {
         } finally {
             apply.shutdownNow();
         }
+    }
+
+    @Test
+    void eachWaitOfAThreadCountsAsAWakeUp() throws InterruptedException {
+        int waits = 50;
+        ThreadTimes before = new ThreadTimes(THIS_JVM);
+        for (int wait = 0; wait < waits; wait++) {
+            assertThat(new CountDownLatch(1).await(2, TimeUnit.MILLISECONDS)).isFalse();
+        }
+        ThreadTimes after = new ThreadTimes(THIS_JVM);
+
+        // A thread that is preempted until its timeout does not wait.
+        assertThat(after.wakeUpsSince(before)).isGreaterThan(waits / 2);
+        assertThat(after.wakeUpsSince(after)).isZero();
     }
 
     private static void work() {
