@@ -17,7 +17,6 @@ public final class JvmSettings {
     /** @param dumps where JRaft writes what a SIGUSR2 asks for */
     public static void apply(Path dumps) {
         Map<String, String> settings = Map.of(
-
                 // JRaft needs this, and warns when it has to set it
                 "bolt.rpc.dispatch-msg-list-in-default-executor",
                 "false",
