@@ -43,6 +43,9 @@ find_java() {
     -Dcom.google.protobuf.use_unsafe_pre22_gencode=true
     --add-opens=java.base/java.lang=ALL-UNNAMED
   )
+  if ((feature < 25)); then
+    NODE_FLAGS+=(-XX:PerfDataSamplingInterval=1000) # the JVM would wake every 50 ms to update counters for jstat
+  fi
 }
 
 # is_obsolete_flag FLAG: whether this JVM does not know it. The made-up flag behind it ends the JVM while that still
