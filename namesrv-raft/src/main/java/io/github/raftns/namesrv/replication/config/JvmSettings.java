@@ -17,9 +17,6 @@ public final class JvmSettings {
     /** @param dumps where JRaft writes what a SIGUSR2 asks for */
     public static void apply(Path dumps) {
         Map<String, String> settings = Map.of(
-                // they take the replies to appends, one for each follower if there are enough
-                "jraft.append.entries.threads.send",
-                "8",
                 // each thread that has ever replicated would keep its send buffers, of up to 4 MiB each
                 "jraft.recyclers.maxCapacityPerThread",
                 "0",

@@ -122,17 +122,17 @@ final class Inspection implements AutoCloseable {
     /** Returns those of the state, the snapshot and the saved state that are whole, without any later entry. */
     List<Replay> storedStates() {
         List<Replay> candidates = new ArrayList<>();
+        SavedState.newest(layout)
+                .flatMap(folder -> read(() -> StoredState.verify(folder)))
+                .ifPresent(rows -> candidates.add(Replay.of(Optional.of(rows), rows.position())));
         state.ifPresent(rows -> candidates.add(Replay.of(state, rows.position())));
         snapshotRows()
                 .ifPresent(rows -> candidates.add(
                         Replay.of(Optional.of(rows), snapshot.orElseThrow().position())));
-        SavedState.newest(layout)
-                .flatMap(folder -> read(() -> StoredState.verify(folder)))
-                .ifPresent(rows -> candidates.add(Replay.of(Optional.of(rows), rows.position())));
         return candidates;
     }
 
-    /** Returns the replay that ends last; of two that end at the same entry, the shorter. */
+    /** Returns the replay that ends last; of two that end at the same entry, the shorter, and then the saved state. */
     Replay furthestReplay() {
         return Stream.concat(storedStates().stream(), Stream.of(Replay.of(Optional.empty(), LogPosition.NONE)))
                 .map(replay -> log.map(replay::extendedBy).orElse(replay))
