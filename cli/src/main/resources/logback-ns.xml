@@ -1,9 +1,10 @@
 <configuration>
+  <include resource="io/github/raftns/rpc/log/message.xml"/>
   <!-- stdout belongs to the command's answer -->
   <appender name="STDERR" class="ch.qos.logback.core.ConsoleAppender">
     <target>System.err</target>
     <encoder>
-      <pattern>%level %logger{0}: %replace(%msg){'[\p{Cc}\p{Cf}\p{Zl}\p{Zp}&amp;&amp;[^\t]]', '?'}%n</pattern>
+      <pattern>%level %logger{0}: ${MESSAGE}</pattern>
     </encoder>
   </appender>
   <!-- A command reports what matters of this log in its own words. -->

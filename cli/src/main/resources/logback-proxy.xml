@@ -1,9 +1,10 @@
 <!-- The log of ns proxy, which must go on serving while nobody reads its output. -->
 <configuration>
+  <include resource="io/github/raftns/rpc/log/message.xml"/>
   <appender name="STDERR" class="ch.qos.logback.core.ConsoleAppender">
     <target>System.err</target>
     <encoder>
-      <pattern>%d{yyyy-MM-dd HH:mm:ss.SSS} %level %logger{0}: %replace(%msg){'[\p{Cc}\p{Cf}\p{Zl}\p{Zp}&amp;&amp;[^\t]]', '?'}%n</pattern>
+      <pattern>%d{yyyy-MM-dd HH:mm:ss.SSS} %level %logger{0}: ${MESSAGE}</pattern>
     </encoder>
   </appender>
   <appender name="QUEUE" class="io.github.raftns.rpc.log.NonBlockingAppender">

@@ -1,9 +1,8 @@
 <?xml version="1.0" encoding="UTF-8"?>
 <!-- A node logs to standard output, or to files if raft.logDir is set. Another setup: -Dlogback.configurationFile=... -->
 <configuration>
-  <!-- An exception's message may quote a request. Its lines are indented, so that none can pass for a log line. -->
-  <variable name="TRACE" value="%replace(%replace(%ex){'[\p{Cc}\p{Cf}\p{Zl}\p{Zp}&amp;&amp;[^\t\n]]', '?'}){'(?m)^(?=[^\t])', '&#9;'}%nopex"/>
-  <variable name="LINE" value="%d{yyyy-MM-dd HH:mm:ss.SSS} %-5level [%thread] %logger{24} %replace(%msg){'[\p{Cc}\p{Cf}\p{Zl}\p{Zp}&amp;&amp;[^\t]]', '?'}%n${TRACE}"/>
+  <include resource="io/github/raftns/rpc/log/message.xml"/>
+  <variable name="LINE" value="%d{yyyy-MM-dd HH:mm:ss.SSS} %-5level [%thread] %logger{24} ${MESSAGE}"/>
   <include resource="logback-${raftns.log.target:-stdout}.xml"/>
   <turboFilter class="io.github.raftns.namesrv.node.UnreachablePeerFilter"/>
   <logger name="io.github.raftns" level="INFO"/>
