@@ -3,9 +3,6 @@ package io.github.raftns.namesrv.node;
 import io.github.raftns.rpc.time.DaemonThreads;
 import java.io.PrintStream;
 import java.time.Duration;
-import org.slf4j.LoggerFactory;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.TimeUnit;
 
 /** Prints such that an output which nobody reads stops neither the start nor the exit of a node. */
 final class ProcessOutput {
