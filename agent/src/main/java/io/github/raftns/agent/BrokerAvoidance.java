@@ -2,8 +2,8 @@ package io.github.raftns.agent;
 
 import io.github.raftns.agent.stock.Client;
 import io.github.raftns.agent.stock.PendingSend;
+import io.github.raftns.agent.stock.PendingSends;
 import io.github.raftns.agent.stock.RemotingClient;
-import io.github.raftns.agent.stock.SendTable;
 import io.github.raftns.agent.stock.TopicQueues;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -27,7 +27,7 @@ final class BrokerAvoidance {
     private final Client instance;
     private final List<RemotingClient> senders;
     private final Executor workers;
-    private final List<SendTable> sendTables = new ArrayList<>();
+    private final List<PendingSends> pendingSends = new ArrayList<>();
 
     private List<TopicQueues> topics = Collections.emptyList();
     private Map<String, BrokerHealth> brokers = Collections.emptyMap();
@@ -45,7 +45,7 @@ final class BrokerAvoidance {
         instance.interceptSends();
         BrokerMonitor monitor = agent.brokers;
         for (RemotingClient remoting : senders) {
-            sendTables.add(new SendTable(
+            pendingSends.add(new PendingSends(
                     instance,
                     remoting,
                     agent.nanoClock,
@@ -70,13 +70,13 @@ final class BrokerAvoidance {
         }
         brokers = found;
         if (agent.options().resendAfter().isPresent()) {
-            sendTables.forEach(SendTable::recordOrigins);
+            pendingSends.forEach(PendingSends::recordOrigins);
         }
     }
 
     /** Tells the monitor which sends wait. */
     void observe(Duration interval) {
-        for (SendTable sends : sendTables) {
+        for (PendingSends sends : pendingSends) {
             for (PendingSend send : sends.waiting()) {
                 agent.brokers.at(send.address()).sendWaits(send.startNanos(), send.countPoll() * interval.toMillis());
             }
@@ -93,7 +93,7 @@ final class BrokerAvoidance {
             brokersWhileSick = brokers;
             agent.options()
                     .resendAfter()
-                    .ifPresent(after -> sendTables.forEach(sends -> repeatWaitingSends(sends, after)));
+                    .ifPresent(after -> pendingSends.forEach(sends -> repeatWaitingSends(sends, after)));
         }
         brokers.values().forEach(this::probeIfDue);
     }
@@ -105,7 +105,7 @@ final class BrokerAvoidance {
     /** Leaves all choices to the client again. */
     void close() {
         brokersWhileSick = Collections.emptyMap();
-        sendTables.forEach(SendTable::close);
+        pendingSends.forEach(PendingSends::close);
     }
 
     private void giveChoice(TopicQueues queues) {
@@ -116,7 +116,7 @@ final class BrokerAvoidance {
                 () -> agent.status.count(Metric.TRIAL_SENDS)));
     }
 
-    private void repeatWaitingSends(SendTable sends, Duration after) {
+    private void repeatWaitingSends(PendingSends sends, Duration after) {
         for (PendingSend send : sends.waiting()) {
             BrokerHealth broker = agent.brokers.at(send.address());
             if (broker.state() != BrokerHealth.State.HEALTHY

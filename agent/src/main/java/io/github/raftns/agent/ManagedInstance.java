@@ -50,10 +50,10 @@ final class ManagedInstance {
         this.log = log;
         this.instance = instance;
         this.workers = workers;
-        Map<String, String> marks = new HashMap<>();
-        marks.put("raftns", "1");
-        marks.put("raftnsAgent", Agent.VERSION);
-        remoting = instance.newRemotingClient(marks);
+        Map<String, String> extensions = new HashMap<>();
+        extensions.put("raftns", "1");
+        extensions.put("raftnsAgent", Agent.VERSION);
+        remoting = instance.newRemotingClient(extensions);
         selector = new ServerSelector(
                 remoting,
                 this::stateOf,
@@ -158,7 +158,7 @@ final class ManagedInstance {
             topics.forEach(refresher::markStale);
         }
         // A lookup holds a lock that sends may need. A silent server would prolong that, and so would a node that has
-        // been without a leader for long enough to end its watches, since it holds lookups of unknown topics.
+        // been without a leader for long enough to end its watches, since it delays lookups of unknown topics.
         if (state.isGood() || (state == ServerState.NO_LEADER && pushed)) {
             refresher.poll(connection, topics);
         } else if (state == ServerState.NO_LEADER) {

@@ -14,9 +14,9 @@ import java.util.function.LongSupplier;
  * Makes consumers rebalance when a cached route of their topics has changed, whoever looked it up. By themselves they do
  * so only every 20 s.
  *
- * <p>A rebalance asks any broker of the route for the group's members, and a new broker knows none, so it gets a heartbeat
- * first. The client reports no failure of either step, so both are repeated once. A second rebalance could take a
- * new broker away from a pop consumer, so {@link PopRebalancer} repeats theirs only where that is needed.
+ * <p>A rebalance asks any broker of the route for the group's consumers, and a new broker knows none, so it gets a
+ * heartbeat first. The client reports no failure of either step, so both are repeated once. A second rebalance could
+ * take a new broker away from a pop consumer, so {@link PopRebalancer} repeats theirs only where that is needed.
  *
  * <p>A rebalance also raises the version of a subscription, which brokers learn from heartbeats. Those go to one broker
  * after another, and wait for a hung one. So pulls carry their subscription from a change until a later heartbeat.

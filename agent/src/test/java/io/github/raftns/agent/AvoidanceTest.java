@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.github.raftns.agent.stock.SendOutcome;
 import io.github.raftns.rpc.message.BrokerUse;
-import io.github.raftns.rpc.message.Marker;
+import io.github.raftns.rpc.message.ExtensionFields;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -382,7 +382,7 @@ final class AvoidanceTest {
 
         Map<String, String> fields = BrokerReport.fields(List.of(a, b, unused));
 
-        BrokerUse read = new BrokerUse(fields.get(Marker.BROKERS), fields.get(Marker.AVOIDED));
+        BrokerUse read = new BrokerUse(fields.get(ExtensionFields.BROKERS), fields.get(ExtensionFields.AVOIDED));
         assertThat(read.usedNames()).containsOnly("a", "b,ü +%");
         assertThat(read.avoidedNames()).containsOnly("b,ü +%");
     }

@@ -75,7 +75,7 @@ public final class Lifecycle {
                         last.set(summary);
                     });
         }
-        // A node that has only just changed its history or its role restarts its replica.
+        // A node that has only just changed its history or its role restarts its runtime.
         cluster.awaitReady(PATIENCE);
         return last.get();
     }

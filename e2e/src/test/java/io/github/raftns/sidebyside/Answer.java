@@ -14,7 +14,7 @@ import java.util.TreeMap;
  * @param remark null when there is none
  * @param extFields null when the header has none; the binary form cannot say that they are empty, so there empty is
  *     none
- * @param members of a JSON header in their order; empty in the binary form
+ * @param fields of a JSON header in their order; empty in the binary form
  * @param body as text
  */
 record Answer(
@@ -23,7 +23,7 @@ record Answer(
         int code,
         String remark,
         SortedMap<String, String> extFields,
-        List<String> members,
+        List<String> fields,
         String body) {
 
     enum Kind {
@@ -37,7 +37,7 @@ record Answer(
 
     Answer {
         extFields = extFields == null ? null : Collections.unmodifiableSortedMap(new TreeMap<>(extFields));
-        members = List.copyOf(members);
+        fields = List.copyOf(fields);
     }
 
     private static Answer none(Kind kind) {
@@ -49,14 +49,14 @@ record Answer(
     }
 
     Answer withBody(String other) {
-        return new Answer(kind, form, code, remark, extFields, members, other);
+        return new Answer(kind, form, code, remark, extFields, fields, other);
     }
 
     /** Null leaves none. */
     Answer withRemark(String other) {
         List<String> rest = other == null
-                ? members.stream().filter(member -> !member.equals("remark")).toList()
-                : members;
+                ? fields.stream().filter(field -> !field.equals("remark")).toList()
+                : fields;
         return new Answer(kind, form, code, other, extFields, rest, body);
     }
 

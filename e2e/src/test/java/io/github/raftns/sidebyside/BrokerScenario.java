@@ -25,12 +25,14 @@ import org.awaitility.core.ConditionTimeoutException;
 /**
  * Runs {@link RandomOperations} on many broker names at once, and checks that all routes equal stock's once the brokers
  * have registered again. Stock's routes are first corrected by what {@link SimulatedGroup} knows: wipes that still
- * hold, added permissions, and former topics that only stock keeps. No other difference of the tables is tolerated.
+ * apply, added permissions, and former topics that only stock keeps. No other difference of the tables is tolerated.
  */
 final class BrokerScenario {
     private static final int TOPICS = 6;
     private static final int TOPIC_NOT_EXIST = 17;
-    /** Well above the hold of a deletion, and well below the lease that would remove a dead broker in any case. */
+    /**
+     * Well above the grace period of a deletion, and well below the lease that would remove a dead broker in any case.
+     */
     private static final Duration HEALING_TIMEOUT = Duration.ofSeconds(45);
 
     private static final Duration HEARTBEAT_INTERVAL = Duration.ofSeconds(1);
@@ -128,16 +130,16 @@ final class BrokerScenario {
     private Map<String, String> differences(String topic, Set<RocketmqVersion> releases)
             throws IOException, InterruptedException {
         Ask ask = Ask.of(Codes.ROUTE).with("topic", topic);
-        Map<RocketmqVersion, Map<String, Json.Table>> stocks = new EnumMap<>(RocketmqVersion.class);
+        Map<RocketmqVersion, Map<String, Json.Fields>> stocks = new EnumMap<>(RocketmqVersion.class);
         for (RocketmqVersion release : releases) {
             stocks.put(release, routesByName(client.ask(servers.stocks().get(release), ask)));
         }
         Map<String, String> differences = new TreeMap<>();
         for (HostPort node : servers.nodes()) {
-            Map<String, Json.Table> ours = routesByName(client.ask(node, ask));
+            Map<String, Json.Fields> ours = routesByName(client.ask(node, ask));
             groups.forEach((name, group) -> stocks.forEach((release, routes) -> {
-                Json.Table expected = corrected(routes.get(name), group, topic);
-                Json.Table actual = release == RocketmqVersion.V4_9_7 ? asIn4(ours.get(name)) : ours.get(name);
+                Json.Fields expected = corrected(routes.get(name), group, topic);
+                Json.Fields actual = release == RocketmqVersion.V4_9_7 ? asIn4(ours.get(name)) : ours.get(name);
                 if (!Objects.equals(actual, expected) || (actual != null) != group.serves(topic)) {
                     differences.putIfAbsent(
                             name,
@@ -157,24 +159,24 @@ final class BrokerScenario {
         return differences;
     }
 
-    /** Splits a route by broker name. Each part has the members of its broker data and of its queue data. */
-    private static Map<String, Json.Table> routesByName(Answer answer) {
-        Map<String, Json.Table> routes = new TreeMap<>();
+    /** Splits a route by broker name. Each part has the fields of its broker data and of its queue data. */
+    private static Map<String, Json.Fields> routesByName(Answer answer) {
+        Map<String, Json.Fields> routes = new TreeMap<>();
         if (answer.code() == TOPIC_NOT_EXIST) {
             return routes;
         }
         if (!answer.isSuccess()) {
             throw new AssertionError("a route lookup got " + answer);
         }
-        Json.Table body = (Json.Table) Json.parse(answer.body());
+        Json.Fields body = (Json.Fields) Json.parse(answer.body());
         for (String list : List.of("brokerDatas", "queueDatas")) {
             for (Json element : ((Json.Items) body.get(list)).elements()) {
-                Json.Table part = (Json.Table) element;
+                Json.Fields part = (Json.Fields) element;
                 routes.merge(
                         part.text("brokerName"),
                         part,
                         (first, second) ->
-                                new Json.Table(Stream.concat(first.members().stream(), second.members().stream())
+                                new Json.Fields(Stream.concat(first.fields().stream(), second.fields().stream())
                                         .toList()));
             }
         }
@@ -182,7 +184,7 @@ final class BrokerScenario {
     }
 
     /** Returns what raftns must show where stock shows this; null stands for no route. */
-    private static Json.Table corrected(Json.Table inStock, SimulatedGroup group, String topic) {
+    private static Json.Fields corrected(Json.Fields inStock, SimulatedGroup group, String topic) {
         return inStock == null || group.isFormer(topic)
                 ? null
                 : inStock.mapped(
@@ -191,11 +193,11 @@ final class BrokerScenario {
                                 Integer.toString(group.permission(topic, Integer.parseInt(perm.raw())))));
     }
 
-    private static Json.Table asIn4(Json.Table route) {
+    private static Json.Fields asIn4(Json.Fields route) {
         return route == null ? null : route.without("enableActingMaster");
     }
 
-    private static String shown(Json.Table route) {
+    private static String shown(Json.Fields route) {
         return route == null ? "no route" : route.raw();
     }
 
@@ -210,7 +212,7 @@ final class BrokerScenario {
     private void forEachBroker(Action<SimulatedBroker> action) throws InterruptedException {
         forEachPair(pair -> {
             for (SimulatedGroup group : pair.groups()) {
-                for (SimulatedBroker broker : group.members()) {
+                for (SimulatedBroker broker : group.replicas()) {
                     action.perform(broker);
                 }
             }

@@ -18,7 +18,7 @@ enum ClientVersion {
         this.ordinal = ordinal;
     }
 
-    /** As in the {@code version} member of a header. */
+    /** As in the {@code version} field of a header. */
     int number() {
         return ordinal;
     }

@@ -70,7 +70,7 @@ final class Corpus {
     }
 
     private static Section nothingThere(Script script) {
-        Member nobody = script.member("C", "b", 0, 1000);
+        Replica nobody = script.replica("C", "b", 0, 1000);
         script.reads("C", "T");
         return script.add(
                         script.ask(Codes.GET_KV)
@@ -97,9 +97,9 @@ final class Corpus {
     }
 
     private static Section registrations(Script script) {
-        Member master = script.member("C", "b", 0, 1001);
-        Member slave = script.member("C", "b", 1, 1002);
-        Member other = script.member("C", "b2", 0, 1003);
+        Replica master = script.replica("C", "b", 0, 1001);
+        Replica slave = script.replica("C", "b", 1, 1002);
+        Replica other = script.replica("C", "b2", 0, 1003);
         ReportedTopic first = ReportedTopic.of(script.name("T1"));
         ReportedTopic second = ReportedTopic.of(script.name("T2")).permission(4);
         ReportedTopic third = ReportedTopic.of(script.name("T3")).queues(8);
@@ -164,7 +164,7 @@ final class Corpus {
                 delete.with("key", "k1"),
                 get.with("key", "k1"),
                 list);
-        Member master = script.member("C", "b", 0, 1010);
+        Replica master = script.replica("C", "b", 0, 1010);
         Table table = Table.of(1, ReportedTopic.of(script.name("T1")), ReportedTopic.of(script.name("T2")));
         Ask order =
                 script.ask(Codes.PUT_KV).with("namespace", "ORDER_TOPIC_CONFIG").with("key", script.name("T1"));
@@ -181,8 +181,8 @@ final class Corpus {
     }
 
     private static Section permissions(Script script) {
-        Member master = script.member("C", "b", 0, 1020);
-        Member other = script.member("C", "b2", 0, 1021);
+        Replica master = script.replica("C", "b", 0, 1020);
+        Replica other = script.replica("C", "b2", 0, 1021);
         ReportedTopic first = ReportedTopic.of(script.name("T1"));
         ReportedTopic second = ReportedTopic.of(script.name("T2")).permission(4);
         ReportedTopic third = ReportedTopic.of(script.name("T3")).permission(7);
@@ -197,8 +197,8 @@ final class Corpus {
     }
 
     private static Section topics(Script script) {
-        Member master = script.member("C", "b", 0, 1030);
-        Member other = script.member("D", "b2", 0, 1031);
+        Replica master = script.replica("C", "b", 0, 1030);
+        Replica other = script.replica("D", "b2", 0, 1031);
         ReportedTopic first = ReportedTopic.of(script.name("T1"));
         ReportedTopic second = ReportedTopic.of(script.name("T2"));
         Ask delete = script.ask(Codes.DELETE_TOPIC).with("topic", script.name("T1"));
@@ -214,7 +214,7 @@ final class Corpus {
                 delete,
                 script.route("T1"),
                 script.ask(Codes.ALL_TOPICS),
-                master.register(Table.of(1, first, second)), // the deletion holds
+                master.register(Table.of(1, first, second)), // the deletion is in its grace period
                 script.route("T1"),
                 master.register(Table.of(0, first, second)), // also against an older version
                 script.route("T1"),
@@ -240,8 +240,8 @@ final class Corpus {
 
     /** A wiped master returns without one of its topics, while its slave stays. */
     private static Section restarts(Script script) {
-        Member master = script.member("C", "b", 0, 1035);
-        Member slave = script.member("C", "b", 1, 1036);
+        Replica master = script.replica("C", "b", 0, 1035);
+        Replica slave = script.replica("C", "b", 1, 1036);
         ReportedTopic ofBroker = ReportedTopic.of(master.name());
         ReportedTopic ofCluster = ReportedTopic.of(master.cluster());
         ReportedTopic kept = ReportedTopic.of(script.name("T1"));
@@ -265,7 +265,7 @@ final class Corpus {
     }
 
     private static Section unitFlags(Script script) {
-        Member master = script.member("C", "b", 0, 1040);
+        Replica master = script.replica("C", "b", 0, 1040);
         List<ReportedTopic> topics = new ArrayList<>();
         for (int flags = 0; flags <= 4; flags++) {
             topics.add(ReportedTopic.of(script.name("T" + flags)).flags(flags));
@@ -276,9 +276,9 @@ final class Corpus {
     }
 
     private static Section actingMasters(Script script) {
-        Member master = script.member("C", "b", 0, 1050);
-        Member slave = script.member("C", "b", 1, 1051);
-        Member second = script.member("C", "b", 2, 1052);
+        Replica master = script.replica("C", "b", 0, 1050);
+        Replica slave = script.replica("C", "b", 1, 1051);
+        Replica second = script.replica("C", "b", 2, 1052);
         Table table = Table.of(
                 1,
                 ReportedTopic.of(script.name("T1")),
@@ -286,8 +286,8 @@ final class Corpus {
         for (boolean substituted : List.of(false, true)) {
             script.setting("supportActingMaster", substituted);
             for (String acting : List.of("true", "false")) {
-                for (Member member : List.of(master, slave, second)) {
-                    script.add(member.register(table)
+                for (Replica replica : List.of(master, slave, second)) {
+                    script.add(replica.register(table)
                             .with("enableActingMaster", acting)
                             .with("heartbeatTimeoutMillis", "100000"));
                 }
@@ -305,9 +305,9 @@ final class Corpus {
     }
 
     private static Section zones(Script script) {
-        Member here = script.member("C", "b", 0, 1060);
-        Member there = script.member("C", "b2", 0, 1061);
-        Member anywhere = script.member("C", "b3", 0, 1062);
+        Replica here = script.replica("C", "b", 0, 1060);
+        Replica there = script.replica("C", "b2", 0, 1061);
+        Replica anywhere = script.replica("C", "b3", 0, 1062);
         Table table = Table.of(1, ReportedTopic.of(script.name("T1")), ReportedTopic.of(script.name("T2")));
         script.add(
                 here.register(table).with("__ZONE_NAME", "z1"),
@@ -324,13 +324,13 @@ final class Corpus {
                         script.route("T1").with("__ZONE_NAME", "z1"),
                         script.route("T9").with("__ZONE_NAME", "z1").with("__ZONE_MODE", "true"),
                         here.group(),
-                        script.member("C", "b", 1, 1063).register(table).with("__ZONE_NAME", "z2"),
+                        script.replica("C", "b", 1, 1063).register(table).with("__ZONE_NAME", "z2"),
                         script.route("T1"))
                 .end();
     }
 
     private static Section mappings(Script script) {
-        Member master = script.member("C", "b", 0, 1070);
+        Replica master = script.replica("C", "b", 0, 1070);
         Table table = Table.of(1, ReportedTopic.of(script.name("T1")), ReportedTopic.of(script.name("T2")));
         return script.add(
                         master.register(table.mapping(List.of(script.name("T1")))),
@@ -350,7 +350,7 @@ final class Corpus {
     }
 
     private static Section bodies(Script script) {
-        Member master = script.member("C", "b", 0, 1080);
+        Replica master = script.replica("C", "b", 0, 1080);
         Table table = Table.of(
                 1,
                 ReportedTopic.of(script.name("T1")),
@@ -386,7 +386,7 @@ final class Corpus {
         List<String> odd =
                 List.of("é", "中/文", "'x'", "<a&b>", "\"q\"", "back\\slash", "line\u2028end", "a b", "a,b:{c}");
         for (int at = 0; at < odd.size(); at++) {
-            Member master = new Member(
+            Replica master = new Replica(
                     script.name("C" + odd.get(at)),
                     script.name("b" + odd.get(at)),
                     0,
@@ -405,7 +405,7 @@ final class Corpus {
         String overlong = "x".repeat(600);
         Table withInvalidNames = Table.of(
                 1, ReportedTopic.of(""), ReportedTopic.of(script.name(overlong)), ReportedTopic.of(script.name("T")));
-        script.add(script.member("C", "b", 0, 1120).register(withInvalidNames), script.route(overlong));
+        script.add(script.replica("C", "b", 0, 1120).register(withInvalidNames), script.route(overlong));
         return script.reads("C", "T").end();
     }
 
@@ -422,17 +422,17 @@ final class Corpus {
                 "../..");
         for (int at = 0; at < hostile.size(); at++) {
             String name = script.name(hostile.get(at));
-            Member member = new Member(name, name, 0, "127.9.0.1:" + (1300 + at), script.version(), script.form());
+            Replica replica = new Replica(name, name, 0, "127.9.0.1:" + (1300 + at), script.version(), script.form());
             script.add(namedSo(script, name));
-            script.add(member.group(), member.heartbeat(), member.queryVersion(Table.of(1)), member.unregister());
-            script.add(member.register(Table.of(1, ReportedTopic.of(name), ReportedTopic.of(script.name("T")))));
+            script.add(replica.group(), replica.heartbeat(), replica.queryVersion(Table.of(1)), replica.unregister());
+            script.add(replica.register(Table.of(1, ReportedTopic.of(name), ReportedTopic.of(script.name("T")))));
             script.add(namedSo(script, name));
-            script.add(member.group(), member.queryVersion(Table.of(1)));
+            script.add(replica.group(), replica.queryVersion(Table.of(1)));
             if (!name.endsWith(
                     "xxx")) { // stock takes the long one, so its tables are other ones until the unregistration
                 script.reads("C", "T");
             }
-            script.add(member.unregister());
+            script.add(replica.unregister());
         }
         return script.reads("C", "T").end();
     }
@@ -457,7 +457,7 @@ final class Corpus {
     }
 
     private static Section claims(Script script) {
-        Member first = script.member("C", "b", 0, 1201);
+        Replica first = script.replica("C", "b", 0, 1201);
         Table table = Table.of(1, ReportedTopic.of(script.name("T1")), ReportedTopic.of(script.name("T2")));
         // another address for the same id
         script.add(first.register(table), first.at("127.9.0.1:1202").register(table))
@@ -477,12 +477,12 @@ final class Corpus {
                 .reads("C", "T1");
         script.add(first.at("127.9.0.1:1202").unregister(), first.unregister()).reads("C", "T1");
         // a single topic at first
-        Member lonely = script.member("C", "b2", 0, 1203);
+        Replica lonely = script.replica("C", "b2", 0, 1203);
         script.add(lonely.register(Table.of(1, ReportedTopic.of(script.name("T1")))))
                 .reads("C", "T1");
         script.add(lonely.unregister()).reads("C", "T1");
         // one name in two clusters
-        Member elsewhere = script.member("D", "b", 1, 1204);
+        Replica elsewhere = script.replica("D", "b", 1, 1204);
         script.add(first.register(table), elsewhere.register(table))
                 .reads("C", "T1")
                 .reads("D", "T1");
@@ -493,7 +493,7 @@ final class Corpus {
 
     private static Section configuration(Script script) {
         Ask update = script.ask(Codes.UPDATE_CONFIG);
-        Member master = script.member("C", "b", 0, 1300);
+        Replica master = script.replica("C", "b", 0, 1300);
         Table table = Table.of(1, ReportedTopic.of(script.name("T1")), ReportedTopic.of(script.name("T2")));
         script.add(script.ask(Codes.READ_CONFIG), update, update.body("\n"), update.body("# nothing"));
         for (String locked : List.of("kvConfigPath", "configStorePath", "rocketmqHome", "configBlackList")) {
@@ -541,7 +541,7 @@ final class Corpus {
 
     /** Fields that are there but cannot be what they should. */
     private static Section wrongFields(Script script) {
-        Member master = script.member("C", "b", 0, 1400);
+        Replica master = script.replica("C", "b", 0, 1400);
         Table table = Table.of(1, ReportedTopic.of(script.name("T1")), ReportedTopic.of(script.name("T2")));
         Ask register = master.register(table);
         return script.add(
@@ -567,7 +567,7 @@ final class Corpus {
 
     /** What stock takes as it is, null keys in its tables included; since nobody reads them here, once is enough to clear them away. */
     private static Section missingFields(Script script) {
-        Member master = script.member("C", "b", 0, 1500);
+        Replica master = script.replica("C", "b", 0, 1500);
         Table table = Table.of(1, ReportedTopic.of(script.name("T1")), ReportedTopic.of(script.name("T2")));
         for (int code : List.of(
                 Codes.GET_KV,

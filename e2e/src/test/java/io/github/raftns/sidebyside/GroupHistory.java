@@ -146,7 +146,7 @@ final class GroupHistory {
                 || !MASTER.equals(query.field("brokerId"));
     }
 
-    /** Returns the topics that the name's members have reported, and that were not deleted since. */
+    /** Returns the topics that the name's replicas have reported, and that were not deleted since. */
     Set<String> topics() {
         return new HashSet<>(topics);
     }

@@ -47,7 +47,7 @@ final class History {
         return any(Codes.UPDATE_CONFIG, ask -> text(ask).contains(line));
     }
 
-    /** Whether 4.9 was told something that it does not understand and that changes its tables in 5.x. */
+    /** Whether 4.9 was told something that it does not understand and that changes its route tables in 5.x. */
     boolean saysMoreThan4() {
         return asked.stream().anyMatch(ask -> switch (ask.code()) {
             case Codes.REGISTER_TOPIC -> true;
@@ -128,7 +128,7 @@ final class History {
         return text(registration).contains("\"topicName\":" + Json.quoted(topic));
     }
 
-    /** Whether members of that broker name said different things about their group. */
+    /** Whether replicas of that broker name said different things about their group. */
     boolean dividedGroup(String broker) {
         return twice((one, other) -> broker.equals(one.field("brokerName"))
                 && same(one, other, "brokerName")

@@ -9,7 +9,7 @@ import java.util.function.UnaryOperator;
  * unquoted integer keys of stock's legacy dialect.
  */
 sealed interface Json {
-    /** As written, members and elements in the order they stand in. */
+    /** As written, fields and elements in the order they stand in. */
     String raw();
 
     /** @param token as written */
@@ -38,26 +38,26 @@ sealed interface Json {
     }
 
     /** @param key as written */
-    record Member(String key, Json value) {
+    record Field(String key, Json value) {
         String name() {
             return unquoted(key);
         }
     }
 
-    record Table(List<Member> members) implements Json {
-        public Table {
-            members = List.copyOf(members);
+    record Fields(List<Field> fields) implements Json {
+        public Fields {
+            fields = List.copyOf(fields);
         }
 
         @Override
         public String raw() {
             StringBuilder text = new StringBuilder("{");
             String separator = "";
-            for (Member member : members) {
+            for (Field field : fields) {
                 text.append(separator)
-                        .append(member.key())
+                        .append(field.key())
                         .append(':')
-                        .append(member.value().raw());
+                        .append(field.value().raw());
                 separator = ",";
             }
             return text.append('}').toString();
@@ -65,31 +65,29 @@ sealed interface Json {
 
         /** Null when there is none. */
         Json get(String name) {
-            return members.stream()
-                    .filter(member -> member.name().equals(name))
+            return fields.stream()
+                    .filter(field -> field.name().equals(name))
                     .findFirst()
-                    .map(Member::value)
+                    .map(Field::value)
                     .orElse(null);
         }
 
-        /** The text of a member that is a scalar; null when there is none. */
+        /** The text of a field that is a scalar; null when there is none. */
         String text(String name) {
             Json value = get(name);
             return value == null ? null : value.scalarText();
         }
 
-        Table without(String name) {
-            return new Table(members.stream()
-                    .filter(member -> !member.name().equals(name))
-                    .toList());
+        Fields without(String name) {
+            return new Fields(
+                    fields.stream().filter(field -> !field.name().equals(name)).toList());
         }
 
-        /** A member that is not there stays away. */
-        Table mapped(String name, UnaryOperator<Json> change) {
-            return new Table(members.stream()
-                    .map(member -> member.name().equals(name)
-                            ? new Member(member.key(), change.apply(member.value()))
-                            : member)
+        /** A field that is not there stays away. */
+        Fields mapped(String name, UnaryOperator<Json> change) {
+            return new Fields(fields.stream()
+                    .map(field ->
+                            field.name().equals(name) ? new Field(field.key(), change.apply(field.value())) : field)
                     .toList());
         }
     }
@@ -188,19 +186,19 @@ sealed interface Json {
             };
         }
 
-        private Table table() {
-            List<Member> members = new ArrayList<>();
+        private Fields table() {
+            List<Field> fields = new ArrayList<>();
             at++;
             while (peek() != '}') {
                 String key = token();
                 expect(':');
-                members.add(new Member(key, value()));
+                fields.add(new Field(key, value()));
                 if (peek() != '}') {
                     expect(',');
                 }
             }
             at++;
-            return new Table(members);
+            return new Fields(fields);
         }
 
         private Items items() {

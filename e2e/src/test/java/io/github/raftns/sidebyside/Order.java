@@ -6,7 +6,7 @@ import java.util.Set;
 import java.util.function.Function;
 
 /**
- * Gives bodies an order where stock has none: lists and tables that come out of its hash tables. Members of beans stay
+ * Gives bodies an order where stock has none: lists and tables that come out of its hash tables. Fields of beans stay
  * where they are, and so do the tables of a route in standard JSON, which stock sorts unless it filters them by zone.
  */
 final class Order {
@@ -41,13 +41,13 @@ final class Order {
                     items.elements().stream().map(one -> order(one, "", tables)).toList();
             return new Json.Items(LISTS.contains(name) ? sorted(elements, Json::raw) : elements);
         }
-        if (json instanceof Json.Table table) {
+        if (json instanceof Json.Fields table) {
             boolean clusters = name.equals("clusterAddrTable");
-            List<Json.Member> members = table.members().stream()
-                    .map(member -> new Json.Member(
-                            member.key(), order(member.value(), clusters ? "topicList" : member.name(), tables)))
+            List<Json.Field> fields = table.fields().stream()
+                    .map(field -> new Json.Field(
+                            field.key(), order(field.value(), clusters ? "topicList" : field.name(), tables)))
                     .toList();
-            return new Json.Table(tables && TABLES.contains(name) ? sorted(members, Json.Member::key) : members);
+            return new Json.Fields(tables && TABLES.contains(name) ? sorted(fields, Json.Field::key) : fields);
         }
         return json;
     }

@@ -71,7 +71,7 @@ final class RandomOperations {
         return String.join("\n", steps);
     }
 
-    /** Performs the steps. Afterwards each name has a master or no member at all. */
+    /** Performs the steps. Afterwards each name has a master or no replica at all. */
     void run(int count) throws IOException, InterruptedException {
         for (SimulatedGroup group : groups) {
             startMaster(group);
@@ -83,15 +83,15 @@ final class RandomOperations {
             step(pick(groups));
         }
         for (SimulatedGroup group : groups) {
-            if (group.member(MASTER).isEmpty() && !group.members().isEmpty()) {
+            if (group.replica(MASTER).isEmpty() && !group.replicas().isEmpty()) {
                 startMaster(group);
             }
         }
     }
 
     private void step(SimulatedGroup group) throws IOException, InterruptedException {
-        if (group.member(MASTER).isEmpty() && random.nextInt(3) > 0) {
-            if (group.member(SLAVE).isPresent() && random.nextInt(3) == 0) {
+        if (group.replica(MASTER).isEmpty() && random.nextInt(3) > 0) {
+            if (group.replica(SLAVE).isPresent() && random.nextInt(3) == 0) {
                 log(group, "the slave becomes master");
                 group.promoteSlave();
             } else {
@@ -112,7 +112,7 @@ final class RandomOperations {
     }
 
     private void putTopic(SimulatedGroup group) throws IOException, InterruptedException {
-        Optional<SimulatedBroker> master = group.member(MASTER);
+        Optional<SimulatedBroker> master = group.replica(MASTER);
         if (master.isPresent()) {
             ReportedTopic topic =
                     ReportedTopic.of(pick(topics)).queues(1 + random.nextInt(8)).permission(pick(List.of(2, 4, 6, 6)));
@@ -130,7 +130,7 @@ final class RandomOperations {
             if (each.config().cluster().equals(cluster)) {
                 boolean kept = random.nextBoolean();
                 log(each, topic + " is deleted" + (kept ? ", but the master keeps it" : ""));
-                each.member(MASTER).filter(master -> !kept).ifPresent(master -> master.delete(topic));
+                each.replica(MASTER).filter(master -> !kept).ifPresent(master -> master.delete(topic));
                 each.noteDeletion(topic);
             }
         }
@@ -151,17 +151,17 @@ final class RandomOperations {
 
     private void heartbeat(SimulatedGroup group) throws IOException, InterruptedException {
         log(group, "the slave copies the master's table, and all send a heartbeat");
-        if (group.member(MASTER).isPresent()) {
-            group.member(SLAVE).ifPresent(slave -> slave.load(group.store()));
+        if (group.replica(MASTER).isPresent()) {
+            group.replica(SLAVE).ifPresent(slave -> slave.load(group.store()));
         }
-        for (SimulatedBroker broker : group.members()) {
+        for (SimulatedBroker broker : group.replicas()) {
             broker.heartbeat();
         }
     }
 
     /** One lost connection must end neither a wipe nor a deletion. */
     private void reconnect(SimulatedGroup group) throws IOException, InterruptedException {
-        Optional<SimulatedBroker> master = group.member(MASTER);
+        Optional<SimulatedBroker> master = group.replica(MASTER);
         if (master.isPresent()) {
             int node = random.nextInt(servers.nodes().size());
             log(group, "the master reconnects to node " + (node + 1) + " and registers");
@@ -171,7 +171,7 @@ final class RandomOperations {
     }
 
     private void startOrEndSlave(SimulatedGroup group) throws IOException, InterruptedException {
-        if (group.member(SLAVE).isPresent()) {
+        if (group.replica(SLAVE).isPresent()) {
             end(group, SLAVE, random.nextBoolean());
         } else {
             startSlave(group);
@@ -185,15 +185,15 @@ final class RandomOperations {
     /** Kills a master and gives its address to a broker of the other name at once. */
     private void replaceByOtherName(SimulatedGroup group) throws IOException, InterruptedException {
         SimulatedGroup other = groups.get(1 - groups.indexOf(group));
-        Optional<HostPort> address = group.member(MASTER).map(SimulatedBroker::address);
-        if (address.isPresent() && other.member(SLAVE).isEmpty()) {
+        Optional<HostPort> address = group.replica(MASTER).map(SimulatedBroker::address);
+        if (address.isPresent() && other.replica(SLAVE).isEmpty()) {
             end(group, MASTER, false);
             start(other, SLAVE, address.get(), other.store());
         }
     }
 
     private void endMaster(SimulatedGroup group) throws IOException, InterruptedException {
-        Optional<HostPort> address = group.member(MASTER).map(SimulatedBroker::address);
+        Optional<HostPort> address = group.replica(MASTER).map(SimulatedBroker::address);
         if (address.isEmpty()) {
             return;
         }
@@ -218,7 +218,7 @@ final class RandomOperations {
             topics.stream().filter(topic -> random.nextInt(3) == 0).forEach(table::remove);
         }
         boolean lower = random.nextBoolean();
-        Optional<Member> predecessor =
+        Optional<Replica> predecessor =
                 group.killedMaster().filter(killed -> killed.address().equals(address.toString()));
         if (!lower && predecessor.isPresent()) {
             log(group, "raftns removes the killed master");
@@ -231,7 +231,7 @@ final class RandomOperations {
                 new Store(lower ? group.nextLowerVersion() : group.store().version(), table));
     }
 
-    private void awaitRemoval(Member killed) {
+    private void awaitRemoval(Replica killed) {
         Awaitility.await("the removal of " + killed)
                 .pollInSameThread()
                 .atMost(REMOVAL_TIMEOUT)
@@ -254,7 +254,7 @@ final class RandomOperations {
 
     private HostPort freeAddress() {
         List<HostPort> free = new ArrayList<>(addresses);
-        groups.forEach(group -> group.members().forEach(broker -> free.remove(broker.address())));
+        groups.forEach(group -> group.replicas().forEach(broker -> free.remove(broker.address())));
         return pick(free);
     }
 
@@ -276,7 +276,7 @@ final class RandomOperations {
     void close() throws IOException, InterruptedException {
         operator.close();
         for (SimulatedGroup group : groups) {
-            for (SimulatedBroker broker : group.members()) {
+            for (SimulatedBroker broker : group.replicas()) {
                 broker.close();
             }
         }

@@ -30,7 +30,7 @@ final class RandomSequence {
     private final Random random;
     private final String prefix;
     private final boolean wide;
-    private final Map<Member, Table> reported = new LinkedHashMap<>();
+    private final Map<Replica, Table> reported = new LinkedHashMap<>();
     private final Map<String, List<String>> holders = new LinkedHashMap<>();
     private long version = 1_000;
 
@@ -65,7 +65,7 @@ final class RandomSequence {
         return addresses.indexOf(ask.field("brokerAddr")) < addresses.size() - 1;
     }
 
-    /** Every table, read by one client of each dialect. */
+    /** Every listing, read by one client of each dialect. */
     static List<Ask> reads(String prefix) {
         List<Ask> asks = new ArrayList<>();
         for (ClientVersion version : List.of(ClientVersion.V4_5_0, ClientVersion.V5_5_0)) {
@@ -144,9 +144,9 @@ final class RandomSequence {
             return register();
         }
         if (draw < 37) {
-            Member member = member();
-            reported.remove(member);
-            return member.unregister();
+            Replica replica = replica();
+            reported.remove(replica);
+            return replica.unregister();
         }
         if (draw < 60) {
             Ask route = plain(Codes.ROUTE).with("topic", topic());
@@ -185,10 +185,10 @@ final class RandomSequence {
             return plain(Codes.SYSTEM_TOPICS);
         }
         if (draw < 98) {
-            Member member = member();
-            return member.queryVersion(reported.getOrDefault(member, Table.of(random.nextInt(3))));
+            Replica replica = replica();
+            return replica.queryVersion(reported.getOrDefault(replica, Table.of(random.nextInt(3))));
         }
-        return member().group();
+        return replica().group();
     }
 
     private Ask saidSince5() {
@@ -197,7 +197,7 @@ final class RandomSequence {
                 int topic = random.nextInt(TOPICS);
                 String name = writable().name();
                 reported.keySet()
-                        .removeIf(member -> member.name().equals(name)); // the broker's next report is a new one
+                        .removeIf(replica -> replica.name().equals(name)); // the broker's next report is a new one
                 yield plain(Codes.REGISTER_TOPIC)
                         .with("topic", prefix + "T" + topic)
                         .body(Corpus.queues(name, 1 + random.nextInt(8), topic % 4));
@@ -205,17 +205,17 @@ final class RandomSequence {
             case 1 ->
                 plain(Codes.UPDATE_CONFIG)
                         .body(SWITCHES.get(random.nextInt(SWITCHES.size())) + "=" + random.nextBoolean() + "\n");
-            case 2 -> member().heartbeat();
+            case 2 -> replica().heartbeat();
             default -> claim();
         };
     }
 
     /** The id of another broker, from an address of its own; what that one reports next is new in any case. */
     private Ask claim() {
-        Member member = member();
-        Member claimant = member.at(member.address().replace("127.9.1.", "127.9.2."));
-        reported.remove(member);
-        return grouped(claimant.register(table(member)));
+        Replica replica = replica();
+        Replica claimant = replica.at(replica.address().replace("127.9.1.", "127.9.2."));
+        reported.remove(replica);
+        return grouped(claimant.register(table(replica)));
     }
 
     /** With what a group has in common, which depends on its name alone. */
@@ -240,12 +240,12 @@ final class RandomSequence {
      * A broker whose write permission no acting master takes away: what 205, 217 and 327 do to a group while its master
      * is away, and what follows for its ids and zones, is left to the corpus.
      */
-    private Member writable() {
-        Member member = member();
-        while (wide && acts(group(member.name()))) {
-            member = member();
+    private Replica writable() {
+        Replica replica = replica();
+        while (wide && acts(group(replica.name()))) {
+            replica = replica();
         }
-        return member;
+        return replica;
     }
 
     /**
@@ -253,19 +253,19 @@ final class RandomSequence {
      * the repeat then counts depends on the version that stock last saw.
      */
     private Ask register() {
-        Member member = member();
-        Table former = reported.get(member);
-        boolean mayRepeat = former != null && (!wide || member.id() == 0);
-        Table table = mayRepeat && random.nextInt(3) == 0 ? former : table(member);
-        reported.put(member, table);
-        return grouped(member.register(table));
+        Replica replica = replica();
+        Table former = reported.get(replica);
+        boolean mayRepeat = former != null && (!wide || replica.id() == 0);
+        Table table = mayRepeat && random.nextInt(3) == 0 ? former : table(replica);
+        reported.put(replica, table);
+        return grouped(replica.register(table));
     }
 
     /**
      * Of a version that was never there. Not of one topic: stock treats a first registration of one in a way of its
      * own. With mappings of masters alone.
      */
-    private Table table(Member member) {
+    private Table table(Replica replica) {
         List<ReportedTopic> topics = new ArrayList<>();
         for (int topic = 0; topic < TOPICS; topic++) {
             if (random.nextInt(3) == 0) {
@@ -280,7 +280,7 @@ final class RandomSequence {
         }
         version++;
         Table table = Table.of(version, topics);
-        return wide && member.id() == 0 && !topics.isEmpty() && random.nextInt(4) == 0
+        return wide && replica.id() == 0 && !topics.isEmpty() && random.nextInt(4) == 0
                 ? table.mapping(List.of(topics.get(0).name()))
                 : table;
     }
@@ -297,10 +297,10 @@ final class RandomSequence {
     }
 
     /** Always of one release, so that its data versions have one form. */
-    private Member member() {
+    private Replica replica() {
         int name = random.nextInt(NAMES);
         int id = random.nextInt(IDS);
-        return new Member(
+        return new Replica(
                 prefix + "C" + name % CLUSTERS,
                 prefix + "b" + name,
                 id,

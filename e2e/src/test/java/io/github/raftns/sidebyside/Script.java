@@ -37,8 +37,8 @@ final class Script {
         return form;
     }
 
-    Member member(String cluster, String broker, long id, int port) {
-        return new Member(name(cluster), name(broker), id, "127.9.0.1:" + port, version, form);
+    Replica replica(String cluster, String broker, long id, int port) {
+        return new Replica(name(cluster), name(broker), id, "127.9.0.1:" + port, version, form);
     }
 
     Ask ask(int code) {

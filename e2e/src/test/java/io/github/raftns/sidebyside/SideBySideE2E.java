@@ -116,7 +116,7 @@ final class SideBySideE2E {
         }
     }
 
-    /** The requests of a seed and, as part of the same history, every final table. */
+    /** The requests of a seed and, as part of the same history, every final route table. */
     private static List<Ask> sequence(long seed, String world) {
         List<Ask> sequence = new ArrayList<>(RandomSequence.of(seed, LENGTH, world));
         sequence.addAll(RandomSequence.reads(world));

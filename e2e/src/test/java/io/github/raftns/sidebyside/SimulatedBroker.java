@@ -42,14 +42,14 @@ final class SimulatedBroker {
     private final BrokerListener listener;
     private final Connections connections = new Connections();
     private final NavigableMap<String, ReportedTopic> topics = new TreeMap<>();
-    private Member member;
+    private Replica replica;
     private long version;
 
     SimulatedBroker(Servers servers, Config config, long id, BrokerListener listener, Store store) {
         this.servers = servers;
         this.config = config;
         this.listener = listener;
-        this.member = new Member(
+        this.replica = new Replica(
                 config.cluster(), config.name(), id, listener.address().toString(), config.release(), HeaderForm.JSON);
         load(store);
     }
@@ -58,8 +58,8 @@ final class SimulatedBroker {
         return listener.address();
     }
 
-    Member member() {
-        return member;
+    Replica replica() {
+        return replica;
     }
 
     Store store() {
@@ -95,7 +95,7 @@ final class SimulatedBroker {
 
     /** Takes id 0, as after an election by DLedger. */
     void promote() throws IOException, InterruptedException {
-        member = member.id(0);
+        replica = replica.id(0);
         register();
     }
 
@@ -135,7 +135,7 @@ final class SimulatedBroker {
     /** Unregisters and ends. */
     void stop() throws IOException, InterruptedException {
         for (HostPort server : servers.all()) {
-            connections.require(server, member.unregister());
+            connections.require(server, replica.unregister());
         }
         awaitRemovalFromStock(); // otherwise the close queues a second removal there
         kill();
@@ -156,7 +156,7 @@ final class SimulatedBroker {
     private void awaitRemovalFromStock() {
         try (Connections client = new Connections()) {
             for (HostPort stock : servers.stocks().values()) {
-                Awaitility.await("the removal of " + member + " from " + stock)
+                Awaitility.await("the removal of " + replica + " from " + stock)
                         .pollInSameThread()
                         .pollDelay(Duration.ZERO)
                         .pollInterval(Duration.ofMillis(10))
@@ -167,11 +167,11 @@ final class SimulatedBroker {
     }
 
     private Ask query() {
-        return member.queryVersion(Table.of(version));
+        return replica.queryVersion(Table.of(version));
     }
 
     private void report(List<ReportedTopic> some) throws IOException, InterruptedException {
-        Ask ask = member.register(Table.of(version, some));
+        Ask ask = replica.register(Table.of(version, some));
         if (config.release().is5()) {
             ask = ask.with("enableActingMaster", Boolean.toString(config.actingMaster()));
         }

@@ -24,12 +24,12 @@ final class SimulatedGroup {
     private final Servers servers;
     private final Config config;
     private final NavigableMap<Long, SimulatedBroker> running = new TreeMap<>();
-    /** The topics that any member has had since the name last had no member, and that were not deleted since. */
+    /** The topics that any replica has had since the name last had no replica, and that were not deleted since. */
     private final Set<String> keptByStock = new TreeSet<>();
 
     private Store disk;
     private long lowestVersion = FIRST_VERSION;
-    private Member killedMaster; // null unless the last master was killed
+    private Replica killedMaster; // null unless the last master was killed
     private boolean wiped;
     private boolean writeAdded;
 
@@ -51,21 +51,21 @@ final class SimulatedGroup {
         return List.of(config.name(), config.cluster(), "SELF_TEST_TOPIC", "OFFSET_MOVED_EVENT");
     }
 
-    Optional<SimulatedBroker> member(long id) {
+    Optional<SimulatedBroker> replica(long id) {
         return Optional.ofNullable(running.get(id));
     }
 
-    List<SimulatedBroker> members() {
+    List<SimulatedBroker> replicas() {
         return List.copyOf(running.values());
     }
 
     /** Returns the master's table, or the one that it left on its disk. */
     Store store() {
-        return member(MASTER).map(SimulatedBroker::store).orElse(disk);
+        return replica(MASTER).map(SimulatedBroker::store).orElse(disk);
     }
 
     /** Returns the last master if it was killed, in which case raftns may not have removed it yet. */
-    Optional<Member> killedMaster() {
+    Optional<Replica> killedMaster() {
         return Optional.ofNullable(killedMaster);
     }
 
@@ -102,7 +102,7 @@ final class SimulatedGroup {
         SimulatedBroker broker = running.remove(id);
         if (id == MASTER) {
             disk = broker.store();
-            killedMaster = clean ? null : broker.member();
+            killedMaster = clean ? null : broker.replica();
         }
         if (running.isEmpty()) {
             keptByStock.clear();
@@ -114,7 +114,7 @@ final class SimulatedGroup {
         }
     }
 
-    /** Records the topics that the members have now, any of which stock may keep. */
+    /** Records the topics that the replicas have now, any of which stock may keep. */
     void noteTopics() {
         running.values()
                 .forEach(broker -> keptByStock.addAll(broker.store().topics().keySet()));
@@ -138,12 +138,12 @@ final class SimulatedGroup {
         return wiped;
     }
 
-    /** Returns whether the topic must have a route to this name. Applies only if it has a master or no member. */
+    /** Returns whether the topic must have a route to this name. Applies only if it has a master or no replica. */
     boolean serves(String topic) {
         return running.containsKey(MASTER) && store().topics().containsKey(topic);
     }
 
-    /** Returns whether stock may still route a topic that the master lacks, because some member always stayed. */
+    /** Returns whether stock may still route a topic that the master lacks, because some replica always stayed. */
     boolean isFormer(String topic) {
         return !serves(topic) && keptByStock.contains(topic);
     }

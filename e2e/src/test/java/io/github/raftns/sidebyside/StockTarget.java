@@ -51,14 +51,15 @@ final class StockTarget extends Target {
     private void awaitUnregistrations() {
         super.ask(SENTINEL);
         Ask unregister = SENTINEL.to(Codes.UNREGISTER_BROKER);
-        Ask members = Ask.of(Codes.MEMBER_GROUP).with("clusterName", "sentinel").with("brokerName", "sentinel");
+        Ask memberGroup =
+                Ask.of(Codes.MEMBER_GROUP).with("clusterName", "sentinel").with("brokerName", "sentinel");
         Awaitility.await()
                 .pollDelay(Duration.ZERO)
                 .pollInterval(Duration.ofMillis(1))
                 .atMost(UNREGISTER_TIMEOUT)
                 .until(() -> {
                     super.ask(unregister);
-                    return super.ask(members).body().contains("\"brokerAddrs\":{}");
+                    return super.ask(memberGroup).body().contains("\"brokerAddrs\":{}");
                 });
     }
 }

@@ -208,7 +208,7 @@ final class ToleratedDifferences {
                 OLD,
                 "Replies include enableActingMaster, zoneName and stateVersion. Clients of 4.9 skip "
                         + "unknown fields.",
-                (exchange, replies) -> new Pair(membersOf4(replies.stock()), membersOf4(replies.ours()))));
+                (exchange, replies) -> new Pair(fieldsOf4(replies.stock()), fieldsOf4(replies.ours()))));
         all.add(new ToleratedDifference(
                 "zones-in-the-dialect-asked-for",
                 NEW,
@@ -311,7 +311,7 @@ final class ToleratedDifferences {
                 "A changed table is applied even under the same data version, which has proved "
                         + "unreliable. Stock drops it.",
                 (exchange, replies) -> {
-                    UnaryOperator<Json.Table> queues = table -> table.get("perm") != null
+                    UnaryOperator<Json.Fields> queues = table -> table.get("perm") != null
                                     && exchange.history().changedUnderOneVersion(table.text("brokerName"))
                             ? table.without("readQueueNums").without("writeQueueNums")
                             : table;
@@ -358,7 +358,7 @@ final class ToleratedDifferences {
                 "A group's zone and acting-master flag are those of its lowest id. Stock uses those of "
                         + "the last registration.",
                 (exchange, replies) -> {
-                    UnaryOperator<Json.Table> flags = table -> table.get("brokerAddrs") != null
+                    UnaryOperator<Json.Fields> flags = table -> table.get("brokerAddrs") != null
                                     && exchange.history().dividedGroup(table.text("brokerName"))
                             ? table.without("enableActingMaster").without("zoneName")
                             : table;
@@ -421,7 +421,7 @@ final class ToleratedDifferences {
         return new Pair(edited(replies.stock(), table -> table.mapped("topicList", valid)), replies.ours());
     }
 
-    private static Answer membersOf4(Answer answer) {
+    private static Answer fieldsOf4(Answer answer) {
         return edited(
                 answer,
                 table -> table.without("enableActingMaster").without("zoneName").without("stateVersion"));
@@ -436,10 +436,10 @@ final class ToleratedDifferences {
         if (exchange.ask().code() == Codes.REGISTER_BROKER) {
             return exchange.otherAgrees() ? replies.settled() : replies;
         }
-        UnaryOperator<Json.Table> undisputed = table -> {
-            Json.Table members = table.mapped("clusterAddrTable", clusters -> undisputed(history, clusters));
+        UnaryOperator<Json.Fields> undisputed = table -> {
+            Json.Fields fields = table.mapped("clusterAddrTable", clusters -> undisputed(history, clusters));
             if (exchange.ask().code() == Codes.SYSTEM_TOPICS) {
-                members = members.mapped(
+                fields = fields.mapped(
                         "topicList",
                         names -> new Json.Items(((Json.Items) names)
                                 .elements().stream()
@@ -448,25 +448,25 @@ final class ToleratedDifferences {
                                         .toList()));
             }
             return table.get("cluster") != null && history.inTwoClusters(table.text("brokerName"))
-                    ? members.without("cluster")
-                    : members;
+                    ? fields.without("cluster")
+                    : fields;
         };
         return new Pair(edited(replies.stock(), undisputed), edited(replies.ours(), undisputed));
     }
 
     /** Without the names that two clusters claimed, and without the clusters that have no other. */
     private static Json undisputed(History history, Json clusters) {
-        List<Json.Member> left = new ArrayList<>();
-        for (Json.Member cluster : ((Json.Table) clusters).members()) {
+        List<Json.Field> left = new ArrayList<>();
+        for (Json.Field cluster : ((Json.Fields) clusters).fields()) {
             List<Json> names = ((Json.Items) cluster.value())
                     .elements().stream()
                             .filter(name -> !history.inTwoClusters(name.scalarText()))
                             .toList();
             if (!names.isEmpty()) {
-                left.add(new Json.Member(cluster.key(), new Json.Items(names)));
+                left.add(new Json.Field(cluster.key(), new Json.Items(names)));
             }
         }
-        return new Json.Table(left);
+        return new Json.Fields(left);
     }
 
     /** The settings that both have and that do not tell where a server is. */
@@ -523,7 +523,7 @@ final class ToleratedDifferences {
                     && group.topics().stream().anyMatch(topic -> which.test(group, topic));
             return counted ? replies.settled() : replies;
         }
-        UnaryOperator<Json.Table> unlisted = table -> table.mapped(
+        UnaryOperator<Json.Fields> unlisted = table -> table.mapped(
                 "topicList",
                 list -> filtered(list, topic -> !history.anyGroup(group -> which.test(group, topic.scalarText()))));
         return reads(ask) ? new Pair(edited(replies.stock(), unlisted), edited(replies.ours(), unlisted)) : replies;
@@ -531,15 +531,15 @@ final class ToleratedDifferences {
 
     private static Set<String> brokerNames(Answer route) {
         Set<String> names = new TreeSet<>();
-        if (route.isSuccess() && ((Json.Table) Json.parse(route.body())).get("queueDatas") instanceof Json.Items all) {
-            all.elements().forEach(queues -> names.add(((Json.Table) queues).text("brokerName")));
+        if (route.isSuccess() && ((Json.Fields) Json.parse(route.body())).get("queueDatas") instanceof Json.Items all) {
+            all.elements().forEach(queues -> names.add(((Json.Fields) queues).text("brokerName")));
         }
         return names;
     }
 
     private static Answer withoutBrokers(Answer route, Set<String> brokers) {
         UnaryOperator<Json> others =
-                list -> filtered(list, one -> !brokers.contains(((Json.Table) one).text("brokerName")));
+                list -> filtered(list, one -> !brokers.contains(((Json.Fields) one).text("brokerName")));
         return edited(route, table -> table.mapped("brokerDatas", others).mapped("queueDatas", others));
     }
 
@@ -552,13 +552,13 @@ final class ToleratedDifferences {
     private static Answer withoutStaleMappings(Exchange exchange, Answer stock) {
         String topic = exchange.ask().field("topic");
         return edited(stock, table -> {
-            if (!(table.get(MAPPINGS) instanceof Json.Table mappings)) {
+            if (!(table.get(MAPPINGS) instanceof Json.Fields mappings)) {
                 return table;
             }
-            List<Json.Member> left = mappings.members().stream()
+            List<Json.Field> left = mappings.fields().stream()
                     .filter(mapping -> exchange.history().group(mapping.name()).hasMapping(topic))
                     .toList();
-            return left.isEmpty() ? table.without(MAPPINGS) : table.mapped(MAPPINGS, all -> new Json.Table(left));
+            return left.isEmpty() ? table.without(MAPPINGS) : table.mapped(MAPPINGS, all -> new Json.Fields(left));
         });
     }
 
@@ -577,7 +577,7 @@ final class ToleratedDifferences {
         if (exchange.ask().code() != Codes.ROUTE) {
             return replies;
         }
-        UnaryOperator<Json.Table> unwritten = table -> {
+        UnaryOperator<Json.Fields> unwritten = table -> {
             String broker = table.text("brokerName");
             if (broker == null
                     || !exchange.history()
@@ -588,8 +588,8 @@ final class ToleratedDifferences {
                             "perm", perm -> new Json.Scalar(Integer.toString(Integer.parseInt(perm.raw()) & ~WRITE)))
                     .mapped(
                             "brokerAddrs",
-                            addresses -> new Json.Items(((Json.Table) addresses)
-                                    .members().stream().map(Json.Member::value).toList()));
+                            addresses -> new Json.Items(((Json.Fields) addresses)
+                                    .fields().stream().map(Json.Field::value).toList()));
         };
         return new Pair(edited(replies.stock(), unwritten), edited(replies.ours(), unwritten));
     }
@@ -616,7 +616,7 @@ final class ToleratedDifferences {
     }
 
     /** Every table of the body changed, from the inside out; a body that is no JSON stays. */
-    private static Answer edited(Answer answer, UnaryOperator<Json.Table> change) {
+    private static Answer edited(Answer answer, UnaryOperator<Json.Fields> change) {
         return answer.body().startsWith("{")
                 ? answer.withBody(mapped(Json.parse(answer.body()), change, UnaryOperator.identity())
                         .raw())
@@ -626,8 +626,8 @@ final class ToleratedDifferences {
     private static Answer quotedKeys(Answer answer) {
         return edited(
                 answer,
-                table -> new Json.Table(table.members().stream()
-                        .map(member -> new Json.Member(Json.quoted(member.name()), member.value()))
+                table -> new Json.Fields(table.fields().stream()
+                        .map(field -> new Json.Field(Json.quoted(field.name()), field.value()))
                         .toList()));
     }
 
@@ -643,10 +643,10 @@ final class ToleratedDifferences {
                 : answer;
     }
 
-    private static Json mapped(Json json, UnaryOperator<Json.Table> tables, UnaryOperator<String> tokens) {
-        if (json instanceof Json.Table table) {
-            return tables.apply(new Json.Table(table.members().stream()
-                    .map(member -> new Json.Member(tokens.apply(member.key()), mapped(member.value(), tables, tokens)))
+    private static Json mapped(Json json, UnaryOperator<Json.Fields> tables, UnaryOperator<String> tokens) {
+        if (json instanceof Json.Fields table) {
+            return tables.apply(new Json.Fields(table.fields().stream()
+                    .map(field -> new Json.Field(tokens.apply(field.key()), mapped(field.value(), tables, tokens)))
                     .toList()));
         }
         if (json instanceof Json.Items items) {

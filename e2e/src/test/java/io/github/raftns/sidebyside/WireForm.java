@@ -112,12 +112,12 @@ final class WireForm {
     }
 
     private static Incoming json(byte[] header, byte[] body) {
-        Json.Table table = (Json.Table) Json.parse(text(header));
+        Json.Fields table = (Json.Fields) Json.parse(text(header));
         TreeMap<String, String> fields = null;
-        if (table.get("extFields") instanceof Json.Table said) {
+        if (table.get("extFields") instanceof Json.Fields said) {
             fields = new TreeMap<>();
-            for (Json.Member member : said.members()) {
-                fields.put(member.name(), member.value().scalarText());
+            for (Json.Field jsonField : said.fields()) {
+                fields.put(jsonField.name(), jsonField.value().scalarText());
             }
         }
         Json remark = table.get("remark");
@@ -127,12 +127,12 @@ final class WireForm {
                 number(table, "code"),
                 remark == null ? null : remark.scalarText(),
                 fields,
-                table.members().stream().map(Json.Member::name).toList(),
+                table.fields().stream().map(Json.Field::name).toList(),
                 text(body));
         return new Incoming(number(table, "opaque"), number(table, "flag"), answer);
     }
 
-    private static int number(Json.Table table, String name) {
+    private static int number(Json.Fields table, String name) {
         return Integer.parseInt(table.get(name).scalarText());
     }
 

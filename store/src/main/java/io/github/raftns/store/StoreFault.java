@@ -1,7 +1,7 @@
 package io.github.raftns.store;
 
 /**
- * Signals that the storage failed through a disk error, corruption or a full disk. It halts the node, since a replica
+ * Signals that the storage failed through a disk error, corruption or a full disk. It halts the node, since a node
  * that went on could diverge.
  */
 public final class StoreFault extends RuntimeException {

@@ -25,9 +25,9 @@ public abstract class Client {
     /**
      * Wraps the remoting client that looks its routes up.
      *
-     * @param marks the ext-fields to add to every request of the agent
+     * @param extensions the ext-fields to add to every request of the agent
      */
-    public abstract RemotingClient newRemotingClient(Map<String, String> marks);
+    public abstract RemotingClient newRemotingClient(Map<String, String> extensions);
 
     /** Returns the remoting clients that carry its sends, which may include the given one. */
     public abstract List<RemotingClient> senders(RemotingClient ofLookups);
@@ -60,7 +60,7 @@ public abstract class Client {
     abstract String addressInRoutes(String dialled);
 
     /** @param api an {@code MQClientAPIImpl} */
-    final RemotingClient remotingClientOf(Object api, Map<String, String> marks) {
-        return new RemotingClient(members, call(members.getRemotingClient, api), marks);
+    final RemotingClient remotingClientOf(Object api, Map<String, String> extensions) {
+        return new RemotingClient(members, call(members.getRemotingClient, api), extensions);
     }
 }

@@ -47,8 +47,8 @@ public final class ClientInstance extends Client {
     }
 
     @Override
-    public RemotingClient newRemotingClient(Map<String, String> marks) {
-        return remotingClientOf(call(members.getMQClientAPIImpl, instance), marks);
+    public RemotingClient newRemotingClient(Map<String, String> extensions) {
+        return remotingClientOf(call(members.getMQClientAPIImpl, instance), extensions);
     }
 
     @Override

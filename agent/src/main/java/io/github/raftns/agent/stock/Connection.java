@@ -110,7 +110,7 @@ public final class Connection {
         Object request = call(members.createRequestCommand, null, code, header);
         call(members.setBody, request, (Object) body);
         client.sign(address, request);
-        client.mark(request);
+        client.addExtensions(request);
         return request;
     }
 

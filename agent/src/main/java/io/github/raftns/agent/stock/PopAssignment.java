@@ -12,7 +12,7 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * Holds the brokers from which a consumer pops one topic. By default every member of a group pops all queues, and so
+ * Holds the brokers from which a consumer pops one topic. By default every consumer of a group pops all queues, and so
  * should have every readable broker of the route. A consumer that has been given single queues has no such assignment.
  */
 public final class PopAssignment {

@@ -57,8 +57,8 @@ final class ProxyInstance extends Client {
     }
 
     @Override
-    public RemotingClient newRemotingClient(Map<String, String> marks) {
-        Map<String, String> withMode = new HashMap<>(marks);
+    public RemotingClient newRemotingClient(Map<String, String> extensions) {
+        Map<String, String> withMode = new HashMap<>(extensions);
         withMode.put("raftnsProxy", mode());
         return remotingClientOf(parts.lookupClient(), withMode);
     }

@@ -21,14 +21,14 @@ import java.util.function.Consumer;
 public final class RemotingClient {
     private final ClientMembers members;
     private final Object client;
-    private final Map<String, String> marks;
+    private final Map<String, String> extensions;
     private final AtomicReference<String> chosen;
     private final ConcurrentMap<String, Connection> connections = new ConcurrentHashMap<>();
 
-    RemotingClient(ClientMembers members, Object client, Map<String, String> marks) {
+    RemotingClient(ClientMembers members, Object client, Map<String, String> extensions) {
         this.members = members;
         this.client = client;
-        this.marks = marks;
+        this.extensions = extensions;
         this.chosen = get(members.namesrvAddrChoosed, client);
     }
 
@@ -158,9 +158,9 @@ public final class RemotingClient {
         }
     }
 
-    /** Adds the marks to a request that has been signed, since nodes leave them out of a signature. */
-    void mark(Object request) {
-        marks.forEach((name, value) -> call(members.addExtField, request, name, value));
+    /** Adds the extensions to a request that has been signed, since nodes leave them out of a signature. */
+    void addExtensions(Object request) {
+        extensions.forEach((name, value) -> call(members.addExtField, request, name, value));
     }
 
     ConcurrentMap<Integer, Object> pendingResponses() {

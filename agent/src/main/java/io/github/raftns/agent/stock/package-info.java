@@ -4,7 +4,7 @@
  *
  * <p>{@code ClientMembers} lists every field and method that is used. {@code ClientLibrary} finds the {@code
  * ClientInstance}s of one class loader, and each of those has a {@code RemotingClient} with its {@code Connection}s. A
- * {@code SendTable} watches an instance's sends, and {@code TopicQueues} changes its choice of a queue.
+ * {@code PendingSends} watches an instance's sends, and {@code TopicQueues} changes its choice of a queue.
  *
  * <p>RocketMQ's proxy is a second kind of {@code Client}. The classes whose names begin with {@code Proxy} do the same
  * for it.

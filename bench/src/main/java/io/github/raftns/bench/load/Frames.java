@@ -73,7 +73,7 @@ public final class Frames {
         }
         // bytes to characters one to one, so that the index is that of the bytes
         String text = new String(frame, StandardCharsets.ISO_8859_1);
-        return text.indexOf(Header.OPAQUE_MEMBER) + Header.OPAQUE_MEMBER.length();
+        return text.indexOf(Header.OPAQUE_FIELD) + Header.OPAQUE_FIELD.length();
     }
 
     /** For so many connections; each begins elsewhere. */

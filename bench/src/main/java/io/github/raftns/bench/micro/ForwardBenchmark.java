@@ -26,8 +26,8 @@ import io.github.raftns.namesrv.state.cluster.Membership;
 import io.github.raftns.namesrv.state.cluster.NodeId;
 import io.github.raftns.namesrv.state.cluster.Peer;
 import io.github.raftns.namesrv.state.command.AppliedPoint;
-import io.github.raftns.namesrv.state.command.ControllerRequest;
 import io.github.raftns.namesrv.state.command.Event;
+import io.github.raftns.namesrv.state.command.LeaderRequest;
 import io.github.raftns.namesrv.state.command.Outcome;
 import io.github.raftns.namesrv.state.command.RouteChange;
 import io.github.raftns.rpc.model.BrokerId;
@@ -69,7 +69,7 @@ import org.openjdk.jmh.annotations.State;
 import org.openjdk.jmh.annotations.TearDown;
 
 /**
- * Measures forwarding a write to the leader and getting its outcome, over loopback, with a controller that answers at
+ * Measures forwarding a write to the leader and getting its outcome, over loopback, with a leader that answers at
  * once.
  */
 @State(Scope.Benchmark)
@@ -80,8 +80,8 @@ public class ForwardBenchmark {
     private static final Duration TIMEOUT = Duration.ofSeconds(5);
     private static final Duration ELECTION_TIMEOUT = Duration.ofSeconds(1);
     private static final long ELECTED_WITHIN_SECONDS = 30;
-    private static final ControllerRequest QUESTION =
-            new ControllerRequest.Confirm(new BrokerKey(new BrokerName("broker-a"), BrokerId.MASTER), new Epoch(7));
+    private static final LeaderRequest QUESTION =
+            new LeaderRequest.Confirm(new BrokerKey(new BrokerName("broker-a"), BrokerId.MASTER), new Epoch(7));
 
     private final List<Node> nodes = new ArrayList<>();
     private Path directory;
@@ -139,7 +139,7 @@ public class ForwardBenchmark {
         Disk.deleteTree(directory);
     }
 
-    /** A member whose controller gives the same outcome to every request. */
+    /** A leader that gives the same outcome to every request. */
     private static final class Node implements LeaderApi, LivenessQueryHandler, StateListener, PeerCallHandler {
         private final SystemTime time = new SystemTime("bench-forward-timer");
         private final LeadershipWatch watch = new LeadershipWatch();
@@ -186,7 +186,7 @@ public class ForwardBenchmark {
         }
 
         @Override
-        public CompletionStage<Outcome> handle(ControllerRequest request) {
+        public CompletionStage<Outcome> handle(LeaderRequest request) {
             return CompletableFuture.completedStage(new Outcome.Unchanged(new LogIndex(7)));
         }
 

@@ -131,7 +131,7 @@ final class LoadIT {
 
     @Test
     void aStallIsPaidForByAllThatWasDueMeanwhile() throws Exception {
-        // the first answer is held until the last request of the run is due, and all others with it
+        // the first answer is delayed until the last request of the run is due, and all others with it
         int due = 200;
         List<Call> held = new ArrayList<>();
         Load load = connect(4, call -> {

@@ -19,7 +19,7 @@ import java.util.Set;
 /**
  * Holds and prints what {@code ns brokers NAME} shows of one broker name.
  *
- * @param table only the members, the mask and the failover group of this name
+ * @param table only the replicas, the mask and the failover group of this name
  * @param events its latest, oldest first
  */
 record BrokerDetails(String name, BrokerTable table, List<Event> events) {
@@ -70,7 +70,7 @@ record BrokerDetails(String name, BrokerTable table, List<Event> events) {
         json.writeNumberField("topics", topics());
         BrokerRows.writeMask(json, mask().orElse(WriteMask.getDefaultInstance()), now);
         json.writeArrayFieldStart("members");
-        BrokerRows.writeMembers(json, table, now);
+        BrokerRows.writeReplicas(json, table, now);
         json.writeEndArray();
         json.writeArrayFieldStart("events");
         for (Event event : events) {
@@ -93,17 +93,17 @@ record BrokerDetails(String name, BrokerTable table, List<Event> events) {
 
     /** A name has the states of its master, or of a slave if the master is fenced or gone. */
     private List<String> states() {
-        Optional<BrokerRow> member = table.getBrokersList().stream()
+        Optional<BrokerRow> registered = table.getBrokersList().stream()
                 .min(Comparator.comparing(BrokerRow::getFenced).thenComparingLong(BrokerRow::getId));
-        Set<BrokerState> states = BrokerState.of(member, mask());
+        Set<BrokerState> states = BrokerState.of(registered, mask());
         List<String> words = new ArrayList<>();
-        if (member.isPresent()
-                && !member.get().getFenced()
-                && !new BrokerId(member.get().getId()).isMaster()) {
+        if (registered.isPresent()
+                && !registered.get().getFenced()
+                && !new BrokerId(registered.get().getId()).isMaster()) {
             words.add("no-master");
             states.remove(BrokerState.LIVE);
         }
-        if (member.isEmpty() && table.getGroupsCount() > 0) {
+        if (registered.isEmpty() && table.getGroupsCount() > 0) {
             states.remove(BrokerState.ABSENT);
             GroupReplica.of(table).forEach(replica -> states.add(replica.state()));
         }

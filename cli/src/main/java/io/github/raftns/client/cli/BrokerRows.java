@@ -15,7 +15,7 @@ import java.util.Objects;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Prints the rows of a broker table, as text or JSON. */
+/** Prints the rows of a list of brokers, as text or JSON. */
 final class BrokerRows {
     private BrokerRows() {}
 
@@ -113,7 +113,7 @@ final class BrokerRows {
 
     static void write(JsonGenerator json, BrokerTable brokers, long now) throws IOException {
         json.writeStartArray();
-        writeMembers(json, brokers, now);
+        writeReplicas(json, brokers, now);
         for (WriteMask mask : Masks.withoutBroker(brokers)) {
             json.writeStartObject();
             json.writeStringField("name", mask.getBrokerName());
@@ -124,7 +124,7 @@ final class BrokerRows {
     }
 
     /** Writes an object for each registered broker, and then for each replica that is not registered. */
-    static void writeMembers(JsonGenerator json, BrokerTable brokers, long now) throws IOException {
+    static void writeReplicas(JsonGenerator json, BrokerTable brokers, long now) throws IOException {
         Map<BrokerRow, Long> replicaIds = GroupReplica.ids(brokers);
         for (BrokerRow row : brokers.getBrokersList()) {
             json.writeStartObject();

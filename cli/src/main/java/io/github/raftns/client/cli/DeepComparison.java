@@ -18,7 +18,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
- * Compares the state of all nodes at one marker in the log. Each node recomputes its digest from its stored rows and
+ * Compares the state of all nodes at one mark in the log. Each node recomputes its digest from its stored rows and
  * from the view that serves lookups, and buckets that differ are compared row by row.
  *
  * @param recounts by node; nodes in the survey's order

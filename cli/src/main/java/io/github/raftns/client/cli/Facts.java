@@ -14,7 +14,7 @@ import java.util.stream.Collectors;
 
 /**
  * Flattens one response of a NameServer, so that two can be compared field by field, whatever their order and JSON
- * dialect. It keeps every member of the JSON, known or not, except nulls and empty lists and maps.
+ * dialect. It keeps every field of the JSON, known or not, except nulls and empty lists and maps.
  *
  * @param things what is said of each thing (a broker name, an item, a switch): field and value
  */
@@ -39,37 +39,38 @@ record Facts(SortedMap<String, SortedMap<String, String>> things) {
     /** Reads a reply to {@code LOOKUP_ROUTE} (code 105): broker names, and what is said of the topic itself. */
     static Facts ofRoute(EncodedBody body) throws IOException {
         Facts facts = none();
-        for (Map.Entry<String, Object> member : read(body).entrySet()) {
-            switch (member.getKey()) {
+        for (Map.Entry<String, Object> jsonField : read(body).entrySet()) {
+            switch (jsonField.getKey()) {
                 case "brokerDatas", "queueDatas" -> {
-                    for (Object one : list(member)) {
-                        facts.addBroker(map(member.getKey(), one));
+                    for (Object one : list(jsonField)) {
+                        facts.addBroker(map(jsonField.getKey(), one));
                     }
                 }
                 case "topicQueueMappingByBroker" ->
-                    map(member.getKey(), member.getValue())
+                    map(jsonField.getKey(), jsonField.getValue())
                             .forEach((broker, mapping) -> flatten("mapping", mapping, facts.of(broker)));
-                default -> flatten(member.getKey(), member.getValue(), facts.of(WHOLE));
+                default -> flatten(jsonField.getKey(), jsonField.getValue(), facts.of(WHOLE));
             }
         }
         return facts.withoutEmpty();
     }
 
-    /** Reads a reply to {@code CLUSTER_INFO} (code 106): broker names, and the members of each cluster. */
+    /** Reads a reply to {@code CLUSTER_INFO} (code 106): broker names, and the broker names of each cluster. */
     static Facts ofClusterInfo(EncodedBody body) throws IOException {
         Facts facts = none();
-        for (Map.Entry<String, Object> member : read(body).entrySet()) {
-            switch (member.getKey()) {
+        for (Map.Entry<String, Object> jsonField : read(body).entrySet()) {
+            switch (jsonField.getKey()) {
                 case "brokerAddrTable" -> {
-                    for (Object broker : map(member.getKey(), member.getValue()).values()) {
-                        facts.addBroker(map(member.getKey(), broker));
+                    for (Object broker :
+                            map(jsonField.getKey(), jsonField.getValue()).values()) {
+                        facts.addBroker(map(jsonField.getKey(), broker));
                     }
                 }
                 case "clusterAddrTable" ->
-                    map(member.getKey(), member.getValue())
+                    map(jsonField.getKey(), jsonField.getValue())
                             .forEach((cluster, names) ->
                                     flatten("brokerNames", names, facts.of(CLUSTER_PREFIX + cluster)));
-                default -> flatten(member.getKey(), member.getValue(), facts.of(WHOLE));
+                default -> flatten(jsonField.getKey(), jsonField.getValue(), facts.of(WHOLE));
             }
         }
         return facts.withoutEmpty();
@@ -78,9 +79,9 @@ record Facts(SortedMap<String, SortedMap<String, String>> things) {
     /** Reads a reply to {@code ALL_TOPICS} (code 206): topics. */
     static Facts ofTopics(EncodedBody body) throws IOException {
         Facts facts = none();
-        for (Map.Entry<String, Object> member : read(body).entrySet()) {
-            if (member.getKey().equals("topicList")) {
-                list(member).forEach(topic -> facts.of(String.valueOf(topic)).put(VALUE, "listed"));
+        for (Map.Entry<String, Object> jsonField : read(body).entrySet()) {
+            if (jsonField.getKey().equals("topicList")) {
+                list(jsonField).forEach(topic -> facts.of(String.valueOf(topic)).put(VALUE, "listed"));
             }
         }
         return facts;
@@ -89,9 +90,9 @@ record Facts(SortedMap<String, SortedMap<String, String>> things) {
     /** Reads a reply to {@code LIST_KV} (code 219): one thing, the namespace, whose fields are its items. */
     static Facts ofKvTable(EncodedBody body) throws IOException {
         Facts facts = ofNoItems();
-        for (Map.Entry<String, Object> member : read(body).entrySet()) {
-            if (member.getKey().equals("table")) {
-                map(member.getKey(), member.getValue()).forEach((key, value) -> {
+        for (Map.Entry<String, Object> jsonField : read(body).entrySet()) {
+            if (jsonField.getKey().equals("table")) {
+                map(jsonField.getKey(), jsonField.getValue()).forEach((key, value) -> {
                     if (value != null) {
                         facts.of(WHOLE).put(key, String.valueOf(value));
                     }
@@ -152,8 +153,8 @@ record Facts(SortedMap<String, SortedMap<String, String>> things) {
     }
 
     private static void flatten(String path, Object value, SortedMap<String, String> into) {
-        if (value instanceof Map<?, ?> members) {
-            members.forEach((name, member) -> flatten(path + " " + name, member, into));
+        if (value instanceof Map<?, ?> jsonFields) {
+            jsonFields.forEach((name, jsonField) -> flatten(path + " " + name, jsonField, into));
         } else if (value instanceof List<?> elements) {
             if (!elements.isEmpty()) {
                 into.put(path, elements.stream().map(String::valueOf).sorted().collect(Collectors.joining(", ")));
@@ -176,24 +177,24 @@ record Facts(SortedMap<String, SortedMap<String, String>> things) {
         return LenientJson.object(body.toByteArray());
     }
 
-    private static List<?> list(Map.Entry<String, Object> member) throws IOException {
-        if (member.getValue() == null) {
+    private static List<?> list(Map.Entry<String, Object> jsonField) throws IOException {
+        if (jsonField.getValue() == null) {
             return List.of();
         }
-        if (member.getValue() instanceof List<?> elements) {
+        if (jsonField.getValue() instanceof List<?> elements) {
             return elements;
         }
-        throw new IOException("'" + member.getKey() + "' is not a list");
+        throw new IOException("'" + jsonField.getKey() + "' is not a list");
     }
 
     private static SortedMap<String, Object> map(String what, Object value) throws IOException {
-        SortedMap<String, Object> members = new TreeMap<>();
+        SortedMap<String, Object> jsonFields = new TreeMap<>();
         if (value == null) {
-            return members;
+            return jsonFields;
         }
         if (value instanceof Map<?, ?> given) {
-            given.forEach((name, member) -> members.put(name.toString(), member));
-            return members;
+            given.forEach((name, jsonField) -> jsonFields.put(name.toString(), jsonField));
+            return jsonFields;
         }
         throw new IOException("'" + what + "' is not an object");
     }

@@ -23,7 +23,10 @@ final class Masks {
                         + ")";
     }
 
-    /** Returns the mask of a broker, whose time is 0 if it has none. Only the table says whether it is a drain. */
+    /**
+     * Returns the mask of a broker, whose time is 0 if it has none. Only the list of brokers says whether it is a
+     * drain.
+     */
     static WriteMask of(BrokerRow row, BrokerTable table) {
         return table.getMasksList().stream()
                 .filter(mask -> mask.getBrokerName().equals(row.getName()))

@@ -147,7 +147,7 @@ final class StatusCommand implements Callable<Integer> {
                     node.id(),
                     node.address(),
                     status.getProcessId(),
-                    node.replica() ? "REPLICA" : status.getRole(),
+                    node.learner() ? "REPLICA" : status.getRole(),
                     status.getTerm(),
                     status.getLeaderId(),
                     status.getAppliedIndex(),

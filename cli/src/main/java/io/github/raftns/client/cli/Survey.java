@@ -48,13 +48,13 @@ record Survey(List<Present> present, List<Absent> absent, List<Absent> nonMember
             return status.getConfiguredClusterId().isEmpty() ? "" : status.getClusterId();
         }
 
-        boolean replica() {
+        boolean learner() {
             return status.getRole().equals("LEARNER");
         }
 
         /** Whether the node counts towards a majority, by its own account. */
         boolean voter() {
-            return !replica()
+            return !learner()
                     && status.getMembersList().stream()
                             .noneMatch(member -> member.getNodeId().equals(id()) && member.getNonVoter());
         }

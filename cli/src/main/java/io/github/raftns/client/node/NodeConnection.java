@@ -4,8 +4,8 @@ import com.google.protobuf.InvalidProtocolBufferException;
 import com.google.protobuf.MessageLite;
 import com.google.protobuf.Parser;
 import io.github.raftns.rpc.client.RpcConnection;
+import io.github.raftns.rpc.message.ExtensionFields;
 import io.github.raftns.rpc.message.IncomingResponse;
-import io.github.raftns.rpc.message.Marker;
 import io.github.raftns.rpc.message.OutgoingRequest;
 import io.github.raftns.rpc.message.RequestCode;
 import io.github.raftns.rpc.message.RequestText;
@@ -278,7 +278,7 @@ public final class NodeConnection implements AutoCloseable {
             EncodedBody body,
             Duration within,
             Function<IncomingResponse, CompletableFuture<T>> reading) {
-        fields.put(Marker.REQUEST, "1");
+        fields.put(ExtensionFields.REQUEST, "1");
         return connection
                 .send(OutgoingRequest.of(code, fields, body), within)
                 .exceptionallyCompose(fault -> CompletableFuture.failedFuture(explained(CallFailed.of(fault, within))))

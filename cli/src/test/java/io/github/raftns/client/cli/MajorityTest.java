@@ -36,13 +36,13 @@ class MajorityTest {
     }
 
     @Test
-    void replicasDoNotOutvoteAVoter() {
+    void learnersDoNotOutvoteAVoter() {
         assertThat(Majority.odd(Map.of("voter", "a", "r1", "b", "r2", "b"), "voter"::equals))
                 .containsExactlyInAnyOrder("r1", "r2");
     }
 
     @Test
-    void replicasThatAgreeAreNotOddWithoutAVoter() {
+    void learnersThatAgreeAreNotOddWithoutAVoter() {
         assertThat(Majority.odd(Map.of("r1", "b", "r2", "b"), node -> false)).isEmpty();
     }
 

@@ -198,9 +198,9 @@ class NsStatusIT {
     }
 
     @Test
-    void warningsAndReplicasAreShownWithoutFailing() {
-        FakeNode replica = cluster.node(3);
-        replica.status = replica.status.toBuilder()
+    void warningsAndLearnersAreShownWithoutFailing() {
+        FakeNode learner = cluster.node(3);
+        learner.status = learner.status.toBuilder()
                 .setRole("LEARNER")
                 .addWarnings("raft.peers differs")
                 .build();

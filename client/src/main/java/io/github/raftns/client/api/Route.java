@@ -22,7 +22,7 @@ public record Route(String topic, TopicRoute details, EncodedBody json, String t
         Objects.requireNonNull(tag, "tag");
     }
 
-    /** The broker groups that hold the topic, each with the addresses of its members. */
+    /** The broker groups that hold the topic, each with the addresses of its replicas. */
     public List<RouteGroup> groups() {
         return details.groups();
     }

@@ -9,7 +9,7 @@ import java.util.TreeMap;
 
 /**
  * Holds the route changes that a watch delivers at once. A listener that applies every update, complete or not, to its
- * own table has the cluster's routes. A route may be delivered twice, and one that changes quickly is delivered in its
+ * own map has the cluster's routes. A route may be delivered twice, and one that changes quickly is delivered in its
  * latest state.
  *
  * @param index every change up to it is delivered, by this update and those before; never less than before, unless it

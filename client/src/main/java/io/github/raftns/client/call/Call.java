@@ -18,7 +18,8 @@ import java.util.TreeMap;
  * Describes one request to the cluster, whichever node will answer it.
  *
  * @param code of {@code RequestCode}
- * @param fields ext-fields of the request; the marker, freshness and wait limit are added to them. Sorted, unmodifiable
+ * @param fields ext-fields of the request; the field {@code raftns}, freshness and wait limit are added to them.
+ *     Sorted, unmodifiable
  * @param freshness of the answer to a read; writes have {@link Freshness#local()}
  * @param timeout from the moment of the call to its end, all attempts, connects and waits included
  * @param touched the only topics whose routes a write can change; empty for all topics, unless the code and the fields

@@ -7,8 +7,8 @@ import io.github.raftns.client.cluster.History;
 import io.github.raftns.client.cluster.Node;
 import io.github.raftns.client.cluster.Transport;
 import io.github.raftns.rpc.client.RpcException;
+import io.github.raftns.rpc.message.ExtensionFields;
 import io.github.raftns.rpc.message.IncomingResponse;
-import io.github.raftns.rpc.message.Marker;
 import io.github.raftns.rpc.message.ResponseCode;
 import io.github.raftns.rpc.model.LogIndex;
 import io.github.raftns.rpc.time.Timers;
@@ -283,7 +283,7 @@ abstract sealed class CallExecution permits HedgedRead, RetriedWrite {
     /** Returns a copy of the call's ext-fields, marked as those of a native client. */
     final SortedMap<String, String> requestFields() {
         SortedMap<String, String> fields = new TreeMap<>(call.fields());
-        fields.put(Marker.REQUEST, "1");
+        fields.put(ExtensionFields.REQUEST, "1");
         return fields;
     }
 

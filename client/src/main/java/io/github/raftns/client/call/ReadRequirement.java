@@ -2,8 +2,8 @@ package io.github.raftns.client.call;
 
 import io.github.raftns.client.api.Freshness.Level;
 import io.github.raftns.client.cluster.History;
+import io.github.raftns.rpc.message.ExtensionFields;
 import io.github.raftns.rpc.message.IncomingResponse;
-import io.github.raftns.rpc.message.Marker;
 import io.github.raftns.rpc.message.ReadFreshness;
 import io.github.raftns.rpc.message.ResponseCode;
 import io.github.raftns.rpc.model.LogIndex;
@@ -32,7 +32,7 @@ final class ReadRequirement {
             case SEEN, LINEARIZABLE -> history.seen();
             case AT_LEAST -> call.freshness().index();
         };
-        this.leastUnchanged = level == Level.SEEN && call.fields().containsKey(Marker.TAG)
+        this.leastUnchanged = level == Level.SEEN && call.fields().containsKey(ExtensionFields.TAG)
                 ? history.routeChanged(call.fields().get("topic"))
                 : least;
     }

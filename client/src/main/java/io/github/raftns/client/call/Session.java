@@ -1,6 +1,6 @@
 package io.github.raftns.client.call;
 
-import io.github.raftns.rpc.message.Marker;
+import io.github.raftns.rpc.message.ExtensionFields;
 import io.github.raftns.rpc.wire.SessionOpened;
 import java.time.Duration;
 import java.util.SortedMap;
@@ -51,9 +51,9 @@ final class Session {
     /** The call as this write of the session. */
     Call numbered(Call call, long number, Duration timeout) {
         SortedMap<String, String> fields = new TreeMap<>();
-        fields.put(Marker.SESSION, Long.toString(id));
-        fields.put(Marker.SEQUENCE, Long.toString(number));
-        fields.put(Marker.LOWEST, Long.toString(lowest()));
+        fields.put(ExtensionFields.SESSION, Long.toString(id));
+        fields.put(ExtensionFields.SEQUENCE, Long.toString(number));
+        fields.put(ExtensionFields.LOWEST, Long.toString(lowest()));
         return call.with(fields).within(timeout);
     }
 

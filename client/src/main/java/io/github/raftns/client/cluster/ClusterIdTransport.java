@@ -1,8 +1,8 @@
 package io.github.raftns.client.cluster;
 
 import io.github.raftns.rpc.client.RequestAnswerer;
+import io.github.raftns.rpc.message.ExtensionFields;
 import io.github.raftns.rpc.message.IncomingResponse;
-import io.github.raftns.rpc.message.Marker;
 import io.github.raftns.rpc.message.OutgoingRequest;
 import io.github.raftns.rpc.message.RequestCode;
 import java.time.Duration;
@@ -55,7 +55,7 @@ final class ClusterIdTransport implements Transport {
 
     private static OutgoingRequest addressed(OutgoingRequest request, String id) {
         SortedMap<String, String> fields = new TreeMap<>(request.extFields());
-        fields.put(Marker.CLUSTER, id);
+        fields.put(ExtensionFields.CLUSTER, id);
         return new OutgoingRequest(request.code(), fields, request.body(), request.oneway());
     }
 

@@ -4,8 +4,8 @@ import com.google.protobuf.InvalidProtocolBufferException;
 import io.github.raftns.client.api.Stamp;
 import io.github.raftns.client.api.Standing;
 import io.github.raftns.rpc.client.RpcException;
+import io.github.raftns.rpc.message.ExtensionFields;
 import io.github.raftns.rpc.message.IncomingResponse;
-import io.github.raftns.rpc.message.Marker;
 import io.github.raftns.rpc.message.OutgoingRequest;
 import io.github.raftns.rpc.message.RequestCode;
 import io.github.raftns.rpc.message.ResponseCode;
@@ -33,7 +33,7 @@ final class Prober {
     private static final Logger LOG = LoggerFactory.getLogger(Prober.class);
 
     private static final OutgoingRequest STATUS_REQUEST =
-            OutgoingRequest.of(RequestCode.NODE_STATUS, new TreeMap<>(Map.of(Marker.REQUEST, "1")));
+            OutgoingRequest.of(RequestCode.NODE_STATUS, new TreeMap<>(Map.of(ExtensionFields.REQUEST, "1")));
     /** The limit while no node is spare, so that a returning node is found before the last one fails. */
     private static final Duration URGENT_INTERVAL_MAX = Duration.ofSeconds(1);
 

@@ -2,7 +2,7 @@ package io.github.raftns.client.cluster;
 
 import io.github.raftns.client.api.Member;
 import io.github.raftns.client.api.Stamp;
-import io.github.raftns.rpc.message.Marker;
+import io.github.raftns.rpc.message.ExtensionFields;
 import io.github.raftns.rpc.model.LogIndex;
 import io.github.raftns.rpc.model.Term;
 import java.time.Duration;
@@ -20,10 +20,10 @@ final class StampParser {
 
     /** @return {@link Stamp#NONE} when there is none, or one that cannot be read */
     Stamp read(SortedMap<String, String> fields) {
-        String index = fields.get(Marker.INDEX);
-        String term = fields.get(Marker.TERM);
-        String node = fields.get(Marker.NODE);
-        String age = fields.get(Marker.AGE);
+        String index = fields.get(ExtensionFields.INDEX);
+        String term = fields.get(ExtensionFields.TERM);
+        String node = fields.get(ExtensionFields.NODE);
+        String age = fields.get(ExtensionFields.AGE);
         if (index == null || term == null || node == null || node.isEmpty() || age == null) {
             return Stamp.NONE;
         }
@@ -33,7 +33,7 @@ final class StampParser {
                     new LogIndex(Long.parseLong(index)),
                     new Term(Long.parseLong(term)),
                     node,
-                    leader(fields.get(Marker.LEADER)),
+                    leader(fields.get(ExtensionFields.LEADER)),
                     ageMillis < 0 ? Stamp.NEVER : Duration.ofMillis(ageMillis));
         } catch (IllegalArgumentException unreadable) {
             return Stamp.NONE;

@@ -5,11 +5,11 @@ import io.github.raftns.client.call.Call.Kind;
 import io.github.raftns.client.call.Caller;
 import io.github.raftns.client.call.Reply;
 import io.github.raftns.rpc.auth.SignedRequest;
+import io.github.raftns.rpc.message.ExtensionFields;
 import io.github.raftns.rpc.message.FrameworkReplies;
 import io.github.raftns.rpc.message.IncomingRequest;
 import io.github.raftns.rpc.message.InvalidRequest;
 import io.github.raftns.rpc.message.LookupRouteRequest;
-import io.github.raftns.rpc.message.Marker;
 import io.github.raftns.rpc.message.RequestCode;
 import io.github.raftns.rpc.message.Response;
 import io.github.raftns.rpc.message.ResponseCode;
@@ -84,7 +84,7 @@ final class Relay implements RequestHandler {
 
     @Override
     public void handle(Call call) {
-        if (call.header().marked()) {
+        if (call.header().extended()) {
             // also a proxy that was told its own address among the cluster's: it must not go on asking itself
             call.reply(Response.error(ResponseCode.REQUEST_CODE_NOT_SUPPORTED, NOT_FOR_NATIVE_CLIENTS));
             return;
@@ -185,7 +185,10 @@ final class Relay implements RequestHandler {
                     LogIndex index = reply.stamp().index();
                     if (reply.isSuccess()) {
                         lastRoutes.put(
-                                key, reply.body(), reply.field(Marker.TAG).orElse(""), index);
+                                key,
+                                reply.body(),
+                                reply.field(ExtensionFields.TAG).orElse(""),
+                                index);
                         call.reply(Translation.answer(RequestCode.LOOKUP_ROUTE, reply));
                     } else if (reply.code() == ResponseCode.NOT_CHANGED && !tag.isEmpty()) {
                         EncodedBody route = last.get().route();

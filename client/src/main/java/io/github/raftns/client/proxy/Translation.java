@@ -3,8 +3,8 @@ package io.github.raftns.client.proxy;
 import io.github.raftns.client.api.Freshness;
 import io.github.raftns.client.call.Call;
 import io.github.raftns.client.call.Reply;
+import io.github.raftns.rpc.message.ExtensionFields;
 import io.github.raftns.rpc.message.IncomingRequest;
-import io.github.raftns.rpc.message.Marker;
 import io.github.raftns.rpc.message.RequestCode;
 import io.github.raftns.rpc.message.Response;
 import io.github.raftns.rpc.message.ResponseCode;
@@ -24,7 +24,7 @@ final class Translation {
      */
     static Call toCall(IncomingRequest request, Call.Kind kind, Duration timeout) {
         SortedMap<String, String> fields = withoutOurs(request.extFields());
-        fields.put(Marker.RELAYED, "1");
+        fields.put(ExtensionFields.RELAYED, "1");
         return new Call(
                 request.code(),
                 fields,
@@ -41,8 +41,8 @@ final class Translation {
      */
     static Call lookup(IncomingRequest request, boolean standardJson, String tag, Duration timeout) {
         Call toCall = toCall(request, Call.Kind.READ, timeout);
-        Call tagged = tag.isEmpty() ? toCall : toCall.with(Marker.TAG, tag);
-        return standardJson ? tagged : tagged.with(Marker.LEGACY_JSON, "1");
+        Call tagged = tag.isEmpty() ? toCall : toCall.with(ExtensionFields.TAG, tag);
+        return standardJson ? tagged : tagged.with(ExtensionFields.LEGACY_JSON, "1");
     }
 
     /**
@@ -60,7 +60,7 @@ final class Translation {
 
     private static SortedMap<String, String> withoutOurs(SortedMap<String, String> fields) {
         SortedMap<String, String> rest = new TreeMap<>(fields);
-        rest.keySet().removeIf(Marker::isOurs);
+        rest.keySet().removeIf(ExtensionFields::isOurs);
         return rest;
     }
 }

@@ -4,7 +4,7 @@ import io.github.raftns.client.api.Freshness;
 import io.github.raftns.client.call.Call;
 import io.github.raftns.rpc.codec.DataVersionBody;
 import io.github.raftns.rpc.codec.RegistrationBodyEncoder;
-import io.github.raftns.rpc.message.Marker;
+import io.github.raftns.rpc.message.ExtensionFields;
 import io.github.raftns.rpc.message.RequestCode;
 import io.github.raftns.rpc.model.ActingMaster;
 import io.github.raftns.rpc.model.BrokerIdentity;
@@ -25,9 +25,9 @@ final class BrokerRequests {
 
     /**
      * @param epoch of the registration that this one only updates; {@link Epoch#NONE}: it stands by itself
-     * @param held how many topics the broker holds in all
+     * @param topicCount how many topics the broker holds in all
      */
-    static Call register(Registration registration, Epoch epoch, int held, Duration timeout) {
+    static Call register(Registration registration, Epoch epoch, int topicCount, Duration timeout) {
         EncodedBody body = RegistrationBodyEncoder.encode(registration.table());
         SortedMap<String, String> fields = fields(registration.broker(), epoch);
         if (registration.haServerAddress() != null) {
@@ -40,7 +40,7 @@ final class BrokerRequests {
         if (registration.zone() != null) {
             fields.put("__ZONE_NAME", registration.zone());
         }
-        fields.put(Marker.TOPICS, Integer.toString(held));
+        fields.put(ExtensionFields.TOPICS, Integer.toString(topicCount));
         fields.put("compressed", "false");
         fields.put("bodyCrc32", Integer.toString(checksum(body)));
         Call call = write(RequestCode.REGISTER_BROKER, fields, body, timeout);
@@ -55,9 +55,9 @@ final class BrokerRequests {
      * Builds a heartbeat: {@code QUERY_DATA_VERSION} (code 322) asks whether the cluster still has this registration at
      * this data version.
      */
-    static Call heartbeat(BrokerIdentity broker, Epoch epoch, DataVersion version, int held, Duration timeout) {
+    static Call heartbeat(BrokerIdentity broker, Epoch epoch, DataVersion version, int topicCount, Duration timeout) {
         SortedMap<String, String> fields = fields(broker, epoch);
-        fields.put(Marker.TOPICS, Integer.toString(held));
+        fields.put(ExtensionFields.TOPICS, Integer.toString(topicCount));
         return write(RequestCode.QUERY_DATA_VERSION, fields, DataVersionBody.encode(version), timeout);
     }
 
@@ -67,7 +67,7 @@ final class BrokerRequests {
      */
     static Call unregister(BrokerIdentity broker, Epoch epoch, long timestamp, Duration timeout) {
         SortedMap<String, String> fields = fields(broker, epoch);
-        fields.put(Marker.TIMESTAMP, Long.toString(timestamp));
+        fields.put(ExtensionFields.TIMESTAMP, Long.toString(timestamp));
         return write(RequestCode.UNREGISTER_BROKER, fields, EncodedBody.EMPTY, timeout);
     }
 
@@ -78,7 +78,7 @@ final class BrokerRequests {
         fields.put("brokerId", broker.id().toString());
         fields.put("brokerAddr", broker.address().value());
         if (!epoch.equals(Epoch.NONE)) {
-            fields.put(Marker.EPOCH, epoch.toString());
+            fields.put(ExtensionFields.EPOCH, epoch.toString());
         }
         return fields;
     }

@@ -3,7 +3,7 @@ package io.github.raftns.client.registration;
 import io.github.raftns.client.api.NameServerException;
 import io.github.raftns.client.call.Call;
 import io.github.raftns.client.call.Reply;
-import io.github.raftns.rpc.message.Marker;
+import io.github.raftns.rpc.message.ExtensionFields;
 import io.github.raftns.rpc.message.ResponseCode;
 import io.github.raftns.rpc.model.DataVersion;
 import io.github.raftns.rpc.model.Epoch;
@@ -188,7 +188,7 @@ final class RegistrationScheduler {
     }
 
     private void reported(Step step, Reply reply, long now) {
-        Optional<Epoch> given = reply.field(Marker.EPOCH).map(text -> new Epoch(Long.parseLong(text)));
+        Optional<Epoch> given = reply.field(ExtensionFields.EPOCH).map(text -> new Epoch(Long.parseLong(text)));
         if (given.isEmpty()) {
             failed(
                     step,
@@ -214,7 +214,7 @@ final class RegistrationScheduler {
     }
 
     private void succeeded(Reply reply, long now) {
-        interval = reply.field(Marker.BEAT)
+        interval = reply.field(ExtensionFields.BEAT)
                 .map(text -> within(Duration.ofMillis(Long.parseLong(text))))
                 .orElse(interval);
         heartbeat.succeeded(now + interval.toNanos());

@@ -13,7 +13,7 @@ import io.github.raftns.client.call.Reply;
 import io.github.raftns.client.route.RouteCache.CachedRoute;
 import io.github.raftns.rpc.codec.BodyException;
 import io.github.raftns.rpc.codec.RouteBody;
-import io.github.raftns.rpc.message.Marker;
+import io.github.raftns.rpc.message.ExtensionFields;
 import io.github.raftns.rpc.message.RequestCode;
 import io.github.raftns.rpc.message.ResponseCode;
 import io.github.raftns.rpc.model.EncodedBody;
@@ -63,7 +63,7 @@ public final class Routes {
         SortedMap<String, String> fields = new TreeMap<>();
         fields.put("topic", topic.value());
         if (known != null) {
-            fields.put(Marker.TAG, known.route().tag());
+            fields.put(ExtensionFields.TAG, known.route().tag());
         }
         Duration callTimeout = hasFallback ? timeout.dividedBy(CACHED_TIMEOUT_DIVISOR) : timeout;
         Call call =
@@ -195,7 +195,7 @@ public final class Routes {
         Stamp stamp = reply.stamp();
         switch (reply.code()) {
             case ResponseCode.SUCCESS -> {
-                String tag = reply.field(Marker.TAG).orElse("");
+                String tag = reply.field(ExtensionFields.TAG).orElse("");
                 return new Answer<>(Optional.of(changed(topic, reply.body(), tag, stamp)), stamp);
             }
             case ResponseCode.NOT_CHANGED -> {

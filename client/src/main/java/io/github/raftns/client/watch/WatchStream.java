@@ -3,9 +3,9 @@ package io.github.raftns.client.watch;
 import com.google.protobuf.InvalidProtocolBufferException;
 import io.github.raftns.client.cluster.Connections;
 import io.github.raftns.client.cluster.DedicatedConnection;
+import io.github.raftns.rpc.message.ExtensionFields;
 import io.github.raftns.rpc.message.IncomingRequest;
 import io.github.raftns.rpc.message.IncomingResponse;
-import io.github.raftns.rpc.message.Marker;
 import io.github.raftns.rpc.message.OutgoingRequest;
 import io.github.raftns.rpc.message.RequestCode;
 import io.github.raftns.rpc.message.Response;
@@ -270,7 +270,7 @@ final class WatchStream {
 
         private CompletableFuture<IncomingResponse> send(int code, byte[] body) {
             TreeMap<String, String> fields = new TreeMap<>();
-            fields.put(Marker.REQUEST, "1"); // the answer tells the client how the node is
+            fields.put(ExtensionFields.REQUEST, "1"); // the answer tells the client how the node is
             return connection.send(OutgoingRequest.of(code, fields, EncodedBody.owning(body)), ASK_TIMEOUT);
         }
 

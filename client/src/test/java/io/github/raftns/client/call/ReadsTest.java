@@ -8,9 +8,9 @@ import io.github.raftns.client.api.NameServerException.Reason;
 import io.github.raftns.client.api.Standing;
 import io.github.raftns.client.testing.Scene;
 import io.github.raftns.client.testing.ScriptedNode;
+import io.github.raftns.rpc.message.ExtensionFields;
 import io.github.raftns.rpc.message.FrameworkReplies;
 import io.github.raftns.rpc.message.IncomingRequest;
-import io.github.raftns.rpc.message.Marker;
 import io.github.raftns.rpc.message.ResponseCode;
 import io.github.raftns.rpc.model.LogIndex;
 import java.time.Duration;
@@ -60,7 +60,7 @@ class ReadsTest {
             assertThat(scene.home()).isSameAs(fresh);
         }
         assertThat(stale.requests)
-                .allSatisfy(request -> assertThat(request.extFields()).containsEntry(Marker.READ, "20"));
+                .allSatisfy(request -> assertThat(request.extFields()).containsEntry(ExtensionFields.READ, "20"));
     }
 
     /** A follower shows a change a moment after its writer was told. */
@@ -123,7 +123,9 @@ class ReadsTest {
                 .flatMap(node -> node.requests.stream())
                 .findFirst()
                 .orElseThrow();
-        assertThat(asked.extFields()).containsEntry(Marker.READ, "linearizable").containsEntry(Marker.PATIENCE, "500");
+        assertThat(asked.extFields())
+                .containsEntry(ExtensionFields.READ, "linearizable")
+                .containsEntry(ExtensionFields.PATIENCE, "500");
     }
 
     // --- nodes that cannot help

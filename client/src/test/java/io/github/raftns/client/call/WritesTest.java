@@ -102,7 +102,7 @@ class WritesTest {
     }
 
     @Test
-    void whoeverWaitsLongForAChangeIsNotHeldByALeaderThatHangs() {
+    void aWriteWithALongTimeoutIsNotDelayedByALeaderThatHangs() {
         scene.first.silent = true;
         CompletableFuture<Reply> write = scene.calls.call(Call.write(RequestCode.PUT_KV, Duration.ofMinutes(1)));
         scene.advance(1_300);

@@ -109,18 +109,18 @@ class MembershipTest {
     }
 
     @Test
-    void aReplicaThatIsListedBeforeItStartsServesReadsOnceItRuns() {
+    void aLearnerThatIsListedBeforeItStartsServesReadsOnceItRuns() {
         scene.start(scene.first.address);
-        ScriptedNode replica = scene.net.node("4");
-        replica.replica = true;
-        replica.refusing = true;
-        ScriptedNode.cluster(scene.first, scene.second, scene.third, replica);
+        ScriptedNode learner = scene.net.node("4");
+        learner.learner = true;
+        learner.refusing = true;
+        ScriptedNode.cluster(scene.first, scene.second, scene.third, learner);
         scene.advance(20_000);
-        assertThat(scene.standing(replica)).isEqualTo(Standing.LEFT);
+        assertThat(scene.standing(learner)).isEqualTo(Standing.LEFT);
 
-        replica.refusing = false;
+        learner.refusing = false;
         scene.advance(10_000);
-        assertThat(scene.standing(replica)).isEqualTo(Standing.WELL);
+        assertThat(scene.standing(learner)).isEqualTo(Standing.WELL);
         assertThat(scene.by(scene.write())).isSameAs(scene.first);
 
         scene.nodes.forEach(voter -> voter.refusing = true);

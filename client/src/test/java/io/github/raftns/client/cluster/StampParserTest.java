@@ -3,7 +3,7 @@ package io.github.raftns.client.cluster;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.github.raftns.client.api.Stamp;
-import io.github.raftns.rpc.message.Marker;
+import io.github.raftns.rpc.message.ExtensionFields;
 import java.time.Duration;
 import java.util.Map;
 import java.util.SortedMap;
@@ -28,8 +28,8 @@ class StampParserTest {
     @Test
     void nodeMayHaveNoLeaderAndNoLeaderContactEver() {
         SortedMap<String, String> fields = fields();
-        fields.remove(Marker.LEADER);
-        fields.put(Marker.AGE, "-1");
+        fields.remove(ExtensionFields.LEADER);
+        fields.put(ExtensionFields.AGE, "-1");
         assertThat(stamps.read(fields).leader()).isEmpty();
         assertThat(stamps.read(fields).age()).isEqualTo(Stamp.NEVER);
     }
@@ -59,15 +59,15 @@ class StampParserTest {
 
     private static SortedMap<String, String> fields() {
         return new TreeMap<>(Map.of(
-                Marker.INDEX,
+                ExtensionFields.INDEX,
                 "7",
-                Marker.TERM,
+                ExtensionFields.TERM,
                 "2",
-                Marker.NODE,
+                ExtensionFields.NODE,
                 "3",
-                Marker.AGE,
+                ExtensionFields.AGE,
                 "12",
-                Marker.LEADER,
+                ExtensionFields.LEADER,
                 "1@[::1]:9876"));
     }
 }

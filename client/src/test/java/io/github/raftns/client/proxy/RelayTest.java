@@ -10,9 +10,9 @@ import io.github.raftns.client.call.Call.Kind;
 import io.github.raftns.client.call.Caller;
 import io.github.raftns.client.call.Reply;
 import io.github.raftns.client.testing.ManualTime;
+import io.github.raftns.rpc.message.ExtensionFields;
 import io.github.raftns.rpc.message.FrameworkReplies;
 import io.github.raftns.rpc.message.IncomingResponse;
-import io.github.raftns.rpc.message.Marker;
 import io.github.raftns.rpc.message.RequestCode;
 import io.github.raftns.rpc.message.Response;
 import io.github.raftns.rpc.message.ResponseCode;
@@ -70,7 +70,7 @@ class RelayTest {
         }
 
         void route(String body) {
-            answer(0, null, Map.of(Marker.INDEX, "7", Marker.TAG, "t"), body);
+            answer(0, null, Map.of(ExtensionFields.INDEX, "7", ExtensionFields.TAG, "t"), body);
         }
 
         void fail(String problem) {
@@ -86,15 +86,18 @@ class RelayTest {
     @Test
     void whatIsAskedAndAnsweredPassesAsItIsButForOurOwnFields() {
         StockCall call = handle(StockCall.of(
-                RequestCode.CLUSTER_TOPICS, Map.of("cluster", "C", Marker.TAG, "stray", "raftnsOfTomorrow", "x")));
+                RequestCode.CLUSTER_TOPICS,
+                Map.of("cluster", "C", ExtensionFields.TAG, "stray", "raftnsOfTomorrow", "x")));
 
         assertThat(calls.last().code()).isEqualTo(RequestCode.CLUSTER_TOPICS);
         assertThat(calls.last().kind()).isEqualTo(Kind.READ);
-        assertThat(calls.last().fields()).containsOnly(Map.entry("cluster", "C"), Map.entry(Marker.RELAYED, "1"));
+        assertThat(calls.last().fields())
+                .containsOnly(Map.entry("cluster", "C"), Map.entry(ExtensionFields.RELAYED, "1"));
         assertThat(calls.last().body()).isEqualTo(EncodedBody.utf8("body"));
         assertThat(call.isOpen()).isTrue();
 
-        calls.answer(7, "remark", Map.of("value", "v", Marker.INDEX, "7", Marker.NODE, "1"), "answer");
+        calls.answer(
+                7, "remark", Map.of("value", "v", ExtensionFields.INDEX, "7", ExtensionFields.NODE, "1"), "answer");
 
         assertThat(call.response)
                 .isEqualTo(new Response(7, "remark", new TreeMap<>(Map.of("value", "v")), EncodedBody.utf8("answer")));
@@ -131,9 +134,9 @@ class RelayTest {
     @Test
     void anAnswerHasExtFieldsOnlyWhereStockHasThem() {
         StockCall list = handle(StockCall.of(RequestCode.ALL_TOPICS, Map.of()));
-        calls.answer(0, null, Map.of(Marker.INDEX, "7"), "{}");
+        calls.answer(0, null, Map.of(ExtensionFields.INDEX, "7"), "{}");
         StockCall item = handle(StockCall.of(RequestCode.GET_KV, Map.of()));
-        calls.answer(ResponseCode.QUERY_NOT_FOUND, "No config item", Map.of(Marker.INDEX, "7"), "");
+        calls.answer(ResponseCode.QUERY_NOT_FOUND, "No config item", Map.of(ExtensionFields.INDEX, "7"), "");
 
         assertThat(list.response.extFields()).isNull();
         assertThat(item.response.extFields()).isEmpty();
@@ -166,8 +169,8 @@ class RelayTest {
 
     @ParameterizedTest
     @ValueSource(ints = {105, 106, 100, 29001})
-    void markedRequestsAreRefusedSoThatNoProxyAsksItself(int code) {
-        Response response = handle(StockCall.marked(code)).response;
+    void extendedRequestsAreRefusedSoThatNoProxyAsksItself(int code) {
+        Response response = handle(StockCall.extended(code)).response;
         assertThat(response.code()).isEqualTo(ResponseCode.REQUEST_CODE_NOT_SUPPORTED);
         assertThat(response.remark()).isEqualTo(Relay.NOT_FOR_NATIVE_CLIENTS);
         assertThat(calls.all).isEmpty();
@@ -178,7 +181,7 @@ class RelayTest {
     @Test
     void clusterAdministrationIsNeverRelayed() {
         int code = RequestCode.ADMINISTER_CLUSTER;
-        for (StockCall call : List.of(StockCall.of(code, Map.of()), StockCall.marked(code))) {
+        for (StockCall call : List.of(StockCall.of(code, Map.of()), StockCall.extended(code))) {
             assertThat(handle(call).response.code()).isEqualTo(ResponseCode.REQUEST_CODE_NOT_SUPPORTED);
         }
         assertThat(calls.all).isEmpty();
@@ -232,9 +235,10 @@ class RelayTest {
     @Test
     void aRouteComesInTheDialectOfItsAsker() {
         handle(StockCall.lookup("T", true, null));
-        assertThat(calls.last().fields()).containsOnlyKeys("topic", Marker.RELAYED);
+        assertThat(calls.last().fields()).containsOnlyKeys("topic", ExtensionFields.RELAYED);
         handle(StockCall.lookup("T", false, null));
-        assertThat(calls.last().fields()).containsOnlyKeys("topic", Marker.RELAYED, Marker.LEGACY_JSON);
+        assertThat(calls.last().fields())
+                .containsOnlyKeys("topic", ExtensionFields.RELAYED, ExtensionFields.LEGACY_JSON);
     }
 
     /** So any node can say it, and one that is behind needs not catch up first. */
@@ -244,8 +248,8 @@ class RelayTest {
         calls.route("{route}");
         time.advance(LastRoutes.AGE_MAX);
         StockCall second = handle(StockCall.lookup("T"));
-        assertThat(calls.last().fields()).containsEntry(Marker.TAG, "t");
-        calls.answer(ResponseCode.NOT_CHANGED, null, Map.of(Marker.TAG, "t"), "");
+        assertThat(calls.last().fields()).containsEntry(ExtensionFields.TAG, "t");
+        calls.answer(ResponseCode.NOT_CHANGED, null, Map.of(ExtensionFields.TAG, "t"), "");
         assertThat(second.response).isEqualTo(first.response);
 
         time.advance(LastRoutes.AGE_MAX);
@@ -324,7 +328,7 @@ class RelayTest {
         handle(StockCall.lookup("T"));
         calls.route("{route}");
         StockCall gone = handle(StockCall.lookup("T"));
-        calls.answer(ResponseCode.TOPIC_NOT_EXIST, "No topic route info", Map.of(Marker.INDEX, "8"), "");
+        calls.answer(ResponseCode.TOPIC_NOT_EXIST, "No topic route info", Map.of(ExtensionFields.INDEX, "8"), "");
         assertThat(gone.response).isEqualTo(Response.error(ResponseCode.TOPIC_NOT_EXIST, "No topic route info"));
         StockCall later = handle(StockCall.lookup("T"));
         calls.fail("no answer");

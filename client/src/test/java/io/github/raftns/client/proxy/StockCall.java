@@ -1,11 +1,11 @@
 package io.github.raftns.client.proxy;
 
 import io.github.raftns.rpc.auth.SignedRequest;
+import io.github.raftns.rpc.message.Extensions;
 import io.github.raftns.rpc.message.HeaderForm;
 import io.github.raftns.rpc.message.IncomingRequest;
 import io.github.raftns.rpc.message.InvalidRequest;
 import io.github.raftns.rpc.message.LookupRouteRequest;
-import io.github.raftns.rpc.message.Marks;
 import io.github.raftns.rpc.message.Request;
 import io.github.raftns.rpc.message.RequestCode;
 import io.github.raftns.rpc.message.RequestHeader;
@@ -28,8 +28,8 @@ final class StockCall implements Call {
     Response response;
     boolean closed;
 
-    private StockCall(int code, Marks marks, Request request, Map<String, String> fields) {
-        this.header = new RequestHeader(code, 407, 1, false, HeaderForm.JSON, marks);
+    private StockCall(int code, Extensions extensions, Request request, Map<String, String> fields) {
+        this.header = new RequestHeader(code, 407, 1, false, HeaderForm.JSON, extensions);
         this.request = request;
         this.asSent = new IncomingRequest(code, new TreeMap<>(fields), EncodedBody.utf8("body"));
     }
@@ -39,8 +39,8 @@ final class StockCall implements Call {
         return new StockCall(code, null, new UnsupportedRequest(code), fields);
     }
 
-    static StockCall marked(int code) {
-        return new StockCall(code, Marks.PLAIN, new UnsupportedRequest(code), Map.of());
+    static StockCall extended(int code) {
+        return new StockCall(code, Extensions.PLAIN, new UnsupportedRequest(code), Map.of());
     }
 
     static StockCall invalid(int code, String problem) {

@@ -9,7 +9,7 @@ import io.github.raftns.client.call.Call;
 import io.github.raftns.client.call.Reply;
 import io.github.raftns.client.registration.RegistrationStatus.Phase;
 import io.github.raftns.client.testing.ManualTime;
-import io.github.raftns.rpc.message.Marker;
+import io.github.raftns.rpc.message.ExtensionFields;
 import io.github.raftns.rpc.message.RequestCode;
 import io.github.raftns.rpc.message.ResponseCode;
 import io.github.raftns.rpc.model.BrokerAddress;
@@ -147,7 +147,9 @@ class BrokerRegistrationTest {
         assertThat(calls)
                 .extracting(call -> cluster.table(call).topics().size())
                 .containsExactly(0, BrokerTopics.PART_MAX, BrokerTopics.PART_MAX, 1);
-        assertThat(calls).extracting(call -> call.fields().get(Marker.EPOCH)).containsExactly(null, "1", "1", "1");
+        assertThat(calls)
+                .extracting(call -> call.fields().get(ExtensionFields.EPOCH))
+                .containsExactly(null, "1", "1", "1");
         assertThat(cluster.topics.values()).containsExactlyInAnyOrder(topics);
     }
 
@@ -233,7 +235,7 @@ class BrokerRegistrationTest {
         THE_CALLER_GIVES_NOTHING(test -> test.cluster.fault = call -> null),
         THE_ANSWER_IS_NONE(test -> test.cluster.fault = call -> CompletableFuture.completedFuture(null)),
         THE_ANSWER_IS_UNREADABLE(test -> test.cluster.fault = call -> CompletableFuture.completedFuture(
-                Registrar.answer(0, new TreeMap<>(Map.of(Marker.EPOCH, "x", Marker.BEAT, "soon"))))),
+                Registrar.answer(0, new TreeMap<>(Map.of(ExtensionFields.EPOCH, "x", ExtensionFields.BEAT, "soon"))))),
         THE_CLUSTER_REFUSES(test -> test.cluster.fault = call ->
                 CompletableFuture.completedFuture(Registrar.answer(ResponseCode.SYSTEM_ERROR, new TreeMap<>()))),
         THE_CLUSTER_KNOWS_NOBODY(test -> test.cluster.fault = call ->
@@ -348,7 +350,7 @@ class BrokerRegistrationTest {
         registration.close();
         List<Call> calls = cluster.takeCalls();
         assertThat(calls).extracting(Call::code).containsExactly(RequestCode.UNREGISTER_BROKER);
-        assertThat(calls.get(0).fields()).containsEntry(Marker.EPOCH, "1");
+        assertThat(calls.get(0).fields()).containsEntry(ExtensionFields.EPOCH, "1");
         assertThat(cluster.epoch).isZero();
         assertThat(registration.leave(HEARTBEAT)).isCompletedWithValue(Farewell.HEARD);
         assertThat(heard).last().extracting(RegistrationStatus::phase).isEqualTo(Phase.LEFT);

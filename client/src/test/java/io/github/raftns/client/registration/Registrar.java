@@ -8,9 +8,9 @@ import io.github.raftns.rpc.codec.BodyException;
 import io.github.raftns.rpc.codec.BodyLimits;
 import io.github.raftns.rpc.codec.DataVersionBody;
 import io.github.raftns.rpc.codec.RegistrationBodyDecoder;
+import io.github.raftns.rpc.message.ExtensionFields;
 import io.github.raftns.rpc.message.IncomingRequest;
 import io.github.raftns.rpc.message.IncomingResponse;
-import io.github.raftns.rpc.message.Marker;
 import io.github.raftns.rpc.message.RequestCode;
 import io.github.raftns.rpc.message.Response;
 import io.github.raftns.rpc.message.ResponseCode;
@@ -103,7 +103,7 @@ final class Registrar implements Caller {
 
     private Response register(SortedMap<String, String> asked, EncodedBody body) {
         TopicTable table = table(asked, body);
-        if (asked.containsKey(Marker.EPOCH) && !isKnown(asked)) {
+        if (asked.containsKey(ExtensionFields.EPOCH) && !isKnown(asked)) {
             return response(ResponseCode.UNKNOWN_EPOCH, new TreeMap<>());
         }
         if (epoch == 0) {
@@ -112,7 +112,7 @@ final class Registrar implements Caller {
         }
         table.topics().forEach(topic -> topics.put(topic.name(), topic));
         version = table.version();
-        return response(ResponseCode.SUCCESS, new TreeMap<>(Map.of(Marker.EPOCH, Long.toString(epoch))));
+        return response(ResponseCode.SUCCESS, new TreeMap<>(Map.of(ExtensionFields.EPOCH, Long.toString(epoch))));
     }
 
     private Response heartbeat(SortedMap<String, String> asked, EncodedBody body) {
@@ -128,7 +128,7 @@ final class Registrar implements Caller {
     }
 
     private Response unregister(SortedMap<String, String> asked) {
-        if (asked.containsKey(Marker.EPOCH) && !isKnown(asked)) {
+        if (asked.containsKey(ExtensionFields.EPOCH) && !isKnown(asked)) {
             return response(ResponseCode.UNKNOWN_EPOCH, new TreeMap<>());
         }
         epoch = 0;
@@ -136,12 +136,12 @@ final class Registrar implements Caller {
     }
 
     private boolean isKnown(SortedMap<String, String> asked) {
-        return Long.toString(epoch).equals(asked.get(Marker.EPOCH));
+        return Long.toString(epoch).equals(asked.get(ExtensionFields.EPOCH));
     }
 
     private Response response(int code, SortedMap<String, String> fields) {
         if (!beatMillis.isEmpty()) {
-            fields.put(Marker.BEAT, beatMillis);
+            fields.put(ExtensionFields.BEAT, beatMillis);
         }
         return new Response(code, "as scripted", fields, EncodedBody.EMPTY);
     }

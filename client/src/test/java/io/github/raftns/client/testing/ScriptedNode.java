@@ -1,8 +1,8 @@
 package io.github.raftns.client.testing;
 
+import io.github.raftns.rpc.message.ExtensionFields;
 import io.github.raftns.rpc.message.IncomingRequest;
-import io.github.raftns.rpc.message.Marker;
-import io.github.raftns.rpc.message.ReplicaStamp;
+import io.github.raftns.rpc.message.NodeStamp;
 import io.github.raftns.rpc.message.RequestCode;
 import io.github.raftns.rpc.message.Response;
 import io.github.raftns.rpc.message.ResponseCode;
@@ -47,7 +47,7 @@ public final class ScriptedNode {
     public volatile String configuredClusterId = "";
 
     public volatile List<String> ancestors = List.of();
-    public volatile boolean replica;
+    public volatile boolean learner;
     public volatile long index = 10;
     public volatile long term = 3;
     /** {@code id@host:port}, empty for none. */
@@ -127,12 +127,12 @@ public final class ScriptedNode {
             probes.add(request);
             return stamped(Response.ok(EncodedBody.owning(status().toByteArray())));
         }
-        String cluster = request.extFields().get(Marker.CLUSTER);
+        String cluster = request.extFields().get(ExtensionFields.CLUSTER);
         if (cluster != null && !cluster.equals(clusterId)) {
             return Response.error(ResponseCode.OTHER_CLUSTER, "this is " + clusterId);
         }
         requests.add(request);
-        String read = request.extFields().get(Marker.READ);
+        String read = request.extFields().get(ExtensionFields.READ);
         if (read != null && read.matches("\\d+") && Long.parseLong(read) > index) {
             return stamped(Response.error(ResponseCode.BEHIND, "at " + index));
         }
@@ -142,7 +142,7 @@ public final class ScriptedNode {
     private Response stamped(Response response) {
         return !stamping
                 ? response
-                : response.stamped(new ReplicaStamp(new LogIndex(index), new Term(term), id, leader, ageMillis));
+                : response.stamped(new NodeStamp(new LogIndex(index), new Term(term), id, leader, ageMillis));
     }
 
     private NodeStatus status() {
@@ -154,14 +154,14 @@ public final class ScriptedNode {
                 .setRemotingAddress(address.toString())
                 .setTerm(term)
                 .setAppliedIndex(index);
-        if (replica) {
+        if (learner) {
             status.setRole("LEARNER");
         }
         for (ScriptedNode member : members) {
             status.addMembers(NodeMember.newBuilder()
                     .setNodeId(member.id)
                     .setRemotingAddress(member.address.toString())
-                    .setNonVoter(member.replica));
+                    .setNonVoter(member.learner));
         }
         return status.build();
     }

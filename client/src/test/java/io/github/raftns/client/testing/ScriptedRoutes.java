@@ -2,8 +2,8 @@ package io.github.raftns.client.testing;
 
 import com.google.protobuf.ByteString;
 import com.google.protobuf.InvalidProtocolBufferException;
+import io.github.raftns.rpc.message.ExtensionFields;
 import io.github.raftns.rpc.message.IncomingRequest;
-import io.github.raftns.rpc.message.Marker;
 import io.github.raftns.rpc.message.RequestCode;
 import io.github.raftns.rpc.message.Response;
 import io.github.raftns.rpc.message.ResponseCode;
@@ -41,8 +41,8 @@ public final class ScriptedRoutes implements Function<IncomingRequest, Response>
 
     private Response one(IncomingRequest request) {
         String topic = request.extFields().get("topic");
-        TopicAnswer answer = answer(topic, request.extFields().getOrDefault(Marker.TAG, ""));
-        TreeMap<String, String> fields = new TreeMap<>(Map.of(Marker.TAG, answer.getTag()));
+        TopicAnswer answer = answer(topic, request.extFields().getOrDefault(ExtensionFields.TAG, ""));
+        TreeMap<String, String> fields = new TreeMap<>(Map.of(ExtensionFields.TAG, answer.getTag()));
         return new Response(
                 answer.getCode(),
                 null,

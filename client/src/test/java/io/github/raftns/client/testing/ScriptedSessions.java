@@ -1,8 +1,8 @@
 package io.github.raftns.client.testing;
 
 import com.google.protobuf.InvalidProtocolBufferException;
+import io.github.raftns.rpc.message.ExtensionFields;
 import io.github.raftns.rpc.message.IncomingRequest;
-import io.github.raftns.rpc.message.Marker;
 import io.github.raftns.rpc.message.RequestCode;
 import io.github.raftns.rpc.message.Response;
 import io.github.raftns.rpc.message.ResponseCode;
@@ -54,9 +54,9 @@ public final class ScriptedSessions implements Function<IncomingRequest, Respons
             open.remove(closed(request));
             return Response.ok();
         }
-        long session = Long.parseLong(request.extFields().get(Marker.SESSION));
-        long number = Long.parseLong(request.extFields().get(Marker.SEQUENCE));
-        long from = Long.parseLong(request.extFields().get(Marker.LOWEST));
+        long session = Long.parseLong(request.extFields().get(ExtensionFields.SESSION));
+        long number = Long.parseLong(request.extFields().get(ExtensionFields.SEQUENCE));
+        long from = Long.parseLong(request.extFields().get(ExtensionFields.LOWEST));
         if (number - from >= window) {
             return Response.error(ResponseCode.SYSTEM_ERROR, "not in the window");
         }

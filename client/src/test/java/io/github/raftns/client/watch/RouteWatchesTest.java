@@ -151,7 +151,7 @@ class RouteWatchesTest {
     @Test
     void watchesThatBeginDuringASnapshotWaitForItsEnd() {
         cluster.routes.putAll(Map.of("T", "t1", "U", "u1"));
-        cluster.holdsReplies = true;
+        cluster.delaysReplies = true;
         Diary first = new Diary();
         watches.watch(null, first, Runnable::run);
         WatchedCluster.Pin pin = cluster.pin();
@@ -274,7 +274,7 @@ class RouteWatchesTest {
     @Test
     void anEarlierSnapshotSaysNothingOfTopicsAddedLater() {
         cluster.routes.putAll(Map.of("T", "t1", "U", "u1"));
-        cluster.holdsReplies = true;
+        cluster.delaysReplies = true;
         Diary first = new Diary();
         Diary second = new Diary();
         watches.watch(topics("T"), first, Runnable::run);
@@ -285,7 +285,7 @@ class RouteWatchesTest {
         assertThat(first.updates).hasSize(1);
         assertThat(second.updates).isEmpty();
 
-        cluster.holdsReplies = false;
+        cluster.delaysReplies = false;
         pin.reply();
         assertThat(pin.watch().getTopicsList()).containsExactlyInAnyOrder("T", "U");
         assertThat(second.tags).isEqualTo(Map.of("U", "u1"));

@@ -46,7 +46,7 @@ final class WatchedCluster implements Connections, RouteLookup {
     long index = 10;
     boolean unreachable;
     boolean lookupsFail;
-    boolean holdsReplies;
+    boolean delaysReplies;
     int refusal;
 
     /** The one that is watched over now. */
@@ -109,7 +109,7 @@ final class WatchedCluster implements Connections, RouteLookup {
         private final CompletableFuture<String> lost = new CompletableFuture<>();
         private RequestAnswerer answerer;
         private CompletableFuture<IncomingResponse> held;
-        private IncomingResponse heldReply;
+        private IncomingResponse delayedReply;
 
         boolean isOpen() {
             return !lost.isDone();
@@ -140,9 +140,9 @@ final class WatchedCluster implements Connections, RouteLookup {
             tell(message);
         }
 
-        /** Gives the reply that was held. */
+        /** Gives the reply that was delayed. */
         void reply() {
-            held.complete(heldReply);
+            held.complete(delayedReply);
         }
 
         void cut() {
@@ -174,9 +174,9 @@ final class WatchedCluster implements Connections, RouteLookup {
                     .setBeatMillis((int) BEAT.toMillis())
                     .build();
             EncodedBody body = EncodedBody.owning(reply.toByteArray());
-            if (holdsReplies) {
+            if (delaysReplies) {
                 held = new CompletableFuture<>();
-                heldReply = new IncomingResponse(0, null, new TreeMap<>(), body);
+                delayedReply = new IncomingResponse(0, null, new TreeMap<>(), body);
                 return held;
             }
             CompletableFuture<IncomingResponse> answer = answer(0, body);

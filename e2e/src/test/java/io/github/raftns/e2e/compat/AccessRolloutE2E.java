@@ -241,7 +241,7 @@ final class AccessRolloutE2E {
     private void restart(StockBroker broker, FileChange change) throws Exception {
         broker.process().terminate(TIMEOUT);
         Routes.awaitOnAllNodes(
-                cluster, TOPIC, "without " + broker.address(), route -> !Routes.hasMember(route, broker));
+                cluster, TOPIC, "without " + broker.address(), route -> !Routes.hasReplica(route, broker));
         change.make();
         broker.process().restart();
         awaitInRoutes(broker);

@@ -43,13 +43,13 @@ final class ActingMasterE2E {
 
     private static final int NODES = 3;
     private static final String TOPIC = "LabTopic";
-    private static final int MEMBERS_OF_A_GROUP = 901;
+    private static final int REPLICAS_OF_A_GROUP = 901;
 
     private static final Duration READY_TIMEOUT = Duration.ofSeconds(90);
     private static final Duration REGISTRATION_TIMEOUT = Duration.ofSeconds(60);
     /** Its own time without a contact is ten seconds. */
     private static final Duration EXPIRY_TIMEOUT = Duration.ofSeconds(60);
-    /** A broker that comes back first agrees with the other members of its group. */
+    /** A broker that comes back first agrees with the other replicas of its group. */
     private static final Duration RETURN_TIMEOUT = Duration.ofMinutes(2);
 
     private static final Duration ASK_TIMEOUT = Duration.ofSeconds(5);
@@ -114,7 +114,7 @@ final class ActingMasterE2E {
         }
     }
 
-    /** In routes it stands in the master's place and nothing can be written; as a member it keeps its own id. */
+    /** In routes it stands in the master's place and nothing can be written; as a replica it keeps its own id. */
     private static void theSlaveActs(RaftnsCluster cluster, StockBroker slave) throws IOException {
         String inItsPlace = "{\"0\":\"%s\"}".formatted(slave.address());
         String itself = "{1:\"%s\"}".formatted(slave.address());
@@ -128,10 +128,10 @@ final class ActingMasterE2E {
                     node,
                     EXPIRY_TIMEOUT,
                     body -> body.contains("\"brokerAddrs\":" + inItsPlace) && body.contains("\"perm\":4"));
-            List<RawResponse> members = List.of(
+            List<RawResponse> replicas = List.of(
                     RawClient.clusterInfo(node.address(), ASK_TIMEOUT),
-                    RawClient.ask(node.address(), MEMBERS_OF_A_GROUP, group, ASK_TIMEOUT));
-            assertThat(members)
+                    RawClient.ask(node.address(), REPLICAS_OF_A_GROUP, group, ASK_TIMEOUT));
+            assertThat(replicas)
                     .as("members by node %s", node.id())
                     .allSatisfy(answer -> assertThat(answer.body()).contains("\"brokerAddrs\":" + itself));
         }

@@ -68,7 +68,7 @@ final class ConvergenceE2E {
         }
         BrokerLogs.awaitHeartbeats(pair, 2);
         Routes.awaitOnAllNodes(
-                cluster, "pair", "both", route -> pair.stream().allMatch(each -> Routes.hasMember(route, each)));
+                cluster, "pair", "both", route -> pair.stream().allMatch(each -> Routes.hasReplica(route, each)));
 
         long killed = System.nanoTime();
         for (StockBroker broker : pair) {

@@ -42,10 +42,10 @@ final class MasterElectionE2E {
     private static final Duration TRAFFIC_TIMEOUT = Duration.ofMinutes(2);
 
     /** Some or all brokers of one name, and the topic that they alone have. */
-    private record BrokerGroup(String topic, List<StockBroker> members) {
-        BrokerGroup without(StockBroker member) {
+    private record BrokerGroup(String topic, List<StockBroker> replicas) {
+        BrokerGroup without(StockBroker replica) {
             return new BrokerGroup(
-                    topic, members.stream().filter(each -> each != member).toList());
+                    topic, replicas.stream().filter(each -> each != replica).toList());
         }
     }
 
@@ -65,7 +65,7 @@ final class MasterElectionE2E {
             controller.awaitReady();
             List<BrokerGroup> groups = List.of(startWithDledger(lab), startWithController(lab, controller));
             List<StockBroker> brokers =
-                    groups.stream().flatMap(group -> group.members().stream()).toList();
+                    groups.stream().flatMap(group -> group.replicas().stream()).toList();
             for (StockBroker broker : brokers) {
                 broker.awaitReady();
             }
@@ -123,11 +123,11 @@ final class MasterElectionE2E {
     }
 
     private static BrokerGroup start(Lab lab, String topic, Stream<BrokerSpec> specs) throws InterruptedException {
-        List<StockBroker> members = new ArrayList<>();
+        List<StockBroker> replicas = new ArrayList<>();
         for (BrokerSpec spec : specs.toList()) {
-            members.add(StockBroker.startWithTopics(lab, spec, List.of(topic)));
+            replicas.add(StockBroker.startWithTopics(lab, spec, List.of(topic)));
         }
-        return new BrokerGroup(topic, members);
+        return new BrokerGroup(topic, replicas);
     }
 
     private String nameServers() {
@@ -141,7 +141,7 @@ final class MasterElectionE2E {
         }
     }
 
-    /** Waits until all nodes of both clusters route to all these members, and to the same one as a writable master. */
+    /** Waits until all nodes of both clusters route to all these replicas, and to the same one as a writable master. */
     private StockBroker awaitMaster(BrokerGroup group) {
         List<StockBroker> masters = new ArrayList<>();
         await("one master for " + group.topic())
@@ -162,13 +162,13 @@ final class MasterElectionE2E {
 
     private static StockBroker masterAt(RaftnsNode node, BrokerGroup group) throws IOException {
         String route = Routes.of(node, group.topic());
-        List<StockBroker> masters = group.members().stream()
-                .filter(member -> Routes.hasMaster(route, member))
+        List<StockBroker> masters = group.replicas().stream()
+                .filter(replica -> Routes.hasMaster(route, replica))
                 .toList();
         assertThat(route)
                 .as("the route at %s", node.address())
-                .contains(group.members().stream()
-                        .map(member -> member.address().toString())
+                .contains(group.replicas().stream()
+                        .map(replica -> replica.address().toString())
                         .toList())
                 .contains("\"perm\":6");
         assertThat(masters)

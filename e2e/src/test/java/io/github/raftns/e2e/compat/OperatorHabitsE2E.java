@@ -76,7 +76,7 @@ final class OperatorHabitsE2E {
                     cluster,
                     topic(WIPED, broker),
                     "with " + broker.address(),
-                    route -> Routes.hasMember(route, broker));
+                    route -> Routes.hasReplica(route, broker));
         }
     }
 

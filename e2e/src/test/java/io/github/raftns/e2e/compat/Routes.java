@@ -51,7 +51,7 @@ final class Routes {
         return route.contains("\"0\":\"" + broker.address() + "\"");
     }
 
-    static boolean hasMember(String route, StockBroker broker) {
+    static boolean hasReplica(String route, StockBroker broker) {
         return route.contains("\"" + broker.address() + "\"");
     }
 }

@@ -169,7 +169,9 @@ final class SignedProbesE2E {
         assertThat(admin.run(words).output()).contains(broker.address() + " success");
     }
 
-    /** Registers a member with a smaller id, of which the leader notifies the slave. Nothing listens at its address. */
+    /**
+     * Registers a replica with a smaller id, of which the leader notifies the slave. Nothing listens at its address.
+     */
     private void registerBeside(StockBroker slave, int id) throws IOException {
         Map<String, String> fields = Map.of(
                 "clusterName", slave.spec().cluster(),

@@ -64,8 +64,8 @@ final class ChangingCluster {
         return start(ports);
     }
 
-    /** Admits a new id as a replica, starts its node, and promotes it once it serves. */
-    RaftnsNode addReplicaAndPromote() throws IOException, InterruptedException {
+    /** Admits a new id as a learner, starts its node, and promotes it once it serves. */
+    RaftnsNode addLearnerAndPromote() throws IOException, InterruptedException {
         RaftnsNode.Ports ports = takePorts(++lastId);
         Lifecycle.ns(lab, members, "member", "add", ports.peer(), "--replica");
         RaftnsNode node = start(ports);

@@ -66,7 +66,7 @@ final class ClientFaultsE2E {
     private static final Duration ANSWER_TIMEOUT = Duration.ofSeconds(30);
 
     private final Figures figures = new Figures("client");
-    private final FaultTable table = new FaultTable();
+    private final FaultReport table = new FaultReport();
     /** By the node that each begins with. */
     private final Map<Integer, NsProxy> proxies = new HashMap<>();
 

@@ -10,8 +10,8 @@ import io.github.raftns.lab.process.DueTime;
 import io.github.raftns.lab.process.JavaProgram;
 import io.github.raftns.lab.process.Lab;
 import io.github.raftns.lab.process.TestJvm;
-import io.github.raftns.lab.traffic.HeldReadFlood;
 import io.github.raftns.lab.traffic.SimulatedBrokers;
+import io.github.raftns.lab.traffic.WaitingReadFlood;
 import io.github.raftns.rpc.model.HostPort;
 import java.io.IOException;
 import java.time.Duration;
@@ -183,7 +183,7 @@ final class FaultLab implements AutoCloseable {
             }
             case TWO_OVERLOADED -> {
                 RaftnsNode other = cluster.nodes().get(victim.id() % NODES);
-                HeldReadFlood full = HeldReadFlood.fill(List.of(victim.address(), other.address()));
+                WaitingReadFlood full = WaitingReadFlood.fill(List.of(victim.address(), other.address()));
                 try {
                     DueTime.after(HURT);
                 } finally {

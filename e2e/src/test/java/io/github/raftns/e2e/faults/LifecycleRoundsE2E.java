@@ -152,7 +152,7 @@ final class LifecycleRoundsE2E {
             }
             case ONE_WAY_LINK -> "node " + node.id() + ", which handed over after " + faults.dropCallsTo(node);
             case ADD_VOTER -> "node " + cluster.addVoter().id();
-            case ADD_REPLICA -> "node " + cluster.addReplicaAndPromote().id();
+            case ADD_REPLICA -> "node " + cluster.addLearnerAndPromote().id();
             case REMOVE -> {
                 cluster.remove(node);
                 yield "node " + node.id();

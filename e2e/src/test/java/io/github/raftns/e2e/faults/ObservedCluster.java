@@ -170,7 +170,7 @@ final class ObservedCluster implements AutoCloseable {
 
     /** Says whether something holds for a node. */
     interface Condition {
-        boolean holdsFor(RaftnsNode node) throws IOException, InterruptedException;
+        boolean isTrueOf(RaftnsNode node) throws IOException, InterruptedException;
     }
 
     void awaitAll(String what, Condition condition) {
@@ -178,7 +178,7 @@ final class ObservedCluster implements AutoCloseable {
             await(what + " at node " + node.id())
                     .atMost(PATIENCE)
                     .ignoreExceptionsInstanceOf(IOException.class)
-                    .until(() -> condition.holdsFor(node));
+                    .until(() -> condition.isTrueOf(node));
         }
     }
 

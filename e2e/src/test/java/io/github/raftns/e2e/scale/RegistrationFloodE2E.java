@@ -93,7 +93,7 @@ final class RegistrationFloodE2E {
             assertThat(meters.of("raftns_table_refusals_total")).isPositive();
             assertThat(ask(ALL_TOPICS, Map.of(), new byte[0]).code()).isZero();
 
-            // a full table takes what does not make it heavier, and what leaves it makes room
+            // a full route table takes what does not make it heavier, and what leaves it makes room
             assertThat(register("honest", table("honest-", 8, 10, 2)).code()).isZero();
             for (int attacker = 0; attacker < ATTACKERS; attacker++) {
                 for (int round = 0; round < ROUNDS; round++) {

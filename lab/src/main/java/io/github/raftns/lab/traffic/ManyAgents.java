@@ -2,7 +2,7 @@ package io.github.raftns.lab.traffic;
 
 import io.github.raftns.lab.process.DueTime;
 import io.github.raftns.rpc.codec.Frame;
-import io.github.raftns.rpc.message.Marker;
+import io.github.raftns.rpc.message.ExtensionFields;
 import io.github.raftns.rpc.message.RequestCode;
 import io.github.raftns.rpc.message.ResponseCode;
 import io.github.raftns.rpc.model.HostPort;
@@ -70,7 +70,10 @@ public final class ManyAgents implements AutoCloseable {
                 .addAllTopics(refreshes.keySet())
                 .build();
         byte[] watch = RawClient.frame(
-                RequestCode.WATCH, WATCH, Map.of(Marker.REQUEST, "1", Marker.AGENT, VERSION), request.toByteArray());
+                RequestCode.WATCH,
+                WATCH,
+                Map.of(ExtensionFields.REQUEST, "1", ExtensionFields.AGENT, VERSION),
+                request.toByteArray());
         expected = new Expectation(route -> true, new CountDownLatch(count));
         for (int i = 0; i < count; i++) {
             opened.add(connections.open(node, watch, new Agent()));
@@ -101,7 +104,15 @@ public final class ManyAgents implements AutoCloseable {
         byte[] check = RawClient.binaryFrame(
                 RequestCode.GET_KV,
                 CHECK,
-                Map.of(Marker.REQUEST, "1", Marker.AGENT, VERSION, "namespace", "raftns-agent", "key", "check"));
+                Map.of(
+                        ExtensionFields.REQUEST,
+                        "1",
+                        ExtensionFields.AGENT,
+                        VERSION,
+                        "namespace",
+                        "raftns-agent",
+                        "key",
+                        "check"));
         long gapNanos = (long) (CHECK_SECONDS * TimeUnit.SECONDS.toNanos(1) / opened.size());
         long dueNanos = System.nanoTime();
         try {
@@ -149,7 +160,7 @@ public final class ManyAgents implements AutoCloseable {
             if (reply.header().code() != (request == CHECK ? ResponseCode.QUERY_NOT_FOUND : ResponseCode.SUCCESS)) {
                 throw new IOException("a request was refused: " + reply.header());
             }
-            if (request == CHECK && reply.header().extFields().get(Marker.AGE) != null) {
+            if (request == CHECK && reply.header().extFields().get(ExtensionFields.AGE) != null) {
                 answeredChecks.incrementAndGet();
             } else if (request == REFRESH) {
                 learn(changed.remove(), reply.body().toString(StandardCharsets.UTF_8));

@@ -12,6 +12,6 @@ public enum OverloadSource {
     NATIVE,
     /** Native reads that wait for freshness, and native lookups that came too late to be worth an answer. */
     READ,
-    /** Requests that the leader's controller rejected. */
+    /** Requests that the leader's write path rejected. */
     DESK
 }

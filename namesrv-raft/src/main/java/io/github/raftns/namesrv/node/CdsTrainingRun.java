@@ -129,8 +129,8 @@ final class CdsTrainingRun {
         for (RpcConnection connection : connections) {
             for (int i = 0; i < REPEATS; i++) {
                 broker = broker.grown();
-                nodes.forEach(node -> node.replica()
-                        .ifPresent(replica -> replica.parts().replication.giveLeadershipUp()));
+                nodes.forEach(node -> node.runtime()
+                        .ifPresent(runtime -> runtime.parts().replication.giveLeadershipUp()));
                 // A refusal is fine: on a busy machine an election may take longer than a registration waits.
                 awaitAll(List.of(connection.send(broker.registration(), TIMEOUT)));
             }

@@ -24,7 +24,7 @@ final class ClusterMembers {
         return views.view().configuration().membership();
     }
 
-    /** Returns the members that have joined, replicas included: brokers and clients may be talking to any of them. */
+    /** Returns the members that have joined, learners included: brokers and clients may be talking to any of them. */
     List<Member> joined() {
         List<Member> joined = membership().members().stream()
                 .filter(row -> row.admission().isPresent())

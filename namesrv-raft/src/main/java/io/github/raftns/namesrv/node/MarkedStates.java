@@ -22,9 +22,9 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 
 /**
- * Keeps the state as of each marker entry in the log, so that {@code ns verify --deep} can recompute the digests of a
+ * Keeps the state as of each mark entry in the log, so that {@code ns verify --deep} can recompute the digests of a
  * node's rows and view and compare them with other nodes' while the node keeps running. It keeps a store snapshot and a
- * view for at most four markers, each for one minute. The apply thread adds states, a timer drops them, and workers
+ * view for at most four marks, each for one minute. The apply thread adds states, a timer drops them, and workers
  * recompute.
  */
 final class MarkedStates implements StateAudit, AutoCloseable {

@@ -7,7 +7,7 @@ import java.util.concurrent.CompletionStage;
 import java.util.function.BooleanSupplier;
 
 /**
- * Tracks whether a running replica is a caught-up member of its cluster. A node that can reach a leader is ready only
+ * Tracks whether a running node is a caught-up member of its cluster. A node that can reach a leader is ready only
  * as one, so that a rolling restart waits for it. A node that can reach none stays ready and serves what it has.
  * Thread-safe.
  */

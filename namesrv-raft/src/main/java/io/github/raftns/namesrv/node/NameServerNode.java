@@ -13,7 +13,7 @@ import io.github.raftns.namesrv.replication.lifecycle.DiskState;
 import io.github.raftns.namesrv.replication.lifecycle.LifecycleSettings;
 import io.github.raftns.namesrv.replication.lifecycle.NodeHost;
 import io.github.raftns.namesrv.replication.lifecycle.NodeLifecycle;
-import io.github.raftns.namesrv.replication.lifecycle.Replica;
+import io.github.raftns.namesrv.replication.lifecycle.RaftRuntime;
 import io.github.raftns.namesrv.replication.peer.PeerNetwork;
 import io.github.raftns.namesrv.server.admin.AdminGateway;
 import io.github.raftns.namesrv.server.admin.AdminToken;
@@ -53,8 +53,9 @@ import java.util.stream.Stream;
 
 /**
  * Runs one node. It holds the data directory, the HTTP port and the Raft port from start to end. Its
- * {@link NodeLifecycle} decides when a {@link NodeReplica} runs on the directory, and replaces it when the node must heal,
- * is promoted or recovers. Only a replica opens the remoting port; until then brokers and clients ask another node.
+ * {@link NodeLifecycle} decides when a {@link NodeRuntime} runs on the directory, and replaces it when the node must
+ * heal, is promoted or recovers. Only a runtime opens the remoting port; until then brokers and clients ask another
+ * node.
  *
  * <p>A node is started once and closed once. Its other methods may be called on any thread.
  */
@@ -79,7 +80,7 @@ public final class NameServerNode implements AutoCloseable {
     private final NodeLifecycle lifecycle;
     private final RaftPort raftPort;
     private volatile Supplier<List<Member>> knownMembers = List::of; // until the lifecycle exists
-    private volatile NodeReplica latest; // null before the first; it may have stopped
+    private volatile NodeRuntime latest; // null before the first; it may have stopped
 
     /** Receives the errors after which a node must not continue. */
     public interface FatalErrorHandler {
@@ -227,13 +228,13 @@ public final class NameServerNode implements AutoCloseable {
                 .map(member -> member.remoting().toString())
                 .collect(Collectors.joining(";"));
         return NodeRoutes.of(
-                () -> replica()
+                () -> runtime()
                         .map(running -> running.parts().watchdog.health())
                         .orElse(Health.LIVE),
                 this::readiness,
                 this::strictReadiness,
-                () -> replica().map(running -> running.parts().registry.text()).orElseGet(NodeGauges::withoutReplica),
-                () -> replica().map(running -> running.parts().addresses.text()).orElse(listed),
+                () -> runtime().map(running -> running.parts().registry.text()).orElseGet(NodeGauges::withoutRuntime),
+                () -> runtime().map(running -> running.parts().addresses.text()).orElse(listed),
                 context.admin());
     }
 
@@ -246,7 +247,7 @@ public final class NameServerNode implements AutoCloseable {
                 NodeAssembly.version(),
                 this::readiness,
                 () -> administer(listMembers),
-                () -> replica().filter(NodeReplica::isServing).map(NodeReplica::console),
+                () -> runtime().filter(NodeRuntime::isServing).map(NodeRuntime::console),
                 healthTime,
                 healthTime));
     }
@@ -257,8 +258,8 @@ public final class NameServerNode implements AutoCloseable {
                     .map(why -> AdminReplies.now(AdminResult.UNAVAILABLE, why))
                     .orElseGet(() -> lifecycle.administer(request));
         }
-        return replica()
-                .filter(NodeReplica::isServing)
+        return runtime()
+                .filter(NodeRuntime::isServing)
                 .map(running -> request.hasBeginBackup()
                         ? running.parts().backups.begin(request.getBeginBackup())
                         : running.parts().backups.read(request.getReadBackup()))
@@ -274,8 +275,8 @@ public final class NameServerNode implements AutoCloseable {
 
     /** Reports whether brokers and clients should use this node, and if not, why. */
     public Readiness readiness() {
-        return replica()
-                .map(NodeReplica::readiness)
+        return runtime()
+                .map(NodeRuntime::readiness)
                 .orElseGet(() -> new Readiness(
                         false,
                         closed.get()
@@ -291,7 +292,7 @@ public final class NameServerNode implements AutoCloseable {
     /** Reports whether a rolling restart may go on to the next node. */
     private Readiness strictReadiness() {
         Readiness now = readiness();
-        boolean caughtUp = replica()
+        boolean caughtUp = runtime()
                 .filter(running -> running.parts().memberState.hasCaughtUp())
                 .isPresent();
         return (caughtUp && now.isFullyReady()) || !now.ready()
@@ -326,7 +327,7 @@ public final class NameServerNode implements AutoCloseable {
     }
 
     private void countReload(ServerTls.Look look) {
-        replica().map(running -> running.parts().metrics).ifPresent(metrics -> {
+        runtime().map(running -> running.parts().metrics).ifPresent(metrics -> {
             switch (look) {
                 case RENEWED -> metrics.certificateRenewed();
                 case REFUSED -> metrics.certificateRefused();
@@ -336,7 +337,7 @@ public final class NameServerNode implements AutoCloseable {
     }
 
     private void reportIdleHealth() {
-        if (replica().filter(NodeReplica::isWatched).isEmpty()) {
+        if (runtime().filter(NodeRuntime::isWatched).isEmpty()) {
             reportHealth(Health.LIVE);
         }
     }
@@ -347,9 +348,9 @@ public final class NameServerNode implements AutoCloseable {
         }
     }
 
-    /** Returns the replica that runs or is starting. */
-    Optional<NodeReplica> replica() {
-        return Optional.ofNullable(latest).filter(replica -> !replica.hasStopped());
+    /** Returns the runtime that runs or is starting. */
+    Optional<NodeRuntime> runtime() {
+        return Optional.ofNullable(latest).filter(runtime -> !runtime.hasStopped());
     }
 
     /**
@@ -367,7 +368,7 @@ public final class NameServerNode implements AutoCloseable {
             return;
         }
         serving.completeExceptionally(new IllegalStateException("the node is closed"));
-        toClose.push(() -> replica().ifPresent(running -> running.close(closeServer)));
+        toClose.push(() -> runtime().ifPresent(running -> running.close(closeServer)));
         toClose.push(lifecycle::close);
         Closing.inReverseOrder(toClose);
     }
@@ -379,7 +380,7 @@ public final class NameServerNode implements AutoCloseable {
 
     private final class Host implements NodeHost {
         @Override
-        public Replica start(DiskState disk) throws CannotRun {
+        public RaftRuntime start(DiskState disk) throws CannotRun {
             DiskProbe probe = new DiskProbe(config.dataDirectory());
             Optional<String> unwritable = probe.whyUnwritable(0);
             if (unwritable.isEmpty()) {
@@ -404,13 +405,13 @@ public final class NameServerNode implements AutoCloseable {
             }
         }
 
-        private Replica start(DiskState disk, Optional<String> whyReadOnly) throws CannotRun {
-            NodeReplica replica = new NodeReplica(new NodeAssembly(context, disk), whyReadOnly);
-            replica.parts().watchdog.onCheck(NameServerNode.this::reportHealth);
-            latest = replica;
-            replica.start();
-            replica.serving().thenRun(() -> serving.complete(null));
-            return replica;
+        private RaftRuntime start(DiskState disk, Optional<String> whyReadOnly) throws CannotRun {
+            NodeRuntime runtime = new NodeRuntime(new NodeAssembly(context, disk), whyReadOnly);
+            runtime.parts().watchdog.onCheck(NameServerNode.this::reportHealth);
+            latest = runtime;
+            runtime.start();
+            runtime.serving().thenRun(() -> serving.complete(null));
+            return runtime;
         }
 
         @Override

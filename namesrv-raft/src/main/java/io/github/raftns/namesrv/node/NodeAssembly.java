@@ -13,7 +13,7 @@ import io.github.raftns.namesrv.broker.proposal.PendingTables;
 import io.github.raftns.namesrv.broker.proposal.ProposalLimits;
 import io.github.raftns.namesrv.broker.proposal.ProposalManager;
 import io.github.raftns.namesrv.broker.provisional.ProvisionalRoutes;
-import io.github.raftns.namesrv.broker.registration.DeletionHolds;
+import io.github.raftns.namesrv.broker.registration.DeletionGrace;
 import io.github.raftns.namesrv.metrics.Health;
 import io.github.raftns.namesrv.metrics.MetricsRegistry;
 import io.github.raftns.namesrv.metrics.NodeMetrics;
@@ -31,7 +31,7 @@ import io.github.raftns.namesrv.replication.lifecycle.StorageState;
 import io.github.raftns.namesrv.request.HandlerLimits;
 import io.github.raftns.namesrv.request.NodeInfo;
 import io.github.raftns.namesrv.request.access.AccessControl;
-import io.github.raftns.namesrv.request.admission.AdmissionController;
+import io.github.raftns.namesrv.request.admission.AdmissionControl;
 import io.github.raftns.namesrv.request.admission.AdmissionLimits;
 import io.github.raftns.namesrv.request.health.DiskSpaceMonitor;
 import io.github.raftns.namesrv.request.health.DiskSyncMonitor;
@@ -80,8 +80,8 @@ import java.util.stream.Stream;
 import org.slf4j.LoggerFactory;
 
 /**
- * Creates the components of one replica and connects them to each other. It starts none of their work:
- * {@link NodeReplica} does that, and closes them.
+ * Creates the components of one runtime and connects them to each other. It starts none of their work:
+ * {@link NodeRuntime} does that, and closes them.
  *
  * <p>All fields are final, so any thread may read them.
  */
@@ -157,7 +157,7 @@ final class NodeAssembly {
     private final WriteSubmitter submitter;
     final IdleSessions idleSessions;
     final WatchManager watches;
-    final DeletionHolds deletions;
+    final DeletionGrace deletions;
 
     final EventLoopLagMonitor loopLag;
     final Watchdog watchdog;
@@ -256,7 +256,7 @@ final class NodeAssembly {
         memberState = new MemberState(isolation::isIsolated);
         pauses = new PauseDetector(time);
         watches = newWatchManager();
-        deletions = new DeletionHolds(time);
+        deletions = new DeletionGrace(time);
         storage = newStorageWatch();
         syncs = new DiskSyncMonitor(new DiskProbe(config.dataDirectory())::whyNotSynced, time);
         provisional = config.lifecycle().followsBrokers()
@@ -471,7 +471,7 @@ final class NodeAssembly {
                 watches,
                 deletions,
                 new RegistrationBodyDecoder(ConfiguredLimits.bodies(config)),
-                new AdmissionController(
+                new AdmissionControl(
                         AdmissionLimits.forHeap(Runtime.getRuntime().maxMemory()), requestMetrics),
                 time,
                 time,

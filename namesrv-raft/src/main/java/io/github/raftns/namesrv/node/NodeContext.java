@@ -7,7 +7,7 @@ import io.github.raftns.namesrv.server.admin.AdminGateway;
 import io.github.raftns.namesrv.server.admin.AdminToken;
 
 /**
- * Holds what a replica takes from the node that outlasts it.
+ * Holds what a runtime takes from the node that outlasts it.
  *
  * @param clusterChanged tells the lifecycle that the leader or the membership has changed; any thread
  */

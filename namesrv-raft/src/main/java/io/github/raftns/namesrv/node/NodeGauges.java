@@ -10,7 +10,7 @@ import io.github.raftns.namesrv.request.access.AccessMode;
 import io.github.raftns.namesrv.request.access.RefusalLog;
 import io.github.raftns.namesrv.server.http.Readiness;
 import io.github.raftns.namesrv.state.command.FailoverGroup;
-import io.github.raftns.namesrv.state.command.MemberRecord;
+import io.github.raftns.namesrv.state.command.ReplicaRecord;
 import io.github.raftns.namesrv.state.inspect.BrokerUseCount;
 import io.github.raftns.namesrv.state.inspect.GroupReport;
 import io.github.raftns.namesrv.state.view.GroupView;
@@ -52,8 +52,8 @@ final class NodeGauges {
         parts.replication.raftMetrics().exportTo(parts.registry);
     }
 
-    /** Returns the metrics of a node that runs no replica, in the text format of Prometheus. */
-    static String withoutReplica() {
+    /** Returns the metrics of a node that has no runtime, in the text format of Prometheus. */
+    static String withoutRuntime() {
         return """
                 # HELP raftns_build_info %s
                 # TYPE raftns_build_info gauge
@@ -133,8 +133,8 @@ final class NodeGauges {
                 "raftns.brokers.fenced",
                 "Registered brokers that are fenced because they are silent",
                 () -> views.view().groups().stream()
-                        .flatMap(group -> group.members().values().stream())
-                        .filter(MemberRecord::isFenced)
+                        .flatMap(group -> group.replicas().values().stream())
+                        .filter(ReplicaRecord::isFenced)
                         .count());
         metrics.gauge("raftns.topics", "Topics", () -> views.view().topicCount());
         metrics.gauge(

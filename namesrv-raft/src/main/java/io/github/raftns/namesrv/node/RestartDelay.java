@@ -7,7 +7,7 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 
 /**
- * Decides when a replica whose directory took no writes restarts, by counting the checks of {@link StorageWatch}. A
+ * Decides when a runtime whose directory took no writes restarts, by counting the checks of {@link StorageWatch}. A
  * restart closes the remoting port until there is a leader. If all directories recover at once, the last voter waits
  * for the others, so that some node answers lookups at all times. Thread-safe.
  */
@@ -38,7 +38,7 @@ final class RestartDelay {
         checksLeft = CHECKS_IF_NO_TRIAL_FAILED;
     }
 
-    /** Counts one check, and returns whether the replica should restart now. */
+    /** Counts one check, and returns whether the runtime should restart now. */
     synchronized boolean isOver(boolean writable) {
         checksLeft = writable ? checksLeft - 1 : CHECKS;
         checksWithLeader = leaderAnswers.getAsBoolean() ? checksWithLeader + 1 : 0;

@@ -17,7 +17,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Watches the data directory of one replica, and decides what a fault of replication means. If the directory explains
+ * Watches the data directory of one runtime, and decides what a fault of replication means. If the directory explains
  * the fault, Raft halts and the node goes on answering lookups, until it can write again or is healed. Any other fault
  * ends the process. Thread-safe.
  */
@@ -90,7 +90,7 @@ final class StorageWatch {
     private Optional<String> whyStateLost() {
         try (StoreSnapshot rows = replication.stateSnapshot()) {
             return rows.deletedFile().map(file -> file + " was deleted while the node ran");
-        } catch (IllegalStateException replicaHasStopped) {
+        } catch (IllegalStateException runtimeHasStopped) {
             return Optional.empty(); // its directory is verified before the next one starts
         }
     }

@@ -1,7 +1,7 @@
 package io.github.raftns.namesrv.node;
 
 import io.github.raftns.namesrv.broker.liveness.BrokerDirectory;
-import io.github.raftns.namesrv.state.command.MemberRecord;
+import io.github.raftns.namesrv.state.command.ReplicaRecord;
 import io.github.raftns.namesrv.state.view.RouteView;
 import io.github.raftns.namesrv.state.view.RouteViewHolder;
 import io.github.raftns.rpc.model.BrokerKey;
@@ -30,7 +30,7 @@ public final class ViewBrokerDirectory implements BrokerDirectory {
     public Snapshot take() {
         RouteView view = views.view();
         List<Registered> brokers = view.groups().stream()
-                .flatMap(group -> group.members().values().stream())
+                .flatMap(group -> group.replicas().values().stream())
                 .map(ViewBrokerDirectory::registered)
                 .toList();
         return new Snapshot(view.at().index(), brokers);
@@ -38,17 +38,17 @@ public final class ViewBrokerDirectory implements BrokerDirectory {
 
     @Override
     public Optional<Registered> find(BrokerKey broker) {
-        return Optional.ofNullable(views.view().member(broker)).map(ViewBrokerDirectory::registered);
+        return Optional.ofNullable(views.view().replica(broker)).map(ViewBrokerDirectory::registered);
     }
 
-    private static Registered registered(MemberRecord member) {
+    private static Registered registered(ReplicaRecord replica) {
         return new Registered(
-                member.key(),
-                member.epoch(),
-                member.address(),
-                member.cluster(),
-                member.dataVersion(),
-                member.heartbeatTimeoutMillis(),
-                member.isFenced() ? member.fence().cause() : null);
+                replica.key(),
+                replica.epoch(),
+                replica.address(),
+                replica.cluster(),
+                replica.dataVersion(),
+                replica.heartbeatTimeoutMillis(),
+                replica.isFenced() ? replica.fence().cause() : null);
     }
 }

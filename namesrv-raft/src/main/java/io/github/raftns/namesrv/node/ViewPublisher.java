@@ -2,7 +2,7 @@ package io.github.raftns.namesrv.node;
 
 import io.github.raftns.namesrv.broker.failover.FailoverService;
 import io.github.raftns.namesrv.broker.notify.BrokerNotifier;
-import io.github.raftns.namesrv.broker.registration.DeletionHolds;
+import io.github.raftns.namesrv.broker.registration.DeletionGrace;
 import io.github.raftns.namesrv.replication.apply.StateListener;
 import io.github.raftns.namesrv.server.watch.WatchManager;
 import io.github.raftns.namesrv.state.cluster.ClusterMember;
@@ -32,7 +32,7 @@ final class ViewPublisher implements StateListener {
     private final MarkedStates marked;
     private final BrokerNotifier notifier;
     private final WatchManager watches;
-    private final DeletionHolds deletions;
+    private final DeletionGrace deletions;
     private final FailoverService failover;
     private final StorageWatch storage;
     private final NodeContext node;
@@ -42,7 +42,7 @@ final class ViewPublisher implements StateListener {
             MarkedStates marked,
             BrokerNotifier notifier,
             WatchManager watches,
-            DeletionHolds deletions,
+            DeletionGrace deletions,
             FailoverService failover,
             StorageWatch storage,
             NodeContext node) {

@@ -4,7 +4,7 @@ import io.github.raftns.namesrv.state.view.GroupView;
 import io.github.raftns.namesrv.state.view.RouteView;
 import io.github.raftns.rpc.client.RpcClient;
 import io.github.raftns.rpc.client.RpcConnection;
-import io.github.raftns.rpc.message.Marker;
+import io.github.raftns.rpc.message.ExtensionFields;
 import io.github.raftns.rpc.message.OutgoingRequest;
 import io.github.raftns.rpc.message.RequestCode;
 import io.github.raftns.rpc.model.EncodedBody;
@@ -95,12 +95,12 @@ final class WarmUp {
 
     /** Returns the requests that stock and native clients send. */
     private static List<OutgoingRequest> requests(RouteView view) {
-        SortedMap<String, String> marked = new TreeMap<>();
-        marked.put(Marker.REQUEST, "1");
+        SortedMap<String, String> extended = new TreeMap<>();
+        extended.put(ExtensionFields.REQUEST, "1");
         List<OutgoingRequest> requests = new ArrayList<>();
         LookupTopics.Builder many = LookupTopics.newBuilder();
         List<TopicName> topics = view.groups().stream()
-                .filter(GroupView::hasLiveMember)
+                .filter(GroupView::hasLiveReplica)
                 .flatMap(group -> group.topics().stream().limit(TOPICS_MAX))
                 .map(ReportedTopic::name)
                 .distinct()
@@ -110,17 +110,17 @@ final class WarmUp {
             SortedMap<String, String> fields = new TreeMap<>();
             fields.put("topic", topic.value());
             requests.add(OutgoingRequest.of(RequestCode.LOOKUP_ROUTE, fields));
-            fields.putAll(marked);
+            fields.putAll(extended);
             requests.add(OutgoingRequest.of(RequestCode.LOOKUP_ROUTE, fields));
-            fields.put(Marker.TAG, view.routeTag(topic));
+            fields.put(ExtensionFields.TAG, view.routeTag(topic));
             requests.add(OutgoingRequest.of(RequestCode.LOOKUP_ROUTE, fields));
             many.addTopics(TopicQuestion.newBuilder().setTopic(topic.value()));
         }
         requests.add(OutgoingRequest.of(
                 RequestCode.LOOKUP_TOPICS,
-                marked,
+                extended,
                 EncodedBody.owning(many.build().toByteArray())));
-        requests.add(OutgoingRequest.of(RequestCode.NODE_STATUS, marked));
+        requests.add(OutgoingRequest.of(RequestCode.NODE_STATUS, extended));
         return requests;
     }
 }

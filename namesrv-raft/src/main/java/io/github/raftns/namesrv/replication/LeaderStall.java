@@ -22,7 +22,7 @@ import org.slf4j.LoggerFactory;
  * log write or one entry has been in progress for the stall timeout, it starts a transfer to the most up-to-date
  * live voter that would do better, and repeats that after each further timeout.
  *
- * <p>It reports a fatal fault, since this replica would block the group, in two cases: a transfer cannot even start
+ * <p>It reports a fatal fault, since this node would block the group, in two cases: a transfer cannot even start
  * within the timeout, because JRaft holds its lock during the stuck write; or {@value #TRANSFERS_MAX} transfers have
  * failed. While no voter would do better, as when all disks are slow or hang, it neither transfers nor counts.
  *

@@ -172,19 +172,19 @@ public final class RaftReplication implements AutoCloseable {
     /**
      * Opens the state and joins the group. The listener's {@code reset} comes before anything else.
      *
-     * @param controller takes what followers send to a leader
+     * @param leaderApi takes what followers send to a leader
      * @param queryHandler answers what a leader asks
      * @throws ReplicationNotStarted with the reason; nothing is left running then
      */
     public void start(
             StateListener listener,
-            LeaderApi controller,
+            LeaderApi leaderApi,
             LivenessQueryHandler queryHandler,
             FailoverPeers.Handler failover)
             throws ReplicationNotStarted {
         boolean started = false;
         try {
-            begin(listener, controller, queryHandler, failover);
+            begin(listener, leaderApi, queryHandler, failover);
             started = true;
         } catch (IOException | StoreFault | StateFault | IllegalStateException failure) {
             throw new ReplicationNotStarted(
@@ -219,7 +219,7 @@ public final class RaftReplication implements AutoCloseable {
 
     private void begin(
             StateListener listener,
-            LeaderApi controller,
+            LeaderApi leaderApi,
             LivenessQueryHandler queryHandler,
             FailoverPeers.Handler failover)
             throws IOException, ReplicationNotStarted {
@@ -248,7 +248,7 @@ public final class RaftReplication implements AutoCloseable {
                 work.applying());
         appliedBytes = loop::appliedBytes;
         toClose.push(snapshotWorker::shutdown);
-        startNode(loop, controller, queryHandler, failover);
+        startNode(loop, leaderApi, queryHandler, failover);
         ReplayBound replay = new ReplayBound(
                 indexes::applied,
                 loop::appliedBytes,
@@ -259,7 +259,7 @@ public final class RaftReplication implements AutoCloseable {
     }
 
     private void startNode(
-            ApplyLoop loop, LeaderApi controller, LivenessQueryHandler queryHandler, FailoverPeers.Handler failover)
+            ApplyLoop loop, LeaderApi leaderApi, LivenessQueryHandler queryHandler, FailoverPeers.Handler failover)
             throws ReplicationNotStarted {
         PeerNodeOptions options = NodeOptionsWriter.write(
                 config,
@@ -282,7 +282,7 @@ public final class RaftReplication implements AutoCloseable {
                 && group.configuration().voters().size() == 1) {
             JRaftFields.forgetCommitIndex(node);
         }
-        network.attach(config.historyId(), gate, controller, queryHandler, failover);
+        network.attach(config.historyId(), gate, leaderApi, queryHandler, failover);
         live.open();
         toClose.push(live::close);
         watchForStalls();

@@ -8,7 +8,7 @@ import java.time.Duration;
  *
  * @param maxStaleness after this long without leader contact, a node no longer claims that an unknown topic does not
  *     exist
- * @param unknownTopicHold how long such a node parks a lookup of an unknown topic before it closes the connection; less
+ * @param unknownTopicWait how long such a node parks a lookup of an unknown topic before it closes the connection; less
  *     than the client's timeout of 3 s
  * @param renewalFreshness a node that is at most this far behind the leader may acknowledge an unchanged registration
  *     itself; any other node asks the leader
@@ -18,7 +18,7 @@ import java.time.Duration;
  */
 public record HandlerLimits(
         Duration maxStaleness,
-        Duration unknownTopicHold,
+        Duration unknownTopicWait,
         Duration renewalFreshness,
         int offeredBytesMin,
         Duration sessionIdle,
@@ -36,7 +36,7 @@ public record HandlerLimits(
     public static HandlerLimits of(Duration maxStaleness, int hostSharePercent) {
         return new HandlerLimits(
                 maxStaleness,
-                DEFAULT.unknownTopicHold,
+                DEFAULT.unknownTopicWait,
                 DEFAULT.renewalFreshness,
                 DEFAULT.offeredBytesMin,
                 DEFAULT.sessionIdle,

@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.Objects;
 
 /**
- * Holds the facts about a node that do not change while its replica runs.
+ * Holds the facts about a node that do not change while its runtime runs.
  *
  * @param clusterId the value of {@code raft.clusterId}
  * @param self this node as configured

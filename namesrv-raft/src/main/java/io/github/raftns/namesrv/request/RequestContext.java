@@ -1,8 +1,8 @@
 package io.github.raftns.namesrv.request;
 
 import io.github.raftns.namesrv.request.access.Decision;
-import io.github.raftns.namesrv.state.command.MemberRecord;
 import io.github.raftns.namesrv.state.command.Outcome;
+import io.github.raftns.namesrv.state.command.ReplicaRecord;
 import io.github.raftns.namesrv.state.view.RouteView;
 import io.github.raftns.rpc.message.RequestHeader;
 import io.github.raftns.rpc.message.Response;
@@ -21,7 +21,7 @@ import org.slf4j.LoggerFactory;
  * Holds one request and the route view from which it is answered, sends the reply, and reports the time that
  * this took to the {@link RequestTimer}.
  *
- * <p>A request from the native raftns client is <em>marked</em> by an extra header field. Its reply is stamped here
+ * <p>A request from the native raftns client is <em>extended</em> by an extra header field. Its reply is stamped here
  * with the applied log index, the term and the leader. Handlers read the state only through {@link #view}, so that the
  * stamp names exactly the state that was read, and no later one.
  *
@@ -58,7 +58,7 @@ public final class RequestContext {
         if (connection == null) {
             trackReplyOn(BrokerConnection.of(call.peer()));
         }
-        if (header().marked()) {
+        if (header().extended()) {
             connection.markNative();
         }
         return connection;
@@ -114,8 +114,8 @@ public final class RequestContext {
     }
 
     /** Returns how much memory the request retains while it waits. */
-    public int heldBytes() {
-        return call.request().heldBytes();
+    public int retainedBytes() {
+        return call.request().retainedBytes();
     }
 
     public Peer peer() {
@@ -134,23 +134,23 @@ public final class RequestContext {
 
     /** Returns the registration epoch that a native broker names in its request, or null. Stock brokers name none. */
     public Epoch namedEpoch() {
-        return header().marked() ? header().marks().epoch() : null;
+        return header().extended() ? header().extensions().epoch() : null;
     }
 
     /** Returns whether the request applies to this registration: it names that epoch, or none. */
-    public boolean matchesEpochOf(MemberRecord member) {
+    public boolean matchesEpochOf(ReplicaRecord replica) {
         Epoch named = namedEpoch();
-        return named == null || named.equals(member.epoch());
+        return named == null || named.equals(replica.epoch());
     }
 
     /** Returns whether to fail at once: a native client tries another node instead of waiting here for a leader. */
     public boolean shouldTryAnotherNode() {
-        return header().marked() && !node.hasLeader();
+        return header().extended() && !node.hasLeader();
     }
 
     /** Returns the error response for a failed write, in the codes that this sender understands. */
     public Response failure(Outcome outcome) {
-        return header().marked() ? OutcomeReply.nativeFailure(outcome) : OutcomeReply.failure(outcome);
+        return header().extended() ? OutcomeReply.nativeFailure(outcome) : OutcomeReply.failure(outcome);
     }
 
     public void reply(Response response) {
@@ -159,7 +159,7 @@ public final class RequestContext {
             connection.replies().replySent(response, receivedNanos, nowNanos);
         }
         Response stamped =
-                header().marked() ? response.stamped(node.stamp(view == null ? refreshView() : view)) : response;
+                header().extended() ? response.stamped(node.stamp(view == null ? refreshView() : view)) : response;
         releaseView();
         call.reply(stamped);
     }

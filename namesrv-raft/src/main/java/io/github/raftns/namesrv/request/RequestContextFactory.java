@@ -5,7 +5,7 @@ import io.github.raftns.namesrv.replication.leadership.Leadership;
 import io.github.raftns.namesrv.replication.leadership.LeadershipWatch;
 import io.github.raftns.namesrv.request.access.Decision;
 import io.github.raftns.namesrv.state.view.RouteView;
-import io.github.raftns.rpc.message.ReplicaStamp;
+import io.github.raftns.rpc.message.NodeStamp;
 import io.github.raftns.rpc.server.Call;
 import io.github.raftns.rpc.time.MonotonicClock;
 import java.util.function.Supplier;
@@ -63,9 +63,9 @@ public final class RequestContextFactory {
         return leadership.current().hasLeader();
     }
 
-    ReplicaStamp stamp(RouteView view) {
+    NodeStamp stamp(RouteView view) {
         Leadership current = leadership.current();
-        return new ReplicaStamp(
+        return new NodeStamp(
                 view.at().index(),
                 current.term(),
                 nodeId,

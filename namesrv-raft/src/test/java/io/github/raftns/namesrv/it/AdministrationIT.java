@@ -66,7 +66,7 @@ class AdministrationIT {
     @BeforeEach
     void start() throws IOException {
         cluster = Cluster.start(directory, Map.of());
-        Broker broker = cluster.broker("admin").holds("AdminA", "AdminB", "AdminC");
+        Broker broker = cluster.broker("admin").withTopics("AdminA", "AdminB", "AdminC");
         for (int node : cluster.numbers()) {
             assertThat(broker.register(node).code()).isZero();
         }
@@ -116,9 +116,9 @@ class AdministrationIT {
 
     @Test
     void aTopicThatAWholeTableLacksGoesOnEveryNode() throws IOException {
-        Broker broker = cluster.broker("dropper").holds("dropper", "LabCluster", "Kept", "Gone");
+        Broker broker = cluster.broker("dropper").withTopics("dropper", "LabCluster", "Kept", "Gone");
         registerEverywhere(broker);
-        broker.holds("dropper", "LabCluster", "Kept");
+        broker.withTopics("dropper", "LabCluster", "Kept");
         registerEverywhere(broker);
         cluster.route("Gone");
 
@@ -141,7 +141,7 @@ class AdministrationIT {
     void chunksOfASplitTableDropNothingAndRepeatsOfThemWriteNothing() throws IOException {
         assertDone(
                 1, new Write(RequestCode.UPDATE_CONFIG, Map.of(), "deleteTopicWithBrokerRegistration=true", Map.of()));
-        Broker broker = cluster.broker("splitter").holds("splitter", "LabCluster", "S1", "S2", "S3");
+        Broker broker = cluster.broker("splitter").withTopics("splitter", "LabCluster", "S1", "S2", "S3");
         RegistrationBody whole = broker.body();
         List<RegistrationBody> chunks =
                 List.of(whole.with(List.of("splitter", "LabCluster", "S1")), whole.with(List.of("S2", "S3")));

@@ -34,22 +34,22 @@ class BrokenLinksIT {
     }
 
     @Test
-    void aRestartedReplicaOfOneVoterServesWithoutAWriteAndNoticesThatTheVoterIsLost() throws IOException {
+    void aRestartedLearnerOfOneVoterServesWithoutAWriteAndNoticesThatTheVoterIsLost() throws IOException {
         try (Cluster cluster = Cluster.start(directory, 1, Map.of())) {
             Items items = new Items(cluster, "items");
-            int replica = new Operator(cluster).add("--replica");
-            cluster.awaitReady(replica);
-            items.put(replica, "item");
+            int learner = new Operator(cluster).add("--replica");
+            cluster.awaitReady(learner);
+            items.put(learner, "item");
 
-            cluster.kill(replica);
-            cluster.start(replica);
-            cluster.awaitReady(replica);
-            items.assertAllOn(replica);
+            cluster.kill(learner);
+            cluster.start(learner);
+            cluster.awaitReady(learner);
+            items.assertAllOn(learner);
 
             cluster.kill(1);
             Cluster.await(Cluster.PATIENCE)
                     .untilAsserted(() ->
-                            assertThat(cluster.status(replica).getLeaderId()).isEmpty());
+                            assertThat(cluster.status(learner).getLeaderId()).isEmpty());
         }
     }
 }

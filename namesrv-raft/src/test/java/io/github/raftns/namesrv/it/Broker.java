@@ -66,7 +66,7 @@ final class Broker implements AutoCloseable {
     }
 
     /** Its topic table changes, and with it the data version. */
-    Broker holds(String... others) {
+    Broker withTopics(String... others) {
         topics = List.of(others);
         counter++;
         return this;

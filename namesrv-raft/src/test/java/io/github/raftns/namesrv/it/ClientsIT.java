@@ -144,7 +144,7 @@ class ClientsIT {
     @Test
     void theReportsAtAllNodesAreAddedUpAndChangeNoRoute() throws Exception {
         cluster = Cluster.start(directory, Map.of());
-        Broker broker = cluster.broker("b").holds("orders");
+        Broker broker = cluster.broker("b").withTopics("orders");
         for (int node : cluster.numbers()) {
             assertThat(broker.register(node).code()).isZero();
             Cluster.await(Cluster.PATIENCE).until(() -> cluster.knows(node, "orders"));

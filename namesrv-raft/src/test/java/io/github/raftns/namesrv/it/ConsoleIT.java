@@ -27,9 +27,9 @@ class ConsoleIT {
     @BeforeAll
     void start(@TempDir Path directory) throws IOException {
         cluster = Cluster.start(directory, Map.of());
-        Broker first = cluster.broker("broker-a").holds("Orders", "orders-eu", "BackOrders", ODD_TOPIC);
+        Broker first = cluster.broker("broker-a").withTopics("Orders", "orders-eu", "BackOrders", ODD_TOPIC);
         assertThat(first.register(1).code()).isZero();
-        assertThat(cluster.broker("broker-b").holds("Orders").register(1).code())
+        assertThat(cluster.broker("broker-b").withTopics("Orders").register(1).code())
                 .isZero();
     }
 

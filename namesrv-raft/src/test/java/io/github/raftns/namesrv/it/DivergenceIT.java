@@ -29,7 +29,7 @@ class DivergenceIT {
         cluster = Cluster.start(directory, Map.of());
         operator = new Operator(cluster);
         assertThat(cluster.broker("exact")
-                        .holds("Exact")
+                        .withTopics("Exact")
                         .register(cluster.leader())
                         .code())
                 .isZero();

@@ -23,7 +23,7 @@ class EventsIT {
                 Cluster cluster = Cluster.start(directory, Map.of())) {
             int follower = cluster.followers().get(0);
             Broker silent =
-                    cluster.broker("silent").silentAtMost(Duration.ofSeconds(1)).holds("Orders");
+                    cluster.broker("silent").silentAtMost(Duration.ofSeconds(1)).withTopics("Orders");
             assertThat(silent.register(follower).code()).isZero();
             ExplainRequest orders =
                     ExplainRequest.newBuilder().setTopic("Orders").build();

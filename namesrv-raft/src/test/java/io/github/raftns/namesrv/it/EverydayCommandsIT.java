@@ -49,7 +49,8 @@ class EverydayCommandsIT {
         try (Cluster cluster = Cluster.start(directory, Map.of())) {
             Operator ns = new Operator(cluster);
             int leader = cluster.leader();
-            assertThat(cluster.broker("b-1").holds("T").register(leader).code()).isZero();
+            assertThat(cluster.broker("b-1").withTopics("T").register(leader).code())
+                    .isZero();
             try (Running events = new Running(ns.arguments("events", "--follow", "--broker", "b-1"));
                     Running watch = new Running(ns.arguments("watch", "T"));
                     Running all = new Running(ns.arguments("watch", "--json"))) {

@@ -43,8 +43,8 @@ class ExpiryIT {
     @Test
     void aSilentBrokerGoesEverywhereAfterItsTimeoutAndNoOtherDoes() throws Exception {
         int follower = cluster.followers().get(0);
-        Broker silent = cluster.broker("silent").silentAtMost(TIMEOUT).holds("Silent");
-        Broker alive = cluster.broker("alive").silentAtMost(TIMEOUT).holds("Alive");
+        Broker silent = cluster.broker("silent").silentAtMost(TIMEOUT).withTopics("Silent");
+        Broker alive = cluster.broker("alive").silentAtMost(TIMEOUT).withTopics("Alive");
         assertThat(alive.register(follower).code()).isZero();
         Timers.Timer beats = cluster.every(BEAT, () -> beat(alive, follower));
 
@@ -68,7 +68,7 @@ class ExpiryIT {
     void aNewLeaderGrantsAFullLease() throws Exception {
         int old = cluster.leader();
         int asked = cluster.others(old).get(0);
-        Broker broker = cluster.broker("patient").silentAtMost(TIMEOUT).holds("Patient");
+        Broker broker = cluster.broker("patient").silentAtMost(TIMEOUT).withTopics("Patient");
         assertThat(broker.register(asked).code()).isZero();
         Cluster.await(Cluster.PATIENCE).until(() -> {
             long left = leaseLeft(old, broker);

@@ -49,7 +49,7 @@ class FailoverIT {
                 ask(controller, ControllerCode.APPLY_BROKER_ID, 2, second.address());
                 assertThat(ask(controller, ControllerCode.ELECT_MASTER, 1, "").extFields())
                         .containsEntry("masterEpoch", "1");
-                cluster.broker("a").at(first.address()).holds("orders").register(follower);
+                cluster.broker("a").at(first.address()).withTopics("orders").register(follower);
                 cluster.broker("a").at(second.address()).withId(2).register(follower);
                 ask(controller, RequestCode.HEARTBEAT, 1, first.address());
                 ask(controller, RequestCode.HEARTBEAT, 2, second.address());
@@ -102,12 +102,12 @@ class FailoverIT {
                 ask(controller, RequestCode.HEARTBEAT, 1, first.address());
                 assertThat(ask(controller, ControllerCode.ELECT_MASTER, 1, "").code())
                         .isZero();
-                Broker former = cluster.broker("a").at(first.address()).holds("orders");
+                Broker former = cluster.broker("a").at(first.address()).withTopics("orders");
                 former.register(1);
                 cluster.others(1).forEach(cluster::kill);
                 Cluster.await(Cluster.PATIENCE).until(() -> cluster.counter(1, "raftns_routes_provisional") == 1);
 
-                cluster.broker("a").at(second.address()).holds("orders").register(1);
+                cluster.broker("a").at(second.address()).withTopics("orders").register(1);
 
                 assertThat(former.withId(1).register(1).extFields()).containsEntry("masterAddr", second.address());
                 assertThat(ask(controller, ControllerCode.GET_METADATA_INFO, 0, "")

@@ -62,7 +62,7 @@ class FailoverVisibilityIT {
         slave.ask(ControllerCode.APPLY_BROKER_ID);
         assertThat(master.ask(ControllerCode.ELECT_MASTER).code()).isZero();
         slave.ask(ControllerCode.REGISTER_BROKER);
-        cluster.broker("a").at(master.address()).holds("orders").register(cluster.leader());
+        cluster.broker("a").at(master.address()).withTopics("orders").register(cluster.leader());
         cluster.broker("a").at(slave.address()).withId(2).register(cluster.leader());
         master.ask(RequestCode.HEARTBEAT);
         slave.ask(RequestCode.HEARTBEAT);

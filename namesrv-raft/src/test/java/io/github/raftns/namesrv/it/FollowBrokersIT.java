@@ -51,14 +51,14 @@ class FollowBrokersIT {
 
     @Test
     void stockLookupsFollowTheBrokersAndTheClusterTakesTheRoutesOverWithoutAGap() throws IOException {
-        Broker old = registered(broker("old").holds("orders"));
-        Broker drained = registered(broker("drained").holds("audit"));
+        Broker old = registered(broker("old").withTopics("orders"));
+        Broker drained = registered(broker("drained").withTopics("audit"));
         operator.run("drain", "drained");
         loseQuorum();
         long applied = cluster.applied(1);
 
-        Broker fresh = registered(broker("fresh").holds("orders", "new"));
-        registered(drained.holds("audit", "audit-2"));
+        Broker fresh = registered(broker("fresh").withTopics("orders", "new"));
+        registered(drained.withTopics("audit", "audit-2"));
         old.unregister(1);
 
         awaitRoute("orders", "fresh");
@@ -93,7 +93,7 @@ class FollowBrokersIT {
 
     @Test
     void theProxyGivesProvisionalRoutesAndThenTheCommittedOnesAgain() throws IOException {
-        Broker old = registered(broker("old").holds("orders"));
+        Broker old = registered(broker("old").withTopics("orders"));
         try (NameServerClient client = NameServerClient.connect(cluster.addresses())) {
             HostPort proxy = new HostPort("127.0.0.1", FreePorts.one());
             client.serveStockClients(new InetSocketAddress(proxy.host(), proxy.port()));
@@ -102,7 +102,7 @@ class FollowBrokersIT {
 
             Broker fresh = broker("fresh");
             for (int topic = 0; topic < 50; topic++) { // the copy applies more entries than the log will have
-                registered(fresh.holds("orders", "new-" + topic));
+                registered(fresh.withTopics("orders", "new-" + topic));
             }
             old.unregister(1);
             awaitRoute(() -> routeAt(proxy, "orders"), "fresh");
@@ -112,7 +112,7 @@ class FollowBrokersIT {
 
             fresh.unregister(1);
             cluster.others(1).forEach(cluster::start);
-            Broker later = broker("later").holds("audit");
+            Broker later = broker("later").withTopics("audit");
             Cluster.await(Cluster.PATIENCE).until(() -> old.unregister(1).isSuccess() && !isProvisional());
             Cluster.await(Cluster.PATIENCE).until(() -> later.register(1).isSuccess());
             awaitRoute(() -> routeAt(proxy, "audit"), "later");
@@ -123,8 +123,8 @@ class FollowBrokersIT {
     @Tag(Group.SLOW)
     void aSilentBrokerIsHiddenOnlyWhereAnotherIsHeardAndADisconnectedOneIsRemoved() throws IOException {
         loseQuorum();
-        registered(broker("silent").holds("orders", "alone").silentAtMost(Duration.ofSeconds(1)));
-        Broker heard = registered(broker("heard").holds("orders"));
+        registered(broker("silent").withTopics("orders", "alone").silentAtMost(Duration.ofSeconds(1)));
+        Broker heard = registered(broker("heard").withTopics("orders"));
 
         awaitRoute("orders", "heard");
         awaitRoute("alone", "silent");
@@ -139,9 +139,9 @@ class FollowBrokersIT {
         assertThat(cluster.dataDirectory(1).resolve("leader-contact"))
                 .as("written before a node serves")
                 .exists();
-        registered(broker("old").holds("orders"));
+        registered(broker("old").withTopics("orders"));
         loseQuorum();
-        registered(broker("fresh").holds("orders"));
+        registered(broker("fresh").withTopics("orders"));
         assertThat(broker("fresh").withId(1).register(1).extFields()).containsKey("masterAddr");
 
         cluster.stop(1);
@@ -154,8 +154,8 @@ class FollowBrokersIT {
     @Test
     @Tag(Group.SLOW)
     void aBrokerThatDisconnectedIsBackWithItsNextHeartbeat() throws IOException {
-        registered(broker("stays").holds("orders"));
-        Broker returns = registered(broker("returns").holds("orders", "own"));
+        registered(broker("stays").withTopics("orders"));
+        Broker returns = registered(broker("returns").withTopics("orders", "own"));
         loseQuorum();
         returns.disconnect(1);
         awaitRoute("orders", "stays");
@@ -168,14 +168,14 @@ class FollowBrokersIT {
     @Test
     @Tag(Group.SLOW)
     void aBrokerThatTheMajorityRemovedStaysRoutedAtTheNodeThatHeardIt() throws IOException {
-        Broker broker = registered(broker("near").holds("orders"));
+        Broker broker = registered(broker("near").withTopics("orders"));
         cluster.stabilise();
         cluster.isolate(1);
         Cluster.await(Cluster.PATIENCE).until(() -> broker.heartbeat(1).isSuccess() && isProvisional());
         int leader = cluster.leaderOtherThan(1);
         Cluster.await(Cluster.PATIENCE).until(() -> broker.register(leader).isSuccess());
         Cluster.await(Cluster.PATIENCE).until(() -> broker.unregister(leader).isSuccess());
-        Broker far = broker("far").holds("audit");
+        Broker far = broker("far").withTopics("audit");
         Cluster.await(Cluster.PATIENCE).until(() -> far.register(leader).isSuccess());
         assertThat(broker.heartbeat(1).isSuccess()).isTrue();
 

@@ -3,8 +3,8 @@ package io.github.raftns.namesrv.it;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.InvalidProtocolBufferException;
+import io.github.raftns.rpc.message.ExtensionFields;
 import io.github.raftns.rpc.message.IncomingResponse;
-import io.github.raftns.rpc.message.Marker;
 import io.github.raftns.rpc.message.ReadFreshness;
 import io.github.raftns.rpc.message.RequestCode;
 import io.github.raftns.rpc.message.ResponseCode;
@@ -96,7 +96,8 @@ class FreshReadIT {
     @Test
     void aNodeThatIsCutOffSaysThatItIsBehindAndOfWhichTopicsItCannotBeSure() throws IOException {
         int node = cluster.followers().get(0);
-        assertThat(cluster.broker("known").holds("Known").register(node).code()).isZero();
+        assertThat(cluster.broker("known").withTopics("Known").register(node).code())
+                .isZero();
         cluster.isolate(node);
         // from then on no connection is closed to move its client
         Cluster.await(Cluster.PATIENCE).until(() -> cluster.counter(node, "raftns_isolated") == 1);
@@ -118,7 +119,7 @@ class FreshReadIT {
 
     @Test
     void allNodesGiveARouteTheSameTag() throws IOException {
-        Broker broker = cluster.broker("tagged").holds("Tagged");
+        Broker broker = cluster.broker("tagged").withTopics("Tagged");
         assertThat(broker.register(1).code()).isZero();
         cluster.stabilise();
         String tag = null;
@@ -127,10 +128,10 @@ class FreshReadIT {
                     new StockConnection(cluster.member(node).remoting())) {
                 String here = lookup(client, "Tagged", ReadFreshness.LOCAL)
                         .extFields()
-                        .get(Marker.TAG);
+                        .get(ExtensionFields.TAG);
                 assertThat(here).isNotEmpty().isEqualTo(tag == null ? here : tag);
                 tag = here;
-                TreeMap<String, String> fields = new TreeMap<>(Map.of("topic", "Tagged", Marker.TAG, tag));
+                TreeMap<String, String> fields = new TreeMap<>(Map.of("topic", "Tagged", ExtensionFields.TAG, tag));
                 assertThat(ask(client, RequestCode.LOOKUP_ROUTE, fields, ReadFreshness.LOCAL, new byte[0])
                                 .code())
                         .isEqualTo(ResponseCode.NOT_CHANGED);
@@ -188,12 +189,12 @@ class FreshReadIT {
     private static IncomingResponse ask(
             StockConnection client, int code, SortedMap<String, String> fields, ReadFreshness freshness, byte[] body)
             throws IOException {
-        fields.put(Marker.REQUEST, "1");
+        fields.put(ExtensionFields.REQUEST, "1");
         freshness.addTo(fields);
         return client.ask(code, VERSION, fields, body);
     }
 
     private static long index(IncomingResponse answer) {
-        return Long.parseLong(answer.extFields().get(Marker.INDEX));
+        return Long.parseLong(answer.extFields().get(ExtensionFields.INDEX));
     }
 }

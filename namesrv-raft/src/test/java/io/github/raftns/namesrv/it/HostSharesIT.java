@@ -3,9 +3,9 @@ package io.github.raftns.namesrv.it;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.github.raftns.rpc.codec.FrameException;
+import io.github.raftns.rpc.message.ExtensionFields;
 import io.github.raftns.rpc.message.HeaderForm;
 import io.github.raftns.rpc.message.IncomingResponse;
-import io.github.raftns.rpc.message.Marker;
 import io.github.raftns.rpc.message.OutgoingRequest;
 import io.github.raftns.rpc.message.RequestCode;
 import io.github.raftns.rpc.model.EncodedBody;
@@ -126,7 +126,8 @@ class HostSharesIT {
     private static IncomingResponse ask(RawConnection connection, int code, byte[] body)
             throws IOException, FrameException {
         return connection
-                .add(OutgoingRequest.of(code, new TreeMap<>(Map.of(Marker.REQUEST, "1")), EncodedBody.owning(body)))
+                .add(OutgoingRequest.of(
+                        code, new TreeMap<>(Map.of(ExtensionFields.REQUEST, "1")), EncodedBody.owning(body)))
                 .send()
                 .orElseThrow();
     }

@@ -42,7 +42,7 @@ class IsolatedNodeIT {
     @Test
     void itClosesItsClientsOnceAnswersThoseThatComeBackAndSparesBrokers() throws Exception {
         int node = cluster.followers().get(0);
-        Broker broker = cluster.broker("spared").holds("Known", "Other");
+        Broker broker = cluster.broker("spared").withTopics("Known", "Other");
         for (int each : cluster.numbers()) {
             assertThat(broker.register(each).code()).isZero();
         }
@@ -54,7 +54,7 @@ class IsolatedNodeIT {
                         new StockConnection(cluster.member(node).remoting())) {
             assertThat(lookup(idle, "Known").code()).isZero();
             cluster.isolate(node);
-            // a request that is pending when the connections are closed: held for 2.5 s, then answered
+            // a request that is pending when the connections are closed: delayed for 2.5 s, then answered
             Cluster.await(Cluster.PATIENCE)
                     .until(() -> cluster.status(node).getLeaderAgeMillis()
                             > MAX_STALENESS.minusMillis(1_500).toMillis());
@@ -99,7 +99,7 @@ class IsolatedNodeIT {
     @Test
     void aRenewalOfABrokerThatReachesOnlyItIsNoSuccess() throws Exception {
         int node = cluster.followers().get(0);
-        Broker broker = cluster.broker("lonely").holds("Lonely");
+        Broker broker = cluster.broker("lonely").withTopics("Lonely");
         assertThat(broker.register(node).code()).isZero();
         assertThat(broker.register(node).code()).isZero();
         cluster.isolate(node);
@@ -116,7 +116,7 @@ class IsolatedNodeIT {
 
     @Test
     void renewalsOnConnectionsThatStayAskNoLeaderAndWriteNothing() throws IOException {
-        Broker broker = cluster.broker("steady").holds("Steady");
+        Broker broker = cluster.broker("steady").withTopics("Steady");
         for (int node : cluster.numbers()) {
             assertThat(broker.register(node).code()).isZero();
             assertThat(broker.register(node).code()).isZero();

@@ -30,7 +30,7 @@ import org.junit.jupiter.api.io.TempDir;
 class LeaderLossIT {
     private static final Duration MAX_STALENESS = Duration.ofSeconds(4);
 
-    /** How long a registration is held through an election. */
+    /** How long a registration waits through an election. */
     private static final Duration HOLD = Duration.ofSeconds(5);
 
     private static final int ELECTIONS_MAX = 3;
@@ -88,7 +88,7 @@ class LeaderLossIT {
             while (!enough.get()) {
                 sent.add(broker.name() + "-" + sent.size());
                 IncomingResponse answer =
-                        broker.holds(sent.toArray(String[]::new)).register(node);
+                        broker.withTopics(sent.toArray(String[]::new)).register(node);
                 if (answer.isSuccess()) {
                     acknowledged.addAll(sent.subList(acknowledged.size(), sent.size()));
                 }
@@ -100,11 +100,11 @@ class LeaderLossIT {
     }
 
     @Test
-    void aRegistrationSentDuringAnElectionIsHeldAndAcknowledged() throws Exception {
-        // A busy machine may need longer than the hold for one election, but not for several in a row.
+    void aRegistrationSentDuringAnElectionWaitsAndIsAcknowledged() throws Exception {
+        // A busy machine may need longer than that wait for one election, but not for several in a row.
         int election = 1;
         while (!isAcknowledgedThroughAnElection(
-                cluster.broker("held-" + election).holds("Held" + election))) {
+                cluster.broker("held-" + election).withTopics("Held" + election))) {
             assertThat(election).as("elections that outlasted the hold").isLessThan(ELECTIONS_MAX);
             election++;
         }
@@ -112,7 +112,7 @@ class LeaderLossIT {
         cluster.healAndVerify();
     }
 
-    /** Cuts the leader off and registers with both survivors, neither of which may give up before the hold is over. */
+    /** Cuts the leader off and registers with both survivors, neither of which may give up before the wait is over. */
     private boolean isAcknowledgedThroughAnElection(Broker broker) throws Exception {
         int old = cluster.leader();
         cluster.isolate(old);
@@ -144,17 +144,17 @@ class LeaderLossIT {
 
     @Test
     void aLeaderInTheMinorityAcknowledgesNothingAndMisleadsNobody() throws Exception {
-        Broker known = cluster.broker("known").holds("Known");
+        Broker known = cluster.broker("known").withTopics("Known");
         assertThat(known.register(1).code()).isZero();
         cluster.stabilise();
         int old = cluster.leader();
         IncomingResponse before = cluster.lookup(old, "Known");
 
         cluster.isolate(old);
-        Broker lost = cluster.broker("lost").holds("Lost");
+        Broker lost = cluster.broker("lost").withTopics("Lost");
         Future<IncomingResponse> minority = cluster.later(() -> lost.register(old));
         int successor = cluster.leaderOtherThan(old);
-        Broker onward = cluster.broker("onward").holds("Onward");
+        Broker onward = cluster.broker("onward").withTopics("Onward");
         assertThat(onward.register(successor).code()).isZero();
         assertThat(cluster.knows(successor, "Onward")).isTrue();
 

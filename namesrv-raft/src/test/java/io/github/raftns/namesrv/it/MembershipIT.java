@@ -32,42 +32,42 @@ class MembershipIT {
     }
 
     @Test
-    void aReplicaServesAndForwardsAndCanWinAnElectionOncePromoted() throws IOException {
+    void aLearnerServesAndForwardsAndCanWinAnElectionOncePromoted() throws IOException {
         Items items = new Items(cluster, "replica");
-        int replica = operator.add("--replica");
+        int learner = operator.add("--replica");
         cluster.stabilise();
-        assertThat(operator.member(replica).getHeldRole()).isEqualTo("replica");
+        assertThat(operator.member(learner).getHeldRole()).isEqualTo("replica");
         assertThat(operator.run("status")).contains("REPLICA");
-        assertThat(operator.fail("leader", "transfer", Integer.toString(replica)))
+        assertThat(operator.fail("leader", "transfer", Integer.toString(learner)))
                 .contains("not a voter");
-        items.put(replica, "forwarded");
+        items.put(learner, "forwarded");
         assertThat(cluster.broker("at-replica")
-                        .holds("AtReplica")
-                        .register(replica)
+                        .withTopics("AtReplica")
+                        .register(learner)
                         .code())
                 .isZero();
         items.healAndVerify();
         cluster.route("AtReplica");
 
-        operator.run("member", "promote", Integer.toString(replica));
+        operator.run("member", "promote", Integer.toString(learner));
         cluster.stabilise();
         operator.assertAllVote();
-        assertThat(cluster.disk(replica).setAside()).isEmpty();
-        operator.remove(followerOtherThan(replica));
+        assertThat(cluster.disk(learner).setAside()).isEmpty();
+        operator.remove(followerOtherThan(learner));
         cluster.stabilise();
-        if (cluster.leads(replica)) {
+        if (cluster.leads(learner)) {
             operator.run("leader", "transfer");
             cluster.stabilise();
         }
 
         // Only the promoted node has the last entry, so no other can win.
         int leader = cluster.leader();
-        int lagging = followerOtherThan(replica);
+        int lagging = followerOtherThan(learner);
         cluster.kill(lagging);
         items.put(leader, "last");
         cluster.kill(leader);
         cluster.start(lagging);
-        assertThat(cluster.leader()).isEqualTo(replica);
+        assertThat(cluster.leader()).isEqualTo(learner);
         cluster.start(leader);
         items.healAndVerify();
     }

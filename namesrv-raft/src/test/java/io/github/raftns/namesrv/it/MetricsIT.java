@@ -31,7 +31,8 @@ class MetricsIT {
             cluster.kill(killed);
             double commits = cluster.counter(leader, "raftns_commit_duration_seconds_count");
             double fsyncs = cluster.counter(running, "raftns_log_fsync_duration_seconds_count");
-            assertThat(cluster.broker("b").holds("t").register(running).code()).isZero();
+            assertThat(cluster.broker("b").withTopics("t").register(running).code())
+                    .isZero();
 
             assertThat(cluster.counter(running, "raftns_request_duration_seconds_count{request=\"register\"}"))
                     .isEqualTo(1);
@@ -75,7 +76,7 @@ class MetricsIT {
     }
 
     @Test
-    void aNodeWithoutAReplicaShowsItsVersion() {
+    void aNodeWithoutARuntimeShowsItsVersion() {
         try (Cluster cluster = Cluster.prepare(directory, 3, Map.of())) {
             cluster.start(1);
 

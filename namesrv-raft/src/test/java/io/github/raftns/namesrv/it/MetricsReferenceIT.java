@@ -56,7 +56,7 @@ class MetricsReferenceIT {
         try (Cluster cluster = Cluster.start(directory, 2, Map.of());
                 RawConnection agent = new RawConnection(
                         "127.0.0.1", cluster.member(cluster.leader()).remoting(), HeaderForm.JSON)) {
-            cluster.broker("b").holds("orders").register(cluster.leader());
+            cluster.broker("b").withTopics("orders").register(cluster.leader());
             ClientsIT.report(agent, "b", "b");
             System.gc();
             Cluster.await(Cluster.PATIENCE)

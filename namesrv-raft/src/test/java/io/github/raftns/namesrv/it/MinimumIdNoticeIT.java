@@ -22,7 +22,7 @@ class MinimumIdNoticeIT {
     Path directory;
 
     @Test
-    void membersAreToldByWhoeverLeads() throws IOException {
+    void replicasAreToldByWhoeverLeads() throws IOException {
         try (Cluster cluster = Cluster.start(directory, Map.of("notifyMinBrokerIdChanged", "true"));
                 ListeningBroker master = new ListeningBroker().deafToProbes();
                 ListeningBroker slave = new ListeningBroker().deafToProbes()) {
@@ -32,7 +32,7 @@ class MinimumIdNoticeIT {
 
             int leader = cluster.leader();
             int follower = cluster.others(leader).get(0);
-            // A leader that has not heard the slave itself drops the notice if the members answer late.
+            // A leader that has not heard the slave itself drops the notice if the replicas answer late.
             for (int node : cluster.numbers()) {
                 assertThat(second.register(node).code()).isZero();
             }

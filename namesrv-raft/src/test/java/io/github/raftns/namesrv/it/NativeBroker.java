@@ -1,8 +1,8 @@
 package io.github.raftns.namesrv.it;
 
 import io.github.raftns.rpc.client.RpcConnection;
+import io.github.raftns.rpc.message.ExtensionFields;
 import io.github.raftns.rpc.message.IncomingResponse;
-import io.github.raftns.rpc.message.Marker;
 import io.github.raftns.rpc.message.OutgoingRequest;
 import io.github.raftns.rpc.message.RequestCode;
 import io.github.raftns.rpc.message.ResponseCode;
@@ -55,9 +55,9 @@ final class NativeBroker implements AutoCloseable {
                         IncomingResponse::isSuccess);
         synchronized (this) {
             node = through;
-            epoch = answer.extFields().get(Marker.EPOCH);
+            epoch = answer.extFields().get(ExtensionFields.EPOCH);
         }
-        next(Duration.ofMillis(Long.parseLong(answer.extFields().get(Marker.BEAT))));
+        next(Duration.ofMillis(Long.parseLong(answer.extFields().get(ExtensionFields.BEAT))));
     }
 
     /** Tells of these topics alone. */
@@ -153,7 +153,7 @@ final class NativeBroker implements AutoCloseable {
     private synchronized void beaten(int through, IncomingResponse answer) {
         if (answer != null && answer.isSuccess()) {
             beats++;
-            next(Duration.ofMillis(Long.parseLong(answer.extFields().get(Marker.BEAT))));
+            next(Duration.ofMillis(Long.parseLong(answer.extFields().get(ExtensionFields.BEAT))));
         } else if (answer != null && answer.code() == ResponseCode.UNKNOWN_EPOCH) {
             gone = true;
         } else {
@@ -178,9 +178,9 @@ final class NativeBroker implements AutoCloseable {
         fields.put("brokerAddr", address);
         fields.put("brokerId", "0");
         fields.put("heartbeatTimeoutMillis", Long.toString(silence.toMillis()));
-        fields.put(Marker.REQUEST, "1");
+        fields.put(ExtensionFields.REQUEST, "1");
         if (named != null) {
-            fields.put(Marker.EPOCH, named);
+            fields.put(ExtensionFields.EPOCH, named);
         }
         return fields;
     }

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.tuple;
 
 import io.github.raftns.client.node.NodeConnection;
 import io.github.raftns.namesrv.testing.ListeningBroker;
-import io.github.raftns.rpc.message.Marker;
+import io.github.raftns.rpc.message.ExtensionFields;
 import io.github.raftns.rpc.message.ResponseCode;
 import io.github.raftns.rpc.wire.BrokerRow;
 import io.github.raftns.testkit.Group;
@@ -92,7 +92,7 @@ class NativeBrokerIT {
         try (Cluster cluster = Cluster.start(directory, Map.of());
                 NativeBroker broker = new NativeBroker(cluster, "short", "127.0.0.1:1", SILENCE)) {
             broker.register(1, "First");
-            assertThat(broker.update(2, 2, "Second").extFields()).containsEntry(Marker.EPOCH, broker.epoch());
+            assertThat(broker.update(2, 2, "Second").extFields()).containsEntry(ExtensionFields.EPOCH, broker.epoch());
             cluster.stabilise();
             cluster.route("First");
             cluster.route("Second");

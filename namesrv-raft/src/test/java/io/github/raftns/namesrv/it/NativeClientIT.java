@@ -63,7 +63,7 @@ class NativeClientIT {
     @Test
     void everyQuestionHasItsAnswer() throws IOException {
         assertThat(cluster.broker("broker-n")
-                        .holds("Native", "Second")
+                        .withTopics("Native", "Second")
                         .register(1)
                         .code())
                 .isZero();
@@ -133,7 +133,7 @@ class NativeClientIT {
     /** Every change is tried as often as it takes, and each value is written once. */
     @Test
     void readsGoOnAndChangesAreMadeOnceWhileLeadersDie() throws Exception {
-        assertThat(cluster.broker("broker-k").holds("Killed").register(1).code())
+        assertThat(cluster.broker("broker-k").withTopics("Killed").register(1).code())
                 .isZero();
         client.with(Freshness.linearizable()).lookup("Killed");
         AtomicBoolean running = new AtomicBoolean(true);

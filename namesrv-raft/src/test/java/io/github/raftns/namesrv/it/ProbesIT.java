@@ -74,7 +74,7 @@ class ProbesIT {
     }
 
     private Broker register(String name, ListeningBroker port) throws IOException {
-        Broker broker = cluster.broker(name).at(port.address()).holds(name);
+        Broker broker = cluster.broker(name).at(port.address()).withTopics(name);
         for (int node : cluster.numbers()) {
             assertThat(broker.register(node).code()).isZero();
         }

@@ -52,7 +52,7 @@ class PromptWatchIT {
             for (int change = 0; change < CHANGES; change++) {
                 long before = cluster.applied(leader);
                 assertThat(cluster.broker("b-" + change)
-                                .holds("Watched")
+                                .withTopics("Watched")
                                 .register(leader)
                                 .code())
                         .isZero();

@@ -122,7 +122,10 @@ class RaftTlsIT {
             cluster.start(1);
             cluster.awaitReady(1);
 
-            assertThat(cluster.broker("broker-a").holds("Orders").register(1).code())
+            assertThat(cluster.broker("broker-a")
+                            .withTopics("Orders")
+                            .register(1)
+                            .code())
                     .isZero();
             assertThat(cluster.lookup(1, "Orders").body().toByteArray())
                     .asString(StandardCharsets.UTF_8)

@@ -155,7 +155,7 @@ class RecoveryIT {
     }
 
     private void registerAt(int node, String broker, String topic) throws IOException {
-        IncomingResponse answer = cluster.broker(broker).holds(topic).register(node);
+        IncomingResponse answer = cluster.broker(broker).withTopics(topic).register(node);
         assertThat(answer.code()).as(String.valueOf(answer.remark())).isZero();
     }
 

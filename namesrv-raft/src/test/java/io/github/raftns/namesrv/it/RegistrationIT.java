@@ -37,7 +37,7 @@ class RegistrationIT {
 
     @Test
     void aRegistrationThroughAllNodesAtOnceIsOneEntryAndOneRoute() throws Exception {
-        Broker broker = cluster.broker("everywhere").holds("EverywhereA", "EverywhereB");
+        Broker broker = cluster.broker("everywhere").withTopics("EverywhereA", "EverywhereB");
         long before = cluster.applied(cluster.leader());
         List<Future<IncomingResponse>> answers = new ArrayList<>();
         for (int node : cluster.numbers()) {
@@ -59,7 +59,7 @@ class RegistrationIT {
     void aRepeatInAnyFormThroughAnyNodeAddsNoEntry(Release release) throws Exception {
         Broker broker = cluster.broker("steady-" + release)
                 .of(release)
-                .holds("S1" + release, "S2" + release, "S3" + release, "S4" + release);
+                .withTopics("S1" + release, "S2" + release, "S3" + release, "S4" + release);
         assertThat(broker.register(1).code()).isZero();
         cluster.stabilise();
         long before = cluster.applied(1);
@@ -100,7 +100,7 @@ class RegistrationIT {
             for (int node : cluster.numbers()) {
                 String topic = "OwnWrite" + round + "At" + node;
                 topics.add(topic);
-                broker.holds(topics.toArray(String[]::new));
+                broker.withTopics(topics.toArray(String[]::new));
                 assertThat(broker.register(node).code()).isZero();
                 assertThat(cluster.knows(node, topic)).as(topic).isTrue();
             }
@@ -110,7 +110,7 @@ class RegistrationIT {
 
     @Test
     void unregisteringThroughAFollowerHoldsEverywhereAndLateHeartbeatsDoNotUndoIt() throws Exception {
-        Broker broker = cluster.broker("leaving").holds("Leaving");
+        Broker broker = cluster.broker("leaving").withTopics("Leaving");
         for (int node : cluster.numbers()) {
             assertThat(broker.register(node).code()).isZero();
         }
@@ -138,7 +138,7 @@ class RegistrationIT {
 
     @Test
     void unregisteringAnOldRegistrationDoesNotRemoveANewerOne() throws Exception {
-        Broker broker = cluster.broker("returning").holds("Returning");
+        Broker broker = cluster.broker("returning").withTopics("Returning");
         assertThat(broker.register(1).code()).isZero();
         assertThat(broker.register(2).code()).isZero();
         assertThat(broker.unregister(2).code()).isZero();

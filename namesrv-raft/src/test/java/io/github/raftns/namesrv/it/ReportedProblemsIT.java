@@ -18,25 +18,25 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Checks what an operator is told about skipped topics, a full table and stock's embedded controller. */
+/** Checks what an operator is told about skipped topics, a full route table and stock's embedded controller. */
 @Timeout(180)
 class ReportedProblemsIT {
     @TempDir
     Path temporary;
 
     @Test
-    void nsShowsSkippedTopicsAndAFullTableWhileTheyLast() throws Exception {
+    void nsShowsSkippedTopicsAndAFullRouteTableWhileTheyLast() throws Exception {
         try (Cluster cluster = Cluster.start(temporary, Map.of("raft.tableBytesMax", "1m"));
-                Broker old = cluster.broker("old").of(Release.V4_9).holds("old", "Good", "");
+                Broker old = cluster.broker("old").of(Release.V4_9).withTopics("old", "Good", "");
                 Broker large = cluster.broker("large")) {
             int follower = cluster.followers().get(0);
             assertThat(old.register(follower).code()).isZero();
             assertThat(cluster.knows(follower, "Good")).isTrue();
             assertThat(ns(cluster, "brokers").output()).containsPattern("old +0 +\"\" +topic is missing or blank");
-            assertThat(old.holds("old", "Good").register(follower).code()).isZero();
+            assertThat(old.withTopics("old", "Good").register(follower).code()).isZero();
             assertThat(ns(cluster, "brokers").output()).doesNotContain("SKIPPED");
 
-            large.holds(
+            large.withTopics(
                     IntStream.range(0, 5_000).mapToObj(i -> "t".repeat(200) + i).toArray(String[]::new));
             assertThat(large.register(cluster.leader()).remark()).contains("the table is full");
             assertThat(cluster.status(cluster.leader()).getTopics()).isEqualTo(2);
@@ -45,7 +45,8 @@ class ReportedProblemsIT {
             assertThat(status.output()).contains("large.example:10911", "raft.tableBytesMax");
             assertThat(cluster.statuses()).allMatch(node -> node.getReady());
 
-            assertThat(large.holds("large", "Few").register(follower).code()).isZero();
+            assertThat(large.withTopics("large", "Few").register(follower).code())
+                    .isZero();
             assertThat(large.unregister(cluster.leader()).code()).isZero();
             assertThat(ns(cluster, "status").code()).isZero();
         }

@@ -43,7 +43,7 @@ class RestartedBrokerIT {
 
     @Test
     void aWipeOutlastsANewLeaderAndALostConnectionAndEndsWithAKilledBrokersReturn() throws IOException {
-        Broker broker = cluster.broker("b").holds("b", "LabCluster", "Kept", "Former");
+        Broker broker = cluster.broker("b").withTopics("b", "LabCluster", "Kept", "Former");
         try (ListeningBroker port = new ListeningBroker()) {
             port.answering(true);
             broker.at(port.address());
@@ -64,7 +64,7 @@ class RestartedBrokerIT {
         Cluster.await(PATIENCE).until(() -> brokers().getBrokers(0).getNotes().contains("refuses"));
 
         // It comes back with a later data version, so only the probes show that it is new.
-        broker.holds("b", "LabCluster", "Kept");
+        broker.withTopics("b", "LabCluster", "Kept");
         registerEverywhere(broker);
         assertThat(brokers().getMasksCount()).isZero();
         assertThat(brokers().getBrokers(0).getEpoch()).isGreaterThan(epoch);

@@ -30,7 +30,7 @@ class RestoreIT {
         new Items(cluster, "backup").put(cluster.leader(), "saved");
         assertThat(cluster.broker("saved")
                         .silentAtMost(Duration.ofHours(1))
-                        .holds("Saved")
+                        .withTopics("Saved")
                         .register(cluster.leader())
                         .code())
                 .isZero();

@@ -2,8 +2,8 @@ package io.github.raftns.namesrv.it;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.github.raftns.rpc.message.ExtensionFields;
 import io.github.raftns.rpc.message.IncomingResponse;
-import io.github.raftns.rpc.message.Marker;
 import io.github.raftns.rpc.message.ResponseCode;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -179,7 +179,7 @@ class SessionIT {
     }
 
     private static long index(IncomingResponse answer) {
-        return Long.parseLong(answer.extFields().get(Marker.INDEX));
+        return Long.parseLong(answer.extFields().get(ExtensionFields.INDEX));
     }
 
     private void assertShown(String key, String value) throws IOException {

@@ -1,7 +1,7 @@
 package io.github.raftns.namesrv.it;
 
+import io.github.raftns.rpc.message.ExtensionFields;
 import io.github.raftns.rpc.message.IncomingResponse;
-import io.github.raftns.rpc.message.Marker;
 import io.github.raftns.rpc.message.RequestCode;
 import io.github.raftns.rpc.message.ResponseCode;
 import io.github.raftns.rpc.wire.SessionClose;
@@ -40,9 +40,9 @@ final class SessionWriter {
     /** Write number so and so, whose writer knows what became of all before it. */
     IncomingResponse put(int node, long sequence, String key, String value) throws IOException {
         SortedMap<String, String> fields = new TreeMap<>(Map.of("namespace", NAMESPACE, "key", key, "value", value));
-        fields.put(Marker.SESSION, Long.toString(session));
-        fields.put(Marker.SEQUENCE, Long.toString(sequence));
-        fields.put(Marker.LOWEST, Long.toString(sequence));
+        fields.put(ExtensionFields.SESSION, Long.toString(session));
+        fields.put(ExtensionFields.SEQUENCE, Long.toString(sequence));
+        fields.put(ExtensionFields.LOWEST, Long.toString(sequence));
         return ask(cluster, node, RequestCode.PUT_KV, fields, new byte[0]);
     }
 
@@ -75,7 +75,7 @@ final class SessionWriter {
 
     private static IncomingResponse ask(
             Cluster cluster, int node, int code, SortedMap<String, String> fields, byte[] body) throws IOException {
-        fields.put(Marker.REQUEST, "1");
+        fields.put(ExtensionFields.REQUEST, "1");
         try (StockConnection connection =
                 new StockConnection(cluster.member(node).remoting())) {
             return connection.ask(code, VERSION, fields, body);

@@ -22,13 +22,13 @@ class SilentMasterIT {
                 ListeningBroker port = new ListeningBroker().answeringWith(ResponseCode.SUCCESS)) {
             assertThat(cluster.broker("hung")
                             .at(port.address())
-                            .holds("orders", "alone")
+                            .withTopics("orders", "alone")
                             .register(1)
                             .code())
                     .isZero();
             assertThat(cluster.broker("healthy")
                             .at("127.255.255.255:1")
-                            .holds("orders")
+                            .withTopics("orders")
                             .register(1)
                             .code())
                     .isZero();

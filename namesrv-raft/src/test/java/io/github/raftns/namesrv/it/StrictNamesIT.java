@@ -42,8 +42,8 @@ class StrictNamesIT {
 
     @Test
     void aTakenNameIsRefusedByEveryNodeAtEveryRepeatWithoutAnEntryAndToldOfByTheLeaderOnce() throws IOException {
-        Broker holder = cluster.broker("twin").holds("Twin");
-        Broker claimant = cluster.broker("twin").at("elsewhere.example:10911").holds("Twin");
+        Broker holder = cluster.broker("twin").withTopics("Twin");
+        Broker claimant = cluster.broker("twin").at("elsewhere.example:10911").withTopics("Twin");
         assertThat(holder.register(1).code()).isZero();
         beStrict();
         cluster.stabilise();
@@ -74,10 +74,10 @@ class StrictNamesIT {
     }
 
     @Test
-    void aMemberOfTheGroupMayTakeTheMastersIdAndThatIsNoConflict() throws IOException {
-        Broker deposed = cluster.broker("twin").holds("Twin");
+    void aReplicaOfTheGroupMayTakeTheMastersIdAndThatIsNoConflict() throws IOException {
+        Broker deposed = cluster.broker("twin").withTopics("Twin");
         Broker elected =
-                cluster.broker("twin").at("elsewhere.example:10911").withId(2).holds("Twin");
+                cluster.broker("twin").at("elsewhere.example:10911").withId(2).withTopics("Twin");
         beStrict();
         assertThat(deposed.register(1).code()).isZero();
         assertThat(elected.register(1).code()).isZero();
@@ -97,8 +97,8 @@ class StrictNamesIT {
 
     @Test
     void withoutStrictNamesTheIdGoesBackAndForthAndTheLeaderTellsOnce() throws IOException {
-        Broker one = cluster.broker("twin").holds("Twin");
-        Broker other = cluster.broker("twin").at("elsewhere.example:10911").holds("Twin");
+        Broker one = cluster.broker("twin").withTopics("Twin");
+        Broker other = cluster.broker("twin").at("elsewhere.example:10911").withTopics("Twin");
         for (int node : cluster.numbers()) {
             assertThat(one.register(node).code()).isZero();
             assertThat(other.register(node).code()).isZero();

@@ -37,7 +37,7 @@ class VerifiedAddressesIT {
         listening = new ListeningBroker();
         masterAddress = listening.address();
         cluster = Cluster.start(directory, Map.of("raft.fenceAfter", "0s"));
-        master = cluster.broker("a").at(masterAddress).holds(GROUP_TOPIC, "orders");
+        master = cluster.broker("a").at(masterAddress).withTopics(GROUP_TOPIC, "orders");
         slave = cluster.broker("a").at(slaveAddress).withId(1);
         assertThat(master.register(1).code()).isZero();
     }

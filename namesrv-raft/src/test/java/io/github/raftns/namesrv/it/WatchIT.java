@@ -106,7 +106,7 @@ class WatchIT {
         List<String> topics = new ArrayList<>();
         while (!enough.get()) {
             topics.add("Steps-" + topics.size());
-            broker.holds(topics.toArray(String[]::new));
+            broker.withTopics(topics.toArray(String[]::new));
             Cluster.await(Cluster.PATIENCE).until(() -> registered(broker));
         }
         return topics.size() - 1;

@@ -7,8 +7,8 @@ import io.github.raftns.namesrv.state.command.Command;
 import io.github.raftns.namesrv.state.command.CommandCodec;
 import io.github.raftns.namesrv.state.command.DeleteTopic;
 import io.github.raftns.namesrv.state.command.ExpireBroker;
-import io.github.raftns.namesrv.state.command.MemberRecord;
 import io.github.raftns.namesrv.state.command.RegisterBroker;
+import io.github.raftns.namesrv.state.command.ReplicaRecord;
 import io.github.raftns.namesrv.state.command.StateDigest;
 import io.github.raftns.namesrv.state.command.UnregisterBroker;
 import io.github.raftns.namesrv.state.machine.AppliedBatch;
@@ -85,7 +85,7 @@ class HostileRegistrationsTest {
             RouteViewHolder views = new RouteViewHolder();
             for (Command command : history) {
                 apply(machine, views, command);
-                endOneMember(machine, views, command);
+                endOneReplica(machine, views, command);
             }
             RouteView followed = views.view();
             StateDigest[] counted = {StateDigest.EMPTY};
@@ -105,18 +105,18 @@ class HostileRegistrationsTest {
             StateMachine machine = new StateMachine(store);
             RouteViewHolder views = new RouteViewHolder();
             Batch batch = machine.begin();
-            int members = 1_000;
-            for (int i = 0; i < members; i++) {
+            int replicas = 1_000;
+            for (int i = 0; i < replicas; i++) {
                 BrokerIdentity broker = new BrokerIdentity(
                         new ClusterName("c" + i),
                         new BrokerName(name),
-                        new BrokerId(i - members / 2L),
+                        new BrokerId(i - replicas / 2L),
                         new BrokerAddress("127.255.255.255:" + i));
                 batch.apply(new LogIndex(i + 1L), TERM, new RegisterBroker(plain(broker), null, true, 0));
             }
             AppliedBatch applied = batch.commit();
             views.publish(applied.applied(), applied.changes());
-            assertThat(views.view().brokerCount()).isEqualTo(members);
+            assertThat(views.view().brokerCount()).isEqualTo(replicas);
             assertThat(views.view().clusterInfo().length()).isPositive();
         }
     }
@@ -161,23 +161,23 @@ class HostileRegistrationsTest {
         views.publish(applied.applied(), applied.changes());
     }
 
-    /** Now and then, so that groups, masks and tombstones are left without members too. */
-    private static void endOneMember(StateMachine machine, RouteViewHolder views, Command command) {
+    /** Now and then, so that groups, masks and tombstones are left without replicas too. */
+    private static void endOneReplica(StateMachine machine, RouteViewHolder views, Command command) {
         int choice = Math.floorMod(command.hashCode(), 4);
-        List<MemberRecord> members = new ArrayList<>();
+        List<ReplicaRecord> replicas = new ArrayList<>();
         for (GroupView group : views.view().groups()) {
-            members.addAll(group.members().values());
+            replicas.addAll(group.replicas().values());
         }
-        if (choice > 1 || members.isEmpty()) {
+        if (choice > 1 || replicas.isEmpty()) {
             return;
         }
-        MemberRecord member = members.get(0);
+        ReplicaRecord replica = replicas.get(0);
         apply(
                 machine,
                 views,
                 choice == 0
-                        ? new ExpireBroker(member.key(), member.epoch(), TERM)
-                        : new UnregisterBroker(member.identity(), member.epoch()));
+                        ? new ExpireBroker(replica.key(), replica.epoch(), TERM)
+                        : new UnregisterBroker(replica.identity(), replica.epoch()));
     }
 
     private static List<Object> bodies(RouteView view, List<Command> history) {

@@ -111,11 +111,11 @@ class InitialSettingsTest {
         time.advance(Duration.ZERO);
         assertThat(log.entries()).isEmpty();
 
-        log.hold();
+        log.pause();
         time.advance(Duration.ofSeconds(10));
         assertThat(log.waiting()).isEqualTo(1);
 
-        log.release();
+        log.resume();
         time.advance(Duration.ofSeconds(10));
         assertThat(log.entries()).containsExactly(initial(Map.of(ClusterSetting.ORDER_MESSAGE_ENABLE, true)));
     }

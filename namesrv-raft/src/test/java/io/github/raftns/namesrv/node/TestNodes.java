@@ -32,7 +32,7 @@ public final class TestNodes {
     }
 
     public static RaftReplication replication(NameServerNode node) {
-        return node.replica().orElseThrow().parts().replication;
+        return node.runtime().orElseThrow().parts().replication;
     }
 
     /**

@@ -83,7 +83,7 @@ class WatchdogOfNodeIT {
     @ValueSource(strings = {"controller", "failover", "watch", "provisional routes"})
     void aThreadThatHangsShowsInLivezUntilItGoesOn(String part) throws Exception {
         try (NameServerNode node = start("raft.withoutQuorum=follow-brokers\n")) {
-            NodeAssembly parts = node.replica().orElseThrow().parts();
+            NodeAssembly parts = node.runtime().orElseThrow().parts();
             Timers thread =
                     switch (part) {
                         case "controller" -> parts.proposalTime;
@@ -147,7 +147,7 @@ class WatchdogOfNodeIT {
             stores.hang();
             put(node);
             await().atMost(TIMEOUT).until(() -> !health(node).live());
-            told.stopping(); // a mark in the stream: between it and the thaw there must be no WATCHDOG=1
+            told.stopping(); // a known point in the stream: between it and the thaw there must be no WATCHDOG=1
             manager.await("STOPPING=1|STATUS=stopping", TIMEOUT);
             await().atMost(TIMEOUT)
                     .until(() -> health(node).stuck().stream().anyMatch(stuck -> stuck.millis() > 1_000));
@@ -195,7 +195,7 @@ class WatchdogOfNodeIT {
     }
 
     private static Health health(NameServerNode node) {
-        return node.replica().orElseThrow().parts().watchdog.health();
+        return node.runtime().orElseThrow().parts().watchdog.health();
     }
 
     private static void put(NameServerNode node) {

@@ -29,22 +29,22 @@ class JRaftLogContractIT extends LogContract {
 
     @Override
     protected Group group() {
-        return new Real(ReplicaGroup.started(directory.resolve("group")), directory.resolve("kept-log"));
+        return new Real(TestRaftGroup.started(directory.resolve("group")), directory.resolve("kept-log"));
     }
 
     private static final class Real implements Group {
-        private final ReplicaGroup replicas;
+        private final TestRaftGroup replicas;
         private final Path keptLog;
         private final Set<Integer> isolated = new HashSet<>();
 
-        Real(ReplicaGroup replicas, Path keptLog) {
+        Real(TestRaftGroup replicas, Path keptLog) {
             this.replicas = replicas;
             this.keptLog = keptLog;
         }
 
         @Override
         public int leader() {
-            List<Replica> together = replicas.running().stream()
+            List<TestMember> together = replicas.running().stream()
                     .filter(each -> !isolated.contains(replicas.indexOf(each)))
                     .toList();
             return replicas.indexOf(replicas.leaderAmong(together));
@@ -52,37 +52,37 @@ class JRaftLogContractIT extends LogContract {
 
         @Override
         public Term term(int node) {
-            return replicas.replica(node).watch().current().term();
+            return replicas.node(node).watch().current().term();
         }
 
         @Override
         public boolean believesItLeads(int node) {
-            return replicas.replica(node).watch().current().isLeader();
+            return replicas.node(node).watch().current().isLeader();
         }
 
         @Override
         public CompletionStage<Outcome> propose(int node, Command command) {
-            return replicas.replica(node).replication().proposer().propose(command, Origin.NONE);
+            return replicas.node(node).replication().proposer().propose(command, Origin.NONE);
         }
 
         @Override
         public CompletionStage<Outcome> propose(int node, Command command, Term expected) {
-            return replicas.replica(node).replication().proposer().propose(command, Origin.NONE, expected);
+            return replicas.node(node).replication().proposer().propose(command, Origin.NONE, expected);
         }
 
         @Override
         public Outcome word(CompletionStage<Outcome> outcome) {
-            return Replica.outcomeOf(outcome);
+            return TestMember.outcomeOf(outcome);
         }
 
         @Override
         public boolean reads(int node, Duration timeout) {
-            return replicas.replica(node).passes(new ReadPolicy.Linearizable(), timeout);
+            return replicas.node(node).passes(new ReadPolicy.Linearizable(), timeout);
         }
 
         @Override
         public Set<String> brokers(int node) {
-            return replicas.replica(node).listener().brokers();
+            return replicas.node(node).listener().brokers();
         }
 
         @Override

@@ -29,12 +29,12 @@ import org.junit.jupiter.api.io.TempDir;
 /** Checks those workarounds for JRaft that no other test needs. CONTRIBUTING.md lists all of them. */
 @Timeout(180)
 class JRaftWorkaroundsIT {
-    private static ReplicaGroup single;
+    private static TestRaftGroup single;
     private static NodeImpl node;
 
     @BeforeAll
     static void start(@TempDir Path directory) {
-        single = ReplicaGroup.single(directory);
+        single = TestRaftGroup.single(directory);
         node = single.jraftNode(single.leader());
     }
 
@@ -61,7 +61,7 @@ class JRaftWorkaroundsIT {
             }
             closures.add(ThreadPoolsFactory.runInThread(node.getGroupId(), () -> last.complete(null)));
 
-            assertThat(closures).allSatisfy(closure -> assertThat(closure).succeedsWithin(ReplicaGroup.STABLE));
+            assertThat(closures).allSatisfy(closure -> assertThat(closure).succeedsWithin(TestRaftGroup.STABLE));
         } finally {
             last.complete(null);
         }
@@ -69,13 +69,13 @@ class JRaftWorkaroundsIT {
 
     @Test
     void theLastEntryAndTheLastSyncedOneAreKnownWithTheirTerm() {
-        Replica leader = single.leader();
+        TestMember leader = single.leader();
         long index = leader.applied(Brokers.register("b")).index().value();
         LogPosition last = new LogPosition(leader.watch().current().term().number(), index);
         RaftGroup group = leader.replication().group();
 
         assertThat(group.lastLog()).isEqualTo(last);
-        await().atMost(ReplicaGroup.STABLE)
+        await().atMost(TestRaftGroup.STABLE)
                 .until(() -> group.held(new LogPosition(last.term(), index + 1)), last::equals);
     }
 
@@ -106,12 +106,12 @@ class JRaftWorkaroundsIT {
 
     @Test
     void aRestartedLearnerOfOneVoterAppliesItsLogAndNoticesASilentLeader(@TempDir Path directory) {
-        try (ReplicaGroup group = ReplicaGroup.started(directory)) {
-            Replica leader = group.leader();
+        try (TestRaftGroup group = TestRaftGroup.started(directory)) {
+            TestMember leader = group.leader();
             int learner = group.indexOf(group.follower());
             group.stop(learner);
             group.wipe(learner);
-            Replica joined = group.start(learner);
+            TestMember joined = group.start(learner);
             group.reconfigure(
                     leader, RaftConfiguration.of(Set.of(leader.config().peer()), Set.of(group.peer(learner))));
             leader.applied(Brokers.register("b"));
@@ -119,20 +119,20 @@ class JRaftWorkaroundsIT {
 
             group.stop(learner);
             Disk.deleteTree(joined.config().stateDirectory()); // so that the state is behind the log
-            Replica restarted = group.start(learner);
+            TestMember restarted = group.start(learner);
             awaitBroker(restarted);
             group.leaderAmong(List.of(leader, restarted));
 
             group.isolate(learner);
             await("the learner gives its leader up")
-                    .atMost(ReplicaGroup.STABLE)
+                    .atMost(TestRaftGroup.STABLE)
                     .until(() -> restarted.watch().current().leader().isEmpty());
         }
     }
 
-    private static void awaitBroker(Replica learner) {
+    private static void awaitBroker(TestMember learner) {
         await("the learner applies its log")
-                .atMost(ReplicaGroup.STABLE)
+                .atMost(TestRaftGroup.STABLE)
                 .until(() -> learner.listener().brokers().contains("b"));
     }
 }

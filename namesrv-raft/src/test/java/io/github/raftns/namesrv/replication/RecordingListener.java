@@ -16,7 +16,7 @@ import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
 
-/** Keeps the names of the members as a view would, from what the port says, and all else that it says. */
+/** Keeps the names of the replicas as a view would, from what the port says, and all else that it says. */
 public class RecordingListener implements StateListener {
     private final Set<String> brokers = new ConcurrentSkipListSet<>();
     private final AtomicInteger resets = new AtomicInteger();
@@ -52,9 +52,9 @@ public class RecordingListener implements StateListener {
     }
 
     private void note(RouteChange change) {
-        if (change instanceof RouteChange.MemberPut put) {
-            brokers.add(put.member().key().name().value());
-        } else if (change instanceof RouteChange.MemberRemoved removed) {
+        if (change instanceof RouteChange.ReplicaPut put) {
+            brokers.add(put.replica().key().name().value());
+        } else if (change instanceof RouteChange.ReplicaRemoved removed) {
             brokers.remove(removed.key().name().value());
         }
     }

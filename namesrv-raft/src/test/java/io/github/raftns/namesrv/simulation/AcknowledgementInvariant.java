@@ -38,7 +38,7 @@ final class AcknowledgementInvariant implements Invariant {
     }
 
     private boolean isRegistered(BrokerIdentity identity) {
-        var member = scene.truth().view().member(identity.key());
-        return member != null && member.identity().equals(identity);
+        var replica = scene.truth().view().replica(identity.key());
+        return replica != null && replica.identity().equals(identity);
     }
 }

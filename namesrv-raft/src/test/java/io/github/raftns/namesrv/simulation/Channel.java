@@ -1,9 +1,9 @@
 package io.github.raftns.namesrv.simulation;
 
 import io.github.raftns.rpc.auth.SignedRequest;
+import io.github.raftns.rpc.message.Extensions;
 import io.github.raftns.rpc.message.HeaderForm;
 import io.github.raftns.rpc.message.IncomingRequest;
-import io.github.raftns.rpc.message.Marks;
 import io.github.raftns.rpc.message.OutgoingRequest;
 import io.github.raftns.rpc.message.RegisterBrokerRequest;
 import io.github.raftns.rpc.message.Request;
@@ -104,8 +104,13 @@ final class Channel implements Peer {
      *
      * @param speaker whose registration a good answer says to stand
      */
-    void send(Request request, Marks marks, BrokerIdentity speaker, Runnable arrived, Consumer<Response> answered) {
-        send(new OneCall(request, 0, marks, speaker, answered), arrived);
+    void send(
+            Request request,
+            Extensions extensions,
+            BrokerIdentity speaker,
+            Runnable arrived,
+            Consumer<Response> answered) {
+        send(new OneCall(request, 0, extensions, speaker, answered), arrived);
     }
 
     private void send(OneCall call, Runnable arrived) {
@@ -252,10 +257,10 @@ final class Channel implements Peer {
         private final Consumer<Response> answered;
 
         /** @param speaker null when a good answer says nothing of a registration */
-        OneCall(Request request, int code, Marks marks, BrokerIdentity speaker, Consumer<Response> answered) {
+        OneCall(Request request, int code, Extensions extensions, BrokerIdentity speaker, Consumer<Response> answered) {
             this.request = request;
             this.oneway = answered == null;
-            this.header = new RequestHeader(code, VERSION, 1, oneway, HeaderForm.JSON, marks);
+            this.header = new RequestHeader(code, VERSION, 1, oneway, HeaderForm.JSON, extensions);
             this.speaker = speaker;
             this.answered = answered;
         }

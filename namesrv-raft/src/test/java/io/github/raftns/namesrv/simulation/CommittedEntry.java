@@ -1,8 +1,8 @@
 package io.github.raftns.namesrv.simulation;
 
 import io.github.raftns.namesrv.state.command.Command;
-import io.github.raftns.namesrv.state.command.MemberRecord;
 import io.github.raftns.namesrv.state.command.Outcome;
+import io.github.raftns.namesrv.state.command.ReplicaRecord;
 import io.github.raftns.namesrv.state.command.UnregisterBroker;
 import io.github.raftns.namesrv.state.view.RouteView;
 import io.github.raftns.rpc.model.Term;
@@ -10,13 +10,13 @@ import java.util.Optional;
 
 /** Holds a log entry, its outcome, and the view before and after it. */
 record CommittedEntry(Term term, Command command, Outcome outcome, RouteView before, RouteView after) {
-    /** Returns the member that the entry's unregistration removed, if it is one and did. */
-    Optional<MemberRecord> unregistered() {
+    /** Returns the replica that the entry's unregistration removed, if it is one and did. */
+    Optional<ReplicaRecord> unregistered() {
         if (!(command instanceof UnregisterBroker unregister)) {
             return Optional.empty();
         }
-        return Optional.ofNullable(before.memberByAddress(
+        return Optional.ofNullable(before.replicaByAddress(
                         unregister.broker().name(), unregister.broker().address()))
-                .filter(member -> after.member(member.key()) == null);
+                .filter(replica -> after.replica(replica.key()) == null);
     }
 }

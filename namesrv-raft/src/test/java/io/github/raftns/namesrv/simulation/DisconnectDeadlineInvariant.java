@@ -1,7 +1,7 @@
 package io.github.raftns.namesrv.simulation;
 
 import io.github.raftns.namesrv.broker.liveness.ProbePath;
-import io.github.raftns.namesrv.state.command.MemberRecord;
+import io.github.raftns.namesrv.state.command.ReplicaRecord;
 import io.github.raftns.namesrv.state.view.GroupView;
 import java.util.NavigableSet;
 import java.util.TreeSet;
@@ -43,29 +43,29 @@ final class DisconnectDeadlineInvariant implements Invariant {
 
     private void look(SimulatedNode leader, long now) {
         for (GroupView group : scene.truth().view().groups()) {
-            for (MemberRecord member : group.members().values()) {
-                look(leader, member, now);
+            for (ReplicaRecord replica : group.replicas().values()) {
+                look(leader, replica, now);
             }
         }
     }
 
-    private void look(SimulatedNode leader, MemberRecord member, long now) {
-        SimulatedBroker broker = scene.truth().owner(member.identity());
+    private void look(SimulatedNode leader, ReplicaRecord replica, long now) {
+        SimulatedBroker broker = scene.truth().owner(replica.identity());
         long before = broker.since() - WELL_SERVED;
         boolean wasSeen = broker.state() == SimulatedBroker.State.DEAD
-                && broker.wasConnectedAtItsEnd(member.identity())
+                && broker.wasConnectedAtItsEnd(replica.identity())
                 && !broker.manner().isNative()
                 && disturbed < before
                 && leaderless.subSet(before, broker.since()).isEmpty() // else its registrations had no good answer
                 && scene.nodes().stream().allMatch(node -> scene.exchangeSince(node, leader) <= before)
-                && leader.liveness().describe(member.key(), member.epoch()).path() == ProbePath.ADDRESS;
+                && leader.liveness().describe(replica.key(), replica.epoch()).path() == ProbePath.ADDRESS;
         if (wasSeen && now > Math.max(broker.since(), leader.leaderSince()) + SOON) {
             throw new Violation(
                     "killed brokers leave within seconds",
-                    member.identity() + " was killed " + (now - broker.since()) / EventScheduler.MILLI
+                    replica.identity() + " was killed " + (now - broker.since()) / EventScheduler.MILLI
                             + " ms ago and is still registered; n" + leader.number() + ", leading for "
                             + (now - leader.leaderSince()) / EventScheduler.MILLI + " ms, says: "
-                            + leader.liveness().describe(member.key(), member.epoch()));
+                            + leader.liveness().describe(replica.key(), replica.epoch()));
         }
     }
 }

@@ -13,11 +13,12 @@ final class EpochOrderInvariant implements Invariant {
     public void committed(CommittedEntry entry) {
         entry.after()
                 .groups()
-                .forEach(group -> group.members().values().forEach(member -> {
-                    Epoch known = newest.put(member.key(), member.epoch());
-                    if (known != null && known.compareTo(member.epoch()) > 0) {
+                .forEach(group -> group.replicas().values().forEach(replica -> {
+                    Epoch known = newest.put(replica.key(), replica.epoch());
+                    if (known != null && known.compareTo(replica.epoch()) > 0) {
                         throw new Violation(
-                                "epochs only grow", member.key() + " has epoch " + member.epoch() + " after " + known);
+                                "epochs only grow",
+                                replica.key() + " has epoch " + replica.epoch() + " after " + known);
                     }
                 }));
     }

@@ -1,6 +1,6 @@
 package io.github.raftns.namesrv.simulation;
 
-import io.github.raftns.namesrv.state.command.MemberRecord;
+import io.github.raftns.namesrv.state.command.ReplicaRecord;
 import io.github.raftns.namesrv.state.view.GroupView;
 import io.github.raftns.rpc.model.BrokerKey;
 import io.github.raftns.rpc.model.Epoch;
@@ -39,18 +39,20 @@ final class EvictionDeadlineInvariant implements Invariant {
         }
         long base = Math.max(judgesSince, Math.max(leader.leaderSince(), leader.resumedAt()));
         for (GroupView group : scene.truth().view().groups()) {
-            for (MemberRecord member : group.members().values()) {
-                look(leader, member, base, now);
+            for (ReplicaRecord replica : group.replicas().values()) {
+                look(leader, replica, base, now);
             }
         }
     }
 
     /** Whether its silence can be noticed: on a path that has answered the leader, and that is still there. */
-    private static boolean isAsked(SimulatedNode leader, MemberRecord member, SimulatedBroker broker) {
-        return switch (leader.liveness().describe(member.key(), member.epoch()).path()) {
+    private static boolean isAsked(SimulatedNode leader, ReplicaRecord replica, SimulatedBroker broker) {
+        return switch (leader.liveness()
+                .describe(replica.key(), replica.epoch())
+                .path()) {
             case NONE, LOGGED, SHARED -> false;
             case ADDRESS -> true;
-            case CHANNEL -> broker.hasChannelAt(leader, member.identity());
+            case CHANNEL -> broker.hasChannelAt(leader, replica.identity());
         };
     }
 
@@ -62,11 +64,11 @@ final class EvictionDeadlineInvariant implements Invariant {
         return lately ? LOST : 0;
     }
 
-    private void look(SimulatedNode leader, MemberRecord member, long base, long now) {
-        SimulatedBroker broker = scene.truth().owner(member.identity());
-        boolean present = broker.identities().contains(member.identity());
-        Registered registered = new Registered(member.key(), member.epoch());
-        if (isAsked(leader, member, broker)) {
+    private void look(SimulatedNode leader, ReplicaRecord replica, long base, long now) {
+        SimulatedBroker broker = scene.truth().owner(replica.identity());
+        boolean present = broker.identities().contains(replica.identity());
+        Registered registered = new Registered(replica.key(), replica.epoch());
+        if (isAsked(leader, replica, broker)) {
             provenSince.putIfAbsent(registered, now);
         } else {
             provenSince.remove(registered);
@@ -74,27 +76,27 @@ final class EvictionDeadlineInvariant implements Invariant {
         if (present && broker.state() == SimulatedBroker.State.RUNNING) {
             return;
         }
-        long from = Math.max(base, Math.max(broker.since(), scene.truth().echo(member.key())));
-        for (GroundTruth.Sign sign : scene.truth().signs(member.key())) {
+        long from = Math.max(base, Math.max(broker.since(), scene.truth().echo(replica.key())));
+        for (GroundTruth.Sign sign : scene.truth().signs(replica.key())) {
             from = Math.max(from, sign.at());
         }
-        long timeout = SimulatedCluster.timeout(member);
+        long timeout = SimulatedCluster.timeout(replica);
         if (now > from + timeout + SLACK + lost(now)) {
             throw new Violation(
                     "dead and hung brokers leave in time",
-                    member.identity() + " is " + broker.state() + " and still registered, "
+                    replica.identity() + " is " + broker.state() + " and still registered, "
                             + (now - from) / EventScheduler.MILLI
                             + " ms after its last sign; n" + leader.number() + " says: "
-                            + leader.liveness().describe(member.key(), member.epoch()));
+                            + leader.liveness().describe(replica.key(), replica.epoch()));
         }
         Long proven = provenSince.get(registered);
-        if (present && proven != null && !member.isFenced() && now > Math.max(from, proven) + HIDDEN + lost(now)) {
+        if (present && proven != null && !replica.isFenced() && now > Math.max(from, proven) + HIDDEN + lost(now)) {
             throw new Violation(
                     "dead and hung brokers leave in time",
-                    member.identity() + " is " + broker.state() + " and not fenced, "
+                    replica.identity() + " is " + broker.state() + " and not fenced, "
                             + (now - from) / EventScheduler.MILLI
                             + " ms after its last sign; n" + leader.number() + " says: "
-                            + leader.liveness().describe(member.key(), member.epoch()));
+                            + leader.liveness().describe(replica.key(), replica.epoch()));
         }
     }
 }

@@ -13,14 +13,14 @@ import io.github.raftns.namesrv.replication.leadership.LivenessReply;
 import io.github.raftns.namesrv.state.cluster.Member;
 import io.github.raftns.namesrv.state.command.Base;
 import io.github.raftns.namesrv.state.command.Command;
-import io.github.raftns.namesrv.state.command.ControllerRequest;
 import io.github.raftns.namesrv.state.command.ExpireBroker;
 import io.github.raftns.namesrv.state.command.FenceBroker;
-import io.github.raftns.namesrv.state.command.MemberRecord;
+import io.github.raftns.namesrv.state.command.LeaderRequest;
 import io.github.raftns.namesrv.state.command.Origin;
 import io.github.raftns.namesrv.state.command.Outcome;
 import io.github.raftns.namesrv.state.command.Proposer;
 import io.github.raftns.namesrv.state.command.RegisterBroker;
+import io.github.raftns.namesrv.state.command.ReplicaRecord;
 import io.github.raftns.namesrv.state.command.SentAfter;
 import io.github.raftns.namesrv.state.command.UnregisterBroker;
 import io.github.raftns.namesrv.state.view.RouteView;
@@ -185,7 +185,7 @@ final class FaultyPorts {
         }
 
         @Override
-        public CompletionStage<Outcome> forward(Member leader, ControllerRequest request, Duration timeout) {
+        public CompletionStage<Outcome> forward(Member leader, LeaderRequest request, Duration timeout) {
             return real.forward(leader, request, timeout);
         }
 
@@ -265,15 +265,15 @@ final class FaultyPorts {
         }
     }
 
-    /** A leader's controller that makes something else of what comes. */
+    /** A leader that makes something else of what comes. */
     interface Desk {
-        CompletionStage<Outcome> handle(LeaderApi real, Proposer proposer, RouteView shown, ControllerRequest request);
+        CompletionStage<Outcome> handle(LeaderApi real, Proposer proposer, RouteView shown, LeaderRequest request);
     }
 
     static LeaderApi desk(Desk change, LeaderApi real, Proposer proposer, RouteViewHolder views) {
         return new LeaderApi() {
             @Override
-            public CompletionStage<Outcome> handle(ControllerRequest request) {
+            public CompletionStage<Outcome> handle(LeaderRequest request) {
                 return change.handle(real, proposer, views.view(), request);
             }
 
@@ -286,14 +286,14 @@ final class FaultyPorts {
 
     /** The eviction as if it had been reached on the registration that stands. */
     static Command ofPresentEpoch(Command command, RouteView before) {
-        if (command instanceof ExpireBroker verdict && before.member(verdict.broker()) != null) {
+        if (command instanceof ExpireBroker verdict && before.replica(verdict.broker()) != null) {
             return new ExpireBroker(
-                    verdict.broker(), before.member(verdict.broker()).epoch(), verdict.term());
+                    verdict.broker(), before.replica(verdict.broker()).epoch(), verdict.term());
         }
-        if (command instanceof FenceBroker verdict && before.member(verdict.broker()) != null) {
+        if (command instanceof FenceBroker verdict && before.replica(verdict.broker()) != null) {
             return new FenceBroker(
                     verdict.broker(),
-                    before.member(verdict.broker()).epoch(),
+                    before.replica(verdict.broker()).epoch(),
                     verdict.term(),
                     verdict.cause(),
                     verdict.leaderTimeMillis());
@@ -316,7 +316,7 @@ final class FaultyPorts {
     /** The unregistration as if it were meant for whoever is at the address. */
     static Command ofPresentEpoch(UnregisterBroker goodbye, RouteView before) {
         BrokerIdentity broker = goodbye.broker();
-        MemberRecord present = before.memberByAddress(broker.name(), broker.address());
+        ReplicaRecord present = before.replicaByAddress(broker.name(), broker.address());
         return present == null
                 ? goodbye
                 : new UnregisterBroker(broker, present.epoch(), goodbye.recorded(), goodbye.timestamp());

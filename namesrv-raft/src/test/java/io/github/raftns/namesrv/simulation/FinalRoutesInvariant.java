@@ -1,6 +1,6 @@
 package io.github.raftns.namesrv.simulation;
 
-import io.github.raftns.namesrv.state.command.MemberRecord;
+import io.github.raftns.namesrv.state.command.ReplicaRecord;
 import io.github.raftns.namesrv.state.view.GroupView;
 import io.github.raftns.rpc.model.BrokerIdentity;
 import io.github.raftns.rpc.model.TopicSet;
@@ -49,14 +49,14 @@ final class FinalRoutesInvariant implements Invariant {
 
     private Optional<String> missing(BrokerIdentity identity) {
         SimulatedBroker broker = truth.owner(identity);
-        MemberRecord member = truth.view().member(identity.key());
-        if (member == null || member.isFenced() || !member.identity().equals(identity)) {
-            return Optional.of("runs, and its id has " + member);
+        ReplicaRecord replica = truth.view().replica(identity.key());
+        if (replica == null || replica.isFenced() || !replica.identity().equals(identity)) {
+            return Optional.of("runs, and its id has " + replica);
         }
-        if (member.dataVersion().counter() > broker.dataVersion().counter()) {
+        if (replica.dataVersion().counter() > broker.dataVersion().counter()) {
             return Optional.of("still has the data version of a former process");
         }
-        TopicSet wrong = broker.holds(identity).differenceFrom(truth.view().topicsOf(identity.name()));
+        TopicSet wrong = broker.has(identity).differenceFrom(truth.view().topicsOf(identity.name()));
         return wrong.isEmpty() || !identity.id().isMaster()
                 ? Optional.empty()
                 : Optional.of("has topics that are missing or differ in the routes: " + wrong.names());
@@ -69,8 +69,8 @@ final class FinalRoutesInvariant implements Invariant {
         SimulatedBroker broker = truth.owner(identity);
         GroupView group = truth.view().group(identity.name());
         TopicSet surplus = broker.manner().isNative()
-                ? group.topics().without(broker.everHeld())
-                : group.topics().missingFrom(broker.holds(identity));
+                ? group.topics().without(broker.everHad())
+                : group.topics().missingFrom(broker.has(identity));
         if (!surplus.isEmpty()) {
             return Optional.of("lacks topics that lead to it: " + surplus.names());
         }

@@ -2,9 +2,9 @@ package io.github.raftns.namesrv.simulation;
 
 import io.github.raftns.namesrv.replication.leadership.LivenessQuery;
 import io.github.raftns.namesrv.state.cluster.Member;
-import io.github.raftns.namesrv.state.command.ControllerRequest;
-import io.github.raftns.namesrv.state.command.MemberRecord;
+import io.github.raftns.namesrv.state.command.LeaderRequest;
 import io.github.raftns.namesrv.state.command.Outcome;
+import io.github.raftns.namesrv.state.command.ReplicaRecord;
 import io.github.raftns.namesrv.state.command.StateDigest;
 import io.github.raftns.namesrv.state.machine.AppliedBatch;
 import io.github.raftns.namesrv.state.machine.Batch;
@@ -40,7 +40,7 @@ final class GroundTruth implements PeerTrafficListener {
     /** That a node took a request of a broker in, when it showed this registration of it. */
     record Sign(long at, int node, Epoch epoch, boolean ofTheLiving) {}
 
-    /** One stretch of time in which a registration was in the table. */
+    /** One stretch of time in which a registration was in the state. */
     static final class Stay {
         final BrokerIdentity identity;
         final Epoch epoch;
@@ -133,11 +133,13 @@ final class GroundTruth implements PeerTrafficListener {
     }
 
     private void noteStays() {
-        Map<BrokerKey, MemberRecord> members = new HashMap<>();
-        views.view().groups().forEach(group -> group.members().values().forEach(each -> members.put(each.key(), each)));
+        Map<BrokerKey, ReplicaRecord> replicas = new HashMap<>();
+        views.view()
+                .groups()
+                .forEach(group -> group.replicas().values().forEach(each -> replicas.put(each.key(), each)));
         stays.forEach((key, list) -> {
             Stay last = list.get(list.size() - 1);
-            MemberRecord now = members.get(key);
+            ReplicaRecord now = replicas.get(key);
             boolean same = now != null
                     && now.epoch().equals(last.epoch)
                     && now.identity().equals(last.identity);
@@ -149,10 +151,10 @@ final class GroundTruth implements PeerTrafficListener {
                 }
             }
         });
-        members.forEach((key, member) -> {
+        replicas.forEach((key, replica) -> {
             List<Stay> list = stays.computeIfAbsent(key, any -> new ArrayList<>());
             if (list.isEmpty() || list.get(list.size() - 1).until != Long.MAX_VALUE) {
-                Stay begins = new Stay(member.identity(), member.epoch());
+                Stay begins = new Stay(replica.identity(), replica.epoch());
                 begins.view = view();
                 list.add(begins);
             }
@@ -161,7 +163,7 @@ final class GroundTruth implements PeerTrafficListener {
 
     /** A request of the broker was taken in by the node's process, which knows it under the registration that it shows. */
     void sign(BrokerIdentity identity, SimulatedNode node) {
-        MemberRecord shown = node.window().view().member(identity.key());
+        ReplicaRecord shown = node.window().view().replica(identity.key());
         if (shown != null && shown.identity().equals(identity)) {
             Deque<Sign> known = signs.computeIfAbsent(identity.key(), any -> new ArrayDeque<>());
             known.addLast(new Sign(world.now(), node.number(), shown.epoch(), runs(identity)));
@@ -179,25 +181,25 @@ final class GroundTruth implements PeerTrafficListener {
 
     /** What a broker said some time ago reaches a leader now, which cannot know when it was said. */
     @Override
-    public void forwarded(ControllerRequest request) {
-        if (request instanceof ControllerRequest.Confirm confirm) {
+    public void forwarded(LeaderRequest request) {
+        if (request instanceof LeaderRequest.Confirm confirm) {
             echoes.put(confirm.broker(), world.now());
-        } else if (request instanceof ControllerRequest.Offer offer) {
+        } else if (request instanceof LeaderRequest.Offer offer) {
             echoes.put(offer.broker(), world.now());
-        } else if (request instanceof ControllerRequest.Register register) {
+        } else if (request instanceof LeaderRequest.Register register) {
             echoes.put(register.registration().broker().key(), world.now());
             if (register.arrival().newConnection()) {
                 firstOnConnection.put(register.registration().broker(), world.now());
             }
-        } else if (request instanceof ControllerRequest.Update update) {
+        } else if (request instanceof LeaderRequest.Update update) {
             echoes.put(update.changes().broker().key(), world.now());
         }
     }
 
     @Override
-    public void handedOver(SimulatedNode by, ControllerRequest request) {
+    public void handedOver(SimulatedNode by, LeaderRequest request) {
         forwarded(request);
-        if (request instanceof ControllerRequest.Register register) {
+        if (request instanceof LeaderRequest.Register register) {
             handedOver.put(new Turn(register.registration().broker(), by.number()), world.now());
             lastHandedOver.put(senderOf(register.registration()), world.now());
         }
@@ -279,12 +281,12 @@ final class GroundTruth implements PeerTrafficListener {
     void unregistrationAnswered(BrokerIdentity identity) {
         unregistrations.putIfAbsent(identity, world.now());
         unregistered(identity);
-        MemberRecord member = view().member(identity.key());
+        ReplicaRecord replica = view().replica(identity.key());
         SimulatedBroker broker = owner(identity);
         if (broker.manner().isNative()
-                && member != null
-                && member.dataVersion().timestamp() == broker.dataVersion().timestamp()) {
-            answersContradicted.add(identity + " was told that it is unregistered, and has epoch " + member.epoch());
+                && replica != null
+                && replica.dataVersion().timestamp() == broker.dataVersion().timestamp()) {
+            answersContradicted.add(identity + " was told that it is unregistered, and has epoch " + replica.epoch());
         }
     }
 

@@ -3,8 +3,8 @@ package io.github.raftns.namesrv.simulation;
 import io.github.raftns.namesrv.state.command.Command;
 import io.github.raftns.namesrv.state.command.FenceBroker;
 import io.github.raftns.namesrv.state.command.FenceCause;
-import io.github.raftns.namesrv.state.command.MemberRecord;
 import io.github.raftns.namesrv.state.command.Outcome;
+import io.github.raftns.namesrv.state.command.ReplicaRecord;
 import java.util.HashMap;
 import java.util.Map;
 
@@ -27,9 +27,9 @@ final class JustifiedFenceInvariant implements Invariant {
     @Override
     public void proposed(SimulatedNode node, Command command) {
         if (command instanceof FenceBroker verdict) {
-            MemberRecord member = node.window().view().member(verdict.broker());
-            if (member != null && member.epoch().equals(verdict.epoch())) {
-                String problem = problem(node, member, verdict.cause());
+            ReplicaRecord replica = node.window().view().replica(verdict.broker());
+            if (replica != null && replica.epoch().equals(verdict.epoch())) {
+                String problem = problem(node, replica, verdict.cause());
                 if (problem != null) {
                     wrong.put(command, problem);
                 }
@@ -37,26 +37,26 @@ final class JustifiedFenceInvariant implements Invariant {
         }
     }
 
-    private String problem(SimulatedNode leader, MemberRecord member, FenceCause cause) {
-        SimulatedBroker broker = scene.truth().owner(member.identity());
-        long silence = leader.ranAsLeader(scene.lastKnownSign(member.identity(), member.epoch(), leader));
+    private String problem(SimulatedNode leader, ReplicaRecord replica, FenceCause cause) {
+        SimulatedBroker broker = scene.truth().owner(replica.identity());
+        long silence = leader.ranAsLeader(scene.lastKnownSign(replica.identity(), replica.epoch(), leader));
         if (silence < HEARD) {
             return "for " + silence / EventScheduler.MILLI + " ms only its leader ran as leader and did not hear it";
         }
-        long unheard = scene.world().now() - scene.lastKnownSign(member.identity(), member.epoch(), leader);
+        long unheard = scene.world().now() - scene.lastKnownSign(replica.identity(), replica.epoch(), leader);
         if (cause == FenceCause.SEEMS_GONE && !broker.manner().isNative() && unheard >= RECONNECTED) {
-            return scene.answeredOnChannel(broker, member.identity(), leader, ANSWERED) ? "it is connected" : null;
+            return scene.answeredOnChannel(broker, replica.identity(), leader, ANSWERED) ? "it is connected" : null;
         }
         if (!broker.wasEverDialable() && !(broker.manner().isNative() && broker.hasAnsweredOnChannel())) {
             return "it has never answered on a path where probes recur";
         }
-        if (!broker.identities().contains(member.identity())) {
+        if (!broker.identities().contains(replica.identity())) {
             return null;
         }
         if (scene.answered(broker, leader, ANSWERED)) {
             return "it answers dials";
         }
-        return scene.answeredOnChannel(broker, member.identity(), leader, ANSWERED)
+        return scene.answeredOnChannel(broker, replica.identity(), leader, ANSWERED)
                 ? "it answers on its channel"
                 : null;
     }

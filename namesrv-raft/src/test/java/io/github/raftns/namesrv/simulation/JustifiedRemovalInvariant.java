@@ -2,7 +2,7 @@ package io.github.raftns.namesrv.simulation;
 
 import io.github.raftns.namesrv.state.command.Command;
 import io.github.raftns.namesrv.state.command.ExpireBroker;
-import io.github.raftns.namesrv.state.command.MemberRecord;
+import io.github.raftns.namesrv.state.command.ReplicaRecord;
 import io.github.raftns.rpc.model.BrokerIdentity;
 import io.github.raftns.rpc.model.BrokerKey;
 import io.github.raftns.rpc.model.Epoch;
@@ -34,13 +34,13 @@ final class JustifiedRemovalInvariant implements Invariant {
         if (!(command instanceof ExpireBroker verdict)) {
             return;
         }
-        MemberRecord member = node.window().view().member(verdict.broker());
+        ReplicaRecord replica = node.window().view().replica(verdict.broker());
         Judged judged = new Judged(verdict.broker(), verdict.epoch());
-        if (member == null || !member.epoch().equals(verdict.epoch())) {
+        if (replica == null || !replica.epoch().equals(verdict.epoch())) {
             wrong.put(judged, "judged by n" + node.number() + " which does not show it");
             return;
         }
-        String problem = problem(node, member);
+        String problem = problem(node, replica);
         if (problem == null) {
             wrong.remove(judged);
         } else {
@@ -48,17 +48,17 @@ final class JustifiedRemovalInvariant implements Invariant {
         }
     }
 
-    private String problem(SimulatedNode leader, MemberRecord member) {
-        BrokerIdentity identity = member.identity();
+    private String problem(SimulatedNode leader, ReplicaRecord replica) {
+        BrokerIdentity identity = replica.identity();
         long now = scene.world().now();
-        long timeout = SimulatedCluster.timeout(member);
-        long sign = scene.lastKnownSign(identity, member.epoch(), leader);
+        long timeout = SimulatedCluster.timeout(replica);
+        long sign = scene.lastKnownSign(identity, replica.epoch(), leader);
         long silence = leader.ranAsLeader(sign);
         if (silence >= timeout - TOLERANCE) {
             return null;
         }
         SimulatedBroker broker = scene.truth().owner(identity);
-        if (member.isFencedForSilence()
+        if (replica.isFencedForSilence()
                 && now - sign >= JustifiedFenceInvariant.RECONNECTED
                 && !broker.hasChannelAt(leader, identity)) {
             return null;

@@ -35,7 +35,7 @@ final class LateRegistrationInvariant implements Invariant {
                 throw new Violation(
                         "no registration outlives the unregistration behind it",
                         sender + " has unregistered, and is registered again with epoch "
-                                + entry.after().member(sender.broker().key()).epoch());
+                                + entry.after().replica(sender.broker().key()).epoch());
             }
         }
     }

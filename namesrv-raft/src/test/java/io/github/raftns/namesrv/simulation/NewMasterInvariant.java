@@ -1,7 +1,7 @@
 package io.github.raftns.namesrv.simulation;
 
-import io.github.raftns.namesrv.state.command.MemberRecord;
 import io.github.raftns.namesrv.state.command.RegisterBroker;
+import io.github.raftns.namesrv.state.command.ReplicaRecord;
 import io.github.raftns.rpc.model.BrokerIdentity;
 
 /** Checks that a repeated registration which a node has delayed does not take id 0 from a master that was just elected. */
@@ -19,7 +19,7 @@ final class NewMasterInvariant implements Invariant {
         if (entry.command() instanceof RegisterBroker register
                 && entry.outcome().isSuccess()) {
             BrokerIdentity claimant = register.registration().broker();
-            MemberRecord holder = entry.before().member(claimant.key());
+            ReplicaRecord holder = entry.before().replica(claimant.key());
             if (holder != null
                     && claimant.id().isMaster()
                     && !holder.address().equals(claimant.address())

@@ -12,10 +12,10 @@ import io.github.raftns.namesrv.request.HandlerLimits;
 import io.github.raftns.namesrv.state.command.Base;
 import io.github.raftns.namesrv.state.command.BrokerProcess;
 import io.github.raftns.namesrv.state.command.Command;
-import io.github.raftns.namesrv.state.command.ControllerRequest;
 import io.github.raftns.namesrv.state.command.DropTopics;
 import io.github.raftns.namesrv.state.command.ExpireBroker;
 import io.github.raftns.namesrv.state.command.FenceBroker;
+import io.github.raftns.namesrv.state.command.LeaderRequest;
 import io.github.raftns.namesrv.state.command.Origin;
 import io.github.raftns.namesrv.state.command.Outcome;
 import io.github.raftns.namesrv.state.command.Proposer;
@@ -138,10 +138,10 @@ enum PlantedBug {
         @Override
         public LeaderApi desk(LeaderApi real, Proposer proposer, RouteViewHolder views) {
             return FaultyPorts.desk(
-                    (controller, log, shown, request) -> controller.handle(
-                            request instanceof ControllerRequest.Direct direct
+                    (leaderApi, log, shown, request) -> leaderApi.handle(
+                            request instanceof LeaderRequest.Direct direct
                                             && direct.command() instanceof UnregisterBroker goodbye
-                                    ? new ControllerRequest.Direct(FaultyPorts.ofPresentEpoch(goodbye, shown))
+                                    ? new LeaderRequest.Direct(FaultyPorts.ofPresentEpoch(goodbye, shown))
                                     : request),
                     real,
                     proposer,
@@ -190,7 +190,7 @@ enum PlantedBug {
         @Override
         public LeaderApi desk(LeaderApi real, Proposer proposer, RouteViewHolder views) {
             return FaultyPorts.desk(
-                    (controller, log, shown, request) -> request instanceof ControllerRequest.Register register
+                    (leaderApi, log, shown, request) -> request instanceof LeaderRequest.Register register
                                     && register.arrival().newConnection()
                                     && register.base() != null
                             ? log.propose(
@@ -202,7 +202,7 @@ enum PlantedBug {
                                             BrokerProcess.NEW,
                                             LogIndex.NONE),
                                     Origin.NONE)
-                            : controller.handle(request),
+                            : leaderApi.handle(request),
                     real,
                     proposer,
                     views);
@@ -223,7 +223,7 @@ enum PlantedBug {
         public HandlerLimits door(HandlerLimits real) {
             return new HandlerLimits(
                     real.maxStaleness(),
-                    real.unknownTopicHold(),
+                    real.unknownTopicWait(),
                     Duration.ofDays(1),
                     real.offeredBytesMin(),
                     real.sessionIdle(),
@@ -243,13 +243,13 @@ enum PlantedBug {
         @Override
         public LeaderApi desk(LeaderApi real, Proposer proposer, RouteViewHolder views) {
             return FaultyPorts.desk(
-                    (controller, log, before, request) -> controller
+                    (leaderApi, log, before, request) -> leaderApi
                             .handle(request)
                             .thenCompose(outcome -> {
-                                boolean stands = outcome.isSuccess() && request instanceof ControllerRequest.Register;
+                                boolean stands = outcome.isSuccess() && request instanceof LeaderRequest.Register;
                                 return stands
                                         ? dropOthers(
-                                                        ((ControllerRequest.Register) request).registration(),
+                                                        ((LeaderRequest.Register) request).registration(),
                                                         views.view(),
                                                         log)
                                                 .thenApply(any -> outcome)

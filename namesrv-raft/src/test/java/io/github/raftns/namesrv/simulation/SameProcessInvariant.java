@@ -1,7 +1,7 @@
 package io.github.raftns.namesrv.simulation;
 
-import io.github.raftns.namesrv.state.command.MemberRecord;
 import io.github.raftns.namesrv.state.command.RegisterBroker;
+import io.github.raftns.namesrv.state.command.ReplicaRecord;
 import io.github.raftns.rpc.model.BrokerKey;
 import io.github.raftns.rpc.model.Epoch;
 import java.util.HashMap;
@@ -35,7 +35,7 @@ final class SameProcessInvariant implements Invariant {
         BrokerKey key = command.registration().broker().key();
         SimulatedBroker broker = scene.truth().owner(command.registration().broker());
         int process = broker.processOf(command.registration().table().version());
-        MemberRecord before = entry.before().member(key);
+        ReplicaRecord before = entry.before().replica(key);
         if (command.process().isNew()
                 && before != null
                 && processes.get(before.epoch()).equals(Set.of(process))
@@ -46,7 +46,7 @@ final class SameProcessInvariant implements Invariant {
                             + " took it for a new process");
         }
         processes
-                .computeIfAbsent(entry.after().member(key).epoch(), first -> new HashSet<>())
+                .computeIfAbsent(entry.after().replica(key).epoch(), first -> new HashSet<>())
                 .add(process);
     }
 

@@ -85,7 +85,7 @@ final class SimulatedBroker {
     private long lowestVersion = FIRST_VERSION;
     private int processNumber;
     private final Map<Long, Integer> processesByVersion = new HashMap<>();
-    private final Set<TopicName> everHeld = new TreeSet<>();
+    private final Set<TopicName> everHad = new TreeSet<>();
     private boolean dialable;
     private boolean everDialable;
     private boolean answeredOnChannel;
@@ -240,14 +240,14 @@ final class SimulatedBroker {
         }
         processNumber++;
         nextVersion();
-        everHeld.clear();
+        everHad.clear();
         told.clear();
         brokers = new ArrayList<>();
         for (int i = 0; i < manner.brokers(); i++) {
             brokers.add(build(i));
         }
         brokers.forEach(each -> addresses.belongs(each.identity().address(), this));
-        identities().forEach(each -> everHeld.addAll(holds(each).names()));
+        identities().forEach(each -> everHad.addAll(has(each).names()));
         time = new NodeTime(world, 1.0);
         change(State.RUNNING);
         truth.started(this);
@@ -304,7 +304,7 @@ final class SimulatedBroker {
     }
 
     /** Returns the topics that this broker of the process holds now. */
-    TopicSet holds(BrokerIdentity identity) {
+    TopicSet has(BrokerIdentity identity) {
         return TopicSet.of(brokers.stream()
                 .filter(each -> each.identity().equals(identity))
                 .flatMap(each -> each.topics().stream())
@@ -312,8 +312,8 @@ final class SimulatedBroker {
     }
 
     /** Returns the topics that its process has held at any time. */
-    Set<TopicName> everHeld() {
-        return everHeld;
+    Set<TopicName> everHad() {
+        return everHad;
     }
 
     /** And those that every broker has: one of its own name, one of its cluster's. */
@@ -331,7 +331,7 @@ final class SimulatedBroker {
             brokers = new ArrayList<>(brokers.stream()
                     .map(each -> withTopics(each.versioned(dataVersion()), List.of("t0", "t1", "v" + version)))
                     .toList());
-            identities().forEach(each -> everHeld.addAll(holds(each).names()));
+            identities().forEach(each -> everHad.addAll(has(each).names()));
             for (int i = 0; i < Math.min(speeches.size(), brokers.size()); i++) { // one that leaves has none
                 speeches.get(i).changes(brokers.get(i));
             }

@@ -1,8 +1,8 @@
 package io.github.raftns.namesrv.simulation;
 
 import io.github.raftns.namesrv.state.command.Command;
-import io.github.raftns.namesrv.state.command.MemberRecord;
 import io.github.raftns.namesrv.state.command.Origin;
+import io.github.raftns.namesrv.state.command.ReplicaRecord;
 import io.github.raftns.rpc.model.BrokerIdentity;
 import io.github.raftns.rpc.model.Epoch;
 import java.util.List;
@@ -19,20 +19,20 @@ record SimulatedCluster(
 
     static final long NEVER = Long.MAX_VALUE;
 
-    /** Whether every broker that runs is registered, none is fenced, and no leader holds evictions back. */
+    /** Whether every broker that runs is registered, none is fenced, and no leader postpones evictions. */
     boolean isWell() {
         return strangers().isEmpty()
                 && nodes.stream().noneMatch(node -> node.liveness().selfPreservationOn());
     }
 
-    /** Who runs, and is not in the table or fenced. */
+    /** Who runs, and is not registered or fenced. */
     List<BrokerIdentity> strangers() {
         return truth.brokers().stream()
                 .filter(broker -> broker.state() == SimulatedBroker.State.RUNNING)
                 .flatMap(broker -> broker.identities().stream())
                 .filter(identity -> {
-                    MemberRecord member = truth.view().member(identity.key());
-                    return member == null || !member.identity().equals(identity) || member.isFenced();
+                    ReplicaRecord replica = truth.view().replica(identity.key());
+                    return replica == null || !replica.identity().equals(identity) || replica.isFenced();
                 })
                 .toList();
     }
@@ -67,8 +67,9 @@ record SimulatedCluster(
     }
 
     /** How long the leader waits for a contact of this registration. */
-    static long timeout(MemberRecord member) {
-        return (member.heartbeatTimeoutMillis() > 0 ? member.heartbeatTimeoutMillis() : 120_000) * EventScheduler.MILLI;
+    static long timeout(ReplicaRecord replica) {
+        return (replica.heartbeatTimeoutMillis() > 0 ? replica.heartbeatTimeoutMillis() : 120_000)
+                * EventScheduler.MILLI;
     }
 
     /** Whether it answered on its channel to the leader, or to a member that the leader can ask, for at least so long. */

@@ -6,7 +6,7 @@ import io.github.raftns.namesrv.replication.leadership.HeartbeatReportResult;
 import io.github.raftns.namesrv.replication.leadership.LivenessQuery;
 import io.github.raftns.namesrv.replication.leadership.LivenessReply;
 import io.github.raftns.namesrv.state.cluster.Member;
-import io.github.raftns.namesrv.state.command.ControllerRequest;
+import io.github.raftns.namesrv.state.command.LeaderRequest;
 import io.github.raftns.namesrv.state.command.Outcome;
 import java.time.Duration;
 import java.util.Optional;
@@ -33,7 +33,7 @@ final class SimulatedForwarder implements Forwarder {
     }
 
     @Override
-    public CompletionStage<Outcome> forward(Member leader, ControllerRequest request, Duration timeout) {
+    public CompletionStage<Outcome> forward(Member leader, LeaderRequest request, Duration timeout) {
         listener.handedOver(self, request);
         long delay = links.takeDelayOf(request);
         return call(

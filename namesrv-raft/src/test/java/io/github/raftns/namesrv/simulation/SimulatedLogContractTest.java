@@ -149,7 +149,7 @@ class SimulatedLogContractTest extends LogContract {
                     .window()
                     .view()
                     .groups()
-                    .forEach(group -> group.members()
+                    .forEach(group -> group.replicas()
                             .values()
                             .forEach(each -> names.add(each.key().name().value())));
             return names;

@@ -2,8 +2,8 @@ package io.github.raftns.namesrv.simulation;
 
 import io.github.raftns.namesrv.testing.Brokers;
 import io.github.raftns.namesrv.testing.RegistrationRequests;
-import io.github.raftns.rpc.message.Marker;
-import io.github.raftns.rpc.message.Marks;
+import io.github.raftns.rpc.message.ExtensionFields;
+import io.github.raftns.rpc.message.Extensions;
 import io.github.raftns.rpc.message.QueryDataVersionRequest;
 import io.github.raftns.rpc.message.ReadFreshness;
 import io.github.raftns.rpc.message.RegisterBrokerRequest;
@@ -91,7 +91,7 @@ final class SimulatedNativeClient {
         awaitsReply = true;
         Request request = request();
         BrokerIdentity identity = broker.identity();
-        channel.send(request, marks(), identity, () -> truth.sign(identity, node), response -> {
+        channel.send(request, extensions(), identity, () -> truth.sign(identity, node), response -> {
             if (mine == turn) {
                 hear(request, response, node, sent);
             }
@@ -113,8 +113,8 @@ final class SimulatedNativeClient {
                 : new QueryDataVersionRequest(broker.identity(), broker.version());
     }
 
-    private Marks marks() {
-        return new Marks(
+    private Extensions extensions() {
+        return new Extensions(
                 ReadFreshness.LOCAL,
                 null,
                 epoch,
@@ -150,7 +150,7 @@ final class SimulatedNativeClient {
         } else {
             truth.registrationAnswered(broker.identity(), List.of(), node, sent);
             if (request instanceof RegisterBrokerRequest) {
-                registered(response.extFields().get(Marker.EPOCH));
+                registered(response.extFields().get(ExtensionFields.EPOCH));
             }
             boolean idle = !leaving && unacknowledged.isEmpty();
             speakAfter(idle ? heartbeatInterval(response) : Duration.ZERO);
@@ -159,7 +159,7 @@ final class SimulatedNativeClient {
 
     /** A broker that registers seldom stands for one of a large cluster, which is asked for few heartbeats. */
     private Duration heartbeatInterval(Response response) {
-        long suggested = Long.parseLong(response.extFields().getOrDefault(Marker.BEAT, "0"));
+        long suggested = Long.parseLong(response.extFields().getOrDefault(ExtensionFields.BEAT, "0"));
         return Duration.ofMillis(
                 process.manner().beats()
                         ? suggested

@@ -1,6 +1,6 @@
 package io.github.raftns.namesrv.simulation;
 
-import io.github.raftns.namesrv.state.command.ControllerRequest;
+import io.github.raftns.namesrv.state.command.LeaderRequest;
 import io.github.raftns.rpc.model.BrokerName;
 import java.util.HashMap;
 import java.util.Map;
@@ -106,8 +106,8 @@ final class SimulatedNetwork {
     }
 
     /** Returns how much longer than other messages this request to the leader takes. */
-    long takeDelayOf(ControllerRequest request) {
-        Long delay = request instanceof ControllerRequest.Register register
+    long takeDelayOf(LeaderRequest request) {
+        Long delay = request instanceof LeaderRequest.Register register
                 ? lateRegistrations.remove(register.registration().broker().name())
                 : null;
         return delay == null ? 0 : delay;

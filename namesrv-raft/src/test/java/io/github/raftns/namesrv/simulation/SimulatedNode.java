@@ -9,7 +9,7 @@ import io.github.raftns.namesrv.broker.probe.ProvenAddresses;
 import io.github.raftns.namesrv.broker.probe.SharedProber;
 import io.github.raftns.namesrv.broker.proposal.PendingTables;
 import io.github.raftns.namesrv.broker.proposal.ProposalManager;
-import io.github.raftns.namesrv.broker.registration.DeletionHolds;
+import io.github.raftns.namesrv.broker.registration.DeletionGrace;
 import io.github.raftns.namesrv.metrics.NodeMetrics;
 import io.github.raftns.namesrv.metrics.Transition;
 import io.github.raftns.namesrv.node.ViewBrokerDirectory;
@@ -26,7 +26,7 @@ import io.github.raftns.namesrv.replication.leadership.StateAudit;
 import io.github.raftns.namesrv.request.HandlerLimits;
 import io.github.raftns.namesrv.request.NodeInfo;
 import io.github.raftns.namesrv.request.access.AccessControl;
-import io.github.raftns.namesrv.request.admission.AdmissionController;
+import io.github.raftns.namesrv.request.admission.AdmissionControl;
 import io.github.raftns.namesrv.request.admission.AdmissionLimits;
 import io.github.raftns.namesrv.request.health.EventLoopLagMonitor;
 import io.github.raftns.namesrv.request.health.IsolationMonitor;
@@ -44,7 +44,7 @@ import io.github.raftns.namesrv.state.cluster.NodeId;
 import io.github.raftns.namesrv.state.command.AppliedPoint;
 import io.github.raftns.namesrv.state.command.ClusterSetting;
 import io.github.raftns.namesrv.state.command.ClusterSettings;
-import io.github.raftns.namesrv.state.command.ControllerRequest;
+import io.github.raftns.namesrv.state.command.LeaderRequest;
 import io.github.raftns.namesrv.state.command.Outcome;
 import io.github.raftns.namesrv.state.command.Proposer;
 import io.github.raftns.namesrv.state.machine.AppliedBatch;
@@ -82,8 +82,8 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 
 /**
- * Runs one node's real state machine, view, controller, liveness and handlers on one thread, with simulated sockets,
- * disk and log. The log, the saved state and the reachable addresses survive a crash.
+ * Runs one node's real state machine, view, proposal manager, liveness and handlers on one thread, with simulated
+ * sockets, disk and log. The log, the saved state and the reachable addresses survive a crash.
  */
 final class SimulatedNode {
     private static final LivenessLimits LIMITS = LivenessLimits.DEFAULT;
@@ -120,7 +120,7 @@ final class SimulatedNode {
     private RouteViewHolder views;
     private LeadershipWatch leadership;
     private LivenessService liveness;
-    private DeletionHolds deletions;
+    private DeletionGrace deletions;
     private LeaderApi proposals;
     private RequestRouter router;
     private TransitionCounters transitions;
@@ -207,7 +207,7 @@ final class SimulatedNode {
     private LeaderApi overheard(LeaderApi own) {
         return new LeaderApi() {
             @Override
-            public CompletionStage<Outcome> handle(ControllerRequest request) {
+            public CompletionStage<Outcome> handle(LeaderRequest request) {
                 listener.handedOver(SimulatedNode.this, request);
                 return own.handle(request);
             }
@@ -272,7 +272,7 @@ final class SimulatedNode {
         HandlerLimits usual = HandlerLimits.DEFAULT;
         return new HandlerLimits(
                 usual.maxStaleness(),
-                usual.unknownTopicHold(),
+                usual.unknownTopicWait(),
                 usual.renewalFreshness(),
                 member().equals(members.get(members.size() - 1)) ? usual.offeredBytesMin() : 0,
                 usual.sessionIdle(),
@@ -288,7 +288,7 @@ final class SimulatedNode {
         ReadBarrier barrier = overrides.barrier(raft.barrier(this));
         Forwarder forwarder = overrides.forwarder(new SimulatedForwarder(this, nodes, links, listener));
         EventLoopLagMonitor noLoops = new EventLoopLagMonitor(List.of(), time);
-        deletions = new DeletionHolds(time);
+        deletions = new DeletionGrace(time);
         BrokerContacts contacts = new BrokerContacts(time, views::view);
         liveness = new LivenessService(
                 new LivenessService.Ports(
@@ -359,7 +359,7 @@ final class SimulatedNode {
                         nobodyWatches(metrics),
                         deletions,
                         new RegistrationBodyDecoder(BodyLimits.defaults()),
-                        new AdmissionController(AdmissionLimits.DEFAULT, metrics),
+                        new AdmissionControl(AdmissionLimits.DEFAULT, metrics),
                         time,
                         time,
                         here,

@@ -11,8 +11,8 @@ import io.github.raftns.namesrv.state.command.Command;
 import io.github.raftns.namesrv.state.command.ExpireBroker;
 import io.github.raftns.namesrv.state.command.FenceBroker;
 import io.github.raftns.namesrv.state.command.MarkState;
-import io.github.raftns.namesrv.state.command.MemberRecord;
 import io.github.raftns.namesrv.state.command.Outcome;
+import io.github.raftns.namesrv.state.command.ReplicaRecord;
 import io.github.raftns.rpc.model.BrokerIdentity;
 import java.util.ArrayList;
 import java.util.EnumMap;
@@ -243,8 +243,8 @@ final class Simulation {
         }
         passSeconds(CLOSED_GONE);
         for (BrokerIdentity identity : seenToClose) {
-            MemberRecord member = truth.view().member(identity.key());
-            if (member != null && !member.isFenced()) {
+            ReplicaRecord replica = truth.view().replica(identity.key());
+            if (replica != null && !replica.isFenced()) {
                 throw new Violation("a broker that closed its connections leaves", identity + " is still routed");
             }
         }

@@ -4,8 +4,8 @@ import io.github.raftns.namesrv.state.command.Base;
 import io.github.raftns.namesrv.state.command.Command;
 import io.github.raftns.namesrv.state.command.ExpireBroker;
 import io.github.raftns.namesrv.state.command.FenceBroker;
-import io.github.raftns.namesrv.state.command.MemberRecord;
 import io.github.raftns.namesrv.state.command.RegisterBroker;
+import io.github.raftns.namesrv.state.command.ReplicaRecord;
 import io.github.raftns.namesrv.state.command.UnfenceBroker;
 import io.github.raftns.namesrv.state.command.UnregisterBroker;
 import io.github.raftns.namesrv.state.view.GroupView;
@@ -34,9 +34,9 @@ final class StaleCommandInvariant implements Invariant {
             verdict(entry, verdict.broker(), verdict.epoch(), verdict.term());
         } else if (command instanceof UnregisterBroker goodbye) {
             entry.unregistered()
-                    .filter(member -> goodbye.timestamp() == null
-                            || goodbye.timestamp() < member.dataVersion().timestamp())
-                    .ifPresent(member -> epoch(entry, member, goodbye.epoch()));
+                    .filter(replica -> goodbye.timestamp() == null
+                            || goodbye.timestamp() < replica.dataVersion().timestamp())
+                    .ifPresent(replica -> epoch(entry, replica, goodbye.epoch()));
         } else if (command instanceof RegisterBroker registration && registration.base() != null) {
             Base found = base(before, registration.registration().broker().key());
             if (!registration.base().equals(found)) {
@@ -52,10 +52,10 @@ final class StaleCommandInvariant implements Invariant {
             throw new Violation(
                     "an eviction applies only in its term", entry.command() + " took effect in term " + entry.term());
         }
-        epoch(entry, entry.before().member(broker), judged);
+        epoch(entry, entry.before().replica(broker), judged);
     }
 
-    private static void epoch(CommittedEntry entry, MemberRecord hit, Epoch judged) {
+    private static void epoch(CommittedEntry entry, ReplicaRecord hit, Epoch judged) {
         if (!hit.epoch().equals(judged)) {
             throw new Violation("a command applies only to its epoch", entry.command() + " took effect on " + hit);
         }
@@ -64,7 +64,7 @@ final class StaleCommandInvariant implements Invariant {
     /** What a command on this broker is judged against in that state. */
     static Base base(RouteView view, BrokerKey broker) {
         GroupView group = view.group(broker.name());
-        MemberRecord holder = view.member(broker);
+        ReplicaRecord holder = view.replica(broker);
         return new Base(
                 holder == null ? Epoch.NONE : holder.epoch(),
                 group == null ? LogIndex.NONE : group.row().revision());

@@ -1,7 +1,7 @@
 package io.github.raftns.namesrv.simulation;
 
-import io.github.raftns.namesrv.state.command.MemberRecord;
 import io.github.raftns.namesrv.state.command.RegisterBroker;
+import io.github.raftns.namesrv.state.command.ReplicaRecord;
 import io.github.raftns.rpc.model.BrokerKey;
 
 /** Checks that an older table of a master's process never undoes a newer one, whichever nodes they come through. */
@@ -18,8 +18,8 @@ final class TableOrderInvariant implements Invariant {
             return;
         }
         BrokerKey key = register.registration().broker().key();
-        MemberRecord before = entry.before().member(key);
-        MemberRecord after = entry.after().member(key);
+        ReplicaRecord before = entry.before().replica(key);
+        ReplicaRecord after = entry.after().replica(key);
         if (!key.id().isMaster()
                 || before == null
                 || after == null

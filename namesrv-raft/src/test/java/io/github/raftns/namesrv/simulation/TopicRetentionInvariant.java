@@ -1,7 +1,7 @@
 package io.github.raftns.namesrv.simulation;
 
 import io.github.raftns.namesrv.state.command.DeleteTopic;
-import io.github.raftns.namesrv.state.command.MemberRecord;
+import io.github.raftns.namesrv.state.command.ReplicaRecord;
 import io.github.raftns.namesrv.state.view.GroupView;
 import io.github.raftns.rpc.model.TopicName;
 
@@ -24,26 +24,26 @@ final class TopicRetentionInvariant implements Invariant {
         for (GroupView group : entry.after().groups()) {
             GroupView before = entry.before().group(group.name());
             if (before != null && before.topicCount() > group.topicCount()) {
-                group.members().values().forEach(member -> look(entry, member));
+                group.replicas().values().forEach(replica -> look(entry, replica));
             }
         }
     }
 
-    private void look(CommittedEntry entry, MemberRecord member) {
-        MemberRecord before = entry.before().member(member.key());
-        if (!member.key().id().isMaster() || before == null || !before.epoch().equals(member.epoch())) {
+    private void look(CommittedEntry entry, ReplicaRecord replica) {
+        ReplicaRecord before = entry.before().replica(replica.key());
+        if (!replica.key().id().isMaster() || before == null || !before.epoch().equals(replica.epoch())) {
             return;
         }
-        SimulatedBroker broker = truth.owner(member.identity());
-        boolean reportedAll = member.dataVersion().equals(broker.dataVersion());
+        SimulatedBroker broker = truth.owner(replica.identity());
+        boolean reportedAll = replica.dataVersion().equals(broker.dataVersion());
         for (TopicName topic :
-                reportedAll ? broker.holds(member.identity()).names() : broker.toldOf(member.identity())) {
-            boolean gone = entry.after().topic(member.key().name(), topic) == null
-                    && entry.before().topic(member.key().name(), topic) != null;
+                reportedAll ? broker.has(replica.identity()).names() : broker.toldOf(replica.identity())) {
+            boolean gone = entry.after().topic(replica.key().name(), topic) == null
+                    && entry.before().topic(replica.key().name(), topic) != null;
             if (gone) {
                 throw new Violation(
                         "absence deletes no topic",
-                        member.identity() + " has " + topic + ", which " + entry.command() + " removed");
+                        replica.identity() + " has " + topic + ", which " + entry.command() + " removed");
             }
         }
     }

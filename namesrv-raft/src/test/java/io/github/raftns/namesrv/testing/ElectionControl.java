@@ -15,7 +15,7 @@ import java.util.Optional;
 import java.util.function.Function;
 
 /**
- * Decides when the Raft nodes of a test may hold an election, by reaching into JRaft in this JVM.
+ * Decides when the Raft nodes of a test may start an election, by reaching into JRaft in this JVM.
  *
  * <p>Tests need a short election timeout to replace a lost leader quickly. On a busy machine the same timeout also
  * deposes a healthy leader in the middle of a test. So a healthy group is {@linkplain #pin pinned}, and the configured

@@ -50,7 +50,7 @@ public final class InMemoryLog implements Proposer {
     private final Deque<Command> goingAfter = new ArrayDeque<>();
     private Term term = new Term(1);
     private Follower follower = (before, changes, after) -> {};
-    private boolean held;
+    private boolean paused;
 
     public RouteViewHolder window() {
         return views;
@@ -80,7 +80,7 @@ public final class InMemoryLog implements Proposer {
         follower = other;
     }
 
-    /** Applies an entry at once, past all that is held. */
+    /** Applies an entry at once, past all that waits. */
     public Outcome append(Command command) {
         return append(new CommandEntry(command, Origin.NONE));
     }
@@ -103,8 +103,8 @@ public final class InMemoryLog implements Proposer {
     }
 
     /** From now on proposals wait. */
-    public void hold() {
-        held = true;
+    public void pause() {
+        paused = true;
     }
 
     /** How many wait. */
@@ -112,9 +112,9 @@ public final class InMemoryLog implements Proposer {
         return waiting.size();
     }
 
-    /** Applies what waits, and holds no more. */
-    public void release() {
-        held = false;
+    /** Applies what waits, and ends the pause. */
+    public void resume() {
+        paused = false;
         for (Proposal next = waiting.poll(); next != null; next = waiting.poll()) {
             next.word().complete(commit(next.entry()));
         }
@@ -152,7 +152,7 @@ public final class InMemoryLog implements Proposer {
             append(goingFirst.poll());
         }
         Proposal proposal = new Proposal(new CommandEntry(command, origin), new CompletableFuture<>());
-        if (held) {
+        if (paused) {
             waiting.add(proposal);
         } else {
             proposal.word().complete(commit(proposal.entry()));

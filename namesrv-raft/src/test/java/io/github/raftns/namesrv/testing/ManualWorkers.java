@@ -11,26 +11,26 @@ import java.util.concurrent.RejectedExecutionException;
  */
 public final class ManualWorkers implements Executor {
     private final Deque<Runnable> waiting = new ArrayDeque<>();
-    private boolean held;
+    private boolean paused;
     private boolean full;
 
-    public void hold() {
-        held = true;
+    public void pause() {
+        paused = true;
     }
 
-    public void release() {
-        held = false;
+    public void resume() {
+        paused = false;
         for (Runnable next = waiting.poll(); next != null; next = waiting.poll()) {
             next.run();
         }
     }
 
-    /** Tasks held. */
+    /** Returns the number of waiting tasks. */
     public int waiting() {
         return waiting.size();
     }
 
-    /** Runs the first of the tasks held; what it adds waits behind the others. */
+    /** Runs the first of the waiting tasks; what it adds waits behind the others. */
     public void step() {
         waiting.remove().run();
     }
@@ -45,7 +45,7 @@ public final class ManualWorkers implements Executor {
         if (full) {
             throw new RejectedExecutionException("full");
         }
-        if (held) {
+        if (paused) {
             waiting.add(task);
         } else {
             task.run();

@@ -18,7 +18,7 @@ public final class ScriptedBarrier implements ReadBarrier {
     private boolean majority = true;
     private Runnable meanwhile = () -> {};
     private int asked;
-    private boolean held;
+    private boolean paused;
     private final List<CompletableFuture<Void>> waiting = new ArrayList<>();
     private Duration patience = Duration.ZERO;
 
@@ -33,8 +33,8 @@ public final class ScriptedBarrier implements ReadBarrier {
     }
 
     /** From now on every read waits. */
-    public void hold() {
-        held = true;
+    public void pause() {
+        paused = true;
     }
 
     /** How many wait. */
@@ -48,7 +48,7 @@ public final class ScriptedBarrier implements ReadBarrier {
     }
 
     /** Those that wait pass, and later ones do not wait. */
-    public void release() {
+    public void resume() {
         end(read -> read.complete(null));
     }
 
@@ -58,7 +58,7 @@ public final class ScriptedBarrier implements ReadBarrier {
     }
 
     private void end(Consumer<CompletableFuture<Void>> how) {
-        held = false;
+        paused = false;
         List<CompletableFuture<Void>> ended = List.copyOf(waiting);
         waiting.clear();
         ended.forEach(how);
@@ -71,7 +71,7 @@ public final class ScriptedBarrier implements ReadBarrier {
 
     @Override
     public CompletionStage<Void> await(ReadPolicy policy, Duration timeout) {
-        if (held) {
+        if (paused) {
             patience = timeout;
             CompletableFuture<Void> read = new CompletableFuture<>();
             waiting.add(read);

@@ -7,7 +7,7 @@ import io.github.raftns.namesrv.replication.leadership.LivenessQuery;
 import io.github.raftns.namesrv.replication.leadership.LivenessReply;
 import io.github.raftns.namesrv.state.cluster.Member;
 import io.github.raftns.namesrv.state.command.Arrival;
-import io.github.raftns.namesrv.state.command.ControllerRequest;
+import io.github.raftns.namesrv.state.command.LeaderRequest;
 import io.github.raftns.namesrv.state.command.Outcome;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -19,12 +19,11 @@ import java.util.concurrent.CompletionStage;
 /** Fakes forwarding to the leader, with replies that the test supplies. For one thread. */
 public final class ScriptedForwarder implements Forwarder {
     /** @param timeout what the sender would wait */
-    public record Forwarded(
-            Member leader, ControllerRequest intent, Duration timeout, CompletableFuture<Outcome> word) {
+    public record Forwarded(Member leader, LeaderRequest intent, Duration timeout, CompletableFuture<Outcome> word) {
         /** Returns the request without the log indexes after which it was sent. */
-        public ControllerRequest undated() {
-            return intent instanceof ControllerRequest.Register register
-                    ? new ControllerRequest.Register(
+        public LeaderRequest undated() {
+            return intent instanceof LeaderRequest.Register register
+                    ? new LeaderRequest.Register(
                             register.registration(),
                             register.base(),
                             new Arrival(
@@ -54,7 +53,7 @@ public final class ScriptedForwarder implements Forwarder {
     private final List<Inquired> inquired = new ArrayList<>();
     private final List<Forwarded> forwarded = new ArrayList<>();
     private boolean failing;
-    private boolean holdsInquiries;
+    private boolean delaysQueries;
     private final List<Reported> reported = new ArrayList<>();
 
     public List<Forwarded> forwarded() {
@@ -70,8 +69,8 @@ public final class ScriptedForwarder implements Forwarder {
     }
 
     /** Whether members' answers wait for the test; else every member knows nothing of anybody. */
-    public void holdInquiries(boolean now) {
-        holdsInquiries = now;
+    public void delayQueries(boolean now) {
+        delaysQueries = now;
     }
 
     /** Whether it throws instead of taking anything. */
@@ -80,7 +79,7 @@ public final class ScriptedForwarder implements Forwarder {
     }
 
     @Override
-    public CompletionStage<Outcome> forward(Member leader, ControllerRequest request, Duration timeout) {
+    public CompletionStage<Outcome> forward(Member leader, LeaderRequest request, Duration timeout) {
         Forwarded next = new Forwarded(leader, request, timeout, new CompletableFuture<>());
         forwarded.add(next);
         return next.word();
@@ -100,7 +99,7 @@ public final class ScriptedForwarder implements Forwarder {
     public CompletionStage<Optional<LivenessReply>> ask(Member member, LivenessQuery query, Duration timeout) {
         Inquired next = new Inquired(member, query, timeout, new CompletableFuture<>());
         inquired.add(next);
-        if (!holdsInquiries) {
+        if (!delaysQueries) {
             next.word().complete(Optional.of(next.nothingKnown()));
         }
         return next.word();

@@ -8,7 +8,7 @@ import io.github.raftns.namesrv.broker.probe.SharedProber;
 import io.github.raftns.namesrv.broker.proposal.PendingTables;
 import io.github.raftns.namesrv.broker.proposal.ProposalLimits;
 import io.github.raftns.namesrv.broker.proposal.ProposalManager;
-import io.github.raftns.namesrv.broker.registration.DeletionHolds;
+import io.github.raftns.namesrv.broker.registration.DeletionGrace;
 import io.github.raftns.namesrv.metrics.NodeMetrics;
 import io.github.raftns.namesrv.node.ViewBrokerDirectory;
 import io.github.raftns.namesrv.replication.forwarding.SubmitLimits;
@@ -21,7 +21,7 @@ import io.github.raftns.namesrv.request.NodeInfo;
 import io.github.raftns.namesrv.request.access.AccessControl;
 import io.github.raftns.namesrv.request.access.AccessPolicy;
 import io.github.raftns.namesrv.request.access.RefusalLog;
-import io.github.raftns.namesrv.request.admission.AdmissionController;
+import io.github.raftns.namesrv.request.admission.AdmissionControl;
 import io.github.raftns.namesrv.request.admission.AdmissionLimits;
 import io.github.raftns.namesrv.request.health.EventLoopLagMonitor;
 import io.github.raftns.namesrv.request.health.IsolationMonitor;
@@ -35,8 +35,8 @@ import io.github.raftns.namesrv.server.watch.WatchManager;
 import io.github.raftns.namesrv.state.cluster.History;
 import io.github.raftns.rpc.codec.BodyLimits;
 import io.github.raftns.rpc.codec.RegistrationBodyDecoder;
+import io.github.raftns.rpc.message.Extensions;
 import io.github.raftns.rpc.message.HeaderForm;
-import io.github.raftns.rpc.message.Marks;
 import io.github.raftns.rpc.message.RegisterBrokerRequest;
 import io.github.raftns.rpc.message.Request;
 import io.github.raftns.rpc.message.RequestHeader;
@@ -50,8 +50,8 @@ import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * Runs node n1 as the leader, with the real handlers, controller, state machine, view and liveness, on manual time and
- * without a network.
+ * Runs node n1 as the leader, with the real handlers, proposal manager, state machine, view and liveness, on manual
+ * time and without a network.
  */
 public final class TestNode {
     public static final History HISTORY = History.first(new UUID(0, 1));
@@ -131,7 +131,7 @@ public final class TestNode {
                 new WatchManager.Ports(time, time, isolation::isIsolated, metrics),
                 WatchLimits.DEFAULT,
                 HostShares.WHOLE_PERCENT);
-        DeletionHolds deletions = new DeletionHolds(time);
+        DeletionGrace deletions = new DeletionGrace(time);
         log.follow((before, changes, after) -> {
             deletions.applied(changes);
             watches.applied(before, changes, after);
@@ -176,7 +176,7 @@ public final class TestNode {
                 watches,
                 deletions,
                 new RegistrationBodyDecoder(BodyLimits.defaults()),
-                new AdmissionController(admissionLimits, metrics),
+                new AdmissionControl(admissionLimits, metrics),
                 time,
                 time,
                 workers,
@@ -197,22 +197,22 @@ public final class TestNode {
         return ask(request, from, null);
     }
 
-    public RecordedCall askMarked(Request request) {
-        return ask(request, peer, Marks.PLAIN);
+    public RecordedCall askExtended(Request request) {
+        return ask(request, peer, Extensions.PLAIN);
     }
 
-    public RecordedCall ask(Request request, Marks marks) {
-        return ask(request, peer, marks);
+    public RecordedCall ask(Request request, Extensions extensions) {
+        return ask(request, peer, extensions);
     }
 
-    public RecordedCall ask(Request request, TestPeer from, Marks marks) {
-        return ask(request, from, marks, VERSION);
+    public RecordedCall ask(Request request, TestPeer from, Extensions extensions) {
+        return ask(request, from, extensions, VERSION);
     }
 
     /** @param version the RocketMQ version ordinal in the request's header */
-    public RecordedCall ask(Request request, TestPeer from, Marks marks, int version) {
+    public RecordedCall ask(Request request, TestPeer from, Extensions extensions, int version) {
         RecordedCall call =
-                new RecordedCall(new RequestHeader(0, version, 1, false, HeaderForm.JSON, marks), request, from);
+                new RecordedCall(new RequestHeader(0, version, 1, false, HeaderForm.JSON, extensions), request, from);
         router.handle(call);
         time.advance(Duration.ZERO); // liveness has a thread of its own
         return call;

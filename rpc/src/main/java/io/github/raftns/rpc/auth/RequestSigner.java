@@ -1,6 +1,6 @@
 package io.github.raftns.rpc.auth;
 
-import io.github.raftns.rpc.message.Marker;
+import io.github.raftns.rpc.message.ExtensionFields;
 import io.github.raftns.rpc.message.OutgoingRequest;
 import io.github.raftns.rpc.time.WallClock;
 import java.util.SortedMap;
@@ -33,7 +33,7 @@ public interface RequestSigner {
      */
     static RequestSigner forNodes(Credentials credentials, WallClock clock) {
         return request -> {
-            if (request.extFields().containsKey(Marker.RELAYED)) {
+            if (request.extFields().containsKey(ExtensionFields.RELAYED)) {
                 return request;
             }
             SortedMap<String, String> fields = new TreeMap<>(request.extFields());

@@ -1,6 +1,6 @@
 package io.github.raftns.rpc.auth;
 
-import io.github.raftns.rpc.message.Marker;
+import io.github.raftns.rpc.message.ExtensionFields;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
@@ -53,7 +53,7 @@ public record SignedRequest(int code, SortedMap<String, String> fields, ByteBuff
             return matches(Signatures.withCode(secret, code, signed, body));
         }
         signed.remove(Signatures.STOCK_FIELD);
-        signed.keySet().removeIf(Marker::isOurs); // ns proxy adds these to what its callers have signed
+        signed.keySet().removeIf(ExtensionFields::isOurs); // ns proxy adds these to what its callers have signed
         for (Set<String> unsigned : UNSIGNED_FIELDS) {
             SortedMap<String, String> rest = new TreeMap<>(signed);
             if ((unsigned.isEmpty() || rest.keySet().removeAll(unsigned))

@@ -25,7 +25,7 @@ final class BodyText {
         this.bytes = new byte[Math.max(64, expectedBytes)];
     }
 
-    /** Brackets, commas, member names: text that is known here, in ASCII, and needs no escape. */
+    /** Brackets, commas, field names: text that is known here, in ASCII, and needs no escape. */
     BodyText structure(String ascii) {
         reserve(ascii.length());
         for (int i = 0; i < ascii.length(); i++) {

@@ -95,7 +95,7 @@ public final class DataVersionBody {
         }
     }
 
-    /** Reads the value the parser stands at; absent members are 0, as 4.9 sends no state version. */
+    /** Reads the value the parser stands at; absent fields are 0, as 4.9 sends no state version. */
     static DataVersion read(JsonParser parser, String where) throws IOException {
         if (parser.currentToken() == null) {
             throw BodyException.malformed(where + ": expected an object, found nothing");

@@ -1,6 +1,6 @@
 package io.github.raftns.rpc.codec;
 
-import io.github.raftns.rpc.message.Marker;
+import io.github.raftns.rpc.message.ExtensionFields;
 import io.github.raftns.rpc.model.BrokerAddress;
 import io.github.raftns.rpc.model.BrokerId;
 import io.github.raftns.rpc.model.BrokerIdentity;
@@ -58,13 +58,13 @@ final class FieldReader {
 
     /** Whether the request names a session, or any part of a place in one. */
     boolean saysSession() {
-        return has(Marker.SESSION) || has(Marker.SEQUENCE) || has(Marker.LOWEST);
+        return has(ExtensionFields.SESSION) || has(ExtensionFields.SEQUENCE) || has(ExtensionFields.LOWEST);
     }
 
     WriteNumber writeNumber() throws InvalidField {
-        long session = number(Marker.SESSION);
-        long sequence = number(Marker.SEQUENCE);
-        long lowest = number(Marker.LOWEST);
+        long session = number(ExtensionFields.SESSION);
+        long sequence = number(ExtensionFields.SEQUENCE);
+        long lowest = number(ExtensionFields.LOWEST);
         try {
             return new WriteNumber(new SessionId(session), sequence, lowest);
         } catch (IllegalArgumentException refused) {

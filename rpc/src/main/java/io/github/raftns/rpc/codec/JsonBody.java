@@ -6,9 +6,9 @@ import java.nio.ByteBuffer;
 
 /** Reads a body that is one JSON object and nothing else. */
 final class JsonBody {
-    /** Reads the members of the object that the parser stands in. */
+    /** Reads the fields of the object that the parser stands in. */
     @FunctionalInterface
-    interface Members<T> {
+    interface Fields<T> {
         T read(JsonParser parser) throws IOException;
     }
 
@@ -18,7 +18,7 @@ final class JsonBody {
      * @param what the body is, for messages
      * @throws BodyException when it is anything else, null included, or a value in it is refused
      */
-    static <T> T read(ByteBuffer body, String what, Members<T> members) throws BodyException {
+    static <T> T read(ByteBuffer body, String what, Fields<T> fields) throws BodyException {
         try (JsonParser parser = LenientJson.body(new BufferInput(body))) {
             if (parser.nextToken() == null) {
                 throw BodyException.malformed(what + ": expected an object, found nothing");
@@ -26,7 +26,7 @@ final class JsonBody {
             if (!JsonValues.startsObject(parser, what)) {
                 throw BodyException.malformed(what + ": expected an object, found null");
             }
-            T value = members.read(parser);
+            T value = fields.read(parser);
             if (parser.nextToken() != null) {
                 throw BodyException.malformed(what + ": something follows the object");
             }

@@ -4,7 +4,7 @@ import java.util.Map;
 import java.util.SortedMap;
 
 /**
- * The JSON form of a header as official builds write it: members in alphabetical order, absent ones left out, no
+ * The JSON form of a header as official builds write it: fields in alphabetical order, absent ones left out, no
  * blanks. The result may hold unpaired surrogates, which the UTF-8 writer replaces.
  */
 final class JsonHeaderWriter {

@@ -17,7 +17,7 @@ final class MappingJson {
         void another() throws BodyException;
     }
 
-    /** Holds the members of a mapping as they were read. Any of the texts may be null. */
+    /** Holds the fields of a mapping as they were read. Any of the texts may be null. */
     record Fields(
             String topic,
             String broker,

@@ -43,7 +43,7 @@ final class PlainJson {
         return false;
     }
 
-    /** Reads the name of a member and its colon; {@link #isNamed} tells which it was. */
+    /** Reads the name of a field and its colon; {@link #isNamed} tells which it was. */
     boolean name() {
         nameFrom = at + 1;
         if (!skipString()) {
@@ -100,7 +100,7 @@ final class PlainJson {
         }
         return switch (text[at]) {
             case '"' -> skipString();
-            case '{' -> skipMembers(depth);
+            case '{' -> skipFields(depth);
             case '[' -> skipElements(depth);
             case 't' -> skip("true");
             case 'f' -> skip("false");
@@ -109,7 +109,7 @@ final class PlainJson {
         };
     }
 
-    private boolean skipMembers(int depth) {
+    private boolean skipFields(int depth) {
         at++;
         if (skip('}')) {
             return true;

@@ -4,7 +4,7 @@ import io.github.raftns.rpc.message.HeaderForm;
 import io.github.raftns.rpc.message.Language;
 
 /**
- * Reads the headers that nearly all peers send: {@link PlainJson} of members that are known. Whatever else a header has,
+ * Reads the headers that nearly all peers send: {@link PlainJson} of fields that are known. Whatever else a header has,
  * or has wrong, is left to {@link JsonHeader}.
  */
 final class PlainJsonHeader {

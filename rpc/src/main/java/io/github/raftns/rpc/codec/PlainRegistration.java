@@ -40,9 +40,9 @@ final class PlainRegistration {
     private final TableCollector table;
     private boolean saysFilterServers;
 
-    /** Reads the value of the member whose name was read last; false when it is not plain. */
+    /** Reads the value of the field whose name was read last; false when it is not plain. */
     @FunctionalInterface
-    private interface Member {
+    private interface Field {
         boolean read() throws BodyException;
     }
 
@@ -70,14 +70,14 @@ final class PlainRegistration {
     }
 
     private boolean body() throws BodyException {
-        boolean plain = object(this::bodyMember) && json.isAtEnd();
+        boolean plain = object(this::bodyField) && json.isAtEnd();
         if (!saysFilterServers) {
             table.filterServers(List.of());
         }
         return plain;
     }
 
-    private boolean object(Member member) throws BodyException {
+    private boolean object(Field field) throws BodyException {
         if (!json.skip('{')) {
             return false;
         }
@@ -85,16 +85,16 @@ final class PlainRegistration {
             return true;
         }
         do {
-            if (!json.name() || !member.read()) {
+            if (!json.name() || !field.read()) {
                 return false;
             }
         } while (json.skip(','));
         return json.skip('}');
     }
 
-    private boolean bodyMember() throws BodyException {
+    private boolean bodyField() throws BodyException {
         if (json.isNamed(WRAPPER)) {
-            return object(this::wrapperMember);
+            return object(this::wrapperField);
         }
         return json.isNamed(FILTER_SERVERS) ? filterServers() : json.skipValue();
     }
@@ -122,7 +122,7 @@ final class PlainRegistration {
         return true;
     }
 
-    private boolean wrapperMember() throws BodyException {
+    private boolean wrapperField() throws BodyException {
         if (json.isNamed(TOPICS)) {
             return topics();
         }

@@ -53,7 +53,7 @@ public final class RegistrationBodyEncoder {
         return json.structure("}}}").toBody();
     }
 
-    /** With the members that no NameServer reads, as they are by default. */
+    /** With the fields that no NameServer reads, as they are by default. */
     private static void writeConfig(BodyText json, TopicConfig config) {
         json.structure("{\"attributes\":{},\"order\":false,\"perm\":")
                 .number(config.permission().bits())

@@ -20,7 +20,7 @@ import java.util.zip.CRC32C;
  * </ul>
  *
  * <p>Those digits are left out only inside an object of exactly the shape
- * {@code "mappingDataVersion":{"counter":N,"stateVersion":N,"timestamp":N}}, members in any order, digits only. That is
+ * {@code "mappingDataVersion":{"counter":N,"stateVersion":N,"timestamp":N}}, fields in any order, digits only. That is
  * safe wherever it stands: inside a JSON string the quotes would be escaped, a topic or mapping of that shape has no
  * name and is skipped by {@link RegistrationBodyDecoder}, and elsewhere such an object is never read. Brokers write it
  * before their topics, so it is looked for in the beginning alone. A compressed body has no such stamp and is covered
@@ -36,7 +36,7 @@ import java.util.zip.CRC32C;
  */
 public record RegistrationFingerprint(long high, long low) {
     private static final byte[] START = "\"mappingDataVersion\":{".getBytes(StandardCharsets.US_ASCII);
-    private static final String[] MEMBERS = {"counter", "stateVersion", "timestamp"};
+    private static final String[] FIELDS = {"counter", "stateVersion", "timestamp"};
     private static final int TIMESTAMP = 2;
     /** How much of a body is read; the stamp of a 5.x broker without filter servers stands in the first 200 bytes. */
     private static final int BEGINNING_BYTES = 16 << 10;
@@ -175,28 +175,28 @@ public record RegistrationFingerprint(long high, long low) {
     private record Digits(int start, int end) {}
 
     /**
-     * The timestamp's digits when all three members and nothing else stand from here to the closing brace; else null.
+     * The timestamp's digits when all three fields and nothing else stand from here to the closing brace; else null.
      */
     private static Digits stampDigits(ByteBuffer body, int from) {
         Digits stamp = null;
         int seen = 0;
         int at = from;
-        for (int n = 0; n < MEMBERS.length; n++) {
-            int member = memberAt(body, at);
-            if (member < 0 || (seen & (1 << member)) != 0) {
+        for (int n = 0; n < FIELDS.length; n++) {
+            int field = fieldAt(body, at);
+            if (field < 0 || (seen & (1 << field)) != 0) {
                 return null;
             }
-            seen |= 1 << member;
-            int start = at + MEMBERS[member].length() + 3;
+            seen |= 1 << field;
+            int start = at + FIELDS[field].length() + 3;
             int end = start;
             while (end < body.limit() && body.get(end) >= '0' && body.get(end) <= '9') {
                 end++;
             }
-            char expected = n == MEMBERS.length - 1 ? '}' : ',';
+            char expected = n == FIELDS.length - 1 ? '}' : ',';
             if (end == start || end == body.limit() || body.get(end) != expected) {
                 return null;
             }
-            if (member == TIMESTAMP) {
+            if (field == TIMESTAMP) {
                 stamp = new Digits(start, end);
             }
             at = end + 1;
@@ -204,10 +204,10 @@ public record RegistrationFingerprint(long high, long low) {
         return stamp;
     }
 
-    private static int memberAt(ByteBuffer body, int at) {
-        for (int member = 0; member < MEMBERS.length; member++) {
-            if (matches(body, at, MEMBERS[member])) {
-                return member;
+    private static int fieldAt(ByteBuffer body, int at) {
+        for (int field = 0; field < FIELDS.length; field++) {
+            if (matches(body, at, FIELDS[field])) {
+                return field;
             }
         }
         return -1;

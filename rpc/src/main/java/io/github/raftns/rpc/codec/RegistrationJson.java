@@ -8,7 +8,7 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * The JSON layouts of a registration body, of 4.9 and of 5.x, read as a stream: what a member
+ * The JSON layouts of a registration body, of 4.9 and of 5.x, read as a stream: what a field
  * is decides, not which version sent it. One thread, one body.
  */
 final class RegistrationJson {

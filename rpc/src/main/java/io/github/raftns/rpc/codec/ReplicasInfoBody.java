@@ -80,9 +80,9 @@ public final class ReplicasInfoBody {
     public static List<FailoverStatus> decode(EncodedBody body) throws BodyException {
         return JsonBody.read(body.buffer(), "the list of groups", parser -> {
             List<FailoverStatus> groups = new ArrayList<>();
-            for (String member = parser.nextFieldName(); member != null; member = parser.nextFieldName()) {
+            for (String field = parser.nextFieldName(); field != null; field = parser.nextFieldName()) {
                 parser.nextToken();
-                if (member.equals(TABLE) && JsonValues.startsObject(parser, TABLE)) {
+                if (field.equals(TABLE) && JsonValues.startsObject(parser, TABLE)) {
                     for (String name = parser.nextFieldName(); name != null; name = parser.nextFieldName()) {
                         parser.nextToken();
                         if (JsonValues.startsObject(parser, TABLE)) {

@@ -5,14 +5,14 @@ import io.github.raftns.rpc.message.ClusterInfoRequest;
 import io.github.raftns.rpc.message.ClusterTopicsRequest;
 import io.github.raftns.rpc.message.DeleteKvRequest;
 import io.github.raftns.rpc.message.DeleteTopicRequest;
+import io.github.raftns.rpc.message.ExtensionFields;
+import io.github.raftns.rpc.message.Extensions;
 import io.github.raftns.rpc.message.GetKvRequest;
 import io.github.raftns.rpc.message.HeartbeatRequest;
 import io.github.raftns.rpc.message.IncomingRequest;
 import io.github.raftns.rpc.message.InvalidRequest;
 import io.github.raftns.rpc.message.ListKvRequest;
 import io.github.raftns.rpc.message.LookupRouteRequest;
-import io.github.raftns.rpc.message.Marker;
-import io.github.raftns.rpc.message.Marks;
 import io.github.raftns.rpc.message.MemberGroupRequest;
 import io.github.raftns.rpc.message.NativeRequest;
 import io.github.raftns.rpc.message.PutKvRequest;
@@ -64,26 +64,26 @@ public final class RequestDecoder {
                 header.opaque(),
                 header.isOneway(),
                 header.form(),
-                marks(header.extFields()));
+                extensions(header.extFields()));
     }
 
     /**
      * Returns the native ext-fields, or null for a stock request. If they are unreadable, {@link #request} returns an
      * {@link InvalidRequest}, and the value returned here is a placeholder.
      */
-    private static Marks marks(ExtFields fields) {
-        if (!isMarked(fields)) {
+    private static Extensions extensions(ExtFields fields) {
+        if (!isExtended(fields)) {
             return null;
         }
         try {
-            return MarkFields.read(new FieldReader(fields));
+            return ExtensionDecoder.read(new FieldReader(fields));
         } catch (InvalidField told) {
-            return Marks.PLAIN;
+            return Extensions.PLAIN;
         }
     }
 
-    private static boolean isMarked(ExtFields fields) {
-        return fields.get(Marker.REQUEST) != null;
+    private static boolean isExtended(ExtFields fields) {
+        return fields.get(ExtensionFields.REQUEST) != null;
     }
 
     /** Returns the undecoded request, for a proxy to relay. The body is a copy. */
@@ -96,18 +96,18 @@ public final class RequestDecoder {
 
     /** The request; one that carries a body view borrows it from the frame. */
     public static Request request(Frame frame) {
-        return request(frame, isMarked(frame.header().extFields()));
+        return request(frame, isExtended(frame.header().extFields()));
     }
 
-    /** @param marked whether the request is from a native client, as {@link #header} has already found */
-    public static Request request(Frame frame, boolean marked) {
+    /** @param extended whether the request is from a native client, as {@link #header} has already found */
+    public static Request request(Frame frame, boolean extended) {
         FrameHeader header = frame.header();
         FieldReader fields = new FieldReader(header.extFields());
         try {
-            if (marked) {
-                MarkFields.read(fields);
+            if (extended) {
+                ExtensionDecoder.read(fields);
             }
-            Request request = decoded(header, marked, fields, frame.body());
+            Request request = decoded(header, extended, fields, frame.body());
             return request instanceof WriteRequest write && fields.saysSession()
                     ? new SequencedRequest(fields.writeNumber(), write)
                     : request;
@@ -116,10 +116,10 @@ public final class RequestDecoder {
         }
     }
 
-    private static Request decoded(FrameHeader header, boolean marked, FieldReader fields, ByteBuf body)
+    private static Request decoded(FrameHeader header, boolean extended, FieldReader fields, ByteBuf body)
             throws InvalidField {
         return switch (header.code()) {
-            case RequestCode.LOOKUP_ROUTE -> lookup(header, marked, fields);
+            case RequestCode.LOOKUP_ROUTE -> lookup(header, extended, fields);
             case RequestCode.REGISTER_BROKER -> registration(fields, body);
             case RequestCode.UNREGISTER_BROKER -> new UnregisterBrokerRequest(fields.broker());
             case RequestCode.CLUSTER_INFO -> new ClusterInfoRequest();
@@ -176,9 +176,9 @@ public final class RequestDecoder {
         return new NativeRequest(code, EncodedBody.copyOf(body.nioBuffer()));
     }
 
-    private static LookupRouteRequest lookup(FrameHeader header, boolean marked, FieldReader fields)
+    private static LookupRouteRequest lookup(FrameHeader header, boolean extended, FieldReader fields)
             throws InvalidField {
-        boolean readsLegacyJson = marked && fields.has(Marker.LEGACY_JSON); // whoever it is passed on for
+        boolean readsLegacyJson = extended && fields.has(ExtensionFields.LEGACY_JSON); // whoever it is passed on for
         boolean standardJson = (header.version() >= STANDARD_JSON_VERSION && !readsLegacyJson)
                 || fields.flag("acceptStandardJsonOnly");
         String zone = fields.flag("__ZONE_MODE") ? fields.text("__ZONE_NAME") : null;

@@ -55,7 +55,7 @@ public final class RouteBody {
     }
 
     /**
-     * Reads either dialect; members that are not known are skipped.
+     * Reads either dialect; fields that are not known are skipped.
      *
      * @throws BodyException when it is no route
      */

@@ -25,7 +25,7 @@ public record GroupHealth(FailoverStatus group, Map<Long, String> routed) {
         routed = Map.copyOf(routed);
     }
 
-    /** Compares the groups with the registered brokers of the table. */
+    /** Compares the groups with the registered brokers of the list. */
     public static List<GroupHealth> of(List<FailoverStatus> groups, BrokerTable table) {
         Map<String, Map<Long, String>> routed = new HashMap<>();
         for (BrokerRow row : table.getBrokersList()) {
@@ -52,7 +52,7 @@ public record GroupHealth(FailoverStatus group, Map<Long, String> routed) {
                         replica.getAlive() && !replica.getStarting() && !routed.containsValue(replica.getAddress()));
     }
 
-    /** Returns whether the master is alive, and no other member of the SyncStateSet is. */
+    /** Returns whether the master is alive, and no other replica of the SyncStateSet is. */
     public boolean lacksSuccessor() {
         return !group.getHeld()
                 && !group.getLacksMaster()

@@ -16,7 +16,7 @@ import java.util.stream.Collectors;
  * its group, and so in the lists of brokers.
  */
 public record GroupReplica(FailoverStatus group, FailoverStatus.Replica replica, Optional<BrokerRow> registration) {
-    /** Returns the replicas of all groups of the table. */
+    /** Returns the replicas of all groups of the list. */
     public static List<GroupReplica> of(BrokerTable table) {
         Map<String, List<BrokerRow>> byName =
                 table.getBrokersList().stream().collect(Collectors.groupingBy(BrokerRow::getName));

@@ -12,7 +12,7 @@ import java.util.TreeSet;
  * Lists all broker groups and the clusters that they belong to.
  *
  * @param groups sorted, unmodifiable
- * @param clusters sorted, unmodifiable; a group is listed under each cluster that one of its members registered for
+ * @param clusters sorted, unmodifiable; a group is listed under each cluster that one of its replicas registered for
  */
 public record ClusterInfo(
         SortedMap<BrokerName, RouteGroup> groups, SortedMap<ClusterName, SortedSet<BrokerName>> clusters) {

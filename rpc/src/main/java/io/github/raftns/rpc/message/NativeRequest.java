@@ -36,7 +36,7 @@ public record NativeRequest(int code, EncodedBody body) implements Request {
     }
 
     @Override
-    public int heldBytes() {
+    public int retainedBytes() {
         return body.length();
     }
 

@@ -17,7 +17,7 @@ public record PutKvRequest(KvKey item, KvValue value) implements WriteRequest {
     }
 
     @Override
-    public int heldBytes() {
+    public int retainedBytes() {
         return value.text().length() * Character.BYTES;
     }
 }

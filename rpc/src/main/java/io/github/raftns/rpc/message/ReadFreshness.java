@@ -19,7 +19,7 @@ public record ReadFreshness(boolean linearizable, long index, Duration timeout) 
     /** Whatever the node has applied, at once. */
     public static final ReadFreshness LOCAL = new ReadFreshness(false, 0, DEFAULT_TIMEOUT);
 
-    /** The value of {@link Marker#READ} for a local read. */
+    /** The value of {@link ExtensionFields#READ} for a local read. */
     public static final String LOCAL_VALUE = "local";
 
     public static final String LINEARIZABLE_VALUE = "linearizable";
@@ -50,8 +50,8 @@ public record ReadFreshness(boolean linearizable, long index, Duration timeout) 
     /** Puts it into the ext-fields of a request. */
     public void addTo(SortedMap<String, String> fields) {
         if (!isLocal()) {
-            fields.put(Marker.READ, linearizable ? LINEARIZABLE_VALUE : Long.toString(index));
-            fields.put(Marker.PATIENCE, Long.toString(timeout.toMillis()));
+            fields.put(ExtensionFields.READ, linearizable ? LINEARIZABLE_VALUE : Long.toString(index));
+            fields.put(ExtensionFields.PATIENCE, Long.toString(timeout.toMillis()));
         }
     }
 }

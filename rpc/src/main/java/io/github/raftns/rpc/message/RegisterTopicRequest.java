@@ -25,7 +25,7 @@ public record RegisterTopicRequest(TopicName topic, List<RouteQueues> queues) im
     }
 
     @Override
-    public int heldBytes() {
+    public int retainedBytes() {
         return queues.size() * ENTRY_BYTES;
     }
 }

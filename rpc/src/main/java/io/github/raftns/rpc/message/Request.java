@@ -43,7 +43,7 @@ public sealed interface Request
     <R> R accept(RequestVisitor<R> visitor);
 
     /** About how many bytes it holds on the heap besides a few names: what it costs to let it wait. */
-    default int heldBytes() {
+    default int retainedBytes() {
         return 0;
     }
 }

@@ -9,22 +9,22 @@ import java.util.Objects;
  * @param opaque the sender's number for this request, echoed in its reply
  * @param oneway the sender wants no reply
  * @param form the form the request came in, and so the form of its reply
- * @param marks what it says in our own ext-fields; null for the request of a stock peer, which has none
+ * @param extensions what it says in our own ext-fields; null for the request of a stock peer, which has none
  */
 public record RequestHeader(
-        int code, Language language, int version, int opaque, boolean oneway, HeaderForm form, Marks marks) {
+        int code, Language language, int version, int opaque, boolean oneway, HeaderForm form, Extensions extensions) {
     public RequestHeader {
         Objects.requireNonNull(form, "form");
         Objects.requireNonNull(language, "language");
     }
 
     /** Creates the header of a sender in Java. */
-    public RequestHeader(int code, int version, int opaque, boolean oneway, HeaderForm form, Marks marks) {
-        this(code, Language.JAVA, version, opaque, oneway, form, marks);
+    public RequestHeader(int code, int version, int opaque, boolean oneway, HeaderForm form, Extensions extensions) {
+        this(code, Language.JAVA, version, opaque, oneway, form, extensions);
     }
 
-    /** Whether it carries our marker ({@link Marker#REQUEST}): its reply may hold our codes and fields. */
-    public boolean marked() {
-        return marks != null;
+    /** Whether it carries our ext-field ({@link ExtensionFields#REQUEST}): its reply may hold our codes and fields. */
+    public boolean extended() {
+        return extensions != null;
     }
 }

@@ -41,14 +41,14 @@ public record Response(int code, String remark, SortedMap<String, String> extFie
     }
 
     /** The same answer with the stamp's fields beside its own. */
-    public Response stamped(ReplicaStamp stamp) {
+    public Response stamped(NodeStamp stamp) {
         SortedMap<String, String> fields = extFields == null ? new TreeMap<>() : new TreeMap<>(extFields);
-        fields.put(Marker.INDEX, stamp.index().toString());
-        fields.put(Marker.TERM, stamp.term().toString());
-        fields.put(Marker.NODE, stamp.node());
-        fields.put(Marker.AGE, Long.toString(stamp.leaderAgeMillis()));
+        fields.put(ExtensionFields.INDEX, stamp.index().toString());
+        fields.put(ExtensionFields.TERM, stamp.term().toString());
+        fields.put(ExtensionFields.NODE, stamp.node());
+        fields.put(ExtensionFields.AGE, Long.toString(stamp.leaderAgeMillis()));
         if (!stamp.leader().isEmpty()) {
-            fields.put(Marker.LEADER, stamp.leader());
+            fields.put(ExtensionFields.LEADER, stamp.leader());
         }
         return new Response(code, remark, fields, body);
     }

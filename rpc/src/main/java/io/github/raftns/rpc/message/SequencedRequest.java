@@ -4,8 +4,8 @@ import io.github.raftns.rpc.model.WriteNumber;
 import java.util.Objects;
 
 /**
- * Wraps a native client's write with its session and sequence number ({@link Marker#SESSION}), so that it is applied
- * once however often it is sent.
+ * Wraps a native client's write with its session and sequence number ({@link ExtensionFields#SESSION}), so that it is
+ * applied once however often it is sent.
  */
 public record SequencedRequest(WriteNumber number, WriteRequest write) implements Request {
     public SequencedRequest {
@@ -19,7 +19,7 @@ public record SequencedRequest(WriteNumber number, WriteRequest write) implement
     }
 
     @Override
-    public int heldBytes() {
-        return write.heldBytes();
+    public int retainedBytes() {
+        return write.retainedBytes();
     }
 }

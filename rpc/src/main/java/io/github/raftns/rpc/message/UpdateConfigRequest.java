@@ -22,7 +22,7 @@ public record UpdateConfigRequest(SortedMap<String, String> properties) implemen
     }
 
     @Override
-    public int heldBytes() {
+    public int retainedBytes() {
         return properties.entrySet().stream()
                 .mapToInt(item ->
                         ENTRY_BYTES + (item.getKey().length() + item.getValue().length()) * Character.BYTES)

@@ -4,7 +4,7 @@
  *
  * <p>A received frame becomes a {@code RequestHeader} and a {@code Request}, which a {@code RequestVisitor} dispatches;
  * the reply is a {@code Response}. {@code RequestCode} and {@code ResponseCode} list the codes, and {@code Request}
- * says how to add one. A native client marks its requests with the ext-fields named in {@code Marker}.
+ * says how to add one. A native client extends its requests with the ext-fields named in {@code ExtensionFields}.
  * {@code OutgoingRequest}, {@code IncomingResponse} and {@code IncomingRequest} are the untyped forms for sending and
  * forwarding.
  *

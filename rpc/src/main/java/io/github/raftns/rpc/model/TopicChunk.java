@@ -148,7 +148,7 @@ public final class TopicChunk {
             return true;
         }
         return !isSame(index, known, at)
-                && (isMarked(index) != known.isMarked(at)
+                && (isPinned(index) != known.isPinned(at)
                         || !topicAt(index).over(known.topicAt(at)).equals(known.topicAt(at)));
     }
 
@@ -169,7 +169,7 @@ public final class TopicChunk {
             } else {
                 TopicChunk one =
                         TopicSet.of(topicAt(index).over(known.topicAt(at))).chunk(bucket());
-                merged.add(isMarked(index) ? one.marked() : one, 0);
+                merged.add(isPinned(index) ? one.pinned() : one, 0);
             }
             next = Math.max(next, at + 1);
         }
@@ -188,20 +188,20 @@ public final class TopicChunk {
         return filter(index -> !names.contains(topicAt(index).name()));
     }
 
-    TopicChunk marked() {
+    TopicChunk pinned() {
         byte[] copy = records.clone();
         for (int index = 0; index < size(); index++) {
-            TopicRecord.mark(copy, start(index));
+            TopicRecord.pin(copy, start(index));
         }
         return new TopicChunk(copy, hashes, ends);
     }
 
-    TopicChunk withoutMarked() {
-        return filter(index -> !isMarked(index));
+    TopicChunk withoutPinned() {
+        return filter(index -> !isPinned(index));
     }
 
-    private boolean isMarked(int index) {
-        return TopicRecord.isMarked(records, start(index));
+    private boolean isPinned(int index) {
+        return TopicRecord.isPinned(records, start(index));
     }
 
     private TopicChunk filter(IntPredicate keep) {

@@ -17,7 +17,7 @@ final class TopicRecord {
 
     // The bits of the byte behind the numbers.
     private static final int HAS_MAPPING = 1;
-    private static final int MARKED = 2;
+    private static final int PINNED = 2;
 
     private TopicRecord() {}
 
@@ -103,18 +103,18 @@ final class TopicRecord {
                 Permission.of(in.readSInt32()),
                 in.readSInt32());
         int flags = in.readRawByte();
-        if ((flags & ~(HAS_MAPPING | MARKED)) != 0) {
+        if ((flags & ~(HAS_MAPPING | PINNED)) != 0) {
             throw new IllegalArgumentException("topic " + config.topic() + " has the unknown flags " + flags);
         }
         return new ReportedTopic(config, (flags & HAS_MAPPING) != 0 ? readMapping(in) : null);
     }
 
-    static boolean isMarked(byte[] bytes, int start) {
-        return (bytes[flagsOffset(bytes, start)] & MARKED) != 0;
+    static boolean isPinned(byte[] bytes, int start) {
+        return (bytes[flagsOffset(bytes, start)] & PINNED) != 0;
     }
 
-    static void mark(byte[] bytes, int start) {
-        bytes[flagsOffset(bytes, start)] |= MARKED;
+    static void pin(byte[] bytes, int start) {
+        bytes[flagsOffset(bytes, start)] |= PINNED;
     }
 
     private static int flagsOffset(byte[] bytes, int start) {

@@ -165,15 +165,15 @@ public final class TopicSet implements Iterable<ReportedTopic> {
     }
 
     /**
-     * Returns these topics, marked as an operator's. The mark is one of a topic's values, so a broker's report of the
+     * Returns these topics, pinned as an operator's. The pin is one of a topic's values, so a broker's report of the
      * topic is a {@linkplain #differenceFrom difference}, and ends it.
      */
-    public TopicSet marked() {
-        return map(TopicChunk::marked);
+    public TopicSet pinned() {
+        return map(TopicChunk::pinned);
     }
 
-    public TopicSet withoutMarked() {
-        return map(TopicChunk::withoutMarked);
+    public TopicSet withoutPinned() {
+        return map(TopicChunk::withoutPinned);
     }
 
     private TopicSet map(UnaryOperator<TopicChunk> operation) {

@@ -4,8 +4,8 @@ import io.github.raftns.rpc.auth.SignedRequest;
 import io.github.raftns.rpc.codec.ExtFields;
 import io.github.raftns.rpc.codec.Frame;
 import io.github.raftns.rpc.codec.RequestDecoder;
+import io.github.raftns.rpc.message.ExtensionFields;
 import io.github.raftns.rpc.message.IncomingRequest;
-import io.github.raftns.rpc.message.Marker;
 import io.github.raftns.rpc.message.Request;
 import io.github.raftns.rpc.message.RequestHeader;
 import io.github.raftns.rpc.message.Response;
@@ -24,7 +24,7 @@ final class ServerCall implements Call {
     ServerCall(ServerConnection connection, Frame frame) {
         this.connection = connection;
         this.header = RequestDecoder.header(frame.header());
-        this.request = RequestDecoder.request(frame, header.marked());
+        this.request = RequestDecoder.request(frame, header.extended());
         this.frame = frame;
     }
 
@@ -59,7 +59,7 @@ final class ServerCall implements Call {
 
     @Override
     public boolean isRelayed() {
-        return frame().header().extFields().get(Marker.RELAYED) != null;
+        return frame().header().extFields().get(ExtensionFields.RELAYED) != null;
     }
 
     private Frame frame() {

@@ -2,7 +2,7 @@ package io.github.raftns.rpc.auth;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.github.raftns.rpc.message.Marker;
+import io.github.raftns.rpc.message.ExtensionFields;
 import io.github.raftns.rpc.message.OutgoingRequest;
 import io.github.raftns.rpc.message.RequestCode;
 import io.github.raftns.rpc.model.EncodedBody;
@@ -60,7 +60,7 @@ class SignedRequestTest {
                 .isTrue();
         assertThat(received(stock, Map.of("SecurityToken", "token")).isSignedWith(SECRET))
                 .isTrue();
-        assertThat(received(stock, Map.of(Marker.REQUEST, "1", Marker.RELAYED, "1"))
+        assertThat(received(stock, Map.of(ExtensionFields.REQUEST, "1", ExtensionFields.RELAYED, "1"))
                         .isSignedWith(SECRET))
                 .isTrue();
     }
@@ -87,7 +87,7 @@ class SignedRequestTest {
     @Test
     void aProxyDoesNotSignWhatItRelays() {
         OutgoingRequest relayed =
-                OutgoingRequest.of(RequestCode.DELETE_TOPIC, new TreeMap<>(Map.of(Marker.RELAYED, "1")));
+                OutgoingRequest.of(RequestCode.DELETE_TOPIC, new TreeMap<>(Map.of(ExtensionFields.RELAYED, "1")));
 
         assertThat(RequestSigner.forNodes(OPS, () -> NOW).sign(relayed)).isEqualTo(relayed);
     }

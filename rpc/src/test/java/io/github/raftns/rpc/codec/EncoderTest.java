@@ -2,11 +2,11 @@ package io.github.raftns.rpc.codec;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.github.raftns.rpc.message.Extensions;
 import io.github.raftns.rpc.message.FrameworkReplies;
 import io.github.raftns.rpc.message.HeaderForm;
 import io.github.raftns.rpc.message.IncomingResponse;
 import io.github.raftns.rpc.message.LookupRouteRequest;
-import io.github.raftns.rpc.message.Marks;
 import io.github.raftns.rpc.message.OutgoingRequest;
 import io.github.raftns.rpc.message.RequestHeader;
 import io.github.raftns.rpc.message.Response;
@@ -38,7 +38,7 @@ class EncoderTest {
     }
 
     @Test
-    void jsonReplyKeepsMembersAndFieldsInAlphabeticalOrderAndEscapes() {
+    void jsonReplyKeepsFieldsAndExtFieldsInAlphabeticalOrderAndEscapes() {
         Response response = new Response(
                 1,
                 "a\"b\\c\n\t\u0001é\ud83d\ude00/",
@@ -145,7 +145,7 @@ class EncoderTest {
 
         assertThat(RequestDecoder.request(frame)).isEqualTo(new LookupRouteRequest(new TopicName("Tü"), true, null));
         assertThat(RequestDecoder.header(frame.header()))
-                .isEqualTo(new RequestHeader(105, OutgoingHeader.VERSION, -8, true, form, Marks.PLAIN));
+                .isEqualTo(new RequestHeader(105, OutgoingHeader.VERSION, -8, true, form, Extensions.PLAIN));
     }
 
     @ParameterizedTest

@@ -56,7 +56,7 @@ class FrameParserTest {
     }
 
     @Test
-    void jsonHeaderMayHoldUnknownMembersBareNamesAndValuesOfEveryKind() throws FrameException {
+    void jsonHeaderMayHoldUnknownFieldsBareNamesAndValuesOfEveryKind() throws FrameException {
         Frame frame = json("{code:105,'opaque':\"-3\",\"suspended\":{\"a\":[1,{}]},\"language\":\"COBOL\",\"flag\":2,"
                 + "\"extFields\":{\"n\":12,\"b\":true,\"x\":null,\"o\":{\"k\":1},\"topic\":\"T\",\"topic\":\"last\"}}");
 

@@ -30,7 +30,7 @@ class RegistrationFingerprintTest {
     }
 
     @Test
-    void orderOfTheThreeMembersDoesNotMatterForLeavingTheStampOut() {
+    void orderOfTheThreeFieldsDoesNotMatterForLeavingTheStampOut() {
         String turned = CapturedRegistration.BODY.replace(
                 "{\"counter\":0,\"stateVersion\":0,\"timestamp\":" + STAMP + "}",
                 "{\"timestamp\":" + STAMP + ",\"counter\":0,\"stateVersion\":0}");
@@ -66,7 +66,7 @@ class RegistrationFingerprintTest {
     }
 
     @Test
-    void topicNamedLikeTheStampedMemberIsCoveredWhole() {
+    void topicNamedLikeTheStampedFieldIsCoveredWhole() {
         String body = CapturedRegistration.BODY.replace("LabTopic", "mappingDataVersion");
 
         assertThat(of(body.replace("\"perm\":6", "\"perm\":4"))).isNotEqualTo(of(body));

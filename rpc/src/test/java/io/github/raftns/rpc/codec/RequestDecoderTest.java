@@ -7,12 +7,12 @@ import io.github.raftns.rpc.message.ClusterInfoRequest;
 import io.github.raftns.rpc.message.ClusterTopicsRequest;
 import io.github.raftns.rpc.message.DeleteKvRequest;
 import io.github.raftns.rpc.message.DeleteTopicRequest;
+import io.github.raftns.rpc.message.Extensions;
 import io.github.raftns.rpc.message.GetKvRequest;
 import io.github.raftns.rpc.message.HeartbeatRequest;
 import io.github.raftns.rpc.message.InvalidRequest;
 import io.github.raftns.rpc.message.ListKvRequest;
 import io.github.raftns.rpc.message.LookupRouteRequest;
-import io.github.raftns.rpc.message.Marks;
 import io.github.raftns.rpc.message.MemberGroupRequest;
 import io.github.raftns.rpc.message.NativeRequest;
 import io.github.raftns.rpc.message.PutKvRequest;
@@ -200,7 +200,7 @@ class RequestDecoderTest {
     }
 
     @Test
-    void aMarkedLookupMayAskForLegacyJsonWhateverItsVersion() throws FrameException {
+    void anExtendedLookupMayAskForLegacyJsonWhateverItsVersion() throws FrameException {
         assertThat(lookup(493, "{\"topic\":\"T\",\"raftns\":\"1\",\"raftnsLegacyJson\":\"1\"}")
                         .standardJson())
                 .isFalse();
@@ -467,12 +467,12 @@ class RequestDecoderTest {
     }
 
     @Test
-    void headerTellsOnewayAndMarker() throws FrameException {
+    void theHeaderSaysWhetherARequestIsOnewayAndExtended() throws FrameException {
         Frame frame = CapturedRegistration.frame(
                 "{\"code\":105,\"flag\":2,\"opaque\":-9,\"version\":317,\"extFields\":{\"raftns\":\"1\"}}", "");
 
         assertThat(RequestDecoder.header(frame.header()).oneway()).isTrue();
-        assertThat(RequestDecoder.header(frame.header()).marked()).isTrue();
+        assertThat(RequestDecoder.header(frame.header()).extended()).isTrue();
         assertThat(RequestDecoder.header(frame.header()).opaque()).isEqualTo(-9);
         assertThat(RequestDecoder.header(frame.header()).version()).isEqualTo(317);
     }
@@ -488,13 +488,13 @@ class RequestDecoderTest {
                 "'\"raftnsRead\":\"42\",\"raftnsPatience\":\"0\"';                    false; 42; 0;   ; ",
                 "'\"raftnsTag\":\"aBc-_\",\"raftnsEpoch\":\"9\"';                     false; 0; 1000; aBc-_; 9"
             })
-    void aMarkedRequestSaysHowFreshAndForWhom(
+    void anExtendedRequestSaysHowFreshAndForWhom(
             String fields, boolean linearizable, long index, long patienceMillis, String tag, Long epoch)
             throws FrameException {
-        Frame frame = marked(fields);
+        Frame frame = extended(fields);
 
-        assertThat(RequestDecoder.header(frame.header()).marks())
-                .isEqualTo(new Marks(
+        assertThat(RequestDecoder.header(frame.header()).extensions())
+                .isEqualTo(new Extensions(
                         new ReadFreshness(linearizable, index, Duration.ofMillis(patienceMillis)),
                         tag,
                         epoch == null ? null : new Epoch(epoch),
@@ -503,18 +503,18 @@ class RequestDecoderTest {
     }
 
     @Test
-    void aMarkedRequestMaySayHowManyTopicsItsBrokerHoldsAndWhichRegistrationItCloses() throws FrameException {
-        Frame frame = marked("\"raftnsTopics\":\"0\",\"raftnsTimestamp\":\"1700000000000\"");
+    void anExtendedRequestMaySayHowManyTopicsItsBrokerHoldsAndWhichRegistrationItCloses() throws FrameException {
+        Frame frame = extended("\"raftnsTopics\":\"0\",\"raftnsTimestamp\":\"1700000000000\"");
 
-        assertThat(RequestDecoder.header(frame.header()).marks())
-                .isEqualTo(new Marks(ReadFreshness.LOCAL, null, null, null, 0L, 1_700_000_000_000L));
+        assertThat(RequestDecoder.header(frame.header()).extensions())
+                .isEqualTo(new Extensions(ReadFreshness.LOCAL, null, null, null, 0L, 1_700_000_000_000L));
     }
 
     @Test
-    void aMarkedRequestMayNameItsCluster() throws FrameException {
-        Frame frame = marked("\"raftnsCluster\":\"c-1\"");
+    void anExtendedRequestMayNameItsCluster() throws FrameException {
+        Frame frame = extended("\"raftnsCluster\":\"c-1\"");
 
-        assertThat(RequestDecoder.header(frame.header()).marks().cluster()).isEqualTo("c-1");
+        assertThat(RequestDecoder.header(frame.header()).extensions().cluster()).isEqualTo("c-1");
     }
 
     @ParameterizedTest
@@ -528,13 +528,13 @@ class RequestDecoderTest {
                 "raftnsTimestamp; now; raftnsTimestamp is 'now', expected a decimal number",
                 "raftnsEpoch;    0;    raftnsEpoch is 0, expected 1 or more"
             })
-    void aMarkThatCannotBeReadIsNamedAndCountsForNothingWithoutTheMarker(String name, String value, String problem)
+    void anUnreadableExtensionIsNamedAndIsIgnoredInAStockRequest(String name, String value, String problem)
             throws FrameException {
         String field = "\"" + name + "\":\"" + value + "\"";
-        Frame frame = marked(field);
+        Frame frame = extended(field);
 
         assertThat(RequestDecoder.request(frame)).isEqualTo(new InvalidRequest(105, problem));
-        assertThat(RequestDecoder.header(frame.header()).marks()).isEqualTo(Marks.PLAIN);
+        assertThat(RequestDecoder.header(frame.header()).extensions()).isEqualTo(Extensions.PLAIN);
         assertThat(lookup(479, "{\"topic\":\"T\"," + field + "}").topic()).isEqualTo(new TopicName("T"));
     }
 
@@ -550,12 +550,14 @@ class RequestDecoderTest {
                     .map(field -> "\"" + field.getKey() + "\":\"" + field.getValue() + "\"")
                     .collect(Collectors.joining(","));
 
-            assertThat(RequestDecoder.header(marked(text).header()).marks().freshness())
+            assertThat(RequestDecoder.header(extended(text).header())
+                            .extensions()
+                            .freshness())
                     .isEqualTo(asked);
         }
     }
 
-    private static Frame marked(String fields) throws FrameException {
+    private static Frame extended(String fields) throws FrameException {
         return CapturedRegistration.frame(
                 "{\"code\":105,\"version\":479,\"extFields\":{\"topic\":\"T\",\"raftns\":\"1\""
                         + (fields.isEmpty() ? "" : "," + fields) + "}}",

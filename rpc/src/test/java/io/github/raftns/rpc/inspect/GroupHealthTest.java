@@ -30,7 +30,7 @@ class GroupHealthTest {
     }
 
     @Test
-    void aDeadMemberOfTheSyncStateSetIsNoSuccessorAndOnlyItIsToBeStarted() {
+    void aDeadReplicaOfTheSyncStateSetIsNoSuccessorAndOnlyItIsToBeStarted() {
         replica(1).setInSync(true).setAlive(true);
         replica(2).setInSync(true);
         replica(3).setAlive(true);
@@ -74,7 +74,7 @@ class GroupHealthTest {
     }
 
     @Test
-    void aMemberOfTheSyncStateSetThatWaitsForItsRoleIsNotToBeStarted() {
+    void aReplicaOfTheSyncStateSetThatWaitsForItsRoleIsNotToBeStarted() {
         group.setLacksMaster(true);
         replica(1).setInSync(true);
         replica(2).setInSync(true).setStarting(true);

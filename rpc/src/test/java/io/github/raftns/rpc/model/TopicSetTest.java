@@ -134,7 +134,7 @@ class TopicSetTest {
     }
 
     @Test
-    void aMarkIsStoredWithItsTopicAndEndsWithAReportOfTheSameValues() {
+    void aPinIsStoredWithItsTopicAndEndsWithAReportOfTheSameValues() {
         TopicName name = new TopicName("é".repeat(100));
         TopicConfig config = new TopicConfig(name, 1_000, -1, new Permission(6), 0);
         TopicMapping mapping = new TopicMapping(name, new BrokerName("b"), null, 1, 1, false, new TreeMap<>());
@@ -142,11 +142,11 @@ class TopicSetTest {
         TopicSet mapped = TopicSet.of(new ReportedTopic(config, mapping));
 
         TopicSet stored = TopicSet.ofChunks(List.of(
-                TopicChunk.parse(reported.marked().over(mapped).chunks().get(0).toByteArray())));
+                TopicChunk.parse(reported.pinned().over(mapped).chunks().get(0).toByteArray())));
 
         assertThat(stored.get(name)).isEqualTo(mapped.get(name));
-        assertThat(stored.withoutMarked()).isEmpty();
-        assertThat(reported.marked().differenceFrom(stored)).isEmpty();
-        assertThat(reported.differenceFrom(stored).over(stored).withoutMarked()).isEqualTo(mapped);
+        assertThat(stored.withoutPinned()).isEmpty();
+        assertThat(reported.pinned().differenceFrom(stored)).isEmpty();
+        assertThat(reported.differenceFrom(stored).over(stored).withoutPinned()).isEqualTo(mapped);
     }
 }

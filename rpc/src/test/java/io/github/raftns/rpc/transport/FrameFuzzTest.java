@@ -64,7 +64,7 @@ public final class FrameFuzzTest {
     public static List<byte[]> seeds() {
         String broker = "{\"clusterName\":\"c\",\"brokerName\":\"b\",\"brokerId\":\"0\",\"brokerAddr\":\"127.0.0.1:1\","
                 + "\"bodyCrc32\":\"0\",\"heartbeatTimeoutMillis\":\"9000\",\"enableActingMaster\":\"true\"}";
-        String marked = "{\"topic\":\"T\",\"raftns\":\"1\",\"raftnsRead\":\"17\",\"raftnsPatience\":\"100\","
+        String extended = "{\"topic\":\"T\",\"raftns\":\"1\",\"raftnsRead\":\"17\",\"raftnsPatience\":\"100\","
                 + "\"raftnsTag\":\"t\",\"raftnsEpoch\":\"3\",\"raftnsTopics\":\"2\",\"raftnsTimestamp\":\"5\","
                 + "\"raftnsCluster\":\"c\",\"__ZONE_MODE\":\"true\",\"__ZONE_NAME\":\"z\"}";
         String write = "{\"namespace\":\"n\",\"key\":\"k\",\"value\":\"v\",\"raftns\":\"1\",\"raftnsSession\":\"4\","
@@ -77,7 +77,7 @@ public final class FrameFuzzTest {
         RawFrame large = request(RequestCode.REGISTER_BROKER, broker, "x".repeat(6000));
         return List.of(
                 seed(0, binary, binary),
-                seed(PAUSE, binary, request(RequestCode.LOOKUP_ROUTE, marked, ""), binary),
+                seed(PAUSE, binary, request(RequestCode.LOOKUP_ROUTE, extended, ""), binary),
                 seed(0, request(RequestCode.PUT_KV, write, "")),
                 seed(0, request(RequestCode.REGISTER_BROKER, broker, "{\"mappingDataVersion\":" + version + "}")),
                 seed(0, request(RequestCode.QUERY_DATA_VERSION, broker, version)),

@@ -178,7 +178,10 @@ class RocksStoreTest implements KeyValueStoreContract {
         }
     }
 
-    /** A file's filter must stay in memory however many rows it has: a table of a million topics is read row by row. */
+    /**
+     * A file's filter must stay in memory however many rows it has: a route table of a million topics is read row by
+     * row.
+     */
     @Test
     @EnabledIf("readsAreCounted")
     void aRowThatIsNotThereCostsNoReading(@TempDir Path directory) throws Exception {

@@ -4,7 +4,7 @@ import io.github.raftns.namesrv.replication.leadership.FailoverPeers;
 import io.github.raftns.namesrv.state.cluster.Member;
 import io.github.raftns.namesrv.state.cluster.NodeId;
 import io.github.raftns.namesrv.state.command.FailoverGroup;
-import io.github.raftns.namesrv.state.command.MemberRecord;
+import io.github.raftns.namesrv.state.command.ReplicaRecord;
 import io.github.raftns.namesrv.state.view.GroupView;
 import io.github.raftns.namesrv.state.view.RouteView;
 import io.github.raftns.rpc.model.BrokerAddress;
@@ -62,9 +62,9 @@ public final class AddressVerifier {
      * Returns the master that a slave may copy from: it is routed, of the same cluster, and verified. A slave cuts its
      * log back to what it shares with any broker that it finds at the address.
      */
-    public CompletionStage<Optional<MemberRecord>> masterOf(RouteView view, BrokerIdentity slave) {
+    public CompletionStage<Optional<ReplicaRecord>> masterOf(RouteView view, BrokerIdentity slave) {
         GroupView group = slave.id().isMaster() ? null : view.group(slave.name());
-        MemberRecord master = group == null ? null : group.routedMaster();
+        ReplicaRecord master = group == null ? null : group.routedMaster();
         if (master == null
                 || master.address().equals(slave.address())
                 || !master.cluster().equals(slave.cluster())) {
@@ -110,9 +110,9 @@ public final class AddressVerifier {
 
     /** Goes by what this node knows now. */
     public boolean isVerified(RouteView view, BrokerName name, BrokerAddress address) {
-        MemberRecord member = view.memberByAddress(name, address);
-        long leaseMillis = member != null && member.heartbeatTimeoutMillis() > 0
-                ? member.heartbeatTimeoutMillis()
+        ReplicaRecord replica = view.replicaByAddress(name, address);
+        long leaseMillis = replica != null && replica.heartbeatTimeoutMillis() > 0
+                ? replica.heartbeatTimeoutMillis()
                 : defaultLease.toMillis();
         return !isTaken(view, name, address)
                 && ports.contacts()

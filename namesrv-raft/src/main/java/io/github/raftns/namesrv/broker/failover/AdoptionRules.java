@@ -6,7 +6,7 @@ import static io.github.raftns.namesrv.broker.failover.RequestResult.refused;
 import io.github.raftns.namesrv.state.command.EventKind;
 import io.github.raftns.namesrv.state.command.FailoverGroup;
 import io.github.raftns.namesrv.state.command.FailoverGroup.Roles;
-import io.github.raftns.namesrv.state.command.MemberRecord;
+import io.github.raftns.namesrv.state.command.ReplicaRecord;
 import io.github.raftns.rpc.message.ControllerCode;
 import io.github.raftns.rpc.message.ResponseCode;
 import io.github.raftns.rpc.model.BrokerAddress;
@@ -34,7 +34,7 @@ final class AdoptionRules {
         return !facts.listenedLongEnough()
                 || facts.heard().values().stream().anyMatch(Contact::isAlive)
                 || facts.registered().stream()
-                        .map(MemberRecord::address)
+                        .map(ReplicaRecord::address)
                         .anyMatch(address -> !facts.starts().containsKey(address) && facts.epochShownAt(address) > 0);
     }
 
@@ -159,7 +159,7 @@ final class AdoptionRules {
                 && !facts.starts().containsKey(contact.address())
                 && facts.epochShownAt(contact.address()) == facts.epochShown()
                 && facts.registeredAt(contact.address())
-                        .filter(member -> !member.dataVersion().equals(DataVersion.INITIAL))
+                        .filter(registered -> !registered.dataVersion().equals(DataVersion.INITIAL))
                         .isPresent();
     }
 

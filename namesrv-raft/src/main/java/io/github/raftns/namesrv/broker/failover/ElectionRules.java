@@ -60,7 +60,7 @@ final class ElectionRules {
     }
 
     /**
-     * Returns the election after a failure of the master, once no member of the SyncStateSet is awaited. Without a
+     * Returns the election after a failure of the master, once no replica in the SyncStateSet is awaited. Without a
      * successor there is none, so a master that only paused just goes on.
      */
     private static Optional<GroupChange> election(GroupFacts facts, MasterFailure.Probe probe) {
@@ -80,14 +80,14 @@ final class ElectionRules {
     /** A restarted master may have lost messages, so it is a candidate like the others. */
     private static List<Long> candidates(GroupFacts facts) {
         Predicate<Long> mayFollow = id -> id != facts.master() || facts.isStarting(id);
-        List<Long> members = facts.row().roles().inSync().stream()
+        List<Long> replicas = facts.row().roles().inSync().stream()
                 .filter(mayFollow.and(facts::isPresent))
                 .toList();
-        return members.isEmpty() && facts.uncleanAllowed()
+        return replicas.isEmpty() && facts.uncleanAllowed()
                 ? facts.row().replicas().keySet().stream()
                         .filter(mayFollow.and(id -> canTakeOver(facts, id)))
                         .toList()
-                : members;
+                : replicas;
     }
 
     private static boolean isAwaited(GroupFacts facts, long id, MasterFailure failure, long witnessMillis) {
@@ -105,7 +105,7 @@ final class ElectionRules {
                         .isPresent();
     }
 
-    /** One that has just stopped would become the only member of the set, and the group would have to wait for it. */
+    /** One that has just stopped would become the only replica in the set, and the group would have to wait for it. */
     private static boolean canTakeOver(GroupFacts facts, long id) {
         return facts.isStarting(id)
                 || (facts.isAlive(id) && facts.contact(id).orElseThrow().isCurrent());

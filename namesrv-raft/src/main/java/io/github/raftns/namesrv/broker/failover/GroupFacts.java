@@ -3,7 +3,7 @@ package io.github.raftns.namesrv.broker.failover;
 import io.github.raftns.namesrv.broker.address.Sender;
 import io.github.raftns.namesrv.broker.failover.StartingReplicas.Start;
 import io.github.raftns.namesrv.state.command.FailoverGroup;
-import io.github.raftns.namesrv.state.command.MemberRecord;
+import io.github.raftns.namesrv.state.command.ReplicaRecord;
 import io.github.raftns.rpc.codec.ControllerRequests;
 import io.github.raftns.rpc.model.BrokerAddress;
 import io.github.raftns.rpc.wire.FailoverStatus;
@@ -29,7 +29,7 @@ record GroupFacts(
         SortedMap<Long, Contact> heard,
         Map<BrokerAddress, Start> starts,
         Map<BrokerAddress, Sender> senders,
-        Collection<MemberRecord> registered,
+        Collection<ReplicaRecord> registered,
         boolean uncleanAllowed,
         long listenedMillis,
         long nowMillis) {
@@ -122,7 +122,7 @@ record GroupFacts(
                 .filter(contact -> contact.isAlive() && contact.address().equals(address))
                 .mapToLong(contact -> contact.heartbeat().getEpoch());
         LongStream ofRegistrations = registeredAt(address).stream()
-                .mapToLong(member -> member.dataVersion().stateVersion());
+                .mapToLong(registration -> registration.dataVersion().stateVersion());
         return (int) LongStream.concat(ofLogs, ofRegistrations)
                 .filter(epoch -> epoch > 0 && epoch <= EPOCH_MAX)
                 .max()
@@ -133,22 +133,22 @@ record GroupFacts(
     int epochShown() {
         return Stream.concat(
                         heard.values().stream().map(Contact::address),
-                        registered.stream().map(MemberRecord::address))
+                        registered.stream().map(ReplicaRecord::address))
                 .mapToInt(this::epochShownAt)
                 .max()
                 .orElse(0);
     }
 
-    Optional<MemberRecord> registeredAt(BrokerAddress address) {
+    Optional<ReplicaRecord> registeredAt(BrokerAddress address) {
         return registered.stream()
-                .filter(member -> member.address().equals(address))
+                .filter(registration -> registration.address().equals(address))
                 .findFirst();
     }
 
     /** Returns the broker that has registered as id 0 and is not fenced. */
-    Optional<MemberRecord> registeredMaster() {
+    Optional<ReplicaRecord> registeredMaster() {
         return registered.stream()
-                .filter(member -> member.key().id().isMaster() && !member.isFenced())
+                .filter(registration -> registration.key().id().isMaster() && !registration.isFenced())
                 .findFirst();
     }
 

@@ -5,7 +5,7 @@ import io.github.raftns.namesrv.broker.address.Sender;
 import io.github.raftns.namesrv.request.BrokerSender;
 import io.github.raftns.namesrv.state.command.ClusterSetting;
 import io.github.raftns.namesrv.state.command.FailoverGroup;
-import io.github.raftns.namesrv.state.command.MemberRecord;
+import io.github.raftns.namesrv.state.command.ReplicaRecord;
 import io.github.raftns.namesrv.state.view.GroupView;
 import io.github.raftns.namesrv.state.view.RouteView;
 import io.github.raftns.rpc.model.BrokerAddress;
@@ -136,11 +136,11 @@ final class GroupObserver {
     private static Stream<BrokerAddress> addressesOf(RouteView view, BrokerName name) {
         return Stream.concat(
                 view.failoverGroup(name).replicas().values().stream().map(FailoverGroup.Replica::address),
-                registered(view, name).stream().map(MemberRecord::address));
+                registered(view, name).stream().map(ReplicaRecord::address));
     }
 
-    private static Collection<MemberRecord> registered(RouteView view, BrokerName name) {
+    private static Collection<ReplicaRecord> registered(RouteView view, BrokerName name) {
         GroupView group = view.group(name);
-        return group == null ? List.of() : group.members().values();
+        return group == null ? List.of() : group.replicas().values();
     }
 }

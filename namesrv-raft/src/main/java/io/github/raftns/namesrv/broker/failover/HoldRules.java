@@ -2,7 +2,7 @@ package io.github.raftns.namesrv.broker.failover;
 
 import io.github.raftns.namesrv.state.command.EventKind;
 import io.github.raftns.namesrv.state.command.FailoverGroup;
-import io.github.raftns.namesrv.state.command.MemberRecord;
+import io.github.raftns.namesrv.state.command.ReplicaRecord;
 import io.github.raftns.rpc.inspect.HeldGroupText;
 import java.util.Optional;
 import java.util.regex.Pattern;
@@ -36,7 +36,7 @@ final class HoldRules {
     /** A higher epoch alone shows no master: a slave takes it over from any broker that it copies topics from. */
     private static Optional<Integer> epochOfOtherMaster(GroupFacts facts) {
         return facts.registeredMaster()
-                .map(MemberRecord::address)
+                .map(ReplicaRecord::address)
                 .filter(address -> !facts.starts().containsKey(address)
                         && Optional.ofNullable(facts.senders().get(address))
                                 .filter(sender ->
@@ -83,9 +83,9 @@ final class HoldRules {
                 .map(master -> new GroupChange(EventKind.REPLICAS_CHANGED, row.followingRegistrations()));
     }
 
-    private static Optional<MemberRecord> routedAs(GroupFacts facts, FailoverGroup.Master master) {
+    private static Optional<ReplicaRecord> routedAs(GroupFacts facts, FailoverGroup.Master master) {
         return facts.registered().stream()
-                .filter(member -> !member.isFenced() && master.isRegisteredAs(member))
+                .filter(replica -> !replica.isFenced() && master.isRegisteredAs(replica))
                 .findFirst();
     }
 }

@@ -74,7 +74,7 @@ final class RequestRules {
     private static boolean mayRunAsMaster(GroupFacts facts, long id) {
         return facts.contact(id).filter(contact -> !contact.isDisconnected()).isPresent()
                 && facts.registeredAt(facts.row().replicas().get(id).address())
-                        .filter(member -> !member.key().id().isMaster())
+                        .filter(replica -> !replica.key().id().isMaster())
                         .isEmpty();
     }
 

@@ -100,7 +100,7 @@ public final class BrokerNotifier implements AutoCloseable {
     }
 
     private boolean handedOver(MinimumIdChange change, long deadline) {
-        // Begun here, so that the notices of many groups wait for a silent member together, and still go in order.
+        // Begun here, so that the notices of many groups wait for a silent replica together, and still go in order.
         CompletableFuture<Set<BrokerAddress>> verified = addresses
                 .verify(
                         change.broker(),

@@ -13,7 +13,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * Describes a change of a broker group's smallest id, and the members to notify.
+ * Describes a change of a broker group's smallest id, and the replicas to notify.
  *
  * @param minimum the smallest id now, held by the broker at {@code address}
  * @param offline the broker whose departure changed it; null if a registration did

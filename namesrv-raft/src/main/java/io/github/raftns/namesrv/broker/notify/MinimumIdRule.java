@@ -1,7 +1,7 @@
 package io.github.raftns.namesrv.broker.notify;
 
 import io.github.raftns.namesrv.state.command.ClusterSetting;
-import io.github.raftns.namesrv.state.command.MemberRecord;
+import io.github.raftns.namesrv.state.command.ReplicaRecord;
 import io.github.raftns.namesrv.state.command.RouteChange;
 import io.github.raftns.namesrv.state.view.GroupView;
 import io.github.raftns.namesrv.state.view.RouteView;
@@ -24,25 +24,25 @@ import java.util.TreeMap;
  * <pre>
  * what an entry does to a group          notified            with                only if
  * ------------------------------------   -----------------   -----------------   ---------------------------------
- * a member joins whose id is smaller     all the others;     its haBrokerAddr,   -
+ * a replica joins whose id is smaller    all the others;     its haBrokerAddr,   -
  *   than all before; in an empty group   itself when it is   if it gave one
  *   smaller than 0                       alone
- * the member of the smallest id leaves   all that are left   offlineBrokerAddr   members are left, and the group
+ * the replica of the smallest id leaves  all that are left   offlineBrokerAddr   replicas are left, and the group
  *   (unregisters or expires)                                                     has the acting master enabled
- * a member changes its id or address     as if it joined, if that rule applies
- * a member is fenced                     as if it left
- * a member is unfenced                   as if it joined
- * a fenced member leaves                 nobody
+ * a replica changes its id or address    as if it joined, if that rule applies
+ * a replica is fenced                    as if it left
+ * a replica is unfenced                  as if it joined
+ * a fenced replica leaves                nobody
  * </pre>
  *
- * <p>The member with the smallest id decides whether its group has the acting master enabled.
+ * <p>The replica with the smallest id decides whether its group has the acting master enabled.
  *
  * <p>Entry boundaries are found from the changes: an entry after which the group still exists begins with the group's
  * row. After any other entry there is nobody to notify.
  */
 final class MinimumIdRule {
     private final RouteView before;
-    private final Map<BrokerName, Members> groups = new LinkedHashMap<>();
+    private final Map<BrokerName, Replicas> groups = new LinkedHashMap<>();
     private final List<MinimumIdChange> found = new ArrayList<>();
     private boolean enabled;
 
@@ -52,7 +52,7 @@ final class MinimumIdRule {
     }
 
     /**
-     * Takes time for each change, and for each member of a group whose members change.
+     * Takes time for each change, and for each replica of a group whose replicas change.
      *
      * @param before the state that the changes were made to
      * @param changes of whole entries, in order
@@ -72,70 +72,70 @@ final class MinimumIdRule {
                 enabled = put.on();
             }
         } else if (change instanceof RouteChange.GroupPut put) {
-            Members known = groups.get(put.group().name());
+            Replicas known = groups.get(put.group().name());
             if (known != null) {
                 endEntry(known);
             }
-        } else if (change instanceof RouteChange.MemberPut put) {
-            Members group = members(put.member().key().name());
-            if (put.member().isFenced()) {
-                leave(group, put.member().key().id());
+        } else if (change instanceof RouteChange.ReplicaPut put) {
+            Replicas group = replicas(put.replica().key().name());
+            if (put.replica().isFenced()) {
+                leave(group, put.replica().key().id());
             } else {
-                come(group, put.member());
+                come(group, put.replica());
             }
-        } else if (change instanceof RouteChange.MemberRemoved removed) {
-            leave(members(removed.key().name()), removed.key().id());
+        } else if (change instanceof RouteChange.ReplicaRemoved removed) {
+            leave(replicas(removed.key().name()), removed.key().id());
         }
     }
 
-    private Members members(BrokerName name) {
-        return groups.computeIfAbsent(name, any -> new Members(any, before.group(any)));
+    private Replicas replicas(BrokerName name) {
+        return groups.computeIfAbsent(name, any -> new Replicas(any, before.group(any)));
     }
 
-    private void come(Members group, MemberRecord member) {
+    private void come(Replicas group, ReplicaRecord replica) {
         BrokerId smallest = group.smallestBefore;
-        group.now.put(member.key().id(), member);
+        group.now.put(replica.key().id(), replica);
         group.left = null; // it has only changed its id
-        if (enabled && member.key().id().compareTo(smallest) < 0) {
+        if (enabled && replica.key().id().compareTo(smallest) < 0) {
             List<BrokerAddress> others = new ArrayList<>();
             group.now.forEach((id, other) -> {
-                if (group.now.size() == 1 || !id.equals(member.key().id())) {
+                if (group.now.size() == 1 || !id.equals(replica.key().id())) {
                     others.add(other.address());
                 }
             });
-            found.add(group.change(null, member.haServerAddress(), others));
+            found.add(group.change(null, replica.haServerAddress(), others));
         }
     }
 
-    private static void leave(Members group, BrokerId id) {
+    private static void leave(Replicas group, BrokerId id) {
         group.left = group.now.remove(id);
     }
 
-    private void endEntry(Members group) {
-        MemberRecord left = group.left;
+    private void endEntry(Replicas group) {
+        ReplicaRecord left = group.left;
         if (enabled
                 && left != null
                 && left.key().id().equals(group.smallestBefore)
                 && !group.now.isEmpty()
                 && group.speaker().actingMaster() == ActingMaster.ENABLED) {
             List<BrokerAddress> rest =
-                    group.now.values().stream().map(MemberRecord::address).toList();
+                    group.now.values().stream().map(ReplicaRecord::address).toList();
             found.add(group.change(left.address(), null, rest));
         }
         group.beginEntry();
     }
 
-    /** The live members of one group while entries pass. */
-    private static final class Members {
+    /** The live replicas of one group while entries pass. */
+    private static final class Replicas {
         private final BrokerName name;
-        private final SortedMap<BrokerId, MemberRecord> now = new TreeMap<>();
+        private final SortedMap<BrokerId, ReplicaRecord> now = new TreeMap<>();
         private BrokerId smallestBefore; // this entry
-        private MemberRecord left; // in this entry, without another one having come; null when none has
+        private ReplicaRecord left; // in this entry, without another one having come; null when none has
 
-        Members(BrokerName name, GroupView before) {
+        Replicas(BrokerName name, GroupView before) {
             this.name = name;
-            now.putAll(before == null ? Collections.emptySortedMap() : before.members());
-            now.values().removeIf(MemberRecord::isFenced);
+            now.putAll(before == null ? Collections.emptySortedMap() : before.replicas());
+            now.values().removeIf(ReplicaRecord::isFenced);
             beginEntry();
         }
 
@@ -144,7 +144,7 @@ final class MinimumIdRule {
             left = null;
         }
 
-        MemberRecord speaker() {
+        ReplicaRecord speaker() {
             return now.get(now.firstKey());
         }
 

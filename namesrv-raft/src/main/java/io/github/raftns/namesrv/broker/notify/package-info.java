@@ -1,5 +1,5 @@
 /**
- * This package notifies the members of a broker group that its smallest broker id has changed
+ * This package notifies the replicas of a broker group that its smallest broker id has changed
  * ({@code NOTIFY_MIN_BROKER_ID_CHANGE}, code 905), as a stock NameServer does. The request is off by default, oneway,
  * and may be lost.
  *

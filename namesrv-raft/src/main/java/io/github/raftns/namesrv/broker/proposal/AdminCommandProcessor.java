@@ -3,7 +3,7 @@ package io.github.raftns.namesrv.broker.proposal;
 import io.github.raftns.namesrv.replication.leadership.ReadPolicy;
 import io.github.raftns.namesrv.state.command.ChangePermission;
 import io.github.raftns.namesrv.state.command.Command;
-import io.github.raftns.namesrv.state.command.ControllerRequest;
+import io.github.raftns.namesrv.state.command.LeaderRequest;
 import io.github.raftns.namesrv.state.command.Outcome;
 import io.github.raftns.namesrv.state.command.SequencedWrite;
 import io.github.raftns.namesrv.state.view.RouteView;
@@ -36,7 +36,7 @@ final class AdminCommandProcessor {
         this.ports = ports;
     }
 
-    CompletionStage<Outcome> handle(ControllerRequest.Direct request) {
+    CompletionStage<Outcome> handle(LeaderRequest.Direct request) {
         RouteView view = ports.views().view();
         Optional<Outcome> known = FinalOutcomes.find(view, request.command());
         if (known.isPresent()) {
@@ -45,7 +45,7 @@ final class AdminCommandProcessor {
         return NoOpDetector.isNoOp(view, request.command()) ? confirmNoOp(request) : propose(request);
     }
 
-    private CompletionStage<Outcome> confirmNoOp(ControllerRequest.Direct request) {
+    private CompletionStage<Outcome> confirmNoOp(LeaderRequest.Direct request) {
         return ports.barrier()
                 .await(ReadPolicy.LINEARIZABLE, ProposalManager.BARRIER_TIMEOUT)
                 .handle((passed, fault) -> fault == null)
@@ -56,7 +56,7 @@ final class AdminCommandProcessor {
                         ports.thread());
     }
 
-    private CompletionStage<Outcome> proposeUnlessNoOp(ControllerRequest.Direct request) {
+    private CompletionStage<Outcome> proposeUnlessNoOp(LeaderRequest.Direct request) {
         RouteView view = ports.views().view();
         return NoOpDetector.isNoOp(view, request.command())
                 ? CompletableFuture.completedStage(
@@ -64,7 +64,7 @@ final class AdminCommandProcessor {
                 : propose(request);
     }
 
-    private CompletionStage<Outcome> propose(ControllerRequest.Direct request) {
+    private CompletionStage<Outcome> propose(LeaderRequest.Direct request) {
         long now = ports.wallClock().millis();
         return ports.proposer().propose(withLeaderTime(request.command(), now), request.origin(now));
     }

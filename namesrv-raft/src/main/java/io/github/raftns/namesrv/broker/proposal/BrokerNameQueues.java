@@ -1,6 +1,6 @@
 package io.github.raftns.namesrv.broker.proposal;
 
-import io.github.raftns.namesrv.state.command.ControllerRequest;
+import io.github.raftns.namesrv.state.command.LeaderRequest;
 import io.github.raftns.namesrv.state.command.Outcome;
 import io.github.raftns.rpc.model.BrokerName;
 import io.github.raftns.rpc.model.LogIndex;
@@ -26,7 +26,7 @@ final class BrokerNameQueues {
      *
      * @param left completes when the request has left the queue, whatever its outcome
      */
-    record Entry(ControllerRequest request, LogIndex enteredAt, CompletableFuture<Void> left) {}
+    record Entry(LeaderRequest request, LogIndex enteredAt, CompletableFuture<Void> left) {}
 
     private final Executor thread;
     private final Map<BrokerName, Deque<Entry>> queues = new HashMap<>();
@@ -41,7 +41,7 @@ final class BrokerNameQueues {
      * @param enteredAt the leader's applied index when the request arrived
      */
     CompletionStage<Outcome> add(
-            BrokerName name, ControllerRequest request, LogIndex enteredAt, Supplier<CompletionStage<Outcome>> work) {
+            BrokerName name, LeaderRequest request, LogIndex enteredAt, Supplier<CompletionStage<Outcome>> work) {
         CompletionStage<Void> turn = afterLast(name, any -> true);
         Entry entry = new Entry(request, enteredAt, new CompletableFuture<>());
         Deque<Entry> queue = queues.computeIfAbsent(name, first -> new ArrayDeque<>(2));
@@ -59,14 +59,14 @@ final class BrokerNameQueues {
     }
 
     /** Completes on the proposal thread, once the matching requests that are queued now have left. */
-    CompletionStage<Void> afterLast(BrokerName name, Predicate<ControllerRequest> matches) {
+    CompletionStage<Void> afterLast(BrokerName name, Predicate<LeaderRequest> matches) {
         return last(name, matches)
                 .<CompletionStage<Void>>map(Entry::left)
                 .orElseGet(() -> CompletableFuture.completedStage(null));
     }
 
     /** Returns the last matching request that is queued or running. */
-    Optional<Entry> last(BrokerName name, Predicate<ControllerRequest> matches) {
+    Optional<Entry> last(BrokerName name, Predicate<LeaderRequest> matches) {
         Deque<Entry> queue = queues.get(name);
         if (queue != null) {
             for (Iterator<Entry> entries = queue.descendingIterator(); entries.hasNext(); ) {

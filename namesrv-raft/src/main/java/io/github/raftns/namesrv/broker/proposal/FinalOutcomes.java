@@ -4,9 +4,9 @@ import io.github.raftns.namesrv.state.command.Base;
 import io.github.raftns.namesrv.state.command.CloseSession;
 import io.github.raftns.namesrv.state.command.Command;
 import io.github.raftns.namesrv.state.command.DropTopics;
-import io.github.raftns.namesrv.state.command.MemberRecord;
 import io.github.raftns.namesrv.state.command.Outcome;
 import io.github.raftns.namesrv.state.command.Refusal;
+import io.github.raftns.namesrv.state.command.ReplicaRecord;
 import io.github.raftns.namesrv.state.command.SequencedWrite;
 import io.github.raftns.namesrv.state.command.SessionRecord;
 import io.github.raftns.namesrv.state.command.UnregisterBroker;
@@ -66,9 +66,9 @@ public final class FinalOutcomes {
         if (unregister.epoch().beganAfter(view.at().index()) || needsRecord(view, unregister)) {
             return Optional.empty();
         }
-        MemberRecord member = view.memberByAddress(
+        ReplicaRecord replica = view.replicaByAddress(
                 unregister.broker().name(), unregister.broker().address());
-        boolean stillRegistered = member != null && member.epoch().equals(unregister.epoch());
+        boolean stillRegistered = replica != null && replica.epoch().equals(unregister.epoch());
         return stillRegistered
                 ? Optional.empty()
                 : Optional.of(new Outcome.Unchanged(view.at().index()));

@@ -43,10 +43,13 @@ final class NoOpDetector {
                 && has(view.configuration().settings(), change);
     }
 
-    /** A broker name without live members refuses a topic even if it has it. A name that has it has no tombstone for it. */
+    /**
+     * A broker name without live replicas refuses a topic even if it has it. A name that has it has no tombstone for
+     * it.
+     */
     private static boolean has(GroupView group, TopicSet topic) {
         return group != null
-                && group.hasLiveMember()
+                && group.hasLiveReplica()
                 && topic.differenceFrom(group.topics()).isEmpty();
     }
 

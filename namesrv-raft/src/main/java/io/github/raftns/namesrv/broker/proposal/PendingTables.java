@@ -1,6 +1,6 @@
 package io.github.raftns.namesrv.broker.proposal;
 
-import io.github.raftns.namesrv.state.command.ControllerRequest;
+import io.github.raftns.namesrv.state.command.LeaderRequest;
 import io.github.raftns.rpc.model.LogIndex;
 import io.github.raftns.rpc.time.Timers;
 import java.time.Duration;
@@ -12,7 +12,7 @@ import java.util.function.BooleanSupplier;
 
 /**
  * Tracks the large tables that this node is registering itself. A stock broker sends the same bytes to every
- * node, so on the leader a follower's {@linkplain ControllerRequest.Offer offer} waits here for the result of the
+ * node, so on the leader a follower's {@linkplain LeaderRequest.Offer offer} waits here for the result of the
  * leader's own copy. A result stays for a second, for the offers that come late. Thread-safe.
  */
 public final class PendingTables {
@@ -29,7 +29,7 @@ public final class PendingTables {
     }
 
     private final Timers timers;
-    private final Map<ControllerRequest.Offer, Table> tables = new HashMap<>(); // guarded by this
+    private final Map<LeaderRequest.Offer, Table> tables = new HashMap<>(); // guarded by this
     private long receivedCount; // guarded by this
 
     public PendingTables(Timers timers) {
@@ -37,19 +37,19 @@ public final class PendingTables {
     }
 
     /** Records that this node begins to register a table. {@link #end} must follow. */
-    public synchronized void begin(ControllerRequest.Offer table) {
+    public synchronized void begin(LeaderRequest.Offer table) {
         tables.compute(table, (same, known) -> known == null || known.received ? new Table() : known).received = true;
         receivedCount++;
     }
 
     /** @param storedAt an index at which the state has all of the table; empty if the registration has not led to one */
-    public synchronized void end(ControllerRequest.Offer table, Optional<LogIndex> storedAt) {
+    public synchronized void end(LeaderRequest.Offer table, Optional<LogIndex> storedAt) {
         Table ended = tables.get(table);
         ended.result.complete(storedAt);
         timers.after(ARRIVAL_TIMEOUT, () -> forget(table, ended));
     }
 
-    private synchronized void forget(ControllerRequest.Offer offer, Table table) {
+    private synchronized void forget(LeaderRequest.Offer offer, Table table) {
         tables.remove(offer, table);
     }
 
@@ -61,7 +61,7 @@ public final class PendingTables {
      * @param isNew whether the broker is still unknown, so that its table is awaited while others keep coming
      */
     synchronized CompletableFuture<Optional<LogIndex>> resultOf(
-            ControllerRequest.Offer offer, boolean connected, BooleanSupplier isNew) {
+            LeaderRequest.Offer offer, boolean connected, BooleanSupplier isNew) {
         if ((connected || isNew.getAsBoolean()) && !tables.containsKey(offer)) {
             Table awaited = new Table();
             tables.put(offer, awaited);
@@ -71,13 +71,12 @@ public final class PendingTables {
         return table == null ? CompletableFuture.completedFuture(Optional.empty()) : table.result;
     }
 
-    private synchronized void checkLater(ControllerRequest.Offer offer, Table awaited, BooleanSupplier isNew) {
+    private synchronized void checkLater(LeaderRequest.Offer offer, Table awaited, BooleanSupplier isNew) {
         long countBefore = receivedCount;
         timers.after(ARRIVAL_TIMEOUT, () -> check(offer, awaited, isNew, countBefore));
     }
 
-    private synchronized void check(
-            ControllerRequest.Offer offer, Table awaited, BooleanSupplier isNew, long countBefore) {
+    private synchronized void check(LeaderRequest.Offer offer, Table awaited, BooleanSupplier isNew, long countBefore) {
         if (awaited.received) {
             return;
         }

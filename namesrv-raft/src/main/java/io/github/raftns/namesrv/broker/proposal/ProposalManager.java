@@ -15,11 +15,11 @@ import io.github.raftns.namesrv.replication.leadership.ReadPolicy;
 import io.github.raftns.namesrv.request.BrokerSender;
 import io.github.raftns.namesrv.state.command.Arrival;
 import io.github.raftns.namesrv.state.command.Base;
-import io.github.raftns.namesrv.state.command.ControllerRequest;
-import io.github.raftns.namesrv.state.command.MemberRecord;
+import io.github.raftns.namesrv.state.command.LeaderRequest;
 import io.github.raftns.namesrv.state.command.Outcome;
 import io.github.raftns.namesrv.state.command.Proposer;
 import io.github.raftns.namesrv.state.command.Refusal;
+import io.github.raftns.namesrv.state.command.ReplicaRecord;
 import io.github.raftns.namesrv.state.command.UnregisterBroker;
 import io.github.raftns.namesrv.state.view.RouteViewHolder;
 import io.github.raftns.rpc.model.BrokerIdentity;
@@ -110,7 +110,7 @@ public final class ProposalManager implements LeaderApi {
     }
 
     @Override
-    public CompletionStage<Outcome> handle(ControllerRequest request) {
+    public CompletionStage<Outcome> handle(LeaderRequest request) {
         long queuedNanos = ports.clock().nanoTime();
         return CompletableFuture.completedStage(request)
                 .thenComposeAsync(queued -> dispatch(queued, queuedNanos), ports.thread())
@@ -120,31 +120,31 @@ public final class ProposalManager implements LeaderApi {
                 });
     }
 
-    private CompletionStage<Outcome> dispatch(ControllerRequest request, long queuedNanos) {
+    private CompletionStage<Outcome> dispatch(LeaderRequest request, long queuedNanos) {
         queueDurations.record(ports.clock().nanoTime() - queuedNanos);
         Leadership leadership = ports.leadership().current();
         if (!leadership.isLeader()) {
             return CompletableFuture.completedStage(notLeader(leadership));
         }
-        if (request instanceof ControllerRequest.Confirm confirm) {
+        if (request instanceof LeaderRequest.Confirm confirm) {
             return confirm(confirm);
         }
-        if (request instanceof ControllerRequest.Offer offer) {
+        if (request instanceof LeaderRequest.Offer offer) {
             return awaitOwnCopy(offer);
         }
-        if (request instanceof ControllerRequest.Direct direct) {
+        if (request instanceof LeaderRequest.Direct direct) {
             return direct.command() instanceof UnregisterBroker unregister
                     ? unregister(unregister.broker(), direct)
                     : adminCommands.handle(direct);
         }
-        if (request instanceof ControllerRequest.Register register) {
+        if (request instanceof LeaderRequest.Register register) {
             return register(register, register.base(), Epoch.NONE, register.arrival());
         }
-        return update((ControllerRequest.Update) request);
+        return update((LeaderRequest.Update) request);
     }
 
     /** The node that gave the broker its epoch may have applied that entry before the leader did. */
-    private CompletionStage<Outcome> update(ControllerRequest.Update update) {
+    private CompletionStage<Outcome> update(LeaderRequest.Update update) {
         if (!update.epoch().beganAfter(appliedIndex())) {
             return register(update, null, update.epoch(), update.arrival());
         }
@@ -158,10 +158,10 @@ public final class ProposalManager implements LeaderApi {
                         ports.thread());
     }
 
-    private CompletionStage<Outcome> register(ControllerRequest request, Base base, Epoch updated, Arrival arrival) {
+    private CompletionStage<Outcome> register(LeaderRequest request, Base base, Epoch updated, Arrival arrival) {
         Registration registration = registrationIn(request);
         BrokerName name = registration.broker().name();
-        // A repeat is no newer than its original, so the same deletions hold against both.
+        // A repeat is no newer than its original, so the same deletions apply to both.
         LogIndex enteredAt = queues.last(name, earlier -> registration.equals(registrationIn(earlier)))
                 .map(BrokerNameQueues.Entry::enteredAt)
                 .orElseGet(this::appliedIndex);
@@ -189,20 +189,20 @@ public final class ProposalManager implements LeaderApi {
         });
     }
 
-    private CompletionStage<Outcome> unregister(BrokerIdentity broker, ControllerRequest.Direct request) {
+    private CompletionStage<Outcome> unregister(BrokerIdentity broker, LeaderRequest.Direct request) {
         return queues.add(broker.name(), request, appliedIndex(), () -> {
             refusedBrokers.unregistered(BrokerSender.of(broker));
             return adminCommands.handle(request);
         });
     }
 
-    private CompletionStage<Outcome> awaitOwnCopy(ControllerRequest.Offer offer) {
-        MemberRecord member = ports.views().view().member(offer.broker());
+    private CompletionStage<Outcome> awaitOwnCopy(LeaderRequest.Offer offer) {
+        ReplicaRecord replica = ports.views().view().replica(offer.broker());
         CompletableFuture<Optional<LogIndex>> result = ports.pendingTables()
                 .resultOf(
                         offer,
-                        member != null && ports.liveness().hasChannel(member.key(), member.epoch()),
-                        () -> ports.views().view().member(offer.broker()) == null);
+                        replica != null && ports.liveness().hasChannel(replica.key(), replica.epoch()),
+                        () -> ports.views().view().replica(offer.broker()) == null);
         boolean waits = !result.isDone();
         return result.thenComposeAsync(storedAt -> answer(offer, storedAt, waits), ports.thread());
     }
@@ -212,36 +212,35 @@ public final class ProposalManager implements LeaderApi {
      *
      * @param waited whether that copy was acknowledged after the offer came, which has renewed the lease already
      */
-    private CompletionStage<Outcome> answer(
-            ControllerRequest.Offer offer, Optional<LogIndex> storedAt, boolean waited) {
-        MemberRecord member = ports.views().view().member(offer.broker());
-        if (storedAt.isEmpty() || member == null || member.epoch().beganAfter(storedAt.get())) {
+    private CompletionStage<Outcome> answer(LeaderRequest.Offer offer, Optional<LogIndex> storedAt, boolean waited) {
+        ReplicaRecord replica = ports.views().view().replica(offer.broker());
+        if (storedAt.isEmpty() || replica == null || replica.epoch().beganAfter(storedAt.get())) {
             return CompletableFuture.completedStage(
                     new Outcome.Refused(Refusal.BODY_REQUIRED, "the leader has not stored that table"));
         }
         if (waited
-                && queues.last(member.key().name(), earlier -> unregisters(earlier, member))
+                && queues.last(replica.key().name(), earlier -> unregisters(earlier, replica))
                         .isEmpty()) {
             return CompletableFuture.completedStage(new Outcome.Unchanged(storedAt.get()));
         }
-        return confirm(new ControllerRequest.Confirm(member.key(), member.epoch(), true))
+        return confirm(new LeaderRequest.Confirm(replica.key(), replica.epoch(), true))
                 .thenApply(confirmed -> confirmed.isSuccess() ? new Outcome.Unchanged(storedAt.get()) : confirmed);
     }
 
     /** A confirmation waits for the broker's unregistration, so that the broker is not acknowledged and then lost. */
-    private CompletionStage<Outcome> confirm(ControllerRequest.Confirm request) {
-        MemberRecord member = ports.views().view().member(request.broker());
-        if (member == null) {
+    private CompletionStage<Outcome> confirm(LeaderRequest.Confirm request) {
+        ReplicaRecord replica = ports.views().view().replica(request.broker());
+        if (replica == null) {
             return ports.liveness().confirm(request.broker(), request.epoch());
         }
-        return queues.afterLast(request.broker().name(), earlier -> unregisters(earlier, member))
+        return queues.afterLast(request.broker().name(), earlier -> unregisters(earlier, replica))
                 .thenCompose(now -> request.newConnection()
-                        ? confirmSameProcess(request, member.identity())
+                        ? confirmSameProcess(request, replica.identity())
                         : ports.liveness().confirm(request.broker(), request.epoch()));
     }
 
     /** A new process must register, even if it has the data version of the former one. */
-    private CompletionStage<Outcome> confirmSameProcess(ControllerRequest.Confirm request, BrokerIdentity broker) {
+    private CompletionStage<Outcome> confirmSameProcess(LeaderRequest.Confirm request, BrokerIdentity broker) {
         return ports.liveness()
                 .hasProcessEnded(broker, false)
                 .thenCompose(ended -> ended.orElse(false)
@@ -265,14 +264,14 @@ public final class ProposalManager implements LeaderApi {
         return queueDurations;
     }
 
-    /** Describes the brokers that a full table keeps out, one line each. Empty unless this node leads. */
+    /** Describes the brokers that a full route table keeps out, one line each. Empty unless this node leads. */
     public List<String> troubles() {
         return ports.leadership().current().isLeader()
                 ? refusedBrokers.troubles(ports.views().view())
                 : List.of();
     }
 
-    /** Returns the brokers whose report of this topic a full table keeps out. Empty unless this node leads. */
+    /** Returns the brokers whose report of this topic a full route table keeps out. Empty unless this node leads. */
     public List<BrokerIdentity> refusedReportsOf(TopicName topic) {
         return ports.leadership().current().isLeader()
                 ? refusedBrokers.reporting(ports.views().view(), topic)
@@ -289,21 +288,21 @@ public final class ProposalManager implements LeaderApi {
     }
 
     /** Returns null if the request is neither a registration nor an update of one. */
-    private static Registration registrationIn(ControllerRequest request) {
-        if (request instanceof ControllerRequest.Register register) {
+    private static Registration registrationIn(LeaderRequest request) {
+        if (request instanceof LeaderRequest.Register register) {
             return register.registration();
         }
-        return request instanceof ControllerRequest.Update update ? update.changes() : null;
+        return request instanceof LeaderRequest.Update update ? update.changes() : null;
     }
 
-    private static boolean unregisters(ControllerRequest request, MemberRecord member) {
-        return request instanceof ControllerRequest.Direct direct
+    private static boolean unregisters(LeaderRequest request, ReplicaRecord replica) {
+        return request instanceof LeaderRequest.Direct direct
                 && direct.command() instanceof UnregisterBroker unregister
-                && unregister.broker().address().equals(member.address());
+                && unregister.broker().address().equals(replica.address());
     }
 
-    private static Object subject(ControllerRequest request) {
-        if (request instanceof ControllerRequest.Offer offer) {
+    private static Object subject(LeaderRequest request) {
+        if (request instanceof LeaderRequest.Offer offer) {
             return offer.broker();
         }
         Registration registration = registrationIn(request);

@@ -3,8 +3,8 @@ package io.github.raftns.namesrv.broker.proposal;
 import io.github.raftns.namesrv.state.command.Base;
 import io.github.raftns.namesrv.state.command.ClusterSetting;
 import io.github.raftns.namesrv.state.command.IdClaim;
-import io.github.raftns.namesrv.state.command.MemberRecord;
 import io.github.raftns.namesrv.state.command.Outcome;
+import io.github.raftns.namesrv.state.command.ReplicaRecord;
 import io.github.raftns.namesrv.state.command.Tombstone;
 import io.github.raftns.namesrv.state.view.GroupView;
 import io.github.raftns.namesrv.state.view.RouteView;
@@ -29,28 +29,28 @@ import java.util.Optional;
  * <pre>
  * in the view                                  in the registration               difference
  * -------------------------------------------  --------------------------------  -----------------------------
- * no member with this id, or one with another  anything                          a new member record
+ * no replica with this id, or one with another anything                          a new replica record
  * address or cluster
- * the address under another id of the name     anything                          that member is removed
- * a member record                              another HA address, timeout,      the member record
+ * the address under another id of the name     anything                          that replica is removed
+ * a replica record                             another HA address, timeout,      the replica record
  *                                              acting-master flag, zone, data
  *                                              version or reported filter
  *                                              servers
- * topic absent, different, or under a          the topic, from a member that     the topic
+ * topic absent, different, or under a          the topic, from a replica that    the topic
  * tombstone that does not cover this report    publishes topics
  * topic under a tombstone that covers it       the topic                         none
- * tombstones of deletions that have ended      anything, from such a member      they go, and cover nothing
+ * tombstones of deletions that have ended      anything, from such a replica     they go, and cover nothing
  * a topic                                      not listed                        none: a table may be partial
  * a topic with a static-topic mapping          the topic without a mapping       none for that: the mapping
  *                                                                                may be in another chunk
- * members that make its IdClaim fail           anything                          refused, without a log entry
+ * replicas that make its IdClaim fail          anything                          refused, without a log entry
  * </pre>
  *
  * <p>A renewal ({@link #isEmpty}) is never refused, so a registration that is known to add nothing stays so when strict
  * names are turned on.
  *
  * @param base the state that the difference was computed from
- * @param record whether the member's record changes, or a member with the same address or a tombstone is removed
+ * @param record whether the replica's record changes, or a replica with the same address or a tombstone is removed
  * @param versionAlone whether only the record's data version changes
  * @param topics the added and changed topics
  * @param refusal present when the state machine would refuse the registration in this state
@@ -80,7 +80,7 @@ public record RegistrationDifference(
             RouteView view, Registration registration, LogIndex endedDeletions, LogIndex arrivedAt) {
         BrokerIdentity broker = registration.broker();
         GroupView group = view.group(broker.name());
-        MemberRecord holder = view.member(broker.key());
+        ReplicaRecord holder = view.replica(broker.key());
         Base base = base(view, broker.key());
         IdClaim claim = claim(view, registration);
         Optional<Outcome.Refused> refusal =
@@ -89,7 +89,7 @@ public record RegistrationDifference(
             return new RegistrationDifference(base, true, false, TopicSet.EMPTY, refusal);
         }
         boolean changesId = claim.underAnotherId().isPresent();
-        MemberRecord renewed = holder == null ? null : renewed(holder, registration);
+        ReplicaRecord renewed = holder == null ? null : renewed(holder, registration);
         boolean publishes = group == null
                 ? broker.id().isMaster() || registration.actingMaster() != ActingMaster.UNSAID
                 : group.takesTopicsFrom(broker, registration.actingMaster());
@@ -108,7 +108,7 @@ public record RegistrationDifference(
 
     /** Returns the broker's epoch and revision in this view. */
     public static Base base(RouteView view, BrokerKey broker) {
-        MemberRecord holder = view.member(broker);
+        ReplicaRecord holder = view.replica(broker);
         return new Base(holder == null ? Epoch.NONE : holder.epoch(), revision(view, broker.name()));
     }
 
@@ -132,13 +132,13 @@ public record RegistrationDifference(
         GroupView group = view.group(registration.broker().name());
         return group == null
                 ? new IdClaim(registration, null, Collections.emptySortedMap())
-                : new IdClaim(registration, group.row().cluster(), group.members());
+                : new IdClaim(registration, group.row().cluster(), group.replicas());
     }
 
-    /** Returns the member record as the registration would leave it in the same epoch. It lifts a fence. */
-    private static MemberRecord renewed(MemberRecord holder, Registration registration) {
+    /** Returns the replica record as the registration would leave it in the same epoch. It lifts a fence. */
+    private static ReplicaRecord renewed(ReplicaRecord holder, Registration registration) {
         FilterServers reported = registration.table().filterServers();
-        return new MemberRecord(
+        return new ReplicaRecord(
                 registration.broker().key(),
                 registration.broker().cluster(),
                 registration.broker().address(),
@@ -152,8 +152,8 @@ public record RegistrationDifference(
                 holder.registeredAtMillis());
     }
 
-    private static boolean sameButForVersion(MemberRecord holder, MemberRecord renewed) {
-        return renewed.equals(new MemberRecord(
+    private static boolean sameButForVersion(ReplicaRecord holder, ReplicaRecord renewed) {
+        return renewed.equals(new ReplicaRecord(
                 holder.key(),
                 holder.cluster(),
                 holder.address(),

@@ -6,11 +6,11 @@ import io.github.raftns.namesrv.broker.proposal.RegistrationFacts.FormerProcess;
 import io.github.raftns.namesrv.broker.proposal.RegistrationFacts.Request;
 import io.github.raftns.namesrv.metrics.OverloadSource;
 import io.github.raftns.namesrv.replication.leadership.Leadership;
-import io.github.raftns.namesrv.state.command.MemberRecord;
 import io.github.raftns.namesrv.state.command.Origin;
 import io.github.raftns.namesrv.state.command.Outcome;
 import io.github.raftns.namesrv.state.command.Refusal;
 import io.github.raftns.namesrv.state.command.RegisterBroker;
+import io.github.raftns.namesrv.state.command.ReplicaRecord;
 import io.github.raftns.namesrv.state.view.GroupView;
 import io.github.raftns.namesrv.state.view.RouteView;
 import io.github.raftns.rpc.model.BrokerIdentity;
@@ -176,7 +176,7 @@ final class RegistrationEvaluator {
     }
 
     private CompletionStage<Result> refuse(RegistrationFacts facts, RegistrationRules.RefuseClaim claim) {
-        MemberRecord owner = facts.stored();
+        ReplicaRecord owner = facts.stored();
         CompletionStage<Boolean> removal = claim.unlessOwnerIsDead()
                 ? ports.liveness().removeIfDead(owner.key(), owner.epoch())
                 : completedStage(false);
@@ -199,7 +199,7 @@ final class RegistrationEvaluator {
     private Duration olderFor(Request request, RouteView view) {
         BrokerKey broker = request.registration().broker().key();
         OlderTable last = olderTables.get(broker);
-        MemberRecord stored = view.member(broker);
+        ReplicaRecord stored = view.replica(broker);
         boolean repeated = last != null
                 && stored != null
                 && last.stored().equals(stored.dataVersion())
@@ -211,7 +211,7 @@ final class RegistrationEvaluator {
         if (facts.isOlderTable() && facts.olderFor().isZero()) {
             DataVersion stored = facts.stored().dataVersion();
             long since = facts.request().enteredNanos();
-            olderTables.keySet().removeIf(broker -> facts.view().member(broker) == null);
+            olderTables.keySet().removeIf(broker -> facts.view().replica(broker) == null);
             olderTables.put(facts.broker().key(), new OlderTable(stored, facts.version(), since));
         }
     }
@@ -223,7 +223,7 @@ final class RegistrationEvaluator {
     }
 
     private void recordHeartbeat(RegistrationFacts facts) {
-        MemberRecord current = ports.views().view().member(facts.broker().key());
+        ReplicaRecord current = ports.views().view().replica(facts.broker().key());
         if (current != null && current.identity().equals(facts.broker())) {
             ports.liveness()
                     .registered(current.key(), current.epoch(), facts.request().enteredNanos());

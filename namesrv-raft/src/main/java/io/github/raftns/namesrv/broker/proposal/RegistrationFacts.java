@@ -2,7 +2,7 @@ package io.github.raftns.namesrv.broker.proposal;
 
 import io.github.raftns.namesrv.state.command.Arrival;
 import io.github.raftns.namesrv.state.command.Base;
-import io.github.raftns.namesrv.state.command.MemberRecord;
+import io.github.raftns.namesrv.state.command.ReplicaRecord;
 import io.github.raftns.namesrv.state.command.SentAfter;
 import io.github.raftns.namesrv.state.view.GroupView;
 import io.github.raftns.namesrv.state.view.RouteView;
@@ -71,8 +71,8 @@ record RegistrationFacts(
     }
 
     /** Returns the broker that has the claimed id, at whatever address, or null. */
-    MemberRecord stored() {
-        return view.member(broker().key());
+    ReplicaRecord stored() {
+        return view.replica(broker().key());
     }
 
     /** Returns the group of the broker name, or null. */
@@ -82,7 +82,7 @@ record RegistrationFacts(
 
     /** Whether this very broker has the id already. */
     boolean isRegistered() {
-        MemberRecord stored = stored();
+        ReplicaRecord stored = stored();
         return stored != null && stored.identity().equals(broker());
     }
 

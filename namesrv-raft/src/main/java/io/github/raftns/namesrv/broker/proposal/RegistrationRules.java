@@ -155,7 +155,7 @@ final class RegistrationRules {
         if (!inherits) {
             return ofSameProcess(facts);
         }
-        boolean takesOver = facts.stored() != null || group.memberByAddress(broker.address()) != null;
+        boolean takesOver = facts.stored() != null || group.replicaByAddress(broker.address()) != null;
         if (takesOver || group.row().masterUnregistered()) {
             return ofNewProcess(facts);
         }

@@ -26,7 +26,7 @@ import org.slf4j.LoggerFactory;
  * Removes, on the leader and from feature level 3, the rows that would otherwise pile up under ever new broker names.
  *
  * <ul>
- *   <li>Tombstones outlast the expiry of their name's last member, because a report from before the deletion may still
+ *   <li>Tombstones outlast the expiry of their name's last replica, because a report from before the deletion may still
  *       be under way. They go once that is over, when the broker's next registration would remove them anyway.
  *   <li>A cleaned failover group keeps its epochs and its next id, so that a broker which returns with its disk shares
  *       neither with a new one. No time ends that, so only the oldest go, when there are too many.
@@ -39,7 +39,7 @@ public final class RowPurger {
     private static final Logger LOG = LoggerFactory.getLogger(RowPurger.class);
     private static final Duration INTERVAL = Duration.ofSeconds(5);
 
-    /** Longer than the hold of a deletion and the time for which a registration waits, together. */
+    /** Longer than the grace period of a deletion and the time for which a registration waits, together. */
     private static final Duration TOMBSTONES_KEPT_FOR = Duration.ofMinutes(1);
 
     private static final int IN_FLIGHT_MAX = 256;
@@ -83,7 +83,7 @@ public final class RowPurger {
     private Stream<PurgeRows> due(RouteView view) {
         return Stream.concat(
                 view.groups().stream()
-                        .filter(group -> group.members().isEmpty() && group.tombstoneCount() > 0)
+                        .filter(group -> group.replicas().isEmpty() && group.tombstoneCount() > 0)
                         .map(GroupView::row)
                         .filter(row -> row.revision().compareTo(oldEnough) <= 0)
                         .map(row -> new PurgeRows(

@@ -3,10 +3,10 @@ package io.github.raftns.namesrv.broker.proposal;
 import io.github.raftns.namesrv.state.command.Command;
 import io.github.raftns.namesrv.state.command.DeleteTopic;
 import io.github.raftns.namesrv.state.command.GroupRecord;
-import io.github.raftns.namesrv.state.command.MemberRecord;
 import io.github.raftns.namesrv.state.command.PutKv;
 import io.github.raftns.namesrv.state.command.PutTopic;
 import io.github.raftns.namesrv.state.command.RegisterBroker;
+import io.github.raftns.namesrv.state.command.ReplicaRecord;
 import io.github.raftns.namesrv.state.command.SequencedWrite;
 import io.github.raftns.namesrv.state.view.GroupView;
 import io.github.raftns.namesrv.state.view.RouteView;
@@ -27,12 +27,12 @@ import java.util.Map;
 /**
  * Estimates by how many bytes a command grows the state; the result is 0 or negative if it does not. Removals and
  * switches count as 0, so the quota never refuses them. The exception is deleting a topic from broker names with far
- * more members than usual, because the tombstone stores a data version for each member.
+ * more replicas than usual, because the tombstone stores a data version for each replica.
  */
 final class StorageGrowth {
 
-    /** Members of one broker name. With this many, a tombstone may take five times the space of its topic. */
-    private static final int USUAL_MEMBERS = 5;
+    /** Replicas of one broker name. With this many, a tombstone may take five times the space of its topic. */
+    private static final int USUAL_REPLICAS = 5;
 
     private final RouteView view;
 
@@ -63,8 +63,8 @@ final class StorageGrowth {
         long growth = view.group(broker.name()) == null
                 ? RowWeight.of(new GroupRecord(broker.name(), broker.cluster(), LogIndex.NONE, null))
                 : 0;
-        MemberRecord holder = view.member(broker.key());
-        MemberRecord atAddress = view.memberByAddress(broker.name(), broker.address());
+        ReplicaRecord holder = view.replica(broker.key());
+        ReplicaRecord atAddress = view.replicaByAddress(broker.name(), broker.address());
         growth += RowWeight.of(record(registration, holder)) - (holder == null ? 0 : RowWeight.of(holder));
         if (atAddress != null && !atAddress.key().equals(broker.key())) {
             growth -= RowWeight.of(atAddress); // it only changes its id
@@ -95,10 +95,10 @@ final class StorageGrowth {
     }
 
     /** Builds the record that would be stored for the broker, as far as its size is concerned. */
-    private static MemberRecord record(Registration registration, MemberRecord holder) {
+    private static ReplicaRecord record(Registration registration, ReplicaRecord holder) {
         BrokerIdentity broker = registration.broker();
         FilterServers reported = registration.table().filterServers();
-        return new MemberRecord(
+        return new ReplicaRecord(
                 broker.key(),
                 broker.cluster(),
                 broker.address(),
@@ -117,7 +117,7 @@ final class StorageGrowth {
         for (BrokerName name : view.brokersOf(command.topic())) {
             GroupView group = view.group(name);
             if (command.cluster() == null || group.isOf(command.cluster())) {
-                growth += RowWeight.ofJudged(Math.max(0, group.members().size() - USUAL_MEMBERS));
+                growth += RowWeight.ofJudged(Math.max(0, group.replicas().size() - USUAL_REPLICAS));
             }
         }
         return growth;

@@ -28,7 +28,7 @@ import org.slf4j.LoggerFactory;
 /**
  * Refuses a command that would grow the replicated state beyond {@code raft.tableBytesMax}. It sits between the
  * {@link ProposalManager} and the log. A command that does not grow the state passes however full that is: renewals,
- * changes to existing rows, and removals (except topic deletions from names with many members).
+ * changes to existing rows, and removals (except topic deletions from names with many replicas).
  *
  * <p>The check happens before the log entry exists, so that no node's own configuration affects apply: an entry in the
  * log counts on every node. Growth that is proposed but not yet applied is counted too.
@@ -39,8 +39,8 @@ final class StorageQuota implements Proposer {
     private static final Logger LOG = LoggerFactory.getLogger(StorageQuota.class);
     private static final long WARNING_INTERVAL_NANOS = TimeUnit.SECONDS.toNanos(10);
 
-    /** The most members of one broker name. Applying any entry about the name reads them all, on every node. */
-    static final int MEMBERS_MAX = 256;
+    /** The most replicas of one broker name. Applying any entry about the name reads them all, on every node. */
+    static final int REPLICAS_MAX = 256;
 
     private final Proposer log;
     private final Supplier<RouteView> views;
@@ -75,10 +75,11 @@ final class StorageQuota implements Proposer {
     public CompletionStage<Outcome> propose(Command command, Origin origin) {
         RouteView view = views.get();
         if (command instanceof RegisterBroker register
-                && hasTooManyMembers(view, register.registration().broker())) {
+                && hasTooManyReplicas(view, register.registration().broker())) {
             return CompletableFuture.completedStage(new Outcome.Refused(
                     Refusal.TOO_LARGE,
-                    subject(command) + " would be one more than the " + MEMBERS_MAX + " members that a name may have"));
+                    subject(command) + " would be one more than the " + REPLICAS_MAX
+                            + " members that a name may have"));
         }
         long growth = Math.max(0, new StorageGrowth(view).of(command));
         // Space is released only after its entry is in the view, so this sum misses nothing.
@@ -100,12 +101,12 @@ final class StorageQuota implements Proposer {
         return log.propose(command, origin, expectedTerm);
     }
 
-    private static boolean hasTooManyMembers(RouteView view, BrokerIdentity broker) {
+    private static boolean hasTooManyReplicas(RouteView view, BrokerIdentity broker) {
         GroupView group = view.group(broker.name());
         return group != null
-                && group.members().size() >= MEMBERS_MAX
-                && !group.members().containsKey(broker.id())
-                && group.memberByAddress(broker.address()) == null;
+                && group.replicas().size() >= REPLICAS_MAX
+                && !group.replicas().containsKey(broker.id())
+                && group.replicaByAddress(broker.address()) == null;
     }
 
     private Outcome refused(Command command, String detail) {

@@ -2,7 +2,7 @@ package io.github.raftns.namesrv.broker.provisional;
 
 import io.github.raftns.namesrv.broker.proposal.RegistrationDifference;
 import io.github.raftns.namesrv.request.BrokerSender;
-import io.github.raftns.namesrv.state.command.MemberRecord;
+import io.github.raftns.namesrv.state.command.ReplicaRecord;
 import io.github.raftns.namesrv.state.view.RouteView;
 import io.github.raftns.rpc.model.BrokerIdentity;
 import io.github.raftns.rpc.model.BrokerName;
@@ -40,9 +40,9 @@ final class PendingReports {
     }
 
     /** Adds all that a view has of a broker, as if that had reported its whole table. */
-    void addRouteOf(MemberRecord registered, RouteView view) {
+    void addRouteOf(ReplicaRecord registered, RouteView view) {
         add(withTopics(
-                attributesOf(registered), view.topicsOf(registered.key().name()).withoutMarked()));
+                attributesOf(registered), view.topicsOf(registered.key().name()).withoutPinned()));
     }
 
     boolean isEmpty() {
@@ -71,7 +71,7 @@ final class PendingReports {
         boolean changed = false;
         for (Registration report : List.copyOf(reports.values())) {
             BrokerSender broker = BrokerSender.of(report.broker());
-            MemberRecord registered = committed.memberByAddress(broker.name(), broker.address());
+            ReplicaRecord registered = committed.replicaByAddress(broker.name(), broker.address());
             if (registered == null || registered.isFenced()) {
                 continue;
             }
@@ -93,7 +93,7 @@ final class PendingReports {
 
     /** Lets the attributes and the topics that were changed or deleted between two states replace those of a report. */
     private static Registration withoutSuperseded(
-            Registration report, MemberRecord registered, RouteView before, RouteView after) {
+            Registration report, ReplicaRecord registered, RouteView before, RouteView after) {
         BrokerName name = registered.key().name();
         if (RegistrationDifference.revision(before, name).equals(RegistrationDifference.revision(after, name))) {
             return report;
@@ -102,14 +102,14 @@ final class PendingReports {
                 .filter(topic -> after.tombstone(name, topic) != null)
                 .toList();
         TopicSet changed = after.topicsOf(name).differenceFrom(before.topicsOf(name));
-        MemberRecord former = before.memberByAddress(name, registered.address());
+        ReplicaRecord former = before.replicaByAddress(name, registered.address());
         Registration attributes = attributesOf(registered);
         return withTopics(
                 former != null && attributesOf(former).equals(attributes) ? report : attributes,
                 report.table().topics().missingFrom(changed).without(deleted));
     }
 
-    private static Registration attributesOf(MemberRecord registered) {
+    private static Registration attributesOf(ReplicaRecord registered) {
         return new Registration(
                 registered.identity(),
                 registered.haServerAddress(),

@@ -3,9 +3,9 @@ package io.github.raftns.namesrv.broker.provisional;
 import io.github.raftns.namesrv.broker.address.BrokerContacts;
 import io.github.raftns.namesrv.broker.address.LastRequest;
 import io.github.raftns.namesrv.request.BrokerSender;
-import io.github.raftns.namesrv.state.command.MemberRecord;
 import io.github.raftns.namesrv.state.command.Outcome;
 import io.github.raftns.namesrv.state.command.Refusal;
+import io.github.raftns.namesrv.state.command.ReplicaRecord;
 import io.github.raftns.namesrv.state.view.RouteView;
 import io.github.raftns.namesrv.state.view.RouteViewHolder;
 import io.github.raftns.rpc.model.BrokerAddress;
@@ -128,7 +128,7 @@ public final class ProvisionalRoutes {
 
     /** Notes that a registration goes to a leader. */
     public void registersWithLeader(BrokerIdentity broker) {
-        if (isInUse() && view().member(broker.key()) != null) {
+        if (isInUse() && view().replica(broker.key()) != null) {
             claims.put(broker.key(), broker.address());
         }
     }
@@ -152,7 +152,7 @@ public final class ProvisionalRoutes {
         }
         BrokerIdentity broker = report.broker();
         if (copy.view().weightBytes() > tableBytesMax
-                && (copy.view().member(broker.key()) == null
+                && (copy.view().replica(broker.key()) == null
                         || !report.table()
                                 .topics()
                                 .missingFrom(copy.view().topicsOf(broker.name()))
@@ -168,7 +168,7 @@ public final class ProvisionalRoutes {
 
     /** A holder that is gone or silent yields its id, whatever its state version. */
     private Outcome registerIn(StateCopy target, Registration report) {
-        MemberRecord holder = target.view().member(report.broker().key());
+        ReplicaRecord holder = target.view().replica(report.broker().key());
         if (holder != null && !holder.address().equals(report.broker().address()) && isAbsent(holder)) {
             target.remove(holder);
         }
@@ -181,7 +181,7 @@ public final class ProvisionalRoutes {
                 .forget(
                         broker -> !reports.has(broker)
                                 && !acknowledged.contains(broker)
-                                && committed.memberByAddress(broker.name(), broker.address()) == null,
+                                && committed.replicaByAddress(broker.name(), broker.address()) == null,
                         StockTiming.REPLY_TIMEOUT);
         if (nowWithoutLeader) {
             countedUntilNanos = ports.clock().nanoTime();
@@ -222,8 +222,8 @@ public final class ProvisionalRoutes {
         if (copy == null || copy.copiedAt().compareTo(committed.at().index()) >= 0) {
             return;
         }
-        for (MemberRecord registered : brokersOf(copy.view())) {
-            MemberRecord holder = committed.member(registered.key());
+        for (ReplicaRecord registered : brokersOf(copy.view())) {
+            ReplicaRecord holder = committed.replica(registered.key());
             BrokerSender broker = BrokerSender.of(registered.identity());
             if (acknowledged.contains(broker)
                     && !isAbsent(registered)
@@ -259,8 +259,8 @@ public final class ProvisionalRoutes {
     private boolean isOutOfDate(RouteView committed) {
         return copy.copiedAt().compareTo(committed.at().index()) < 0
                 || leftOut.stream()
-                        .anyMatch(broker ->
-                                !hasLeft(broker) && committed.memberByAddress(broker.name(), broker.address()) != null);
+                        .anyMatch(broker -> !hasLeft(broker)
+                                && committed.replicaByAddress(broker.name(), broker.address()) != null);
     }
 
     private StateCopy newCopy() {
@@ -275,7 +275,7 @@ public final class ProvisionalRoutes {
     }
 
     private void followPresence(StateCopy target) {
-        for (MemberRecord registered : brokersOf(target.view())) {
+        for (ReplicaRecord registered : brokersOf(target.view())) {
             if (hasLeft(BrokerSender.of(registered.identity()))) {
                 target.remove(registered);
                 leftOut.add(BrokerSender.of(registered.identity()));
@@ -288,7 +288,7 @@ public final class ProvisionalRoutes {
 
     /** Returns whether a broker has a successor, is dead, or has had the time to register all that the cluster takes. */
     private boolean isGivenUp(BrokerIdentity broker, RouteView committed) {
-        MemberRecord holder = committed.member(broker.key());
+        ReplicaRecord holder = committed.replica(broker.key());
         boolean hasSuccessor = holder != null
                 && !holder.address().equals(broker.address())
                 && holder.address().equals(claims.get(broker.key()));
@@ -303,7 +303,7 @@ public final class ProvisionalRoutes {
                 && brokersOf(committed).stream().anyMatch(registered -> !registered.isFenced() && isAbsent(registered));
     }
 
-    private boolean isAbsent(MemberRecord registered) {
+    private boolean isAbsent(ReplicaRecord registered) {
         BrokerSender broker = BrokerSender.of(registered.identity());
         Duration lease = registered.heartbeatTimeoutMillis() > 0
                 ? Duration.ofMillis(registered.heartbeatTimeoutMillis())
@@ -321,13 +321,13 @@ public final class ProvisionalRoutes {
     }
 
     private static boolean isRoutedIn(RouteView view, BrokerSender broker) {
-        MemberRecord registered = view.memberByAddress(broker.name(), broker.address());
+        ReplicaRecord registered = view.replicaByAddress(broker.name(), broker.address());
         return registered != null && !registered.isFenced();
     }
 
-    private static List<MemberRecord> brokersOf(RouteView view) {
+    private static List<ReplicaRecord> brokersOf(RouteView view) {
         return view.groups().stream()
-                .flatMap(group -> group.members().values().stream())
+                .flatMap(group -> group.replicas().values().stream())
                 .toList();
     }
 }

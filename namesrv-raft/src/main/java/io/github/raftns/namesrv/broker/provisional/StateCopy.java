@@ -7,9 +7,9 @@ import io.github.raftns.namesrv.state.command.Command;
 import io.github.raftns.namesrv.state.command.EventKind;
 import io.github.raftns.namesrv.state.command.FailoverGroup;
 import io.github.raftns.namesrv.state.command.FenceCause;
-import io.github.raftns.namesrv.state.command.MemberRecord;
 import io.github.raftns.namesrv.state.command.Outcome;
 import io.github.raftns.namesrv.state.command.RegisterBroker;
+import io.github.raftns.namesrv.state.command.ReplicaRecord;
 import io.github.raftns.namesrv.state.command.RouteChange;
 import io.github.raftns.namesrv.state.command.UnregisterBroker;
 import io.github.raftns.namesrv.state.machine.AppliedBatch;
@@ -72,20 +72,21 @@ final class StateCopy {
         return apply(new RegisterBroker(registration, null, true, nowMillis, BrokerProcess.SAME, copiedAt()));
     }
 
-    void remove(MemberRecord registered) {
+    void remove(ReplicaRecord registered) {
         apply(new UnregisterBroker(registered.identity(), registered.epoch()));
     }
 
     /** Hides a broker from {@link #withoutSilent}, or shows it again. */
-    void setSilent(MemberRecord registered, boolean silent, long nowMillis) {
-        MemberRecord.Fence fence = new MemberRecord.Fence(machine.applied().index(), nowMillis, FenceCause.SEEMS_GONE);
-        MemberRecord shown = silent ? registered.withFence(fence) : registered;
-        if (isHidden(shown) != isHidden(heard.view().member(registered.key()))) {
-            heard.publish(copiedAt, List.of(new RouteChange.MemberPut(shown)));
+    void setSilent(ReplicaRecord registered, boolean silent, long nowMillis) {
+        ReplicaRecord.Fence fence =
+                new ReplicaRecord.Fence(machine.applied().index(), nowMillis, FenceCause.SEEMS_GONE);
+        ReplicaRecord shown = silent ? registered.withFence(fence) : registered;
+        if (isHidden(shown) != isHidden(heard.view().replica(registered.key()))) {
+            heard.publish(copiedAt, List.of(new RouteChange.ReplicaPut(shown)));
         }
     }
 
-    private static boolean isHidden(MemberRecord registered) {
+    private static boolean isHidden(ReplicaRecord registered) {
         return registered.isFenced() && !registered.isFencedForSilence();
     }
 

@@ -3,8 +3,8 @@ package io.github.raftns.namesrv.broker.registration;
 import io.github.raftns.namesrv.broker.liveness.BrokerActivity;
 import io.github.raftns.namesrv.request.BrokerSender;
 import io.github.raftns.namesrv.request.RequestContext;
-import io.github.raftns.namesrv.state.command.MemberRecord;
 import io.github.raftns.namesrv.state.command.Outcome;
+import io.github.raftns.namesrv.state.command.ReplicaRecord;
 import io.github.raftns.rpc.message.HeartbeatRequest;
 import io.github.raftns.rpc.message.Response;
 import io.github.raftns.rpc.model.EncodedBody;
@@ -40,30 +40,30 @@ public final class HeartbeatHandler {
                 waited -> renew(context, registered(context, request), waited));
     }
 
-    private static MemberRecord registered(RequestContext context, HeartbeatRequest request) {
-        MemberRecord member = context.view().memberByAddress(request.name(), request.address());
-        return member != null && member.cluster().equals(request.cluster()) && context.matchesEpochOf(member)
-                ? member
+    private static ReplicaRecord registered(RequestContext context, HeartbeatRequest request) {
+        ReplicaRecord replica = context.view().replicaByAddress(request.name(), request.address());
+        return replica != null && replica.cluster().equals(request.cluster()) && context.matchesEpochOf(replica)
+                ? replica
                 : null;
     }
 
-    private void renew(RequestContext context, MemberRecord member, boolean waited) {
-        if (member == null) {
+    private void renew(RequestContext context, ReplicaRecord replica, boolean waited) {
+        if (replica == null) {
             context.reply(
                     context.namedEpoch() == null ? Response.ok() : NativeHeartbeats.unknownEpoch(context.namedEpoch()));
             return;
         }
-        boolean needsConfirmation = waited || renewals.needsConfirmation(context.connection(), member);
-        liveness.recordHeartbeatAt(member.key(), member.epoch(), context.receivedNanos());
+        boolean needsConfirmation = waited || renewals.needsConfirmation(context.connection(), replica);
+        liveness.recordHeartbeatAt(replica.key(), replica.epoch(), context.receivedNanos());
         if (!needsConfirmation) {
-            context.reply(success(context, member));
+            context.reply(success(context, replica));
             return;
         }
         context.releaseView();
-        renewals.confirm(context, member).thenAccept(outcome -> {
+        renewals.confirm(context, replica).thenAccept(outcome -> {
             if (outcome.isSuccess()) {
                 context.refreshView();
-                context.reply(success(context, member));
+                context.reply(success(context, replica));
             } else if (!(outcome instanceof Outcome.Refused)) {
                 context.reply(context.failure(outcome));
             } else if (context.namedEpoch() == null) {
@@ -74,12 +74,12 @@ public final class HeartbeatHandler {
         });
     }
 
-    private static Response success(RequestContext context, MemberRecord member) {
-        if (!context.header().marked()) {
+    private static Response success(RequestContext context, ReplicaRecord replica) {
+        if (!context.header().extended()) {
             return Response.ok();
         }
         SortedMap<String, String> fields = new TreeMap<>();
-        NativeHeartbeats.suggestInterval(context.view(), member.heartbeatTimeoutMillis(), fields);
+        NativeHeartbeats.suggestInterval(context.view(), replica.heartbeatTimeoutMillis(), fields);
         return Response.ok(fields, EncodedBody.EMPTY);
     }
 }

@@ -10,9 +10,9 @@ import io.github.raftns.namesrv.request.BrokerConnection;
 import io.github.raftns.namesrv.request.BrokerSender;
 import io.github.raftns.namesrv.request.OutcomeReply;
 import io.github.raftns.namesrv.request.RequestContext;
-import io.github.raftns.namesrv.state.command.ControllerRequest;
-import io.github.raftns.namesrv.state.command.MemberRecord;
+import io.github.raftns.namesrv.state.command.LeaderRequest;
 import io.github.raftns.namesrv.state.command.Outcome;
+import io.github.raftns.namesrv.state.command.ReplicaRecord;
 import io.github.raftns.namesrv.state.view.RouteView;
 import io.github.raftns.rpc.message.OutgoingRequest;
 import io.github.raftns.rpc.message.Response;
@@ -71,16 +71,16 @@ public final class LeaseRenewals {
     /**
      * Handles a heartbeat or a version query behind the broker's earlier requests. Call it on the event loop.
      *
-     * @param member the registration that it renews, or null
+     * @param replica the registration that it renews, or null
      * @param handle is told whether the renewal needs confirmation in any case, because it has waited
      */
-    void inOrder(RequestContext context, BrokerSender broker, MemberRecord member, Consumer<Boolean> handle) {
+    void inOrder(RequestContext context, BrokerSender broker, ReplicaRecord replica, Consumer<Boolean> handle) {
         if (queues.isEmpty(broker)) {
             handle.accept(false);
             return;
         }
-        if (member != null) {
-            liveness.recordHeartbeat(member.key(), member.epoch());
+        if (replica != null) {
+            liveness.recordHeartbeat(replica.key(), replica.epoch());
         }
         context.connection(); // so that a late reply is noted
         if (context.header().oneway()) {
@@ -103,26 +103,26 @@ public final class LeaseRenewals {
     }
 
     /** Call it on the connection's event loop, before the renewal is recorded as a heartbeat. */
-    boolean needsConfirmation(BrokerConnection connection, MemberRecord member) {
+    boolean needsConfirmation(BrokerConnection connection, ReplicaRecord replica) {
         return allNeedConfirmation()
-                || member.isFenced()
-                || !acknowledged(connection, member)
-                || queues.hasUnregister(BrokerSender.of(member.identity()))
-                || liveness.isSuspect(member.key(), member.epoch(), member.heartbeatTimeoutMillis());
+                || replica.isFenced()
+                || !acknowledged(connection, replica)
+                || queues.hasUnregister(BrokerSender.of(replica.identity()))
+                || liveness.isSuspect(replica.key(), replica.epoch(), replica.heartbeatTimeoutMillis());
     }
 
     /** Checks the leader contact again, because it may have been lost since the unchanged registration arrived. */
     boolean canAnswerLocally(PendingRegistration pending, RouteView view) {
-        MemberRecord member = view.member(pending.broker().key());
+        ReplicaRecord replica = view.replica(pending.broker().key());
         return !pending.needsConfirmation()
                 && !allNeedConfirmation()
-                && (member == null || pending.context().matchesEpochOf(member));
+                && (replica == null || pending.context().matchesEpochOf(replica));
     }
 
-    private static boolean acknowledged(BrokerConnection connection, MemberRecord member) {
+    private static boolean acknowledged(BrokerConnection connection, ReplicaRecord replica) {
         return connection
-                .acknowledged(member.identity())
-                .filter(member.epoch()::equals)
+                .acknowledged(replica.identity())
+                .filter(replica.epoch()::equals)
                 .isPresent();
     }
 
@@ -163,9 +163,9 @@ public final class LeaseRenewals {
      * Renewals of one broker on one connection share a pending confirmation; of several oneway requests, only the first
      * gets the result. The stage completes on the connection's event loop, and never exceptionally.
      */
-    private CompletionStage<Outcome> confirm(Peer peer, MemberRecord member, boolean oneway) {
+    private CompletionStage<Outcome> confirm(Peer peer, ReplicaRecord replica, boolean oneway) {
         BrokerConnection connection = BrokerConnection.of(peer);
-        BrokerSender broker = BrokerSender.of(member.identity());
+        BrokerSender broker = BrokerSender.of(replica.identity());
         CompletableFuture<Outcome> awaited = connection.pendingConfirmation(broker);
         if (awaited != null) {
             // The first request acts on the result. Oneway requests have no limit, so their callbacks must not pile up.
@@ -174,12 +174,12 @@ public final class LeaseRenewals {
         CompletableFuture<Outcome> confirmation = new CompletableFuture<>();
         connection.confirmationStarted(broker, confirmation);
         boolean newConnection =
-                !connection.isNative() && !liveness.hasRegisteredOn(member.identity(), peer.connectionId());
-        askLeader(member, newConnection)
+                !connection.isNative() && !liveness.hasRegisteredOn(replica.identity(), peer.connectionId());
+        askLeader(replica, newConnection)
                 .whenComplete((outcome, fault) -> peer.execute(() -> {
                     connection.confirmationFinished(broker);
                     if (outcome.isSuccess()) {
-                        acknowledge(peer, member.identity(), member.epoch());
+                        acknowledge(peer, replica.identity(), replica.epoch());
                     }
                     metrics.confirmation(result(outcome));
                     confirmation.complete(outcome);
@@ -188,16 +188,16 @@ public final class LeaseRenewals {
     }
 
     /** Asks the leader to confirm the sender's registration. Without a leader, a native sender fails at once. */
-    CompletionStage<Outcome> confirm(RequestContext context, MemberRecord member) {
+    CompletionStage<Outcome> confirm(RequestContext context, ReplicaRecord replica) {
         return context.shouldTryAnotherNode()
                 ? CompletableFuture.completedStage(new Outcome.NotLeader(""))
-                : confirm(context.peer(), member, context.header().oneway());
+                : confirm(context.peer(), replica, context.header().oneway());
     }
 
-    private CompletionStage<Outcome> askLeader(MemberRecord member, boolean newConnection) {
+    private CompletionStage<Outcome> askLeader(ReplicaRecord replica, boolean newConnection) {
         // Inside a stage, so that an exception becomes an outcome too and the next renewal asks again.
         return CompletableFuture.completedStage(
-                        new ControllerRequest.Confirm(member.key(), member.epoch(), newConnection))
+                        new LeaderRequest.Confirm(replica.key(), replica.epoch(), newConnection))
                 .thenCompose(
                         request -> submitter.submit(request, submitter.limits().adminTimeout()))
                 .exceptionally(fault -> new Outcome.Unknown("fault: " + fault));

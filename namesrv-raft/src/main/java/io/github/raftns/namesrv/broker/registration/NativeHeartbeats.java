@@ -2,7 +2,7 @@ package io.github.raftns.namesrv.broker.registration;
 
 import io.github.raftns.namesrv.broker.liveness.LivenessLimits;
 import io.github.raftns.namesrv.state.view.RouteView;
-import io.github.raftns.rpc.message.Marker;
+import io.github.raftns.rpc.message.ExtensionFields;
 import io.github.raftns.rpc.message.Response;
 import io.github.raftns.rpc.message.ResponseCode;
 import io.github.raftns.rpc.model.Epoch;
@@ -32,7 +32,7 @@ final class NativeHeartbeats {
      * @param timeoutMillis the heartbeat timeout that the broker asked for, or 0 for the default
      */
     static void suggestInterval(RouteView view, long timeoutMillis, SortedMap<String, String> fields) {
-        fields.put(Marker.BEAT, Long.toString(intervalMillis(view.brokerCount(), timeoutMillis)));
+        fields.put(ExtensionFields.BEAT, Long.toString(intervalMillis(view.brokerCount(), timeoutMillis)));
     }
 
     static long intervalMillis(int brokers, long timeoutMillis) {

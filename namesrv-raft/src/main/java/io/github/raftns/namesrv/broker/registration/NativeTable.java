@@ -1,7 +1,7 @@
 package io.github.raftns.namesrv.broker.registration;
 
 import io.github.raftns.namesrv.state.view.RouteView;
-import io.github.raftns.rpc.message.Marks;
+import io.github.raftns.rpc.message.Extensions;
 import io.github.raftns.rpc.model.BrokerKey;
 import io.github.raftns.rpc.model.DataVersion;
 import io.github.raftns.rpc.model.Registration;
@@ -20,17 +20,18 @@ final class NativeTable {
     private long held;
 
     /** Adds a part that the view contains. If the table is now whole, returns the stored topics that it lacks. */
-    Optional<TopicSet> add(RouteView view, Registration registration, Marks marks) {
+    Optional<TopicSet> add(RouteView view, Registration registration, Extensions extensions) {
         TopicTable part = registration.table();
         // An older client gives no number. It creates a registration with its whole table, or with no topic.
-        if (marks.topics() == null && (marks.epoch() != null || part.topics().isEmpty())) {
+        if (extensions.topics() == null
+                && (extensions.epoch() != null || part.topics().isEmpty())) {
             return Optional.empty();
         }
-        long nowHeld = marks.topics() == null ? part.topics().size() : marks.topics();
-        if (!part.version().equals(version) || nowHeld != held) {
+        long presentTopics = extensions.topics() == null ? part.topics().size() : extensions.topics();
+        if (!part.version().equals(version) || presentTopics != held) {
             reported = TopicSet.EMPTY;
             version = part.version();
-            held = nowHeld;
+            held = presentTopics;
         }
         reported = part.topics().over(reported);
         if (reported.size() != held) {
@@ -40,6 +41,6 @@ final class NativeTable {
         TopicSet omitted = view.topicsOf(broker.name()).missingFrom(reported);
         reported = TopicSet.EMPTY;
         // A table that was delayed lacks the topics that the broker has since reported through another node.
-        return view.member(broker).dataVersion().equals(version) ? Optional.of(omitted) : Optional.empty();
+        return view.replica(broker).dataVersion().equals(version) ? Optional.of(omitted) : Optional.empty();
     }
 }

@@ -2,7 +2,7 @@ package io.github.raftns.namesrv.broker.registration;
 
 import io.github.raftns.namesrv.broker.proposal.RegistrationDifference;
 import io.github.raftns.namesrv.state.command.Arrival;
-import io.github.raftns.namesrv.state.command.MemberRecord;
+import io.github.raftns.namesrv.state.command.ReplicaRecord;
 import io.github.raftns.namesrv.state.command.SentAfter;
 import io.github.raftns.namesrv.state.view.RouteView;
 import io.github.raftns.rpc.codec.BodyException;
@@ -53,8 +53,8 @@ record ParsedRegistration(PendingRegistration pending, Registration registration
 
     /** Returns whether the view has a later table of the broker, so that this one is no guide to its topics. */
     boolean isOlderThan(RouteView view) {
-        MemberRecord member = view.member(registration.broker().key());
-        return member != null && registration.table().version().isOlderThan(member.dataVersion());
+        ReplicaRecord replica = view.replica(registration.broker().key());
+        return replica != null && registration.table().version().isOlderThan(replica.dataVersion());
     }
 
     /** Returns the arrival of the registration, for a request that this node sends to the leader now. */
@@ -83,7 +83,7 @@ record ParsedRegistration(PendingRegistration pending, Registration registration
         Arrival arrival = pending.arrival();
         return arrival.endedDeletions().equals(LogIndex.NONE)
                         || !arrival.nativeBroker()
-                        || !DeletionHolds.isNativeUpdate(view, registration)
+                        || !DeletionGrace.isNativeUpdate(view, registration)
                 ? arrival.endedDeletions()
                 : LogIndex.NONE;
     }

@@ -60,7 +60,7 @@ record PendingRegistration(
     /** Returns whether the sender is a stock broker of 5.0 or later. */
     boolean hasLongTimeout() {
         RequestHeader header = context.header();
-        return header.version() >= LONG_TIMEOUT_VERSION && !header.marked();
+        return header.version() >= LONG_TIMEOUT_VERSION && !header.extended();
     }
 
     /** Returns false once the broker has unregistered, or has disconnected and may unregister on another connection. */

@@ -6,7 +6,7 @@ import io.github.raftns.namesrv.request.BrokerConnection;
 import io.github.raftns.namesrv.request.BrokerSender;
 import io.github.raftns.namesrv.request.OutcomeReply;
 import io.github.raftns.namesrv.request.RequestContext;
-import io.github.raftns.namesrv.request.admission.AdmissionController;
+import io.github.raftns.namesrv.request.admission.AdmissionControl;
 import io.github.raftns.namesrv.request.admission.GrowingPermit;
 import io.github.raftns.namesrv.state.command.Outcome;
 import io.github.raftns.namesrv.state.view.RouteView;
@@ -49,13 +49,13 @@ public final class ProvisionalRequests {
     private static final Logger LOG = LoggerFactory.getLogger(ProvisionalRequests.class);
 
     private final ProvisionalRoutes routes;
-    private final AdmissionController admission;
+    private final AdmissionControl admission;
     private final RegistrationBodyDecoder decoder;
     private final AddressVerifier addresses;
 
     public ProvisionalRequests(
             ProvisionalRoutes routes,
-            AdmissionController admission,
+            AdmissionControl admission,
             RegistrationBodyDecoder decoder,
             AddressVerifier addresses) {
         this.routes = routes;
@@ -69,7 +69,7 @@ public final class ProvisionalRequests {
      * a request reads the committed state.
      */
     public Optional<Supplier<RouteView>> viewFor(Call call) {
-        if (!routes.isInUse() || (call.header().marked() && !call.isRelayed())) {
+        if (!routes.isInUse() || (call.header().extended() && !call.isRelayed())) {
             return Optional.empty();
         }
         Request request = call.request();
@@ -78,7 +78,7 @@ public final class ProvisionalRequests {
         }
         if (request instanceof MemberGroupRequest group) {
             return Optional.of(() -> routes.viewThat(view ->
-                    view.group(group.name()) != null && view.group(group.name()).hasLiveMember()));
+                    view.group(group.name()) != null && view.group(group.name()).hasLiveReplica()));
         }
         boolean lists = request instanceof ClusterInfoRequest
                 || request instanceof TopicListRequest
@@ -119,7 +119,7 @@ public final class ProvisionalRequests {
     private void queue(RequestContext context, RegisterBrokerRequest request) {
         int bytes = request.body().remaining();
         Optional<GrowingPermit> permit = admission.registration(
-                bytes, routes.view().member(request.broker().key()) != null);
+                bytes, routes.view().replica(request.broker().key()) != null);
         if (permit.isEmpty()) {
             context.reply(OutcomeReply.overloaded());
             return;

@@ -3,8 +3,8 @@ package io.github.raftns.namesrv.broker.registration;
 import io.github.raftns.namesrv.broker.liveness.BrokerActivity;
 import io.github.raftns.namesrv.request.BrokerSender;
 import io.github.raftns.namesrv.request.RequestContext;
-import io.github.raftns.namesrv.state.command.MemberRecord;
 import io.github.raftns.namesrv.state.command.Outcome;
+import io.github.raftns.namesrv.state.command.ReplicaRecord;
 import io.github.raftns.namesrv.state.view.GroupView;
 import io.github.raftns.namesrv.state.view.RouteView;
 import io.github.raftns.rpc.codec.DataVersionBody;
@@ -32,9 +32,9 @@ import java.util.TreeMap;
 public final class QueryDataVersionHandler {
     private final BrokerActivity liveness;
     private final LeaseRenewals renewals;
-    private final DeletionHolds deletions;
+    private final DeletionGrace deletions;
 
-    public QueryDataVersionHandler(BrokerActivity liveness, LeaseRenewals renewals, DeletionHolds deletions) {
+    public QueryDataVersionHandler(BrokerActivity liveness, LeaseRenewals renewals, DeletionGrace deletions) {
         this.liveness = liveness;
         this.renewals = renewals;
         this.deletions = deletions;
@@ -50,31 +50,31 @@ public final class QueryDataVersionHandler {
     }
 
     private void query(RequestContext context, QueryDataVersionRequest request, boolean waited) {
-        Optional<MemberRecord> member = registered(context, request);
-        if (member.isEmpty() && context.namedEpoch() != null) {
+        Optional<ReplicaRecord> replica = registered(context, request);
+        if (replica.isEmpty() && context.namedEpoch() != null) {
             context.reply(NativeHeartbeats.unknownEpoch(context.namedEpoch()));
             return;
         }
         boolean needsConfirmation =
-                member.isPresent() && (waited || renewals.needsConfirmation(context.connection(), member.get()));
+                replica.isPresent() && (waited || renewals.needsConfirmation(context.connection(), replica.get()));
         // As of its arrival: it may have waited behind a registration, and must not cancel a close since.
-        member.ifPresent(found -> liveness.recordHeartbeatAt(found.key(), found.epoch(), context.receivedNanos()));
-        Optional<MemberRecord> live = member.filter(found -> !found.isFenced());
+        replica.ifPresent(found -> liveness.recordHeartbeatAt(found.key(), found.epoch(), context.receivedNanos()));
+        Optional<ReplicaRecord> live = replica.filter(found -> !found.isFenced());
         boolean changed = live.isEmpty() || isChanged(context, live.get(), request);
         if (!needsConfirmation || changed) {
             context.reply(answer(context, live, changed));
             return;
         }
         context.releaseView();
-        renewals.confirm(context, member.get()).thenAccept(outcome -> {
+        renewals.confirm(context, replica.get()).thenAccept(outcome -> {
             context.refreshView();
             if (outcome instanceof Outcome.Refused && context.header().oneway()) {
                 context.closeInstead();
             } else if (outcome.isSuccess()) {
                 // The leader has confirmed the process, and the version is the registered one.
                 renewals.acknowledgeRegistration(
-                        context.peer(), member.get().identity(), member.get().epoch());
-                Optional<MemberRecord> now = registered(context, request).filter(found -> !found.isFenced());
+                        context.peer(), replica.get().identity(), replica.get().epoch());
+                Optional<ReplicaRecord> now = registered(context, request).filter(found -> !found.isFenced());
                 context.reply(answer(
                         context,
                         now,
@@ -91,41 +91,41 @@ public final class QueryDataVersionHandler {
         });
     }
 
-    private static Optional<MemberRecord> registered(RequestContext context, QueryDataVersionRequest request) {
+    private static Optional<ReplicaRecord> registered(RequestContext context, QueryDataVersionRequest request) {
         return Optional.ofNullable(context.view()
-                        .memberByAddress(
+                        .replicaByAddress(
                                 request.broker().name(), request.broker().address()))
                 .filter(found -> found.cluster().equals(request.broker().cluster()))
                 .filter(context::matchesEpochOf);
     }
 
-    private boolean isChanged(RequestContext context, MemberRecord member, QueryDataVersionRequest request) {
-        return !member.dataVersion().equals(request.version())
-                || (!context.header().oneway() && needsTable(context, member, request.broker()));
+    private boolean isChanged(RequestContext context, ReplicaRecord replica, QueryDataVersionRequest request) {
+        return !replica.dataVersion().equals(request.version())
+                || (!context.header().oneway() && needsTable(context, replica, request.broker()));
     }
 
-    private boolean needsTable(RequestContext context, MemberRecord member, BrokerIdentity broker) {
+    private boolean needsTable(RequestContext context, ReplicaRecord replica, BrokerIdentity broker) {
         RouteView view = context.view();
         GroupView group = view.group(broker.name());
-        if (!deletions.ended(view, member.identity(), member.actingMaster()).equals(LogIndex.NONE)) {
+        if (!deletions.ended(view, replica.identity(), replica.actingMaster()).equals(LogIndex.NONE)) {
             return true;
         }
-        if (context.header().marked()) {
+        if (context.header().extended()) {
             // An older client does not say how many topics it holds, and would be asked for ever.
             return broker.id().isMaster()
                     && group.row().hasFormerTopics()
-                    && context.header().marks().topics() != null;
+                    && context.header().extensions().topics() != null;
         }
-        return !member.identity().equals(broker)
-                || (group.takesTopicsFrom(broker, member.actingMaster())
+        return !replica.identity().equals(broker)
+                || (group.takesTopicsFrom(broker, replica.actingMaster())
                         && !TopicReconciler.of(context, BrokerSender.of(broker))
-                                .equalsTable(view, broker.name(), member.dataVersion()));
+                                .equalsTable(view, broker.name(), replica.dataVersion()));
     }
 
-    private static Response answer(RequestContext context, Optional<MemberRecord> live, boolean changed) {
+    private static Response answer(RequestContext context, Optional<ReplicaRecord> live, boolean changed) {
         TreeMap<String, String> fields = new TreeMap<>();
         fields.put("changed", Boolean.toString(changed));
-        if (context.header().marked()) {
+        if (context.header().extended()) {
             live.ifPresent(
                     found -> NativeHeartbeats.suggestInterval(context.view(), found.heartbeatTimeoutMillis(), fields));
         }

@@ -5,11 +5,11 @@ import io.github.raftns.namesrv.request.BrokerSender;
 import io.github.raftns.namesrv.request.OutcomeReply;
 import io.github.raftns.namesrv.request.RequestContext;
 import io.github.raftns.namesrv.request.RequestContextFactory;
-import io.github.raftns.namesrv.request.admission.AdmissionController;
+import io.github.raftns.namesrv.request.admission.AdmissionControl;
 import io.github.raftns.namesrv.request.admission.GrowingPermit;
 import io.github.raftns.namesrv.state.command.Arrival;
-import io.github.raftns.namesrv.state.command.MemberRecord;
 import io.github.raftns.namesrv.state.command.Outcome;
+import io.github.raftns.namesrv.state.command.ReplicaRecord;
 import io.github.raftns.namesrv.state.command.SentAfter;
 import io.github.raftns.namesrv.state.view.RouteView;
 import io.github.raftns.rpc.codec.RegistrationFingerprint;
@@ -63,24 +63,24 @@ public final class RegisterBrokerHandler {
     private static final Logger LOG = LoggerFactory.getLogger(RegisterBrokerHandler.class);
 
     private final RequestContextFactory contexts;
-    private final AdmissionController admission;
+    private final AdmissionControl admission;
     private final BrokerActivity liveness;
     private final LeaseRenewals renewals;
     private final BrokerRequestQueues queues;
     private final StaleRequestGuard staleRequests;
-    private final DeletionHolds deletions;
+    private final DeletionGrace deletions;
     private final MonotonicClock clock;
     private final TableOffers offers;
     private final RegistrationReplies replies;
 
     public RegisterBrokerHandler(
             RequestContextFactory contexts,
-            AdmissionController admission,
+            AdmissionControl admission,
             BrokerActivity liveness,
             LeaseRenewals renewals,
             BrokerRequestQueues queues,
             StaleRequestGuard staleRequests,
-            DeletionHolds deletions,
+            DeletionGrace deletions,
             MonotonicClock clock,
             TableOffers offers,
             RegistrationReplies replies) {
@@ -103,9 +103,9 @@ public final class RegisterBrokerHandler {
         BrokerIdentity broker = request.broker();
         BrokerSender sender = BrokerSender.of(broker);
         boolean needsConfirmation = needsConfirmation(context, context.view(), broker);
-        MemberRecord member = registered(context.view(), broker);
-        if (member != null && context.matchesEpochOf(member)) {
-            liveness.recordHeartbeat(member.key(), member.epoch()); // now, because the reply may take long
+        ReplicaRecord replica = registered(context.view(), broker);
+        if (replica != null && context.matchesEpochOf(replica)) {
+            liveness.recordHeartbeat(replica.key(), replica.epoch()); // now, because the reply may take long
         }
         LogIndex endedDeletions = deletions.ended(context.view(), broker, request.actingMaster());
         TopicReconciler reconciler = TopicReconciler.of(context, sender);
@@ -118,7 +118,7 @@ public final class RegisterBrokerHandler {
         }
         int bytes = request.body().remaining();
         Optional<GrowingPermit> permit =
-                queues.isFull(sender) ? Optional.empty() : admission.registration(bytes, member != null);
+                queues.isFull(sender) ? Optional.empty() : admission.registration(bytes, replica != null);
         if (permit.isEmpty() && mayAnswerNow && reconciler.isStored(context.view(), broker.name(), fingerprint)) {
             replies.recognised(context, request); // later tables find what it omits
 
@@ -141,7 +141,7 @@ public final class RegisterBrokerHandler {
                     !liveness.hasRegisteredOn(broker, context.peer().connectionId());
             String requester = context.access().caller().isEmpty() ? "" : context.requester();
             Arrival arrival =
-                    new Arrival(newConnection, context.header().marked(), endedDeletions, sentAfter, requester);
+                    new Arrival(newConnection, context.header().extended(), endedDeletions, sentAfter, requester);
             boolean confirm =
                     needsConfirmation || (entry.waited() && needsConfirmation(context, contexts.currentView(), broker));
             atHeadOfQueue(new PendingRegistration(
@@ -195,15 +195,15 @@ public final class RegisterBrokerHandler {
 
     /** Returns whether the leader must confirm this registration even if it changes nothing. */
     private boolean needsConfirmation(RequestContext context, RouteView view, BrokerIdentity broker) {
-        MemberRecord member = registered(view, broker);
-        return member == null
+        ReplicaRecord replica = registered(view, broker);
+        return replica == null
                 ? context.namedEpoch() != null || renewals.allNeedConfirmation()
-                : !context.matchesEpochOf(member) || renewals.needsConfirmation(context.connection(), member);
+                : !context.matchesEpochOf(replica) || renewals.needsConfirmation(context.connection(), replica);
     }
 
     /** Returns the broker's record, or null if it is not registered at this address. */
-    private static MemberRecord registered(RouteView view, BrokerIdentity broker) {
-        MemberRecord member = view.member(broker.key());
-        return member != null && member.identity().equals(broker) ? member : null;
+    private static ReplicaRecord registered(RouteView view, BrokerIdentity broker) {
+        ReplicaRecord replica = view.replica(broker.key());
+        return replica != null && replica.identity().equals(broker) ? replica : null;
     }
 }

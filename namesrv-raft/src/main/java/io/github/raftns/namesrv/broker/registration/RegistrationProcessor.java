@@ -2,8 +2,8 @@ package io.github.raftns.namesrv.broker.registration;
 
 import io.github.raftns.namesrv.broker.proposal.RegistrationDifference;
 import io.github.raftns.namesrv.request.OutcomeReply;
-import io.github.raftns.namesrv.state.command.MemberRecord;
 import io.github.raftns.namesrv.state.command.Outcome;
+import io.github.raftns.namesrv.state.command.ReplicaRecord;
 import io.github.raftns.namesrv.state.view.RouteView;
 import io.github.raftns.namesrv.state.view.RouteViewHolder;
 import io.github.raftns.rpc.codec.BodyException;
@@ -103,10 +103,10 @@ public final class RegistrationProcessor {
     private CompletionStage<Void> reconcile(ParsedRegistration parsed, LogIndex appliedAt) {
         PendingRegistration pending = parsed.pending();
         RouteView view = views.view();
-        MemberRecord member = view.member(pending.broker().key());
-        if (member == null
-                || !member.identity().equals(pending.broker())
-                || member.epoch().beganAfter(appliedAt)) {
+        ReplicaRecord replica = view.replica(pending.broker().key());
+        if (replica == null
+                || !replica.identity().equals(pending.broker())
+                || replica.epoch().beganAfter(appliedAt)) {
             return CompletableFuture.completedStage(null);
         }
         boolean omitsSkipped = skippedTopics.record(view, parsed.registration(), parsed.skipped());

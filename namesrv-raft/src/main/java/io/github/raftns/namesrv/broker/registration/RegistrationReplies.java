@@ -7,13 +7,13 @@ import io.github.raftns.namesrv.metrics.RegistrationResult;
 import io.github.raftns.namesrv.request.OutcomeReply;
 import io.github.raftns.namesrv.request.RequestContext;
 import io.github.raftns.namesrv.state.command.ClusterSetting;
-import io.github.raftns.namesrv.state.command.MemberRecord;
 import io.github.raftns.namesrv.state.command.Outcome;
 import io.github.raftns.namesrv.state.command.Refusal;
+import io.github.raftns.namesrv.state.command.ReplicaRecord;
 import io.github.raftns.namesrv.state.view.Configuration;
 import io.github.raftns.namesrv.state.view.RouteView;
 import io.github.raftns.rpc.codec.BodyException;
-import io.github.raftns.rpc.message.Marker;
+import io.github.raftns.rpc.message.ExtensionFields;
 import io.github.raftns.rpc.message.RegisterBrokerRequest;
 import io.github.raftns.rpc.message.Response;
 import io.github.raftns.rpc.message.ResponseCode;
@@ -113,20 +113,20 @@ public final class RegistrationReplies {
     }
 
     /**
-     * @param index a log index at which the registration is known to be applied; a member with a later epoch is another
-     *     registration, which is not acknowledged here
+     * @param index a log index at which the registration is known to be applied; a replica with a later epoch is
+     *     another registration, which is not acknowledged here
      */
     private void succeed(RequestContext context, BrokerIdentity broker, LogIndex index) {
-        Optional<MemberRecord> registered = Optional.ofNullable(context.view().member(broker.key()))
-                .filter(member -> member.identity().equals(broker))
-                .filter(member -> !member.epoch().beganAfter(index));
-        Optional<Epoch> epoch = registered.map(MemberRecord::epoch);
+        Optional<ReplicaRecord> registered = Optional.ofNullable(context.view().replica(broker.key()))
+                .filter(replica -> replica.identity().equals(broker))
+                .filter(replica -> !replica.epoch().beganAfter(index));
+        Optional<Epoch> epoch = registered.map(ReplicaRecord::epoch);
         epoch.ifPresent(found -> liveness.recordHeartbeatAt(broker.key(), found, context.receivedNanos()));
         SortedMap<String, String> fields = new TreeMap<>();
-        if (context.header().marked()) {
-            registered.ifPresent(member -> {
-                fields.put(Marker.EPOCH, member.epoch().toString());
-                NativeHeartbeats.suggestInterval(context.view(), member.heartbeatTimeoutMillis(), fields);
+        if (context.header().extended()) {
+            registered.ifPresent(replica -> {
+                fields.put(ExtensionFields.EPOCH, replica.epoch().toString());
+                NativeHeartbeats.suggestInterval(context.view(), replica.heartbeatTimeoutMillis(), fields);
             });
         }
         EncodedBody ordered = orderConfiguration(context.view());
@@ -146,8 +146,8 @@ public final class RegistrationReplies {
         if (!configuration.settings().isOn(ClusterSetting.RETURN_ORDER_TOPIC_CONFIG_TO_BROKER)) {
             return EncodedBody.EMPTY;
         }
-        EncodedBody table = configuration.table(KvNamespace.ORDER_TOPIC_CONFIG);
-        return table == null ? EncodedBody.EMPTY : table;
+        EncodedBody items = configuration.itemsBody(KvNamespace.ORDER_TOPIC_CONFIG);
+        return items == null ? EncodedBody.EMPTY : items;
     }
 
     /** Returns the fields that tell a slave where its master is. */

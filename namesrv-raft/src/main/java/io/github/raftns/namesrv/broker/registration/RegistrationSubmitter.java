@@ -5,7 +5,7 @@ import io.github.raftns.namesrv.broker.registration.StaleRequestGuard.ProbeResul
 import io.github.raftns.namesrv.replication.forwarding.WriteSubmitter;
 import io.github.raftns.namesrv.request.RequestContext;
 import io.github.raftns.namesrv.state.command.Arrival;
-import io.github.raftns.namesrv.state.command.ControllerRequest;
+import io.github.raftns.namesrv.state.command.LeaderRequest;
 import io.github.raftns.namesrv.state.command.Outcome;
 import io.github.raftns.namesrv.state.command.Refusal;
 import io.github.raftns.namesrv.state.view.RouteView;
@@ -80,18 +80,18 @@ public final class RegistrationSubmitter {
         return send(parsed, firstRequest(parsed, difference), deadline);
     }
 
-    private ControllerRequest firstRequest(ParsedRegistration parsed, RegistrationDifference difference) {
+    private LeaderRequest firstRequest(ParsedRegistration parsed, RegistrationDifference difference) {
         Epoch updated = parsed.pending().context().namedEpoch();
         Arrival arrival = parsed.arrival(views.view());
         if (updated != null) {
-            return new ControllerRequest.Update(parsed.registration(), updated, arrival);
+            return new LeaderRequest.Update(parsed.registration(), updated, arrival);
         }
         return difference.refusal().isPresent() || difference.base().epoch().equals(Epoch.NONE)
-                ? new ControllerRequest.Register(parsed.registration(), null, arrival)
-                : new ControllerRequest.Register(difference.of(parsed.registration()), difference.base(), arrival);
+                ? new LeaderRequest.Register(parsed.registration(), null, arrival)
+                : new LeaderRequest.Register(difference.of(parsed.registration()), difference.base(), arrival);
     }
 
-    private CompletionStage<Outcome> send(ParsedRegistration parsed, ControllerRequest request, long deadline) {
+    private CompletionStage<Outcome> send(ParsedRegistration parsed, LeaderRequest request, long deadline) {
         return submitter
                 .submit(request, timeLeft(deadline), parsed.pending()::isWanted)
                 .thenCompose(outcome -> {
@@ -104,8 +104,8 @@ public final class RegistrationSubmitter {
                 });
     }
 
-    private static boolean needsWholeTable(ControllerRequest request, Outcome outcome) {
-        return request instanceof ControllerRequest.Register sent
+    private static boolean needsWholeTable(LeaderRequest request, Outcome outcome) {
+        return request instanceof LeaderRequest.Register sent
                 && sent.base() != null
                 && outcome instanceof Outcome.Refused refused
                 && (refused.reason() == Refusal.BASE_MOVED || refused.reason() == Refusal.BODY_REQUIRED);
@@ -152,10 +152,7 @@ public final class RegistrationSubmitter {
         return caughtUp && parsed.differenceFrom(view).isEmpty() && renewals.canAnswerLocally(parsed.pending(), view)
                 ? CompletableFuture.completedStage(
                         new Outcome.Unchanged(view.at().index()))
-                : send(
-                        parsed,
-                        new ControllerRequest.Register(parsed.registration(), null, parsed.arrival(view)),
-                        deadline);
+                : send(parsed, new LeaderRequest.Register(parsed.registration(), null, parsed.arrival(view)), deadline);
     }
 
     /** Returns whether this node has applied, in time, all that was committed before the call. */

@@ -23,7 +23,9 @@ public final class SingleTopicReports {
      */
     public boolean record(RequestContext context, RegisterTopicRequest request) {
         BrokerConnection connection = BrokerConnection.find(context.peer());
-        if (connection == null || context.header().marked() || request.queues().size() != 1) {
+        if (connection == null
+                || context.header().extended()
+                || request.queues().size() != 1) {
             return false;
         }
         Optional<BrokerSender> sender =

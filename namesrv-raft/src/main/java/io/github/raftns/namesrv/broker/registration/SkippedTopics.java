@@ -1,6 +1,6 @@
 package io.github.raftns.namesrv.broker.registration;
 
-import io.github.raftns.namesrv.state.command.MemberRecord;
+import io.github.raftns.namesrv.state.command.ReplicaRecord;
 import io.github.raftns.namesrv.state.view.RouteView;
 import io.github.raftns.rpc.codec.SkippedTopic;
 import io.github.raftns.rpc.model.BrokerIdentity;
@@ -30,15 +30,15 @@ public final class SkippedTopics {
 
     private final Map<BrokerKey, Known> brokers = new ConcurrentHashMap<>();
 
-    /** Returns the skipped topics of a member, at most {@link SkippedTopic#NAMED_MAX}. None if it is null. */
-    public List<SkippedTopic> of(MemberRecord member) {
-        return List.copyOf(known(member).keySet());
+    /** Returns the skipped topics of a replica, at most {@link SkippedTopic#NAMED_MAX}. None if it is null. */
+    public List<SkippedTopic> of(ReplicaRecord replica) {
+        return List.copyOf(known(replica).keySet());
     }
 
     /**
      * Records a fully parsed registration that has succeeded.
      *
-     * @param view has the registration's sender as a member
+     * @param view has the registration's sender as a replica
      * @return whether it is a table that lacks a skipped topic, so that its repeats must be recorded too
      */
     boolean record(RouteView view, Registration registration, List<SkippedTopic> skipped) {
@@ -48,10 +48,10 @@ public final class SkippedTopics {
 
     private synchronized boolean update(RouteView view, Registration registration, List<SkippedTopic> skipped) {
         BrokerIdentity broker = registration.broker();
-        MemberRecord member = view.member(broker.key());
+        ReplicaRecord replica = view.replica(broker.key());
         boolean isTable = TopicReconciler.isTable(view, registration);
         boolean hasAll = !registration.table().topics().isEmpty() && view.hasOnly(broker.name(), registration.table());
-        Map<SkippedTopic, Integer> before = known(member);
+        Map<SkippedTopic, Integer> before = known(replica);
         Map<SkippedTopic, Integer> after = new LinkedHashMap<>(before);
         after.replaceAll((topic, tables) -> isTable ? tables + 1 : tables);
         after.values().removeIf(tables -> hasAll || tables == TopicReconciler.TABLES_OF_A_PASS);
@@ -61,18 +61,18 @@ public final class SkippedTopics {
             }
         }
         after.keySet().stream().filter(topic -> !before.containsKey(topic)).forEach(topic -> log(broker, topic));
-        brokers.keySet().removeIf(key -> view.member(key) == null);
+        brokers.keySet().removeIf(key -> view.replica(key) == null);
         if (after.isEmpty()) {
             brokers.remove(broker.key());
         } else {
-            brokers.put(broker.key(), new Known(member.epoch(), after));
+            brokers.put(broker.key(), new Known(replica.epoch(), after));
         }
         return isTable && !skipped.containsAll(after.keySet());
     }
 
-    private Map<SkippedTopic, Integer> known(MemberRecord member) {
-        Known known = member == null ? null : brokers.get(member.key());
-        return known != null && known.epoch().equals(member.epoch()) ? known.tablesWithout() : Map.of();
+    private Map<SkippedTopic, Integer> known(ReplicaRecord replica) {
+        Known known = replica == null ? null : brokers.get(replica.key());
+        return known != null && known.epoch().equals(replica.epoch()) ? known.tablesWithout() : Map.of();
     }
 
     private static void log(BrokerIdentity broker, SkippedTopic topic) {

@@ -4,9 +4,9 @@ import io.github.raftns.namesrv.broker.proposal.PendingTables;
 import io.github.raftns.namesrv.broker.proposal.RegistrationDifference;
 import io.github.raftns.namesrv.replication.forwarding.WriteSubmitter;
 import io.github.raftns.namesrv.replication.leadership.LeadershipWatch;
-import io.github.raftns.namesrv.state.command.ControllerRequest;
-import io.github.raftns.namesrv.state.command.MemberRecord;
+import io.github.raftns.namesrv.state.command.LeaderRequest;
 import io.github.raftns.namesrv.state.command.Outcome;
+import io.github.raftns.namesrv.state.command.ReplicaRecord;
 import io.github.raftns.namesrv.state.view.GroupView;
 import io.github.raftns.namesrv.state.view.RouteView;
 import io.github.raftns.namesrv.state.view.RouteViewHolder;
@@ -58,20 +58,20 @@ public final class TableOffers {
                 || !pending.arrival().endedDeletions().equals(LogIndex.NONE)) {
             return ports.processor().process(pending);
         }
-        ControllerRequest.Offer offer = new ControllerRequest.Offer(
+        LeaderRequest.Offer offer = new LeaderRequest.Offer(
                 broker, pending.fingerprint().high(), pending.fingerprint().low());
         if (isLeader()) {
             return parseForFollowers(pending, offer);
         }
-        MemberRecord member = ports.views().view().member(broker);
-        if (member == null) {
+        ReplicaRecord replica = ports.views().view().replica(broker);
+        if (replica == null) {
             return send(
                     pending,
                     offer,
                     Duration.ofNanos(
                             Math.max(1, pending.deadlineNanos() - ports.clock().nanoTime())));
         }
-        return isWorthOffering(pending, member)
+        return isWorthOffering(pending, replica)
                 ? send(pending, offer, REGISTERED_TIMEOUT)
                 : ports.processor().process(pending);
     }
@@ -81,14 +81,14 @@ public final class TableOffers {
      * a new process, a table that has queued here is long past on the leader, one that has failed here is a mere repeat
      * there, and only parsed tables end skipped topics.
      */
-    private boolean isWorthOffering(PendingRegistration pending, MemberRecord member) {
+    private boolean isWorthOffering(PendingRegistration pending, ReplicaRecord replica) {
         return !pending.needsConfirmation()
                 && !pending.arrival().newConnection()
                 && !pending.entry().waited()
                 && pending.reconciler().hasRecorded(pending.number() - 1)
                 && !pending.reconciler().lastTableOmittedTopics()
                 && !mustCompareHere(ports.views().view(), pending.broker())
-                && ports.skippedTopics().of(member).isEmpty();
+                && ports.skippedTopics().of(replica).isEmpty();
     }
 
     /** A leader of 0.2.0 also says "stored" of a table that omits topics, which matters in these cases. */
@@ -97,7 +97,7 @@ public final class TableOffers {
         return group == null || group.row().hasFormerTopics() || TopicReconciler.deletesOmitted(view);
     }
 
-    private CompletionStage<Void> send(PendingRegistration pending, ControllerRequest.Offer offer, Duration timeout) {
+    private CompletionStage<Void> send(PendingRegistration pending, LeaderRequest.Offer offer, Duration timeout) {
         return ports.submitter()
                 .submit(offer, timeout, () -> pending.isWanted() && !isLeader())
                 .thenComposeAsync(
@@ -105,7 +105,7 @@ public final class TableOffers {
                         pending.context().peer()::execute);
     }
 
-    private CompletionStage<Void> parseForFollowers(PendingRegistration pending, ControllerRequest.Offer offer) {
+    private CompletionStage<Void> parseForFollowers(PendingRegistration pending, LeaderRequest.Offer offer) {
         ports.pendingTables().begin(offer);
         return CompletableFuture.completedStage(pending)
                 .thenCompose(ports.processor()::process)
@@ -123,13 +123,12 @@ public final class TableOffers {
                         || !view.group(broker.name())
                                 .takesTopicsFrom(
                                         pending.broker(), pending.request().actingMaster()))
-                && ports.skippedTopics().of(view.member(broker)).isEmpty();
+                && ports.skippedTopics().of(view.replica(broker)).isEmpty();
         return stored ? Optional.of(view.at().index()) : Optional.empty();
     }
 
     /** Runs on the connection's event loop. After a success this node has applied the index of the outcome. */
-    private CompletionStage<Void> onOutcome(
-            PendingRegistration pending, ControllerRequest.Offer offer, Outcome outcome) {
+    private CompletionStage<Void> onOutcome(PendingRegistration pending, LeaderRequest.Offer offer, Outcome outcome) {
         if (outcome instanceof Outcome.Unchanged stored && isSettled(pending, stored.index())) {
             ports.replies().recognised(pending.context(), pending.request());
         } else if (outcome.isSuccess() || outcome instanceof Outcome.Refused || isWorthParsing(pending)) {
@@ -143,7 +142,7 @@ public final class TableOffers {
     }
 
     private boolean isWorthParsing(PendingRegistration pending) {
-        boolean registered = ports.views().view().member(pending.broker().key()) != null;
+        boolean registered = ports.views().view().replica(pending.broker().key()) != null;
         return (registered || ports.leadership().current().leader().isPresent())
                 && ports.clock().nanoTime() - pending.deadlineNanos() < 0;
     }
@@ -157,7 +156,7 @@ public final class TableOffers {
         RouteView view = pending.context().refreshView();
         BrokerIdentity broker = pending.broker();
         LogIndex revision = RegistrationDifference.revision(view, broker.name());
-        if (view.member(broker.key()) == null || revision.compareTo(storedAt) > 0 || mustCompareHere(view, broker)) {
+        if (view.replica(broker.key()) == null || revision.compareTo(storedAt) > 0 || mustCompareHere(view, broker)) {
             return false;
         }
         pending.reconciler().recordOffered(view, pending);

@@ -126,7 +126,7 @@ final class TopicReconciler {
         return isStored(view, name, fingerprint) && !last.counting() && last.deletesOmitted() == deletesOmitted(view);
     }
 
-    /** Returns whether the stored topics, apart from the marked ones, equal the last report. */
+    /** Returns whether the stored topics, apart from the pinned ones, equal the last report. */
     boolean equalsLastReport(RouteView view, BrokerName name) {
         return last != null && view.topicsOf(name).equals(last.equalTopics());
     }
@@ -153,7 +153,7 @@ final class TopicReconciler {
         recorded = offered.number();
         omittedSince.clear();
         lastMayBeUpdate = true;
-        last = stored(view, offered, view.member(broker.key()).dataVersion(), publishes, false);
+        last = stored(view, offered, view.replica(broker.key()).dataVersion(), publishes, false);
     }
 
     /** Records a topic that the broker has registered alone ({@code REGISTER_TOPIC_IN_NAMESRV}, code 217). */
@@ -166,7 +166,7 @@ final class TopicReconciler {
     /**
      * Records a parsed report that has succeeded.
      *
-     * @param view has the report's sender as a member
+     * @param view has the report's sender as a replica
      * @param parseRepeats whether the caller must see the repeats of this report
      * @return the topics to remove, if a complete pass has shown which they are; there may be none
      */
@@ -176,7 +176,7 @@ final class TopicReconciler {
         BrokerIdentity broker = report.broker();
         GroupView group = view.group(broker.name());
         advanceTo(pending.number());
-        Count current = new Count(view.member(broker.key()).epoch(), ownTopic(view, broker.name()));
+        Count current = new Count(view.replica(broker.key()).epoch(), ownTopic(view, broker.name()));
         if (!current.equals(count)) {
             count = current;
             omittedSince.clear();
@@ -189,7 +189,7 @@ final class TopicReconciler {
         if (pending.arrival().nativeBroker()) {
             counting = awaitsPass;
             surplus = awaitsPass
-                    ? nativeTable.add(view, report, pending.context().header().marks())
+                    ? nativeTable.add(view, report, pending.context().header().extensions())
                     : surplus;
         } else if (broker.id().isMaster()) {
             omittedSince.replaceAll(
@@ -237,14 +237,14 @@ final class TopicReconciler {
         if (deletesOmitted(view) && table.stream().allMatch(topic -> topic.mapping() == null)) {
             return omitted;
         }
-        return group.row().followsMaster() ? omitted.withoutMarked() : TopicSet.EMPTY;
+        return group.row().followsMaster() ? omitted.withoutPinned() : TopicSet.EMPTY;
     }
 
     private static boolean hasEqualTopics(GroupView group, Registration report) {
         TopicSet topics = report.table().topics();
         return group.takesTopicsFrom(report.broker(), report.actingMaster())
                 && topics.differenceFrom(group.topics()).isEmpty()
-                && group.topics().missingFrom(topics).withoutMarked().isEmpty();
+                && group.topics().missingFrom(topics).withoutPinned().isEmpty();
     }
 
     private static Stored stored(

@@ -3,8 +3,8 @@ package io.github.raftns.namesrv.broker.registration;
 import io.github.raftns.namesrv.broker.proposal.RegistrationDifference;
 import io.github.raftns.namesrv.replication.forwarding.WriteSubmitter;
 import io.github.raftns.namesrv.state.command.Base;
-import io.github.raftns.namesrv.state.command.ControllerRequest;
 import io.github.raftns.namesrv.state.command.DropTopics;
+import io.github.raftns.namesrv.state.command.LeaderRequest;
 import io.github.raftns.namesrv.state.command.Outcome;
 import io.github.raftns.namesrv.state.command.Refusal;
 import io.github.raftns.namesrv.state.view.RouteView;
@@ -50,7 +50,7 @@ public final class TopicRemover {
         DropTopics command = new DropTopics(broker.key(), base, first, rest.isEmpty());
         return submitter
                 .submit(
-                        new ControllerRequest.Direct(command, report.arrival().requesterFor(broker)),
+                        new LeaderRequest.Direct(command, report.arrival().requesterFor(broker)),
                         submitter.limits().adminTimeout())
                 .thenCompose(outcome -> {
                     log(broker, first, topics.size(), outcome);

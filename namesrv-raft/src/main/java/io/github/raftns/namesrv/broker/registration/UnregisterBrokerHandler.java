@@ -7,11 +7,11 @@ import io.github.raftns.namesrv.request.BrokerConnection;
 import io.github.raftns.namesrv.request.BrokerSender;
 import io.github.raftns.namesrv.request.OutcomeReply;
 import io.github.raftns.namesrv.request.RequestContext;
-import io.github.raftns.namesrv.request.admission.AdmissionController;
+import io.github.raftns.namesrv.request.admission.AdmissionControl;
 import io.github.raftns.namesrv.request.admission.Permit;
-import io.github.raftns.namesrv.state.command.ControllerRequest;
-import io.github.raftns.namesrv.state.command.MemberRecord;
+import io.github.raftns.namesrv.state.command.LeaderRequest;
 import io.github.raftns.namesrv.state.command.Outcome;
+import io.github.raftns.namesrv.state.command.ReplicaRecord;
 import io.github.raftns.namesrv.state.command.UnregisterBroker;
 import io.github.raftns.rpc.message.Response;
 import io.github.raftns.rpc.message.ResponseCode;
@@ -41,7 +41,7 @@ import java.util.function.Consumer;
  */
 public final class UnregisterBrokerHandler {
     private final WriteSubmitter submitter;
-    private final AdmissionController admission;
+    private final AdmissionControl admission;
     private final MonotonicClock clock;
     private final BrokerRequestQueues queues;
     private final BrokerActivity liveness;
@@ -49,7 +49,7 @@ public final class UnregisterBrokerHandler {
 
     public UnregisterBrokerHandler(
             WriteSubmitter submitter,
-            AdmissionController admission,
+            AdmissionControl admission,
             MonotonicClock clock,
             BrokerRequestQueues queues,
             BrokerActivity liveness,
@@ -102,7 +102,7 @@ public final class UnregisterBrokerHandler {
         return CompletableFuture.completedStage(request.broker())
                 .thenCompose(broker -> {
                     // A native broker's successor has another epoch, so the wait in the queue need not count.
-                    long since = context.header().marked() ? clock.nanoTime() : context.receivedNanos();
+                    long since = context.header().extended() ? clock.nanoTime() : context.receivedNanos();
                     Optional<Epoch> named = Optional.ofNullable(context.namedEpoch());
                     if (timestamp(context) != null) {
                         return submit(
@@ -143,7 +143,7 @@ public final class UnregisterBrokerHandler {
                     return late == null;
                 })
                 .thenCompose(caughtUp -> {
-                    if (member(context, broker).isPresent()) {
+                    if (replica(context, broker).isPresent()) {
                         return removeIfConnected(context, broker, wasConnected);
                     }
                     return caughtUp
@@ -157,7 +157,7 @@ public final class UnregisterBrokerHandler {
             RequestContext context, BrokerIdentity broker, CompletionStage<Boolean> wasConnected) {
         return submit(context, new UnregisterBroker(broker, Epoch.NONE, true, null), context.receivedNanos())
                 .thenCompose(response -> response.code() == ResponseCode.SUCCESS
-                                && member(context, broker).isPresent()
+                                && replica(context, broker).isPresent()
                         ? removeIfConnected(context, broker, wasConnected)
                         : CompletableFuture.completedStage(response));
     }
@@ -169,8 +169,8 @@ public final class UnregisterBrokerHandler {
             if (!connected || context.connection().isClosed()) {
                 return CompletableFuture.completedStage(StaleRequestGuard.staleReply(context));
             }
-            return member(context, broker)
-                    .map(member -> remove(context, broker, member.epoch(), context.receivedNanos()))
+            return replica(context, broker)
+                    .map(replica -> remove(context, broker, replica.epoch(), context.receivedNanos()))
                     .orElseGet(() -> CompletableFuture.completedStage(Response.ok()));
         });
     }
@@ -178,14 +178,14 @@ public final class UnregisterBrokerHandler {
     /** The epoch was applied here earlier, so if the view lacks it, it has been removed or replaced. */
     private CompletionStage<Response> remove(
             RequestContext context, BrokerIdentity broker, Epoch epoch, long sinceNanos) {
-        Optional<MemberRecord> member =
-                member(context, broker).filter(found -> found.epoch().equals(epoch));
+        Optional<ReplicaRecord> replica =
+                replica(context, broker).filter(found -> found.epoch().equals(epoch));
         // An older client does not give the timestamp of its registration.
-        Long timestamp = member.filter(found -> context.header().marked())
+        Long timestamp = replica.filter(found -> context.header().extended())
                 .map(found -> found.dataVersion().timestamp())
                 .orElse(null);
         UnregisterBroker command = new UnregisterBroker(broker, epoch, true, timestamp);
-        boolean done = member.isEmpty()
+        boolean done = replica.isEmpty()
                 && (context.namedEpoch() != null
                         || FinalOutcomes.find(context.view(), command).isPresent());
         return done ? CompletableFuture.completedStage(nothingToRemove(context)) : submit(context, command, sinceNanos);
@@ -202,7 +202,7 @@ public final class UnregisterBrokerHandler {
         context.releaseView();
         return submitter
                 .submit(
-                        new ControllerRequest.Direct(command, context.requester()),
+                        new LeaderRequest.Direct(command, context.requester()),
                         submitter.limits().adminTimeout(),
                         () -> isWithinTimeout(sinceNanos))
                 .whenComplete((outcome, fault) -> permit.get().close())
@@ -214,13 +214,13 @@ public final class UnregisterBrokerHandler {
         return context.namedEpoch() == null ? Response.ok() : NativeHeartbeats.unknownEpoch(context.namedEpoch());
     }
 
-    /** Returns the member at the broker's address in the newest view. */
-    private static Optional<MemberRecord> member(RequestContext context, BrokerIdentity broker) {
-        return Optional.ofNullable(context.refreshView().memberByAddress(broker.name(), broker.address()));
+    /** Returns the replica at the broker's address in the newest view. */
+    private static Optional<ReplicaRecord> replica(RequestContext context, BrokerIdentity broker) {
+        return Optional.ofNullable(context.refreshView().replicaByAddress(broker.name(), broker.address()));
     }
 
     /** Returns the timestamp by which a native broker names its registration, or null. */
     private static Long timestamp(RequestContext context) {
-        return context.header().marked() ? context.header().marks().timestamp() : null;
+        return context.header().extended() ? context.header().extensions().timestamp() : null;
     }
 }

@@ -36,7 +36,7 @@ public final class ConfigReader {
 
     /**
      * The default quota is the heap divided by this. Rows with short names take several times their counted size in
-     * memory, a second table exists while a snapshot is loaded, and reply bodies are encoded from it.
+     * memory, a second route table exists while a snapshot is loaded, and reply bodies are encoded from it.
      */
     private static final int TABLE_HEAP_SHARE = 16;
 

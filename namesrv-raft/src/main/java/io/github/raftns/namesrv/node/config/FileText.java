@@ -22,7 +22,7 @@ record FileText(String text, boolean unicode) {
     private static final List<Charset> WIDE =
             List.of(Charset.forName("UTF-32LE"), Charset.forName("UTF-32BE"), UTF_16LE, UTF_16BE);
 
-    private static final String UTF_8_MARK = "\u00ef\u00bb\u00bf";
+    private static final String UTF_8_BOM = "\u00ef\u00bb\u00bf";
 
     /** Returns empty if the bytes are not text. */
     static Optional<FileText> decode(byte[] bytes) {
@@ -30,9 +30,10 @@ record FileText(String text, boolean unicode) {
         if (narrow.indexOf(0) < 0) {
             return Optional.of(strictly(bytes, UTF_8)
                     .map(text -> new FileText(text, true))
-                    .orElseGet(() -> new FileText(narrow.replace(UTF_8_MARK, ""), false)));
+                    .orElseGet(() -> new FileText(narrow.replace(UTF_8_BOM, ""), false)));
         }
-        // Only UTF-16 and UTF-32 have zero bytes. With or without a mark, the right one yields ASCII at the start.
+        // Only UTF-16 and UTF-32 have zero bytes. With or without a byte-order mark, the right one yields ASCII at the
+        // start.
         return WIDE.stream()
                 .flatMap(charset -> strictly(bytes, charset).stream())
                 .filter(text ->

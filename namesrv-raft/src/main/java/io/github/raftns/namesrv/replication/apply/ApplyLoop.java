@@ -30,7 +30,7 @@ import java.util.concurrent.atomic.LongAdder;
 /**
  * Applies committed log entries to the state machine, in the same way on every node. It decodes and applies a batch of
  * entries, writes the batch and the applied index atomically, notifies the listener, and only then completes the
- * proposals, on another thread. Any failure halts this replica: nothing of the batch counts, nothing is skipped, and
+ * proposals, on another thread. Any failure halts this node: nothing of the batch counts, nothing is skipped, and
  * the restarted node applies the same entries again.
  *
  * <p>Only JRaft calls it, on its apply thread, which owns the state.
@@ -78,7 +78,7 @@ public final class ApplyLoop extends StateMachineAdapter {
     }
 
     /** Applies one batch, and returns false after a fault. */
-    @SuppressWarnings("IllegalCatch") // top of the apply thread: any failure halts the replica and is reported
+    @SuppressWarnings("IllegalCatch") // top of the apply thread: any failure halts the node and is reported
     private boolean tryApplyBatch(Iterator entries) {
         long first = entries.getIndex();
         BatchProgress progress = new BatchProgress();
@@ -161,7 +161,7 @@ public final class ApplyLoop extends StateMachineAdapter {
     }
 
     @Override
-    @SuppressWarnings("IllegalCatch") // top of the apply thread: any failure halts the replica and is reported
+    @SuppressWarnings("IllegalCatch") // top of the apply thread: any failure halts the node and is reported
     public boolean onSnapshotLoad(SnapshotReader reader) {
         try {
             if (snapshots.load(reader)) {

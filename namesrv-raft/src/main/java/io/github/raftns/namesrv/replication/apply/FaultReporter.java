@@ -7,7 +7,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Records the first fatal fault of this replica and reports it. During startup the fault is thrown by {@code start}.
+ * Records the first fatal fault of this node and reports it. During startup the fault is thrown by {@code start}.
  * Afterwards the listener is called once, on a thread of its own, because it ends the process and that waits for the
  * thread that found the fault. Thread-safe.
  */

@@ -33,7 +33,7 @@ public interface StateListener {
     void marked(AppliedPoint point, StoreSnapshot state);
 
     /**
-     * This replica has stopped following the log, and will not go on by itself. Called at most once, on a thread of
+     * This node has stopped following the log, and will not go on by itself. Called at most once, on a thread of
      * its own, which may end the process.
      */
     void failed(String reason, Throwable cause);

@@ -228,13 +228,13 @@ public final class DataDirectory implements NodeStorage, AutoCloseable {
     @Override
     public synchronized void markDamaged(String reason) {
         DiskState before = state();
-        writeDamageMark(reason);
-        String damage = Inspection.markedDamage(layout, reason).getMessage();
+        writeDamageFile(reason);
+        String damage = Inspection.recordedDamage(layout, reason).getMessage();
         state = changed(before, Condition.DAMAGED, before.incarnation(), before.promise(), damage);
     }
 
     /**
-     * Marks the directory as damaged, and saves the applied state of the replica that runs on it. From now on
+     * Marks the directory as damaged, and saves the applied state of the runtime that runs on it. From now on
      * {@link #state} describes these rows, also if they cannot be written. A repeat writes only what is missing.
      */
     public synchronized void saveState(String damage, Reads rows) {
@@ -251,8 +251,8 @@ public final class DataDirectory implements NodeStorage, AutoCloseable {
                 0,
                 before.promise(),
                 damage);
-        if (Files.notExists(layout.damageMark())) {
-            writeDamageMark(damage);
+        if (Files.notExists(layout.damageFile())) {
+            writeDamageFile(damage);
         }
         if (Files.notExists(layout.identity())) { // a recovery after a restart needs the history
             new Identity(
@@ -267,9 +267,9 @@ public final class DataDirectory implements NodeStorage, AutoCloseable {
         }
     }
 
-    private void writeDamageMark(String reason) {
+    private void writeDamageFile(String reason) {
         lockAgain();
-        Disk.replace(layout.damageMark(), (reason + "\n").getBytes(StandardCharsets.UTF_8));
+        Disk.replace(layout.damageFile(), (reason + "\n").getBytes(StandardCharsets.UTF_8));
     }
 
     @Override

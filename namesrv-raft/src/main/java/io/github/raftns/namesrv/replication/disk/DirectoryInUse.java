@@ -12,14 +12,14 @@ import java.util.UUID;
 import java.util.stream.Stream;
 
 /**
- * Checks the data directory under a running replica. Its open files take writes even after they were deleted, so
+ * Checks the data directory under a running node. Its open files take writes even after they were deleted, so
  * nothing else would fail. Any thread; every method may wait for the disk.
  */
 public final class DirectoryInUse {
     private final Layout layout;
     private final UUID incarnation;
 
-    /** The files and folders that a replica never replaces, each with what identifies it to the file system. */
+    /** The files and folders that a runtime never replaces, each with what identifies it to the file system. */
     private final Map<Path, Optional<Object>> kept = new LinkedHashMap<>();
 
     /** @param directory is intact */
@@ -30,7 +30,7 @@ public final class DirectoryInUse {
                 .forEach(path -> kept.put(path, fileKey(path)));
     }
 
-    /** Returns what was deleted since the replica started, or belongs to another incarnation now. */
+    /** Returns what was deleted since the runtime started, or belongs to another incarnation now. */
     public Optional<String> whyLost() {
         return Stream.concat(
                         kept.keySet().stream(),
@@ -44,7 +44,7 @@ public final class DirectoryInUse {
 
     /**
      * Returns a path whose inode number has changed. That is no damage: some file systems change those numbers, and a
-     * copy may be complete. But the replica's open files may no longer be those at their paths.
+     * copy may be complete. But the runtime's open files may no longer be those at their paths.
      */
     public Optional<Path> pathWithNewInode() {
         return kept.keySet().stream().filter(this::hasNewInode).findFirst();

@@ -13,7 +13,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Extends JRaft's log so that it keeps a {@link LastSyncedFile} and survives a crash during a reset. All writes come
- * from the log manager's one disk thread. A write that returns a failure halts the replica.
+ * from the log manager's one disk thread. A write that returns a failure halts the node.
  */
 final class DurableLog extends RocksDBLogStorage {
     private static final Logger LOG = LoggerFactory.getLogger(DurableLog.class);

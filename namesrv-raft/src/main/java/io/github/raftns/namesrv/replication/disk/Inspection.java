@@ -44,7 +44,7 @@ final class Inspection implements AutoCloseable {
 
     private Inspection(Layout layout) {
         this.layout = layout;
-        check(this::requireNoMark);
+        check(this::requireNoDamageFile);
         identity = read(this::readIdentity);
         state = read(() -> StoredState.verifyCurrent(layout.state()));
         snapshot = read(() -> StoredSnapshot.verifyNewest(layout.snapshots(), isFormatTwo()))
@@ -170,15 +170,15 @@ final class Inspection implements AutoCloseable {
         }
     }
 
-    private void requireNoMark() throws Damage {
-        if (Files.exists(layout.damageMark())) {
-            String reason = new String(Damage.read(layout.damageMark()), StandardCharsets.UTF_8);
-            throw markedDamage(layout, reason);
+    private void requireNoDamageFile() throws Damage {
+        if (Files.exists(layout.damageFile())) {
+            String reason = new String(Damage.read(layout.damageFile()), StandardCharsets.UTF_8);
+            throw recordedDamage(layout, reason);
         }
     }
 
-    static Damage markedDamage(Layout layout, String reason) {
-        return new Damage(layout.damageMark(), "says: " + oneLine(reason));
+    static Damage recordedDamage(Layout layout, String reason) {
+        return new Damage(layout.damageFile(), "says: " + oneLine(reason));
     }
 
     private Identity readIdentity() throws Damage {

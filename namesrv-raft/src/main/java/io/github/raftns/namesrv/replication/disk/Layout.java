@@ -61,7 +61,7 @@ record Layout(Path root) {
         return root.resolve("leader-contact");
     }
 
-    Path damageMark() {
+    Path damageFile() {
         return root.resolve("damaged");
     }
 

@@ -18,7 +18,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * Saves the applied state of a replica whose files were deleted, so that a recovery can continue from it. The rows are
+ * Saves the applied state of a runtime whose files were deleted, so that a recovery can continue from it. The rows are
  * copied one by one, because a checkpoint of the live store would link to files that no longer exist.
  *
  * <p>Each save is a numbered folder. The former one is deleted only when the next is complete. One thread at a time.

@@ -124,7 +124,7 @@ final class StoredFields {
         TopicSet topics = TopicSet.ofChunks(chunks.stream()
                 .map(chunk -> TopicChunk.parse(chunk.toByteArray()))
                 .toList());
-        TopicSet unmarked = topics.withoutMarked();
+        TopicSet unmarked = topics.withoutPinned();
         Map<String, Map<String, Object>> byName = new TreeMap<>();
         for (ReportedTopic topic : topics) {
             Map<String, Object> fields = new LinkedHashMap<>();

@@ -51,11 +51,11 @@ record StoredState(Path store, AppliedPoint applied, Membership membership) {
         StateDigest counted;
         try {
             counted = StateRows.recount(rows);
-        } catch (StateFault unknownTable) {
+        } catch (StateFault unknownKind) {
             if (membership.featureLevel() > Membership.NEWEST_FEATURE_LEVEL) {
-                throw unknownTable;
+                throw unknownKind;
             }
-            throw new Damage(store, "cannot be read: " + unknownTable.getMessage());
+            throw new Damage(store, "cannot be read: " + unknownKind.getMessage());
         }
         if (!counted.equals(applied.digest())) {
             throw new Damage(store, "has rows with digest " + counted + ", not " + applied.digest());

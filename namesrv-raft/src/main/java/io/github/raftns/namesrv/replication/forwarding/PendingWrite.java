@@ -4,7 +4,7 @@ import io.github.raftns.namesrv.replication.leadership.Leadership;
 import io.github.raftns.namesrv.replication.leadership.ReadPolicy;
 import io.github.raftns.namesrv.state.cluster.Member;
 import io.github.raftns.namesrv.state.cluster.NodeId;
-import io.github.raftns.namesrv.state.command.ControllerRequest;
+import io.github.raftns.namesrv.state.command.LeaderRequest;
 import io.github.raftns.namesrv.state.command.Outcome;
 import io.github.raftns.namesrv.state.command.Refusal;
 import io.github.raftns.rpc.model.LogIndex;
@@ -19,7 +19,7 @@ import java.util.function.BooleanSupplier;
 
 /**
  * Sends one write to the leader and retries it until it has a final outcome or its deadline passes. An attempt calls
- * the local controller if this node is the leader, forwards the write if another node is, and counts as
+ * the local {@link LeaderApi} if this node is the leader, forwards the write if another node is, and counts as
  * {@code NotLeader} if no leader is known.
  *
  * <pre>
@@ -41,7 +41,7 @@ final class PendingWrite {
     private final WriteSubmitter.Ports ports;
     private final SubmitLimits limits;
     private final RetryScheduler retries;
-    private final ControllerRequest request;
+    private final LeaderRequest request;
     private final Duration timeout;
     private final BooleanSupplier wanted;
     private final long deadlineNanos;
@@ -66,7 +66,7 @@ final class PendingWrite {
             WriteSubmitter.Ports ports,
             SubmitLimits limits,
             RetryScheduler retries,
-            ControllerRequest request,
+            LeaderRequest request,
             Duration timeout,
             BooleanSupplier wanted) {
         this.wanted = wanted;
@@ -100,7 +100,7 @@ final class PendingWrite {
                 leadership.leader().filter(member -> !member.id().equals(ports.self()));
         if (leadership.isLeader()) {
             expectResponse();
-            ports.controller()
+            ports.leaderApi()
                     .handle(request)
                     .whenComplete((outcome, fault) -> onOutcome(outcomeOrUnknown(outcome, fault), false));
         } else if (leader.isPresent()) {
@@ -148,7 +148,7 @@ final class PendingWrite {
         return Duration.ofNanos(Math.max(1, deadlineNanos - ports.clock().nanoTime()));
     }
 
-    /** The controller and the forwarder never complete exceptionally. If one does anyway, the outcome is unknown. */
+    /** The local leader and the forwarder never complete exceptionally. If one does anyway, the outcome is unknown. */
     private static Outcome outcomeOrUnknown(Outcome outcome, Throwable fault) {
         return fault == null ? outcome : new Outcome.Unknown("fault: " + fault);
     }

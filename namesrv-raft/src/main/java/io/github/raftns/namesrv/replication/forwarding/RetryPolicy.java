@@ -4,7 +4,7 @@ import io.github.raftns.namesrv.state.command.ChangeMembership;
 import io.github.raftns.namesrv.state.command.ChangeSettings;
 import io.github.raftns.namesrv.state.command.CloseSession;
 import io.github.raftns.namesrv.state.command.Command;
-import io.github.raftns.namesrv.state.command.ControllerRequest;
+import io.github.raftns.namesrv.state.command.LeaderRequest;
 import io.github.raftns.namesrv.state.command.MarkState;
 import io.github.raftns.namesrv.state.command.OpenSession;
 import io.github.raftns.namesrv.state.command.SequencedWrite;
@@ -27,14 +27,14 @@ final class RetryPolicy {
      * Returns whether a request may be sent again just because the leader is slow. Tables would slow it further, and an
      * offer takes as long as its table.
      */
-    static boolean isCheapToRepeat(ControllerRequest request) {
-        return request instanceof ControllerRequest.Register register
+    static boolean isCheapToRepeat(LeaderRequest request) {
+        return request instanceof LeaderRequest.Register register
                 ? register.registration().table().topics().bytes() <= CHEAP_TOPIC_BYTES_MAX
-                : !(request instanceof ControllerRequest.Offer);
+                : !(request instanceof LeaderRequest.Offer);
     }
 
-    static boolean isSafeToRetry(ControllerRequest request) {
-        if (!(request instanceof ControllerRequest.Direct direct)) {
+    static boolean isSafeToRetry(LeaderRequest request) {
+        if (!(request instanceof LeaderRequest.Direct direct)) {
             return true;
         }
         Command command = direct.command();

@@ -7,7 +7,7 @@ import io.github.raftns.namesrv.replication.leadership.LeadershipWatch;
 import io.github.raftns.namesrv.replication.leadership.ReadBarrier;
 import io.github.raftns.namesrv.replication.leadership.ReadPolicy;
 import io.github.raftns.namesrv.state.cluster.NodeId;
-import io.github.raftns.namesrv.state.command.ControllerRequest;
+import io.github.raftns.namesrv.state.command.LeaderRequest;
 import io.github.raftns.namesrv.state.command.Outcome;
 import io.github.raftns.rpc.time.MonotonicClock;
 import io.github.raftns.rpc.time.Timers;
@@ -17,7 +17,7 @@ import java.util.concurrent.Executor;
 import java.util.function.BooleanSupplier;
 
 /**
- * Submits a write to the controller on the leader: by a direct call if this node is the leader, otherwise over one
+ * Submits a write to the leader: by a direct call if this node is the leader, otherwise over one
  * network hop. It reports success only once this node has applied the write, so a client that reads from the node it
  * wrote to sees its own write.
  *
@@ -36,7 +36,7 @@ public final class WriteSubmitter {
     public record Ports(
             NodeId self,
             LeadershipWatch leadership,
-            LeaderApi controller,
+            LeaderApi leaderApi,
             Forwarder forwarder,
             ReadBarrier barrier,
             MonotonicClock clock,
@@ -61,7 +61,7 @@ public final class WriteSubmitter {
     }
 
     /** @param timeout how long the sender can wait */
-    public CompletionStage<Outcome> submit(ControllerRequest request, Duration timeout) {
+    public CompletionStage<Outcome> submit(LeaderRequest request, Duration timeout) {
         return submit(request, timeout, () -> true);
     }
 
@@ -69,7 +69,7 @@ public final class WriteSubmitter {
      * @param timeout how long the sender can wait
      * @param wanted whether the write may still take effect; a write that nobody waits for any more is not retried
      */
-    public CompletionStage<Outcome> submit(ControllerRequest request, Duration timeout, BooleanSupplier wanted) {
+    public CompletionStage<Outcome> submit(LeaderRequest request, Duration timeout, BooleanSupplier wanted) {
         return new PendingWrite(ports, limits, retries, request, timeout, wanted).start();
     }
 

@@ -1,7 +1,7 @@
 package io.github.raftns.namesrv.replication.leadership;
 
 import io.github.raftns.namesrv.state.cluster.Member;
-import io.github.raftns.namesrv.state.command.ControllerRequest;
+import io.github.raftns.namesrv.state.command.LeaderRequest;
 import io.github.raftns.namesrv.state.command.Outcome;
 import java.time.Duration;
 import java.util.Optional;
@@ -14,7 +14,7 @@ public interface Forwarder {
      * that node does not lead), and with {@code Unknown} on a timeout. {@code Applied} and {@code Unchanged} refer to
      * the leader's state; the caller must wait for its own to catch up. Never completes exceptionally.
      */
-    CompletionStage<Outcome> forward(Member leader, ControllerRequest request, Duration timeout);
+    CompletionStage<Outcome> forward(Member leader, LeaderRequest request, Duration timeout);
 
     /** Sends a heartbeat report to the leader. Never completes exceptionally. */
     CompletionStage<HeartbeatReportResult> report(Member leader, HeartbeatReport report, Duration timeout);

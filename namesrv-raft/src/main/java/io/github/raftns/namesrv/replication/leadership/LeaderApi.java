@@ -1,6 +1,6 @@
 package io.github.raftns.namesrv.replication.leadership;
 
-import io.github.raftns.namesrv.state.command.ControllerRequest;
+import io.github.raftns.namesrv.state.command.LeaderRequest;
 import io.github.raftns.namesrv.state.command.Outcome;
 import java.util.concurrent.CompletionStage;
 
@@ -12,7 +12,7 @@ public interface LeaderApi {
     /**
      * Validates and proposes the request; {@code NotLeader} if this node does not lead. Never completes exceptionally.
      */
-    CompletionStage<Outcome> handle(ControllerRequest request);
+    CompletionStage<Outcome> handle(LeaderRequest request);
 
     /** Records the heartbeats and disconnects that a follower has seen. */
     HeartbeatReportResult handleReport(HeartbeatReport report);

@@ -30,7 +30,7 @@ public record LivenessReply(NodeId from, List<Observation> observations) impleme
      * What the member knows of one registration.
      *
      * @param contactAgeMillis the least possible age of the last heartbeat of this epoch; -1 if there was none
-     * @param contactAgeMaxMillis its greatest possible age, since it may have been held or forwarded
+     * @param contactAgeMaxMillis its greatest possible age, since it may have been delayed or forwarded
      * @param channels open connections to the member on which this registration was acknowledged
      * @param answers whether the broker answered a probe made for this query
      */

@@ -4,7 +4,7 @@ import java.time.Duration;
 import java.util.concurrent.CompletionStage;
 
 /**
- * Holds a read back until this node's route view is as fresh as the read requires. Any thread; never blocks; completes
+ * Delays a read until this node's route view is as fresh as the read requires. Any thread; never blocks; completes
  * off the apply thread.
  */
 public interface ReadBarrier {

@@ -33,7 +33,7 @@ final class AdminCommands {
     }
 
     /** Answers the call, now or later, and returns the history that this node must found for it. */
-    Optional<Founding> execute(Call call, Survey survey, Optional<Replica> replica) {
+    Optional<Founding> execute(Call call, Survey survey, Optional<RaftRuntime> runtime) {
         if (call.request().hasRecover()) {
             return recover(call, survey);
         }
@@ -43,7 +43,7 @@ final class AdminCommands {
         if (call.request().hasListMembers()) {
             answer(call, AdminReplies.now(AdminResult.DONE, ""), survey);
         } else if (survey.self().leads()) {
-            answer(call, new MemberCommands(replica.orElseThrow(), survey, call.request()).execute(), survey);
+            answer(call, new MemberCommands(runtime.orElseThrow(), survey, call.request()).execute(), survey);
         } else {
             answer(call, AdminReplies.now(AdminResult.UNAVAILABLE, "the cluster has no leader now"), survey);
         }

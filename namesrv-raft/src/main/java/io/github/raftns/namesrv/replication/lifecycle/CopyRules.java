@@ -13,7 +13,7 @@ final class CopyRules {
 
     /**
      * Returns whether a report is that of a member away from its recorded address which has not moved: it still answers
-     * there, or runs no replica here, as a copy that has recognised itself.
+     * there, or has no runtime here, as a copy that has recognised itself.
      *
      * @param all the reports of a round, this node's included
      */

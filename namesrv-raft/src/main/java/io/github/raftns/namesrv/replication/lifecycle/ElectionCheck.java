@@ -44,7 +44,7 @@ final class ElectionCheck {
         if (survey.ownLeader().isPresent() || !hasVoter(self, peer)) {
             return false;
         }
-        List<NodeReport> wouldVote = MembershipController.runningPeers(survey).stream()
+        List<NodeReport> wouldVote = MembershipReconciler.runningPeers(survey).stream()
                 .filter(voter -> hasVoter(self, voter))
                 .flatMap(voter -> survey.of(voter).stream())
                 .filter(voter -> voter.lastLog().compareTo(self.lastLog()) <= 0)

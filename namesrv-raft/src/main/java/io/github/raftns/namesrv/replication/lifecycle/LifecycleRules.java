@@ -13,7 +13,7 @@ import java.util.TreeSet;
 /**
  * Chooses a node's next step from the condition of its directory and what the other nodes report.
  *
- * <p>Only an intact directory ever runs a replica. An empty or damaged one joins as a new incarnation, and only when it
+ * <p>Only an intact directory ever gets a runtime. An empty or damaged one joins as a new incarnation, and only when it
  * hears a leader that has it as a member. Nodes that have no history to join go on to the {@link FoundingRules}.
  */
 final class LifecycleRules {

@@ -46,7 +46,7 @@ public record LifecycleStatus(
         return new LifecycleStatus(why, !survey.leaders().isEmpty(), true, List.of(), List.of());
     }
 
-    /** Returns the status of a node whose replica runs. */
+    /** Returns the status of a node whose runtime runs. */
     static LifecycleStatus running(Survey survey, List<Member> listed, List<String> otherAlarms) {
         History own = survey.self().disk().history().orElseThrow();
         List<String> alarms = new ArrayList<>(otherAlarms);

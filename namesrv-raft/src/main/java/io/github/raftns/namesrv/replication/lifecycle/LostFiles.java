@@ -8,9 +8,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Looks after a replica whose files were deleted while it ran. Its memory may hold the last copy of acknowledged writes,
- * and the other nodes may have lost their files too. So it goes on answering lookups until a leader can heal it, and
- * its applied state is saved for a recovery. Runs on the lifecycle's thread.
+ * Looks after a runtime whose files were deleted while it ran. Its memory may hold the last copy of acknowledged
+ * writes, and the other nodes may have lost their files too. So it goes on answering lookups until a leader can heal
+ * it, and its applied state is saved for a recovery. Runs on the lifecycle's thread.
  */
 final class LostFiles {
     private static final Logger LOG = LoggerFactory.getLogger(LostFiles.class);
@@ -27,7 +27,7 @@ final class LostFiles {
     private static final String RECOVER = "Stop whatever deletes files, and start any member that is down. If there is"
             + " still no healthy majority, run \"ns recover\"";
 
-    private final Replica replica;
+    private final RaftRuntime runtime;
     private final String damage;
     private final MonotonicClock clock;
     private long noLeaderNanos;
@@ -35,8 +35,8 @@ final class LostFiles {
     private long triedNanos;
     private Optional<String> failure = Optional.empty();
 
-    LostFiles(Replica replica, String damage, MonotonicClock clock) {
-        this.replica = replica;
+    LostFiles(RaftRuntime runtime, String damage, MonotonicClock clock) {
+        this.runtime = runtime;
         this.damage = damage;
         this.clock = clock;
         this.noLeaderNanos = clock.nanoTime();
@@ -44,12 +44,12 @@ final class LostFiles {
 
     /** Call it in each round: entries that were committed before Raft halted may be applied after a save. */
     void saveIfDue() {
-        if (replica.status().appliedIndex() != triedIndex || clock.nanoTime() - triedNanos >= SAVE_INTERVAL.toNanos()) {
+        if (runtime.status().appliedIndex() != triedIndex || clock.nanoTime() - triedNanos >= SAVE_INTERVAL.toNanos()) {
             save();
         }
     }
 
-    /** Returns the step to take in place of the one for a damaged directory. The replica outlives a wait. */
+    /** Returns the step to take in place of the one for a damaged directory. The runtime outlives a wait. */
     Step adjust(Step step, Survey survey) {
         if (survey.leaders().isEmpty()) {
             noLeaderNanos = clock.nanoTime();
@@ -70,8 +70,8 @@ final class LostFiles {
 
     /** Saves the state now, and returns why that failed. */
     Optional<String> save() {
-        long index = replica.status().appliedIndex();
-        Optional<String> result = replica.saveState(damage);
+        long index = runtime.status().appliedIndex();
+        Optional<String> result = runtime.saveState(damage);
         if (index != triedIndex || !result.equals(failure)) {
             result.ifPresentOrElse(
                     cause -> LOG.error("event=state-not-saved reason={}", Printable.quoted(cause)),

@@ -24,11 +24,11 @@ import java.util.stream.Collectors;
 
 /**
  * Carries out the operator's membership, leadership and upgrade commands on the leader. A command only changes the
- * replicated membership and leaves the rest to the {@link MembershipController}. So it survives a change of leader, and
+ * replicated membership and leaves the rest to the {@link MembershipReconciler}. So it survives a change of leader, and
  * repeating it tells whether it is done.
  */
 final class MemberCommands {
-    private final Replica replica;
+    private final RaftRuntime runtime;
     private final AdminRequest command;
     private final Survey survey;
     private final Membership membership;
@@ -36,13 +36,13 @@ final class MemberCommands {
     private final Set<Peer> running;
 
     /** @param survey of a leader, begun after the command arrived */
-    MemberCommands(Replica replica, Survey survey, AdminRequest command) {
+    MemberCommands(RaftRuntime runtime, Survey survey, AdminRequest command) {
         this.command = command;
-        this.replica = replica;
+        this.runtime = runtime;
         this.survey = survey;
         this.membership = survey.self().membership();
         this.configuration = survey.self().configuration();
-        this.running = MembershipController.runningPeers(survey);
+        this.running = MembershipReconciler.runningPeers(survey);
     }
 
     CompletionStage<AdminReply> execute() {
@@ -143,7 +143,7 @@ final class MemberCommands {
             return refused("node " + row.id() + " is being removed");
         }
         boolean votes = row.peer().filter(configuration.voters()::contains).isPresent();
-        if (votes && MembershipController.allKnowConfiguration(survey)) {
+        if (votes && MembershipReconciler.allKnowConfiguration(survey)) {
             return AdminReplies.now(AdminResult.DONE, "node " + row.id() + " is a voter");
         }
         String pending = "waiting for node " + row.id() + " to become a voter";
@@ -161,7 +161,7 @@ final class MemberCommands {
         if (!id.isEmpty()) {
             return onMember(id, this::transferTo);
         }
-        return MembershipController.successor(survey)
+        return MembershipReconciler.successor(survey)
                 .map(this::startTransfer)
                 .orElseGet(() -> refused("no other voter is running, so the leadership stays with node "
                         + survey.self().id()));
@@ -181,7 +181,7 @@ final class MemberCommands {
     }
 
     private CompletionStage<AdminReply> startTransfer(Peer successor) {
-        replica.transferLeadership(successor);
+        runtime.transferLeadership(successor);
         return naming(successor.id(), AdminResult.PENDING, "transferring the leadership to node " + successor.id());
     }
 
@@ -219,7 +219,7 @@ final class MemberCommands {
     }
 
     private CompletionStage<AdminReply> change(Membership next, String pending) {
-        return replica.propose(new ChangeMembership(next), Optional.of(command.getRequester()))
+        return runtime.propose(new ChangeMembership(next), Optional.of(command.getRequester()))
                 .thenApply(outcome -> outcome.isSuccess()
                         ? AdminReplies.of(AdminResult.PENDING, pending)
                         : AdminReplies.of(AdminResult.UNAVAILABLE, "the change was not confirmed: " + outcome));

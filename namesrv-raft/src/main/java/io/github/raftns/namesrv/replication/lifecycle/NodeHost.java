@@ -1,9 +1,9 @@
 package io.github.raftns.namesrv.replication.lifecycle;
 
-/** Starts replicas for the lifecycle, and ends the node when the lifecycle cannot go on. */
+/** Starts runtimes for the lifecycle, and ends the node when the lifecycle cannot go on. */
 public interface NodeHost {
-    /** Starts a replica on the intact directory. Blocks while the state is loaded. */
-    Replica start(DiskState disk) throws CannotRun;
+    /** Starts a runtime on the intact directory. Blocks while the state is loaded. */
+    RaftRuntime start(DiskState disk) throws CannotRun;
 
     /** Ends the node for a reason that only the operator can remove. */
     void refuse(CannotRun reason);

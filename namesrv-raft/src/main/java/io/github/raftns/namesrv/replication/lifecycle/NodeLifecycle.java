@@ -34,7 +34,7 @@ import org.slf4j.LoggerFactory;
 /**
  * Takes a node from whatever its data directory holds to a running member of its cluster, and keeps it one. It works in
  * rounds, one at a time: ask all known nodes, then take the one step that the answers call for. The first round comes
- * before the replica starts, so a directory that the cluster has left behind learns of that before it votes.
+ * before the runtime starts, so a directory that the cluster has left behind learns of that before it votes.
  *
  * <p>Rounds run on the thread of {@code timers}, under this object's lock. The public methods may be called on any
  * thread, and only {@link #close} waits for a round.
@@ -77,10 +77,10 @@ public final class NodeLifecycle implements PeerCallHandler, AutoCloseable {
     private volatile Optional<NodeReport> report = Optional.empty();
     private volatile LifecycleStatus status = LifecycleStatus.busy("checking the data directory");
     private volatile boolean closed;
-    private Optional<LostFiles> lostFiles = Optional.empty(); // present while such a replica runs
+    private Optional<LostFiles> lostFiles = Optional.empty(); // present while such a runtime runs
     private long digestIndex; // the applied index of the round before, which the others have most likely reached
 
-    private record Running(Replica replica, MembershipController controller, DigestCheck digests) {}
+    private record Running(RaftRuntime runtime, MembershipReconciler reconciler, DigestCheck digests) {}
 
     public NodeLifecycle(LifecycleSettings settings, Ports ports) {
         this.settings = settings;
@@ -166,14 +166,14 @@ public final class NodeLifecycle implements PeerCallHandler, AutoCloseable {
             if (surveyor.greeted(own, hello.sender())) {
                 wake();
             }
-            // A replica that started after this report was made must not answer for the history that the report names.
+            // A runtime that started after this report was made must not answer for the history that the report names.
             Optional<StateDigest> digest = running.filter(now -> own.raft().isPresent())
-                    .flatMap(now -> now.replica().digestAt(hello.digestIndex()));
+                    .flatMap(now -> now.runtime().digestAt(hello.digestIndex()));
             return new HelloReply(own, digest);
         });
     }
 
-    /** Ends the rounds, and waits for the one in progress. A running replica is left to its host to stop. */
+    /** Ends the rounds, and waits for the one in progress. A running runtime is left to its host to stop. */
     @Override
     public void close() {
         closed = true;
@@ -230,7 +230,7 @@ public final class NodeLifecycle implements PeerCallHandler, AutoCloseable {
                 .compare(
                         survey.self(),
                         hello.digestIndex(),
-                        now.replica().digestAt(hello.digestIndex()),
+                        now.runtime().digestAt(hello.digestIndex()),
                         replies.values().stream()
                                 .filter(reply -> survey.others().contains(reply.report()))
                                 .toList()));
@@ -239,8 +239,8 @@ public final class NodeLifecycle implements PeerCallHandler, AutoCloseable {
             Optional<Founding> ordered = commands.execute(
                     call,
                     survey,
-                    running.map(Running::replica)
-                            .filter(replica -> survey.self().raft().isPresent()));
+                    running.map(Running::runtime)
+                            .filter(runtime -> survey.self().raft().isPresent()));
             recovery = recovery.or(() -> ordered);
         }
         if (surveyor.whyCopy().isPresent()) {
@@ -255,7 +255,7 @@ public final class NodeLifecycle implements PeerCallHandler, AutoCloseable {
             take(new Step.MarkDamaged(diverged.get()), survey);
         } else if (storage instanceof StorageState.NeedsRestart restart) {
             LOG.info("event=restarting node={} reason=\"{}\"", settings.self().id(), quotable(restart.why()));
-            stopReplica();
+            stopRuntime();
         } else {
             Step next = rules.next(survey);
             boolean writes = next instanceof Step.Join || next instanceof Step.RenewIncarnation;
@@ -274,7 +274,7 @@ public final class NodeLifecycle implements PeerCallHandler, AutoCloseable {
         Running now = running.orElseThrow();
         if (lostFiles.isEmpty() && now.digests().alarms().isEmpty()) {
             logDamage(damage);
-            lostFiles = Optional.of(new LostFiles(now.replica(), damage, ports.clock()));
+            lostFiles = Optional.of(new LostFiles(now.runtime(), damage, ports.clock()));
         }
         lostFiles.ifPresent(LostFiles::saveIfDue);
     }
@@ -290,7 +290,7 @@ public final class NodeLifecycle implements PeerCallHandler, AutoCloseable {
 
     private void answerLookupsOnly(String why, Survey survey) {
         publish(LifecycleStatus.waiting(why, survey));
-        running.orElseThrow().replica().update(status);
+        running.orElseThrow().runtime().update(status);
     }
 
     private void take(Step step, Survey survey) throws CannotRun {
@@ -302,7 +302,7 @@ public final class NodeLifecycle implements PeerCallHandler, AutoCloseable {
             markDamaged(mark.why());
             return;
         }
-        stopReplica();
+        stopRuntime();
         if (step instanceof Step.Wait wait) {
             publish(LifecycleStatus.waiting(wait.why(), survey));
         } else if (step instanceof Step.StorePromise store) {
@@ -328,18 +328,18 @@ public final class NodeLifecycle implements PeerCallHandler, AutoCloseable {
         }
     }
 
-    /** The mark comes first, so that a crash during the stop does not undo it. */
+    /** The damage file comes first, so that a crash during the stop does not undo it. */
     private void markDamaged(String why) {
         ports.storage().markDamaged(why);
         if (running.isPresent()) {
-            stopReplica();
+            stopRuntime();
         } else {
             inspect();
         }
     }
 
     private StorageState storage() {
-        return running.map(now -> now.replica().storage()).orElseGet(StorageState.Writable::new);
+        return running.map(now -> now.runtime().storage()).orElseGet(StorageState.Writable::new);
     }
 
     private void found(Founding next) {
@@ -355,10 +355,10 @@ public final class NodeLifecycle implements PeerCallHandler, AutoCloseable {
     private void run(Survey survey) throws CannotRun {
         if (running.isEmpty()) {
             status = LifecycleStatus.busy("loading the state");
-            Replica replica = ports.host().start(ports.storage().state());
+            RaftRuntime runtime = ports.host().start(ports.storage().state());
             running = Optional.of(new Running(
-                    replica,
-                    new MembershipController(replica, settings.electionTimeout(), ports.clock(), this::wake),
+                    runtime,
+                    new MembershipReconciler(runtime, settings.electionTimeout(), ports.clock(), this::wake),
                     new DigestCheck()));
         }
         Running now = running.orElseThrow();
@@ -371,38 +371,38 @@ public final class NodeLifecycle implements PeerCallHandler, AutoCloseable {
         survey.others().stream()
                 .filter(other -> other.isIn(history) && !RollbackRules.isRolledBack(other, survey.self()))
                 .forEach(other -> other.peer().ifPresent(peer -> peers.put(peer, other.node())));
-        now.replica().announce(peers);
-        if (survey.self().raft().isPresent()) { // only a round that began with the replica running may let it serve
-            now.controller().reconcile(survey);
+        now.runtime().announce(peers);
+        if (survey.self().raft().isPresent()) { // only a round that began with the runtime running may let it serve
+            now.reconciler().reconcile(survey);
             links.update(survey);
-            links.successor(survey).ifPresent(now.replica()::transferLeadership);
+            links.successor(survey).ifPresent(now.runtime()::transferLeadership);
             if (elections.mustStand(survey)) {
                 LOG.info(
                         "event=election-without-pre-vote node={}",
                         settings.self().id());
-                now.replica().standForElection();
+                now.runtime().standForElection();
             }
             publish(LifecycleStatus.running(
                     survey,
                     settings.listed(),
                     Stream.concat(now.digests().alarms().stream(), links.alarm(survey.self()).stream())
                             .toList()));
-            now.replica().update(status);
+            now.runtime().update(status);
         }
     }
 
-    private void stopReplica() {
+    private void stopRuntime() {
         if (running.isEmpty()) {
             return;
         }
-        Replica replica = running.get().replica();
+        RaftRuntime runtime = running.get().runtime();
         running = Optional.empty();
         lostFiles = Optional.empty();
         digestIndex = 0;
         status = LifecycleStatus.busy("restarting the Raft node");
         // Keep answering: a recovery that took this node for lost meanwhile could choose a second source.
         report = report.map(last -> last.stopped(ports.storage().state(), status.waitingFor()));
-        replica.stop();
+        runtime.stop();
         inspect();
     }
 
@@ -429,7 +429,7 @@ public final class NodeLifecycle implements PeerCallHandler, AutoCloseable {
                 disk.condition() == DiskState.Condition.EMPTY ? founding.backupChecksum() : Optional.empty(),
                 disk,
                 running.filter(now -> lostFiles.isEmpty())
-                        .map(now -> now.replica().status()),
+                        .map(now -> now.runtime().status()),
                 status.waitingFor(),
                 ports.storage().heldByPeers());
         report = Optional.of(storage() instanceof StorageState.Writable ? own : own.stopped(disk, status.waitingFor()));

@@ -19,7 +19,7 @@ import java.util.UUID;
  * @param node its id and the addresses that it announces
  * @param listed the sorted ids in its {@code raft.peers}
  * @param backup present if it is empty and names a backup: the checksum, or an empty text before it has read the file
- * @param raft present while its replica runs
+ * @param raft present while its runtime runs
  * @param waitingFor why it is not an active member; empty if it is one
  * @param heldByPeers the last committed entry that each other peer is known to hold
  */
@@ -47,7 +47,7 @@ public record NodeReport(
                 .isPresent();
     }
 
-    /** Returns this report as it stands once the replica has stopped, with the directory in the given condition. */
+    /** Returns this report as it stands once the runtime has stopped, with the directory in the given condition. */
     NodeReport stopped(DiskState stored, String why) {
         DiskState last = new DiskState(
                 stored.condition(),

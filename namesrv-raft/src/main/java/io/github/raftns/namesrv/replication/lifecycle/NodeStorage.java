@@ -12,13 +12,13 @@ import java.util.UUID;
  * crash in the middle leaves the former content or the new one. Former content is set aside, never deleted.
  *
  * <p>One thread calls it. Only {@link #state}, {@link #markDamaged} and the methods about peers may be called
- * while a replica runs on the directory. A method that cannot write throws an unchecked exception.
+ * while a runtime runs on the directory. A method that cannot write throws an unchecked exception.
  */
 public interface NodeStorage {
     /** Returns what the directory held when it was last inspected or changed. Does no I/O. */
     DiskState state();
 
-    /** Reads and verifies the directory again, after a replica that ran on it has stopped. */
+    /** Reads and verifies the directory again, after a runtime that ran on it has stopped. */
     void inspect();
 
     /** Stores the promise of an empty or format 1 directory, or with an empty argument withdraws it. */

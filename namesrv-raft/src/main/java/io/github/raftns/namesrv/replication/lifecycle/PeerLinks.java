@@ -51,7 +51,7 @@ final class PeerLinks {
         notCalling.remove(sender);
     }
 
-    /** Notes a round of a node whose replica runs. */
+    /** Notes a round of a node whose runtime runs. */
     void update(Survey survey) {
         NodeReport self = survey.self();
         extend(notCalling, otherRunningPeers(survey).stream().map(Peer::id).toList());
@@ -91,13 +91,13 @@ final class PeerLinks {
     Optional<Peer> successor(Survey survey) {
         NodeReport self = survey.self();
         List<NodeId> unable = unableToCall();
-        List<Peer> able = MembershipController.runningPeers(survey).stream()
+        List<Peer> able = MembershipReconciler.runningPeers(survey).stream()
                 .filter(peer -> !unable.contains(peer.id()))
                 .toList();
         return self.leads()
                         && !self.configuration().isQuorum(able)
                         && self.configuration().isQuorum(otherRunningPeers(survey))
-                ? MembershipController.successor(survey)
+                ? MembershipReconciler.successor(survey)
                 : Optional.empty();
     }
 
@@ -110,7 +110,7 @@ final class PeerLinks {
     }
 
     private static List<Peer> otherRunningPeers(Survey survey) {
-        return MembershipController.runningPeers(survey).stream()
+        return MembershipReconciler.runningPeers(survey).stream()
                 .filter(peer -> !peer.id().equals(survey.self().id()))
                 .toList();
     }

@@ -5,7 +5,7 @@ import io.github.raftns.namesrv.state.cluster.Membership;
 import io.github.raftns.namesrv.state.cluster.RaftConfiguration;
 
 /**
- * Describes a running replica at one moment.
+ * Describes a runtime at one moment.
  *
  * @param leading whether it leads, has applied an entry of its own term, and a quorum has recently confirmed that
  * @param configuration the last one in its log, committed or not

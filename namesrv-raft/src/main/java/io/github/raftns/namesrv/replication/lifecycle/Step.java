@@ -2,9 +2,9 @@ package io.github.raftns.namesrv.replication.lifecycle;
 
 import java.util.Optional;
 
-/** Says what a node does after a round. Every step but {@link Run} first stops a running replica. */
+/** Says what a node does after a round. Every step but {@link Run} first stops the runtime. */
 sealed interface Step {
-    /** Starts the replica, or leaves it running. */
+    /** Starts the runtime, or leaves it running. */
     record Run() implements Step {}
 
     /** Changes nothing until the next round. */

@@ -1,21 +1,21 @@
 package io.github.raftns.namesrv.replication.lifecycle;
 
-/** Says what a running replica has found of its data directory. */
+/** Says what a runtime has found of its data directory. */
 public sealed interface StorageState {
     /** Nothing is known to be wrong. */
     record Writable() implements StorageState {}
 
     /**
-     * The replica cannot write to it for now: it is full, for example, or the open files may no longer be those at their
-     * paths. The replica takes no part in Raft, and answers lookups.
+     * The runtime cannot write to it for now: it is full, for example, or the open files may no longer be those at
+     * their paths. The runtime takes no part in Raft, and answers lookups.
      */
     record Unwritable(String why) implements StorageState {}
 
-    /** The replica must stop, so that the directory is verified and a new one can start on it. */
+    /** The runtime must stop, so that the directory is verified and a new one can start on it. */
     record NeedsRestart(String why) implements StorageState {}
 
     /**
-     * Its files were deleted or exchanged, so it may lack what this node has acknowledged. The replica never takes part
+     * Its files were deleted or exchanged, so it may lack what this node has acknowledged. The runtime never takes part
      * in Raft again, and answers lookups.
      */
     record Lost(String why) implements StorageState {}

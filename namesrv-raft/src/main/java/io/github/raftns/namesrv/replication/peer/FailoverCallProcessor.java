@@ -11,16 +11,16 @@ import java.util.function.Supplier;
 
 /** Passes another node's call about broker failover to this node's handler. */
 final class FailoverCallProcessor extends PeerProcessor<FailoverCallRequest> {
-    private final Supplier<Optional<ReplicaHandlers>> replica;
+    private final Supplier<Optional<RuntimeHandlers>> runtime;
 
-    FailoverCallProcessor(Supplier<Optional<ReplicaHandlers>> replica, Executor workers) {
+    FailoverCallProcessor(Supplier<Optional<RuntimeHandlers>> runtime, Executor workers) {
         super(FailoverCallRequest.class, FailoverCallReply::new, workers);
-        this.replica = replica;
+        this.runtime = runtime;
     }
 
     @Override
     CompletionStage<byte[]> answer(FailoverCallRequest request) {
-        return addressee(request, replica)
+        return addressee(request, runtime)
                 .failover()
                 .answer(parse(FailoverCall.parser(), request.content()))
                 .thenApply(FailoverAnswer::toByteArray);

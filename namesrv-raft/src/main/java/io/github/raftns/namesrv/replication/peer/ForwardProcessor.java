@@ -1,7 +1,7 @@
 package io.github.raftns.namesrv.replication.peer;
 
 import io.github.raftns.namesrv.replication.leadership.LeaderApi;
-import io.github.raftns.namesrv.state.command.ControllerRequestCodec;
+import io.github.raftns.namesrv.state.command.LeaderRequestCodec;
 import io.github.raftns.namesrv.state.command.Outcome;
 import io.github.raftns.namesrv.state.command.OutcomeCodec;
 import java.nio.ByteBuffer;
@@ -19,18 +19,18 @@ import org.slf4j.LoggerFactory;
 final class ForwardProcessor extends PeerProcessor<ForwardRequest> {
     private static final Logger LOG = LoggerFactory.getLogger(ForwardProcessor.class);
 
-    private final Supplier<Optional<ReplicaHandlers>> replica;
+    private final Supplier<Optional<RuntimeHandlers>> runtime;
 
-    ForwardProcessor(Supplier<Optional<ReplicaHandlers>> replica, Executor workers) {
+    ForwardProcessor(Supplier<Optional<RuntimeHandlers>> runtime, Executor workers) {
         super(ForwardRequest.class, ForwardReply::new, workers);
-        this.replica = replica;
+        this.runtime = runtime;
     }
 
     @Override
     CompletionStage<byte[]> answer(ForwardRequest request) {
-        ReplicaHandlers handlers = addressee(request, replica);
-        return handlers.controller()
-                .handle(ControllerRequestCodec.decode(ByteBuffer.wrap(request.content())))
+        RuntimeHandlers handlers = addressee(request, runtime);
+        return handlers.leaderApi()
+                .handle(LeaderRequestCodec.decode(ByteBuffer.wrap(request.content())))
                 .thenApply(handlers.gate()::require)
                 .exceptionally(ForwardProcessor::failed)
                 .thenApply(OutcomeCodec::encode);

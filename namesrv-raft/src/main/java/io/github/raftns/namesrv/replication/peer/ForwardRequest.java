@@ -1,6 +1,6 @@
 package io.github.raftns.namesrv.replication.peer;
 
-/** Carries an encoded {@code ControllerRequest} from a follower to the leader. */
+/** Carries an encoded {@code LeaderRequest} from a follower to the leader. */
 final class ForwardRequest extends PeerRequest {
     private static final long serialVersionUID = 1L;
 

@@ -10,19 +10,19 @@ import java.util.function.Supplier;
 
 /** Passes a follower's heartbeat report to the {@link LeaderApi} and returns its result. */
 final class HeartbeatReportProcessor extends PeerProcessor<HeartbeatReportRequest> {
-    private final Supplier<Optional<ReplicaHandlers>> replica;
+    private final Supplier<Optional<RuntimeHandlers>> runtime;
 
     /** @param workers separate from those of forwarded writes, so that no write delays a report */
-    HeartbeatReportProcessor(Supplier<Optional<ReplicaHandlers>> replica, Executor workers) {
+    HeartbeatReportProcessor(Supplier<Optional<RuntimeHandlers>> runtime, Executor workers) {
         super(HeartbeatReportRequest.class, HeartbeatReportReply::new, workers);
-        this.replica = replica;
+        this.runtime = runtime;
     }
 
     @Override
     CompletionStage<byte[]> answer(HeartbeatReportRequest request) {
-        ReplicaHandlers handlers = addressee(request, replica);
+        RuntimeHandlers handlers = addressee(request, runtime);
         HeartbeatReportResult result =
-                handlers.controller().handleReport(HeartbeatReportCodec.decodeReport(request.content()));
+                handlers.leaderApi().handleReport(HeartbeatReportCodec.decodeReport(request.content()));
         return CompletableFuture.completedStage(result)
                 .thenApply(handlers.gate()::require)
                 .thenApply(HeartbeatReportCodec::encode);

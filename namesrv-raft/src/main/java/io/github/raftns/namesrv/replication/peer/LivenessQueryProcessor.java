@@ -10,17 +10,17 @@ import java.util.function.Supplier;
  * Passes the leader's liveness query to this node's {@link LivenessQueryHandler}, and sends the reply when it is ready.
  */
 final class LivenessQueryProcessor extends PeerProcessor<LivenessQueryRequest> {
-    private final Supplier<Optional<ReplicaHandlers>> replica;
+    private final Supplier<Optional<RuntimeHandlers>> runtime;
 
     /** @param workers separate from those of forwarded writes, so that no write delays a reply */
-    LivenessQueryProcessor(Supplier<Optional<ReplicaHandlers>> replica, Executor workers) {
+    LivenessQueryProcessor(Supplier<Optional<RuntimeHandlers>> runtime, Executor workers) {
         super(LivenessQueryRequest.class, LivenessQueryReply::new, workers);
-        this.replica = replica;
+        this.runtime = runtime;
     }
 
     @Override
     CompletionStage<byte[]> answer(LivenessQueryRequest request) {
-        ReplicaHandlers handlers = addressee(request, replica);
+        RuntimeHandlers handlers = addressee(request, runtime);
         return handlers.queries()
                 .handleQuery(LivenessQueryCodec.decodeQuery(request.content()))
                 .thenApply(handlers.gate()::require)

@@ -12,8 +12,8 @@ import io.github.raftns.namesrv.state.cluster.FeatureGate;
 import io.github.raftns.namesrv.state.cluster.FeatureGated;
 import io.github.raftns.namesrv.state.cluster.Member;
 import io.github.raftns.namesrv.state.command.CommandFormatException;
-import io.github.raftns.namesrv.state.command.ControllerRequest;
-import io.github.raftns.namesrv.state.command.ControllerRequestCodec;
+import io.github.raftns.namesrv.state.command.LeaderRequest;
+import io.github.raftns.namesrv.state.command.LeaderRequestCodec;
 import io.github.raftns.namesrv.state.command.Outcome;
 import io.github.raftns.namesrv.state.command.OutcomeCodec;
 import io.github.raftns.namesrv.state.command.Refusal;
@@ -60,7 +60,7 @@ public final class PeerForwarder implements Forwarder, FailoverPeers {
     }
 
     @Override
-    public CompletionStage<Outcome> forward(Member leader, ControllerRequest write, Duration timeout) {
+    public CompletionStage<Outcome> forward(Member leader, LeaderRequest write, Duration timeout) {
         Optional<String> tooNew = gate.whyRefused(write);
         if (tooNew.isPresent()) {
             return CompletableFuture.completedStage(new Outcome.Refused(Refusal.FEATURE_LEVEL_TOO_LOW, tooNew.get()));
@@ -74,8 +74,8 @@ public final class PeerForwarder implements Forwarder, FailoverPeers {
                 .whenCompleteAsync((outcome, fault) -> free.release(), completion);
     }
 
-    private CompletionStage<Outcome> send(Member leader, ControllerRequest write, Duration timeout) {
-        byte[] bytes = ControllerRequestCodec.encode(write);
+    private CompletionStage<Outcome> send(Member leader, LeaderRequest write, Duration timeout) {
+        byte[] bytes = LeaderRequestCodec.encode(write);
         if (bytes.length > frameBytesMax - ENVELOPE_BYTES_MAX) {
             return CompletableFuture.completedStage(new Outcome.Refused(
                     Refusal.TOO_LARGE, "a request of " + bytes.length + " bytes; a frame may have " + frameBytesMax));

@@ -21,7 +21,7 @@ import java.util.Optional;
 import java.util.UUID;
 
 /**
- * Owns this node's Raft port and the means to call other nodes. It lasts as long as the node, while replicas come and
+ * Owns this node's Raft port and the means to call other nodes. It lasts as long as the node, while runtimes come and
  * go, so the node answers for its data directory even when it must not vote. Thread-safe.
  */
 public final class PeerNetwork implements AutoCloseable {
@@ -31,7 +31,7 @@ public final class PeerNetwork implements AutoCloseable {
     private final AddressResolver resolver;
     private final MonotonicClock clock;
     private final LifecycleClient calls;
-    private volatile Optional<ReplicaHandlers> replica = Optional.empty();
+    private volatile Optional<RuntimeHandlers> runtime = Optional.empty();
     private PeerServer server; // guarded by this; null until it listens
 
     /** @param dumps where JRaft writes what a SIGUSR2 asks for */
@@ -54,7 +54,7 @@ public final class PeerNetwork implements AutoCloseable {
 
     /** @throws IllegalStateException when the address cannot be bound */
     public synchronized void listen(InetSocketAddress address, PeerCallHandler lifecycle) {
-        server = new PeerServer(address, frameBytesMax, tls, () -> replica, lifecycle);
+        server = new PeerServer(address, frameBytesMax, tls, () -> runtime, lifecycle);
         server.listen();
     }
 
@@ -62,18 +62,18 @@ public final class PeerNetwork implements AutoCloseable {
         return calls;
     }
 
-    /** Passes the forwarded writes and liveness messages of this history to a replica, until {@link #detach}. */
+    /** Passes the forwarded writes and liveness messages of this history to a runtime, until {@link #detach}. */
     public void attach(
             UUID historyId,
             FeatureGate gate,
-            LeaderApi controller,
+            LeaderApi leaderApi,
             LivenessQueryHandler queries,
             FailoverPeers.Handler failover) {
-        replica = Optional.of(new ReplicaHandlers(historyId.toString(), gate, controller, queries, failover));
+        runtime = Optional.of(new RuntimeHandlers(historyId.toString(), gate, leaderApi, queries, failover));
     }
 
     public void detach() {
-        replica = Optional.empty();
+        runtime = Optional.empty();
     }
 
     /** Returns a sender with connections of its own, for which a message waits this long. The caller closes it. */

@@ -42,11 +42,11 @@ abstract class PeerProcessor<Q extends PeerRequest> implements RpcProcessor<Q> {
     abstract CompletionStage<byte[]> answer(Q request);
 
     /**
-     * Returns the replica that the request is meant for.
+     * Returns the runtime that the request is meant for.
      *
-     * @throws IllegalArgumentException when no replica of the request's history runs here
+     * @throws IllegalArgumentException when no runtime of the request's history runs here
      */
-    static ReplicaHandlers addressee(PeerRequest request, Supplier<Optional<ReplicaHandlers>> replica) {
+    static RuntimeHandlers addressee(PeerRequest request, Supplier<Optional<RuntimeHandlers>> replica) {
         return replica.get()
                 .filter(running -> running.historyId().equals(request.historyId()))
                 .orElseThrow(() ->

@@ -32,7 +32,7 @@ final class PeerServer implements AutoCloseable {
             InetSocketAddress address,
             int frameBytesMax,
             PeerTls tls,
-            Supplier<Optional<ReplicaHandlers>> replica,
+            Supplier<Optional<RuntimeHandlers>> runtime,
             PeerCallHandler lifecycle) {
         ExecutorService raft = ThreadPools.direct("raft-rpc", RAFT_THREADS);
         ExecutorService cli = ThreadPools.direct("raft-cli", CLI_THREADS);
@@ -45,10 +45,10 @@ final class PeerServer implements AutoCloseable {
         bolt.option(BoltServerOption.EXTENDED_NETTY_CHANNEL_HANDLER, accepted);
         server = new BoltRpcServer(bolt);
         RaftRpcServerFactory.addRaftRequestProcessors(server, raft, cli);
-        server.registerProcessor(new ForwardProcessor(replica, forwards));
-        server.registerProcessor(new HeartbeatReportProcessor(replica, liveness));
-        server.registerProcessor(new LivenessQueryProcessor(replica, liveness));
-        server.registerProcessor(new FailoverCallProcessor(replica, liveness));
+        server.registerProcessor(new ForwardProcessor(runtime, forwards));
+        server.registerProcessor(new HeartbeatReportProcessor(runtime, liveness));
+        server.registerProcessor(new LivenessQueryProcessor(runtime, liveness));
+        server.registerProcessor(new FailoverCallProcessor(runtime, liveness));
         server.registerProcessor(new LifecycleProcessor(lifecycle, liveness));
     }
 

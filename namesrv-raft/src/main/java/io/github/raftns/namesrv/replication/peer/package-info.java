@@ -8,8 +8,8 @@
  *       sends it once its {@link PeerClient} has a connection.
  *   <li>{@link PeerServer} receives it. {@link FrameLimit} rejects an oversized frame, and {@link EnvelopeSerializer}
  *       deserializes only the classes in {@link Envelopes}.
- *   <li>A {@link PeerProcessor} checks the history id and calls the controller or the liveness query handler, whose
- *       response returns as a {@link PeerReply}.
+ *   <li>A {@link PeerProcessor} checks the history id and calls the {@code LeaderApi} or the liveness query handler,
+ *       whose response returns as a {@link PeerReply}.
  * </ol>
  *
  * <p>{@link PeerRpcFactory} makes JRaft use the same client and limits. {@link LeaderContact} tracks how stale

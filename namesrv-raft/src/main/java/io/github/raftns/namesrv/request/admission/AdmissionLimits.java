@@ -24,14 +24,14 @@ public record AdmissionLimits(
 
     private static final long REGISTRATION_BYTES_MIN = 8L << 20;
 
-    /** Registrations of brokers that are in the table already may take this part more, both of slots and of bytes. */
+    /** Registrations of brokers that are registered already may take this part more, both of slots and of bytes. */
     private static final int RESERVE_SHARE = 8;
 
     /** What else waits may hold this part of what registrations may. */
-    private static final int HELD_SHARE = 8;
+    private static final int RETAINED_SHARE = 8;
 
     /** One thousand topics to look up, at the least. */
-    private static final long HELD_BYTES_MIN = 2L << 20;
+    private static final long RETAINED_BYTES_MIN = 2L << 20;
 
     /** @param heapBytes what the heap may grow to */
     public static AdmissionLimits forHeap(long heapBytes) {
@@ -56,8 +56,8 @@ public record AdmissionLimits(
     }
 
     /** Returns the bytes that waiting native reads may hold. Admin writes may hold as many again. */
-    long heldBytes() {
-        return Math.max(HELD_BYTES_MIN, registrationBytes / HELD_SHARE);
+    long retainedBytes() {
+        return Math.max(RETAINED_BYTES_MIN, registrationBytes / RETAINED_SHARE);
     }
 
     long reservedRegistrationBytes() {

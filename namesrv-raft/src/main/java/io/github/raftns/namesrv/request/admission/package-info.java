@@ -2,7 +2,7 @@
  * Limits how many requests, and how many of their bytes, a node works on at once. A request beyond a limit is rejected
  * immediately, so memory stays bounded under overload.
  *
- * <p>A handler asks {@code AdmissionController} for a {@code Permit} of the request's class and closes it when the
+ * <p>A handler asks {@code AdmissionControl} for a {@code Permit} of the request's class and closes it when the
  * request is done. {@code AdmissionLimits} holds the limits. The only state is atomic counts of what is in flight,
  * which any thread may change.
  */

@@ -25,7 +25,7 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Selects the rows of {@code /api/brokers} from a broker table, and counts the states of all rows. */
+/** Selects the rows of {@code /api/brokers} from a list of brokers, and counts the states of all rows. */
 final class BrokerList {
     private final String search;
     private final String onlyName;

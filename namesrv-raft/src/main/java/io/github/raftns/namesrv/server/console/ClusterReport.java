@@ -29,9 +29,9 @@ final class ClusterReport {
     CompletionStage<Response> get(Executor executor) {
         long now = node.clock().nanoTime();
         if (latest == null || (latest.isDone() && now - begunNanos >= SHARED_FOR.toNanos())) {
-            CompletionStage<List<NodeStatus>> statuses = node.replica()
+            CompletionStage<List<NodeStatus>> statuses = node.runtime()
                     .get()
-                    .map(replica -> replica.members().statuses())
+                    .map(runtime -> runtime.members().statuses())
                     .orElseGet(() -> CompletableFuture.completedFuture(List.of()));
             latest = node.listMembers()
                     .get()

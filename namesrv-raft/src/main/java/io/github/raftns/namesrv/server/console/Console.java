@@ -54,24 +54,24 @@ public final class Console {
      * What the console reads of its node for as long as the process runs.
      *
      * @param listMembers answers as {@code ns member list} is answered, also while the node waits to join
-     * @param replica empty while the node serves no clients
+     * @param runtime empty while the node serves no clients
      */
     public record Node(
             Member self,
             String version,
             Supplier<Readiness> readiness,
             Supplier<CompletionStage<AdminReply>> listMembers,
-            Supplier<Optional<Replica>> replica,
+            Supplier<Optional<Serving>> runtime,
             WallClock wallClock,
             MonotonicClock clock) {}
 
     /**
-     * What the console reads of a replica that serves.
+     * What the console reads of a runtime that serves.
      *
-     * @param lookups counts the route lookups since the replica started
+     * @param lookups counts the route lookups since the runtime started
      * @param registrations counts the registration requests since then
      */
-    public record Replica(
+    public record Serving(
             Supplier<RouteView> view,
             LostBrokers lostBrokers,
             MemberRequests members,
@@ -106,20 +106,20 @@ public final class Console {
     }
 
     private Response describeNode() {
-        Optional<Replica> replica = node.replica().get();
+        Optional<Serving> runtime = node.runtime().get();
         return Response.json(json -> {
             json.writeStringField("nodeId", node.self().id().value());
             json.writeStringField("version", node.version());
             json.writeNumberField("timeMillis", node.wallClock().millis());
             node.readiness().get().writeFields(json);
-            json.writeBooleanField("serving", replica.isPresent());
-            if (replica.isPresent()) {
-                RouteView view = replica.get().view().get();
+            json.writeBooleanField("serving", runtime.isPresent());
+            if (runtime.isPresent()) {
+                RouteView view = runtime.get().view().get();
                 json.writeNumberField("brokers", view.brokerCount());
                 json.writeNumberField("topics", view.topicCount());
-                json.writeNumberField("lookups", replica.get().lookups().getAsLong());
+                json.writeNumberField("lookups", runtime.get().lookups().getAsLong());
                 json.writeNumberField(
-                        "registrations", replica.get().registrations().getAsLong());
+                        "registrations", runtime.get().registrations().getAsLong());
             }
         });
     }
@@ -152,7 +152,7 @@ public final class Console {
     }
 
     private CompletionStage<Answer> brokerTable() {
-        return replica().members().askLeader(RequestCode.BROKER_TABLE, new byte[0]);
+        return runtime().members().askLeader(RequestCode.BROKER_TABLE, new byte[0]);
     }
 
     private CompletionStage<Response> clients(Request request) {
@@ -160,28 +160,28 @@ public final class Console {
                 .setSearch(name(request, "search"))
                 .setLimit(limit(request))
                 .build();
-        return ClusterClients.get(replica().members(), query, request.executor());
+        return ClusterClients.get(runtime().members(), query, request.executor());
     }
 
     private Response topics(Request request) {
         TopicSearch search = new TopicSearch(
                 name(request, "search"), name(request, "broker"), request.flag("hideSystem"), limit(request));
-        RouteView view = replica().view().get();
+        RouteView view = runtime().view().get();
         return Response.json(json -> search.write(json, view));
     }
 
     private Response items(Request request) {
         KvSearch search = new KvSearch(name(request, "search"), limit(request));
-        RouteView view = replica().view().get();
+        RouteView view = runtime().view().get();
         return Response.json(json -> search.write(json, view));
     }
 
     /** Only the leader knows which replicas are alive. If no node answers, this node's own problems are still shown. */
     private CompletionStage<Response> problems(Request request) {
-        Replica replica = replica();
+        Serving runtime = runtime();
         int limit = limit(request);
         CompletionStage<BrokerTable> leaders =
-                replica.view().get().failoverGroups().findAny().isEmpty()
+                runtime.view().get().failoverGroups().findAny().isEmpty()
                         ? CompletableFuture.completedStage(BrokerTable.getDefaultInstance())
                         : brokerTable()
                                 .thenApplyAsync(answer -> answer.parse(BrokerTable.parser()), request.executor())
@@ -192,13 +192,13 @@ public final class Console {
                                     return BrokerTable.getDefaultInstance();
                                 });
         return leaders.thenCombineAsync(
-                ClusterClients.brokerLists(replica.members(), request.executor()),
+                ClusterClients.brokerLists(runtime.members(), request.executor()),
                 (table, clients) -> {
-                    RouteView view = replica.view().get();
+                    RouteView view = runtime.view().get();
                     ProblemList problems = new ProblemList(
                             view,
                             GroupHealth.of(table.getGroupsList(), table),
-                            replica.lostBrokers().of(view),
+                            runtime.lostBrokers().of(view),
                             AvoidedBrokers.findings(clients),
                             node.wallClock().millis());
                     return Response.json(json -> problems.write(json, limit));
@@ -215,7 +215,7 @@ public final class Console {
                 .setTopic(topic)
                 .setZone(name(request, "zone"))
                 .build();
-        MemberRequests members = replica().members();
+        MemberRequests members = runtime().members();
         return members.askLeader(RequestCode.EXPLAIN_TOPIC, question.toByteArray())
                 .thenCombineAsync(
                         ClusterClients.brokerLists(members, request.executor()),
@@ -233,7 +233,7 @@ public final class Console {
                 .setLimit(limit(request))
                 .setNewest(true)
                 .build();
-        return replica()
+        return runtime()
                 .members()
                 .askLeader(RequestCode.LIST_EVENTS, query.toByteArray())
                 .thenApplyAsync(
@@ -249,8 +249,8 @@ public final class Console {
         });
     }
 
-    private Replica replica() {
-        return node.replica()
+    private Serving runtime() {
+        return node.runtime()
                 .get()
                 .orElseThrow(
                         () -> RequestFailed.unavailable("node " + node.self().id() + " is not serving: "

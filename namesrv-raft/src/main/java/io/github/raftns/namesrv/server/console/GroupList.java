@@ -13,7 +13,7 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** Selects the rows of {@code /api/groups} from a broker table. The groups with the gravest findings come first. */
+/** Selects the rows of {@code /api/groups} from a list of brokers. The groups with the gravest findings come first. */
 final class GroupList {
     private final String search;
     private final int limit;

@@ -56,7 +56,7 @@ final class ProblemList {
                         "held", group.name().value(), "", group.status().sinceMillis())));
         add(lost.stream()
                 .map(left -> new Problem(
-                        "lost", left.name().value(), left.member().address().value(), left.timeMillis())));
+                        "lost", left.name().value(), left.replica().address().value(), left.timeMillis())));
         add(avoided.stream().map(found -> new Problem(found.getCause(), found.getBroker(), "", 0)));
         add(names(groups, GroupHealth::lacksSuccessor).map(name -> new Problem("no-successor", name, "", 0)));
         add(view.groups().stream()

@@ -5,10 +5,10 @@ import io.github.raftns.namesrv.replication.forwarding.WriteSubmitter;
 import io.github.raftns.namesrv.replication.leadership.LeadershipWatch;
 import io.github.raftns.namesrv.request.OutcomeReply;
 import io.github.raftns.namesrv.request.RequestContext;
-import io.github.raftns.namesrv.request.admission.AdmissionController;
+import io.github.raftns.namesrv.request.admission.AdmissionControl;
 import io.github.raftns.namesrv.request.admission.Permit;
 import io.github.raftns.namesrv.state.command.Command;
-import io.github.raftns.namesrv.state.command.ControllerRequest;
+import io.github.raftns.namesrv.state.command.LeaderRequest;
 import io.github.raftns.namesrv.state.command.Outcome;
 import io.github.raftns.namesrv.state.command.SequencedWrite;
 import io.github.raftns.namesrv.state.command.Write;
@@ -39,9 +39,9 @@ final class AdminWrites {
 
     private final LeadershipWatch leadership;
     private final WriteSubmitter submitter;
-    private final AdmissionController admission;
+    private final AdmissionControl admission;
 
-    AdminWrites(LeadershipWatch leadership, WriteSubmitter submitter, AdmissionController admission) {
+    AdminWrites(LeadershipWatch leadership, WriteSubmitter submitter, AdmissionControl admission) {
         this.leadership = leadership;
         this.submitter = submitter;
         this.admission = admission;
@@ -84,7 +84,7 @@ final class AdminWrites {
             Command command,
             BiFunction<RouteView, Outcome, Response> success,
             Function<Outcome, Response> failure) {
-        Optional<Permit> permit = admission.control(context.heldBytes());
+        Optional<Permit> permit = admission.control(context.retainedBytes());
         if (permit.isEmpty()) {
             context.reply(OutcomeReply.overloaded());
             return;
@@ -92,7 +92,7 @@ final class AdminWrites {
         context.releaseView();
         submitter
                 .submit(
-                        new ControllerRequest.Direct(command, context.requester()),
+                        new LeaderRequest.Direct(command, context.requester()),
                         submitter.limits().adminTimeout())
                 .thenAccept(outcome -> {
                     context.refreshView();

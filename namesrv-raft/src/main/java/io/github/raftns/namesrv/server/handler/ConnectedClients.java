@@ -34,7 +34,7 @@ public final class ConnectedClients {
 
     /** Keeps the report of an agent, if the request has one. Call it only for a request that is allowed. */
     void requestAllowed(Peer peer, RequestHeader request) {
-        BrokerUse report = request.marked() ? request.marks().brokers() : null;
+        BrokerUse report = request.extended() ? request.extensions().brokers() : null;
         if (report != null) {
             profiles.computeIfPresent(peer, (open, known) -> known.withBrokers(report));
         }

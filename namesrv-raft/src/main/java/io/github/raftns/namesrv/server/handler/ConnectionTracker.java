@@ -6,7 +6,7 @@ import io.github.raftns.namesrv.request.health.EventLoopLagMonitor;
 import io.github.raftns.namesrv.request.health.IsolationMonitor;
 import io.github.raftns.namesrv.request.health.PauseDetector;
 import io.github.raftns.namesrv.server.watch.WatchManager;
-import io.github.raftns.namesrv.state.command.MemberRecord;
+import io.github.raftns.namesrv.state.command.ReplicaRecord;
 import io.github.raftns.namesrv.state.view.RouteViewHolder;
 import io.github.raftns.rpc.server.Ending;
 import io.github.raftns.rpc.server.Peer;
@@ -63,8 +63,8 @@ final class ConnectionTracker {
         BrokerConnection.Registered registered =
                 connection.takeDueHeartbeat(clock.nanoTime(), HEARTBEAT_INTERVAL.toNanos());
         if (registered != null) {
-            MemberRecord member = views.view().member(registered.broker());
-            if (member != null && member.epoch().equals(registered.epoch())) {
+            ReplicaRecord replica = views.view().replica(registered.broker());
+            if (replica != null && replica.epoch().equals(registered.epoch())) {
                 liveness.recordHeartbeat(registered.broker(), registered.epoch());
             }
         }

@@ -33,7 +33,7 @@ final class DrainHandler {
     void handle(RequestContext context, NativeRequest request) throws InvalidProtocolBufferException {
         DrainRequest asked = DrainRequest.parseFrom(request.body().buffer());
         BrokerName name = NativeFields.read(asked.getBroker(), BrokerName::new);
-        // The controller replaces the 0 with the leader's time.
+        // The leader replaces the 0 with the leader's time.
         writes.submit(
                 context,
                 new ChangePermission(name, !asked.getDrain(), 0, asked.getDrain()),
@@ -43,7 +43,7 @@ final class DrainHandler {
 
     private static DrainReply reply(RouteView view, Outcome outcome, BrokerName name) {
         GroupView group = view.group(name);
-        boolean changed = outcome instanceof Outcome.Applied; // the controller proposes no write that changes nothing
+        boolean changed = outcome instanceof Outcome.Applied; // the leader proposes no write that changes nothing
         if (group == null && !changed) {
             Stream<String> names =
                     view.groups().stream().map(other -> other.name().value());

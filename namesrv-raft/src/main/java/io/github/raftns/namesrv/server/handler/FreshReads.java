@@ -4,7 +4,7 @@ import io.github.raftns.namesrv.replication.leadership.ReadBarrier;
 import io.github.raftns.namesrv.replication.leadership.ReadPolicy;
 import io.github.raftns.namesrv.request.OutcomeReply;
 import io.github.raftns.namesrv.request.RequestContext;
-import io.github.raftns.namesrv.request.admission.AdmissionController;
+import io.github.raftns.namesrv.request.admission.AdmissionControl;
 import io.github.raftns.namesrv.request.admission.Permit;
 import io.github.raftns.namesrv.state.view.RouteView;
 import io.github.raftns.rpc.message.ReadFreshness;
@@ -37,9 +37,9 @@ final class FreshReads {
     static final Duration MAX_WAIT = Duration.ofSeconds(5);
 
     private final ReadBarrier readBarrier;
-    private final AdmissionController admission;
+    private final AdmissionControl admission;
 
-    FreshReads(ReadBarrier readBarrier, AdmissionController admission) {
+    FreshReads(ReadBarrier readBarrier, AdmissionControl admission) {
         this.readBarrier = readBarrier;
         this.admission = admission;
     }
@@ -51,7 +51,9 @@ final class FreshReads {
      */
     void whenFresh(RequestContext context, Runnable read) {
         whenFresh(
-                context, context.header().marked() ? context.header().marks().freshness() : ReadFreshness.LOCAL, read);
+                context,
+                context.header().extended() ? context.header().extensions().freshness() : ReadFreshness.LOCAL,
+                read);
     }
 
     /**
@@ -73,7 +75,7 @@ final class FreshReads {
             read.run();
             return;
         }
-        Optional<Permit> permit = admission.waitingRead(context.heldBytes());
+        Optional<Permit> permit = admission.waitingRead(context.retainedBytes());
         if (permit.isEmpty()) {
             context.reply(OutcomeReply.overloaded());
             return;

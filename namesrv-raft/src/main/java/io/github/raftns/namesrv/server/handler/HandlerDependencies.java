@@ -4,7 +4,7 @@ import io.github.raftns.namesrv.broker.address.AddressVerifier;
 import io.github.raftns.namesrv.broker.liveness.BrokerActivity;
 import io.github.raftns.namesrv.broker.proposal.PendingTables;
 import io.github.raftns.namesrv.broker.provisional.ProvisionalRoutes;
-import io.github.raftns.namesrv.broker.registration.DeletionHolds;
+import io.github.raftns.namesrv.broker.registration.DeletionGrace;
 import io.github.raftns.namesrv.metrics.NodeMetrics;
 import io.github.raftns.namesrv.replication.forwarding.WriteSubmitter;
 import io.github.raftns.namesrv.replication.leadership.LeaderAge;
@@ -15,7 +15,7 @@ import io.github.raftns.namesrv.request.ClusterAdministration;
 import io.github.raftns.namesrv.request.FailoverRequests;
 import io.github.raftns.namesrv.request.NodeInfo;
 import io.github.raftns.namesrv.request.access.AccessControl;
-import io.github.raftns.namesrv.request.admission.AdmissionController;
+import io.github.raftns.namesrv.request.admission.AdmissionControl;
 import io.github.raftns.namesrv.request.health.EventLoopLagMonitor;
 import io.github.raftns.namesrv.request.health.IsolationMonitor;
 import io.github.raftns.namesrv.request.health.NodeCondition;
@@ -62,9 +62,9 @@ public record HandlerDependencies(
         Supplier<EventHistory> events,
         RefusedReports refusedReports,
         WatchManager watches,
-        DeletionHolds deletions,
+        DeletionGrace deletions,
         RegistrationBodyDecoder decoder,
-        AdmissionController admission,
+        AdmissionControl admission,
         MonotonicClock clock,
         Timers timers,
         Executor workers,

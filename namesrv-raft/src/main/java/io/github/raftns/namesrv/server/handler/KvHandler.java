@@ -53,10 +53,10 @@ final class KvHandler {
     }
 
     void list(RequestContext context, ListKvRequest request) {
-        EncodedBody table = context.view().configuration().table(request.namespace());
+        EncodedBody items = context.view().configuration().itemsBody(request.namespace());
         context.reply(
-                table == null
+                items == null
                         ? Response.error(ResponseCode.QUERY_NOT_FOUND, NO_ITEM + request.namespace())
-                        : Response.ok(table));
+                        : Response.ok(items));
     }
 }

@@ -2,7 +2,7 @@ package io.github.raftns.namesrv.server.handler;
 
 import io.github.raftns.namesrv.request.OutcomeReply;
 import io.github.raftns.namesrv.request.RequestContext;
-import io.github.raftns.namesrv.request.admission.AdmissionController;
+import io.github.raftns.namesrv.request.admission.AdmissionControl;
 import io.github.raftns.namesrv.request.admission.Permit;
 import io.github.raftns.namesrv.state.command.ClusterSetting;
 import io.github.raftns.namesrv.state.view.RouteView;
@@ -30,10 +30,10 @@ final class ListingHandler {
     /** Stock RocketMQ's reply when a listing is switched off. */
     private static final Response DISABLED = Response.error(ResponseCode.SYSTEM_ERROR, "disable");
 
-    private final AdmissionController admission;
+    private final AdmissionControl admission;
     private final WorkerReplies workerReplies;
 
-    ListingHandler(AdmissionController admission, WorkerReplies workerReplies) {
+    ListingHandler(AdmissionControl admission, WorkerReplies workerReplies) {
         this.admission = admission;
         this.workerReplies = workerReplies;
     }

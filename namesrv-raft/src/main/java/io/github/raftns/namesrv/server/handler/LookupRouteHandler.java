@@ -5,7 +5,7 @@ import io.github.raftns.namesrv.metrics.NodeMetrics;
 import io.github.raftns.namesrv.replication.leadership.LeaderAge;
 import io.github.raftns.namesrv.request.HandlerLimits;
 import io.github.raftns.namesrv.request.RequestContext;
-import io.github.raftns.namesrv.request.admission.AdmissionController;
+import io.github.raftns.namesrv.request.admission.AdmissionControl;
 import io.github.raftns.namesrv.request.admission.Permit;
 import io.github.raftns.namesrv.state.view.Configuration;
 import io.github.raftns.namesrv.state.view.RouteView;
@@ -27,7 +27,7 @@ import java.util.Optional;
  */
 final class LookupRouteHandler {
     private final LeaderAge leaderAge;
-    private final AdmissionController admission;
+    private final AdmissionControl admission;
     private final Timers timers;
     private final NodeMetrics metrics;
     private final HandlerLimits limits;
@@ -35,7 +35,7 @@ final class LookupRouteHandler {
 
     LookupRouteHandler(
             LeaderAge leaderAge,
-            AdmissionController admission,
+            AdmissionControl admission,
             Timers timers,
             NodeMetrics metrics,
             HandlerLimits limits,
@@ -60,7 +60,7 @@ final class LookupRouteHandler {
         }
         metrics.lookup(LookupResult.HELD);
         context.releaseView();
-        timers.after(limits.unknownTopicHold(), () -> retry(context, request, permit.get()));
+        timers.after(limits.unknownTopicWait(), () -> retry(context, request, permit.get()));
     }
 
     private void retry(RequestContext context, LookupRouteRequest request, Permit permit) {

@@ -22,9 +22,9 @@ import java.util.concurrent.CompletionStage;
 import java.util.stream.Stream;
 
 /**
- * Tells a broker the members of its group: by {@code GET_BROKER_MEMBER_GROUP} (code 901), or by default as the route of
- * a topic that is named after the group. A broker with {@code enableSlaveActingMaster} copies from the master that it
- * finds there, and a master invites the others to copy from it. So only verified addresses are shown.
+ * Tells a broker the replicas of its group: by {@code GET_BROKER_MEMBER_GROUP} (code 901), or by default as the route
+ * of a topic that is named after the group. A broker with {@code enableSlaveActingMaster} copies from the master that
+ * it finds there, and a master invites the others to copy from it. So only verified addresses are shown.
  */
 final class MemberGroupHandler {
     private final AddressVerifier addresses;
@@ -34,9 +34,10 @@ final class MemberGroupHandler {
     }
 
     void handle(RequestContext context, MemberGroupRequest request) {
-        context.replyLater(verified(
-                        context.view(), request.name(), context.view().memberGroup(request.name()))
-                .thenApply(members -> Response.ok(MemberGroupBody.encode(request.cluster(), request.name(), members))));
+        context.replyLater(
+                verified(context.view(), request.name(), context.view().memberGroup(request.name()))
+                        .thenApply(replicas ->
+                                Response.ok(MemberGroupBody.encode(request.cluster(), request.name(), replicas))));
     }
 
     /** Answers the lookup of a group's topic that has a route. */
@@ -46,12 +47,12 @@ final class MemberGroupHandler {
         for (RouteGroup group : route.groups()) {
             groups = groups.thenCombine(
                     verified(context.view(), group.name(), group.addresses()),
-                    (earlier, members) -> Stream.concat(
+                    (earlier, replicas) -> Stream.concat(
                                     earlier.stream(),
                                     Stream.of(new RouteGroup(
                                             group.name(),
                                             group.cluster(),
-                                            members,
+                                            replicas,
                                             group.actingMaster(),
                                             group.zone())))
                             .toList());
@@ -63,9 +64,9 @@ final class MemberGroupHandler {
     }
 
     private CompletionStage<SortedMap<BrokerId, BrokerAddress>> verified(
-            RouteView view, BrokerName name, SortedMap<BrokerId, BrokerAddress> members) {
-        return addresses.verify(view, name, members.values()).thenApply(verified -> {
-            SortedMap<BrokerId, BrokerAddress> shown = new TreeMap<>(members);
+            RouteView view, BrokerName name, SortedMap<BrokerId, BrokerAddress> replicas) {
+        return addresses.verify(view, name, replicas.values()).thenApply(verified -> {
+            SortedMap<BrokerId, BrokerAddress> shown = new TreeMap<>(replicas);
             shown.values().retainAll(verified);
             return shown;
         });

@@ -9,11 +9,11 @@ import io.github.raftns.namesrv.request.FailoverRequests;
 import io.github.raftns.namesrv.request.OutcomeReply;
 import io.github.raftns.namesrv.request.RequestContext;
 import io.github.raftns.namesrv.request.access.Privilege;
-import io.github.raftns.namesrv.request.admission.AdmissionController;
+import io.github.raftns.namesrv.request.admission.AdmissionControl;
 import io.github.raftns.namesrv.request.admission.Permit;
 import io.github.raftns.namesrv.state.command.CloseSession;
 import io.github.raftns.namesrv.state.command.Command;
-import io.github.raftns.namesrv.state.command.ControllerRequest;
+import io.github.raftns.namesrv.state.command.LeaderRequest;
 import io.github.raftns.namesrv.state.command.MarkState;
 import io.github.raftns.namesrv.state.command.OpenSession;
 import io.github.raftns.namesrv.state.command.Outcome;
@@ -41,13 +41,13 @@ import java.util.function.Supplier;
 /**
  * Handles the native requests for node status, state verification, sessions, watches, explanations, events, drains and cluster commands, which only
  * the raftns client sends. Reads are served locally. Marking the state, and opening or closing a session, go through the Raft log. Status
- * and digests are answered on the event loop, tables and recounts on a worker.
+ * and digests are answered on the event loop, listings and recounts on a worker.
  */
 final class NativeHandler {
     private final ClusterAdministration admin;
     private final LeadershipWatch leadership;
     private final WriteSubmitter submitter;
-    private final AdmissionController admission;
+    private final AdmissionControl admission;
     private final Duration sessionIdle;
     private final SessionShares sessionShares;
     private final NativeReplies replies;
@@ -62,7 +62,7 @@ final class NativeHandler {
             ClusterAdministration admin,
             LeadershipWatch leadership,
             WriteSubmitter submitter,
-            AdmissionController admission,
+            AdmissionControl admission,
             Duration sessionIdle,
             SessionShares sessionShares,
             NativeReplies replies,
@@ -243,9 +243,7 @@ final class NativeHandler {
         }
         context.releaseView();
         submitter
-                .submit(
-                        new ControllerRequest.Direct(command),
-                        submitter.limits().nativeTimeout())
+                .submit(new LeaderRequest.Direct(command), submitter.limits().nativeTimeout())
                 .whenComplete((outcome, fault) -> {
                     permit.close();
                     context.reply(outcome.isSuccess() ? success.apply(outcome) : OutcomeReply.nativeFailure(outcome));

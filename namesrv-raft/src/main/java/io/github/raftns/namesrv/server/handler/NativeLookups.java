@@ -5,14 +5,14 @@ import io.github.raftns.namesrv.metrics.LookupResult;
 import io.github.raftns.namesrv.metrics.NodeMetrics;
 import io.github.raftns.namesrv.request.OutcomeReply;
 import io.github.raftns.namesrv.request.RequestContext;
-import io.github.raftns.namesrv.request.admission.AdmissionController;
+import io.github.raftns.namesrv.request.admission.AdmissionControl;
 import io.github.raftns.namesrv.request.admission.Permit;
 import io.github.raftns.namesrv.request.health.EventLoopLagMonitor;
 import io.github.raftns.namesrv.request.health.IsolationMonitor;
 import io.github.raftns.namesrv.state.view.RouteView;
+import io.github.raftns.rpc.message.ExtensionFields;
 import io.github.raftns.rpc.message.FrameworkReplies;
 import io.github.raftns.rpc.message.LookupRouteRequest;
-import io.github.raftns.rpc.message.Marker;
 import io.github.raftns.rpc.message.NativeRequest;
 import io.github.raftns.rpc.message.Response;
 import io.github.raftns.rpc.message.ResponseCode;
@@ -47,7 +47,7 @@ final class NativeLookups {
 
     private final IsolationMonitor isolation;
     private final EventLoopLagMonitor eventLoopLag;
-    private final AdmissionController admission;
+    private final AdmissionControl admission;
     private final MonotonicClock clock;
     private final NodeMetrics metrics;
     private final WorkerReplies workerReplies;
@@ -55,7 +55,7 @@ final class NativeLookups {
     NativeLookups(
             IsolationMonitor isolation,
             EventLoopLagMonitor eventLoopLag,
-            AdmissionController admission,
+            AdmissionControl admission,
             MonotonicClock clock,
             NodeMetrics metrics,
             WorkerReplies workerReplies) {
@@ -89,8 +89,8 @@ final class NativeLookups {
         SortedMap<String, String> fields = new TreeMap<>();
         if (request.zone() == null) {
             String tag = view.routeTag(request.topic());
-            fields.put(Marker.TAG, tag);
-            if (tag.equals(context.header().marks().tag())) {
+            fields.put(ExtensionFields.TAG, tag);
+            if (tag.equals(context.header().extensions().tag())) {
                 metrics.lookup(LookupResult.NOT_CHANGED);
                 context.reply(new Response(ResponseCode.NOT_CHANGED, null, fields, EncodedBody.EMPTY));
                 return;
@@ -179,8 +179,8 @@ final class NativeLookups {
 
     /** Returns whether a topic missing here does not exist. A linearizable read has just been confirmed by a quorum. */
     private boolean isUpToDate(RequestContext context) {
-        return (context.header().marked()
-                        && context.header().marks().freshness().linearizable())
+        return (context.header().extended()
+                        && context.header().extensions().freshness().linearizable())
                 || !isolation.isLeaderSilent();
     }
 

@@ -16,7 +16,7 @@ import io.github.raftns.namesrv.state.cluster.MemberRole;
 import io.github.raftns.namesrv.state.cluster.Membership;
 import io.github.raftns.namesrv.state.command.EventHistory;
 import io.github.raftns.namesrv.state.command.GroupRecord;
-import io.github.raftns.namesrv.state.command.MemberRecord;
+import io.github.raftns.namesrv.state.command.ReplicaRecord;
 import io.github.raftns.namesrv.state.inspect.FenceReasons;
 import io.github.raftns.namesrv.state.inspect.GroupReport;
 import io.github.raftns.namesrv.state.view.GroupView;
@@ -136,8 +136,8 @@ final class NativeReplies {
 
     private static int fencedBrokers(RouteView view) {
         return (int) view.groups().stream()
-                .flatMap(group -> group.members().values().stream())
-                .filter(MemberRecord::isFenced)
+                .flatMap(group -> group.replicas().values().stream())
+                .filter(ReplicaRecord::isFenced)
                 .count();
     }
 
@@ -154,8 +154,8 @@ final class NativeReplies {
         BrokerTable.Builder table =
                 BrokerTable.newBuilder().setIndex(view.at().index().value());
         for (GroupView group : view.groups()) {
-            for (MemberRecord member : group.members().values()) {
-                table.addBrokers(broker(group, member, reasons));
+            for (ReplicaRecord replica : group.replicas().values()) {
+                table.addBrokers(broker(group, replica, reasons));
             }
             if (group.isMasked()) {
                 table.addMasks(WriteMask.newBuilder()
@@ -201,25 +201,25 @@ final class NativeReplies {
                 .build();
     }
 
-    private BrokerRow broker(GroupView group, MemberRecord member, FenceReasons reasons) {
-        BrokerLiveness lease = liveness.describe(member.key(), member.epoch());
+    private BrokerRow broker(GroupView group, ReplicaRecord replica, FenceReasons reasons) {
+        BrokerLiveness lease = liveness.describe(replica.key(), replica.epoch());
         GroupRecord.Mask mask = group.row().mask();
-        MemberRecord.Fence fence = member.fence();
+        ReplicaRecord.Fence fence = replica.fence();
         return BrokerRow.newBuilder()
-                .setCluster(member.cluster().value())
-                .setName(member.key().name().value())
-                .setId(member.key().id().value())
-                .setAddress(member.address().value())
-                .setEpoch(member.epoch().index())
-                .setDataStateVersion(member.dataVersion().stateVersion())
-                .setDataTimestamp(member.dataVersion().timestamp())
-                .setDataCounter(member.dataVersion().counter())
-                .setHaAddress(member.haServerAddress() == null ? "" : member.haServerAddress())
-                .setHeartbeatTimeoutMillis(member.heartbeatTimeoutMillis())
-                .setZone(member.zone() == null ? "" : member.zone())
-                .setActingMaster(member.actingMaster() == ActingMaster.ENABLED)
+                .setCluster(replica.cluster().value())
+                .setName(replica.key().name().value())
+                .setId(replica.key().id().value())
+                .setAddress(replica.address().value())
+                .setEpoch(replica.epoch().index())
+                .setDataStateVersion(replica.dataVersion().stateVersion())
+                .setDataTimestamp(replica.dataVersion().timestamp())
+                .setDataCounter(replica.dataVersion().counter())
+                .setHaAddress(replica.haServerAddress() == null ? "" : replica.haServerAddress())
+                .setHeartbeatTimeoutMillis(replica.heartbeatTimeoutMillis())
+                .setZone(replica.zone() == null ? "" : replica.zone())
+                .setActingMaster(replica.actingMaster() == ActingMaster.ENABLED)
                 .setTopics(group.topicCount())
-                .addAllSkippedTopics(skippedTopics.of(member).stream()
+                .addAllSkippedTopics(skippedTopics.of(replica).stream()
                         .map(topic -> SkippedTopicRow.newBuilder()
                                 .setName(topic.name())
                                 .setReason(topic.reason())

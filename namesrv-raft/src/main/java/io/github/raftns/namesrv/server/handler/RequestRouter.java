@@ -167,7 +167,7 @@ public final class RequestRouter implements RequestHandler {
     /** A refused request is no heartbeat, and takes no permit. */
     private void refuse(Call call, Decision decision) {
         RequestContext context = contexts.create(call, decision);
-        if (call.header().code() == RequestCode.LOOKUP_ROUTE && !call.header().marked()) {
+        if (call.header().code() == RequestCode.LOOKUP_ROUTE && !call.header().extended()) {
             context.closeInstead(); // on any error code a stock producer creates the topic on default brokers
             return;
         }
@@ -177,12 +177,12 @@ public final class RequestRouter implements RequestHandler {
 
     private Optional<ClusterName> clusterOf(BrokerName name) {
         return Optional.ofNullable(contexts.currentView().group(name))
-                .filter(GroupView::hasLiveMember)
+                .filter(GroupView::hasLiveReplica)
                 .map(group -> group.row().cluster());
     }
 
     private boolean isForAnotherCluster(Call call) {
-        String named = call.header().marked() ? call.header().marks().cluster() : null;
+        String named = call.header().extended() ? call.header().extensions().cluster() : null;
         return named != null && !named.equals(clusterId);
     }
 
@@ -222,7 +222,7 @@ public final class RequestRouter implements RequestHandler {
         @Override
         @SuppressWarnings("IllegalCatch") // on any error code a stock producer creates the topic on default brokers
         public Void on(LookupRouteRequest request) {
-            if (context.header().marked()) {
+            if (context.header().extended()) {
                 reads.whenFresh(context, () -> handlers.nativeLookups().lookUpOne(context, request));
                 return null;
             }
@@ -365,7 +365,7 @@ public final class RequestRouter implements RequestHandler {
         @Override
         public Void on(InvalidRequest request) {
             context.reply(
-                    context.header().marked()
+                    context.header().extended()
                             ? Response.error(ResponseCode.SYSTEM_ERROR, request.problem())
                             : FrameworkReplies.invalid(request));
             return null;

@@ -41,9 +41,9 @@ final class TopicHandler {
         }
         SortedMap<BrokerName, TopicConfig> queues = new TreeMap<>();
         request.queues().forEach(entry -> queues.put(entry.broker(), config(request.topic(), entry)));
-        boolean marked = !reports.record(context, request)
+        boolean pinned = !reports.record(context, request)
                 && context.view().configuration().membership().featureLevel() >= Membership.SECOND_FEATURE_LEVEL;
-        writes.write(context, new PutTopic(request.topic(), queues, marked), (view, outcome) -> Response.ok());
+        writes.write(context, new PutTopic(request.topic(), queues, pinned), (view, outcome) -> Response.ok());
     }
 
     private static TopicConfig config(TopicName topic, RouteQueues queues) {

@@ -32,7 +32,7 @@ public record ClusterMember(Member addresses, MemberRole role, Optional<Admissio
         return admission.map(admitted -> new Peer(id(), admitted.incarnation()));
     }
 
-    /** Returns whether the member is to vote, but its admitted directory is still that of a replica. */
+    /** Returns whether the member is to vote, but its admitted directory is still that of a learner. */
     public boolean awaitsPromotion() {
         return admission.filter(admitted -> admitted.role() != role).isPresent();
     }

@@ -9,7 +9,7 @@ import java.util.Objects;
  *
  * @param newConnection whether no registration of this broker has been acknowledged on the connection yet
  * @param nativeBroker whether the sender is the raftns client
- * @param endedDeletions the topic deletions up to this index no longer held when the registration arrived
+ * @param endedDeletions the topic deletions up to this index were past their grace period when the registration arrived
  * @param sentAfter how old the registration can be; null if no unregistration is to refuse it
  * @param requester the sender as events name it; empty if they name the broker's address, as without an access policy
  */

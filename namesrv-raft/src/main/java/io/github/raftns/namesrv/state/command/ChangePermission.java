@@ -5,7 +5,7 @@ import io.github.raftns.rpc.model.BrokerName;
 import java.util.Objects;
 
 /**
- * Wipes (writable == false) or gives back write permission of a broker name, as a mask over what its members report.
+ * Wipes (writable == false) or gives back write permission of a broker name, as a mask over what its replicas report.
  *
  * @param leaderTimeMillis wall clock of the leader when it was asked for, for display only
  * @param drain whether the mask is to last over restarts of the broker

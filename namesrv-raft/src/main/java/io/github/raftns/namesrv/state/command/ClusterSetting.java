@@ -19,7 +19,7 @@ public enum ClusterSetting {
     ENABLE_ALL_TOPIC_LIST(4, "enableAllTopicList", true),
     /** {@code GET_TOPICS_BY_CLUSTER} (code 224) and the three unit topic listings (codes 311 to 313) are served. */
     ENABLE_TOPIC_LIST(5, "enableTopicList", true),
-    /** Members of a group get {@code NOTIFY_MIN_BROKER_ID_CHANGE} (code 905) when its smallest id changes. */
+    /** Replicas of a group get {@code NOTIFY_MIN_BROKER_ID_CHANGE} (code 905) when its smallest id changes. */
     NOTIFY_MIN_BROKER_ID_CHANGED(6, "notifyMinBrokerIdChanged", false),
     /** A topic that a complete registration does not hold any more leaves its broker name. */
     DELETE_TOPIC_WITH_BROKER_REGISTRATION(7, "deleteTopicWithBrokerRegistration", false),
@@ -53,7 +53,7 @@ public enum ClusterSetting {
         return number > STRICT_BROKER_NAMES.number ? FailoverGroup.FEATURE_LEVEL : Membership.FIRST_FEATURE_LEVEL;
     }
 
-    /** What holds until it is set. */
+    /** The value until it is set. */
     public boolean defaultValue() {
         return defaultValue;
     }

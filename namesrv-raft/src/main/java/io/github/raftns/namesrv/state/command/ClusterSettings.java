@@ -17,7 +17,7 @@ public record ClusterSettings(SortedMap<ClusterSetting, Boolean> explicit) {
         explicit = Collections.unmodifiableSortedMap(new TreeMap<>(explicit));
     }
 
-    /** What holds. */
+    /** Returns the value in effect. */
     public boolean isOn(ClusterSetting setting) {
         return explicit.getOrDefault(setting, setting.defaultValue());
     }

@@ -492,7 +492,7 @@ public final class CommandCodec {
                     .forEach((broker, config) -> wire.addQueues(CommandWire.BrokerQueues.newBuilder()
                             .setBroker(StrictWire.text(broker.value()))
                             .setSettings(ValueCodec.toWire(config))));
-            if (command.marked()) {
+            if (command.pinned()) {
                 wire.setMarked(true);
             }
             return envelope().setPutTopic(wire).build();

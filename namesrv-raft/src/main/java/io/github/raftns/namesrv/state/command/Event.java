@@ -36,14 +36,19 @@ public record Event(long sequence, LogIndex index, Origin origin, Change change)
      * Says what changed.
      *
      * @param brokers the broker names concerned, sorted; several only if an administrator changed a topic on several
-     * @param member the broker that came, went or changed; null if it is about none
-     * @param former the registration that {@code member} replaced; null if there was none
+     * @param replica the broker that came, went or changed; null if it is about none
+     * @param former the registration that {@code replica} replaced; null if there was none
      * @param topics those that were added, changed or removed
      * @param names the namespace and the key of an item, or {@code key=value} for each setting; of a failover
      *     group, its {@link Replicas}
      */
     public record Change(
-            EventKind kind, List<BrokerName> brokers, Member member, Member former, Topics topics, List<String> names) {
+            EventKind kind,
+            List<BrokerName> brokers,
+            Replica replica,
+            Replica former,
+            Topics topics,
+            List<String> names) {
         public Change {
             Objects.requireNonNull(kind, "kind");
             Objects.requireNonNull(topics, "topics");
@@ -64,10 +69,10 @@ public record Event(long sequence, LogIndex index, Origin origin, Change change)
         }
     }
 
-    /** Names one member of a broker name. */
-    public record Member(BrokerId id, BrokerAddress address) {
-        public static Member of(MemberRecord member) {
-            return new Member(member.key().id(), member.address());
+    /** Names one replica of a broker name. */
+    public record Replica(BrokerId id, BrokerAddress address) {
+        public static Replica of(ReplicaRecord replica) {
+            return new Replica(replica.key().id(), replica.address());
         }
     }
 

@@ -20,7 +20,7 @@ public enum EventKind {
     BROKER_DRAINED(11),
     /** An administrator ended a wipe or a drain. */
     WRITE_RESTORED(12),
-    /** A wipe ended because a new master came, or the last member unregistered. */
+    /** A wipe ended because a new master came, or the last replica unregistered. */
     WIPE_ENDED(13),
     KV_PUT(14),
     KV_DELETED(15),

@@ -31,7 +31,7 @@ public record FailoverGroup(
     public static final long NO_MASTER = 0;
 
     /**
-     * The reason of the one hold that only keeps the election out of the routes. Release 0.3.0 knows no other mark for
+     * The reason of the one hold that only keeps the election out of the routes. Release 0.3.0 knows no other flag for
      * that. It gives the same routes, but takes it for a hold like any other.
      */
     private static final String MASTER_SILENT = "its elected master sends no heartbeats";
@@ -44,15 +44,16 @@ public record FailoverGroup(
 
     /** Names the elected replica. */
     public record Master(long id, BrokerAddress address, int epoch) {
-        /** Returns whether the member shows a later election than this one. */
-        public boolean isOlderThan(MemberRecord member) {
-            return member.dataVersion().stateVersion() > epoch;
+        /** Returns whether the replica shows a later election than this one. */
+        public boolean isOlderThan(ReplicaRecord registered) {
+            return registered.dataVersion().stateVersion() > epoch;
         }
 
         /** The address alone does not tell: a broker that has lost its disk returns there with a new id. */
-        public boolean isRegisteredAs(MemberRecord member) {
-            return member.address().equals(address)
-                    && (member.key().id().isMaster() || member.key().id().value() == id);
+        public boolean isRegisteredAs(ReplicaRecord registered) {
+            return registered.address().equals(address)
+                    && (registered.key().id().isMaster()
+                            || registered.key().id().value() == id);
         }
     }
 

@@ -6,16 +6,16 @@ import io.github.raftns.rpc.model.LogIndex;
 import java.util.Objects;
 
 /**
- * Holds the stored row of one broker name. It exists while the name has members, tombstones or a mask.
+ * Holds the stored row of one broker name. It exists while the name has replicas, tombstones or a mask.
  *
- * @param cluster that of the first member; it stays when members of another cluster join, as in stock
+ * @param cluster that of the first replica; it stays when replicas of another cluster join, as in stock
  * @param revision index of the last entry that changed any row of this name; the base of differences
  * @param mask null when write permission is as reported
  * @param masterUnregistered whether the last master unregistered, so that the next one is a new process
  * @param hasFormerTopics whether the master is a new process that may lack some of the name's topics, and has not shown
  *     a whole table yet
  * @param followsMaster whether a master's epoch has begun at feature level 2. From then on the topics of operators are
- *     marked, so that any other topic can go when the master's tables omit it
+ *     pinned, so that any other topic can go when the master's tables omit it
  */
 public record GroupRecord(
         BrokerName name,

@@ -78,7 +78,7 @@ public final class MembershipCodec {
         return new Member(new NodeId(wire.getId()), HostPort.parse(wire.getRemoting()), HostPort.parse(wire.getRaft()));
     }
 
-    private static MemberRole role(boolean replica) {
-        return replica ? MemberRole.REPLICA : MemberRole.VOTER;
+    private static MemberRole role(boolean learner) {
+        return learner ? MemberRole.REPLICA : MemberRole.VOTER;
     }
 }

@@ -12,7 +12,7 @@ import java.util.Objects;
 public record PurgeRows(BrokerName broker, Kind kind, long revision) implements Command {
     /** Says which rows go. */
     public enum Kind {
-        /** The tombstones of a name without members. */
+        /** The tombstones of a name without replicas. */
         TOMBSTONES,
         /** The row of a failover group without replicas. */
         FAILOVER_GROUP

@@ -12,14 +12,14 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * Puts a topic on broker names that have members, without a registration ({@code REGISTER_TOPIC_IN_NAMESRV}, code 217):
- * on all of them or, when one is not registered, on none. A mapping that a broker name reports of the topic stays; a
- * tombstone goes.
+ * Puts a topic on broker names that have replicas, without a registration ({@code REGISTER_TOPIC_IN_NAMESRV}, code
+ * 217): on all of them or, when one is not registered, on none. A mapping that a broker name reports of the topic
+ * stays; a tombstone goes.
  *
  * @param queues what each broker name holds of the topic, each of them under the topic's own name; sorted, unmodifiable
- * @param marked whether the topic is an operator's, which stays although the master's tables omit it
+ * @param pinned whether the topic is an operator's, which stays although the master's tables omit it
  */
-public record PutTopic(TopicName topic, SortedMap<BrokerName, TopicConfig> queues, boolean marked) implements Write {
+public record PutTopic(TopicName topic, SortedMap<BrokerName, TopicConfig> queues, boolean pinned) implements Write {
     /** @throws IllegalArgumentException when a configuration is of another topic */
     public PutTopic {
         Objects.requireNonNull(topic, "topic");
@@ -32,7 +32,7 @@ public record PutTopic(TopicName topic, SortedMap<BrokerName, TopicConfig> queue
         }
     }
 
-    /** Puts a topic without a mark. */
+    /** Puts a topic without a pin. */
     public PutTopic(TopicName topic, SortedMap<BrokerName, TopicConfig> queues) {
         this(topic, queues, false);
     }
@@ -40,7 +40,7 @@ public record PutTopic(TopicName topic, SortedMap<BrokerName, TopicConfig> queue
     /** Returns the topic as it is to be stored for one of the broker names. */
     public TopicSet on(BrokerName broker) {
         TopicSet one = TopicSet.of(ReportedTopic.of(queues.get(broker)));
-        return marked ? one.marked() : one;
+        return pinned ? one.pinned() : one;
     }
 
     @Override
@@ -50,6 +50,6 @@ public record PutTopic(TopicName topic, SortedMap<BrokerName, TopicConfig> queue
 
     @Override
     public int requiredLevel() {
-        return marked ? Membership.SECOND_FEATURE_LEVEL : Membership.FIRST_FEATURE_LEVEL;
+        return pinned ? Membership.SECOND_FEATURE_LEVEL : Membership.FIRST_FEATURE_LEVEL;
     }
 }

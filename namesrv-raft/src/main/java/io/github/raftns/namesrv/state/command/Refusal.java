@@ -16,7 +16,7 @@ public enum Refusal {
     UNKNOWN_BROKER(5, 1),
     /**
      * The request exceeds the size of a log entry or of a message between nodes, or a broker name would have too many
-     * members.
+     * replicas.
      */
     TOO_LARGE(6, 1),
     /**

@@ -15,8 +15,8 @@ import java.util.Objects;
 public sealed interface RouteChange
         permits RouteChange.GroupPut,
                 RouteChange.GroupRemoved,
-                RouteChange.MemberPut,
-                RouteChange.MemberRemoved,
+                RouteChange.ReplicaPut,
+                RouteChange.ReplicaRemoved,
                 RouteChange.TopicsReplaced,
                 RouteChange.TombstonePut,
                 RouteChange.TombstoneRemoved,
@@ -38,9 +38,9 @@ public sealed interface RouteChange
 
         void on(GroupRemoved change);
 
-        void on(MemberPut change);
+        void on(ReplicaPut change);
 
-        void on(MemberRemoved change);
+        void on(ReplicaRemoved change);
 
         void on(TopicsReplaced change);
 
@@ -91,9 +91,9 @@ public sealed interface RouteChange
         }
     }
 
-    record MemberPut(MemberRecord member) implements RouteChange {
-        public MemberPut {
-            Objects.requireNonNull(member, "member");
+    record ReplicaPut(ReplicaRecord replica) implements RouteChange {
+        public ReplicaPut {
+            Objects.requireNonNull(replica, "member");
         }
 
         @Override
@@ -102,8 +102,8 @@ public sealed interface RouteChange
         }
     }
 
-    record MemberRemoved(BrokerKey key) implements RouteChange {
-        public MemberRemoved {
+    record ReplicaRemoved(BrokerKey key) implements RouteChange {
+        public ReplicaRemoved {
             Objects.requireNonNull(key, "key");
         }
 

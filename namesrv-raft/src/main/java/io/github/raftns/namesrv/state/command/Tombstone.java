@@ -11,11 +11,11 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * Records that a topic was deleted from a broker name. A member's report of the topic is ignored unless its data
- * version is newer than the one stored here, or the member has none here. A registration that arrives after the
- * deletion's hold has ended removes the tombstone; see {@link RegisterBroker#endedDeletions}.
+ * Records that a topic was deleted from a broker name. A replica's report of the topic is ignored unless its data
+ * version is newer than the one stored here, or the replica has none here. A registration that arrives after the
+ * deletion's grace period has ended removes the tombstone; see {@link RegisterBroker#endedDeletions}.
  *
- * @param versions the data version of each member when the topic was deleted; sorted, unmodifiable
+ * @param versions the data version of each replica when the topic was deleted; sorted, unmodifiable
  */
 public record Tombstone(BrokerName broker, TopicName topic, LogIndex since, SortedMap<BrokerId, DataVersion> versions) {
     public Tombstone {
@@ -30,9 +30,9 @@ public record Tombstone(BrokerName broker, TopicName topic, LogIndex since, Sort
         return since.compareTo(index) <= 0;
     }
 
-    /** Whether a report of this topic by this member under this version is to be ignored. */
-    public boolean covers(BrokerId member, DataVersion reported) {
-        DataVersion then = versions.get(member);
+    /** Whether a report of this topic by this replica under this version is to be ignored. */
+    public boolean covers(BrokerId replica, DataVersion reported) {
+        DataVersion then = versions.get(replica);
         return then != null && !reported.isNewerThan(then);
     }
 }

@@ -8,7 +8,7 @@ import java.util.Objects;
 /**
  * Removes a broker that sent {@code UNREGISTER_BROKER} (code 104), unless it has registered with a new epoch since.
  *
- * @param broker as it identified itself; the member is found by name and address, as in stock (its id is not compared)
+ * @param broker as it identified itself; the replica is found by name and address, as in stock (its id is not compared)
  * @param epoch the registration to remove; {@link Epoch#NONE} if none is known
  * @param recorded whether it leaves an {@link UnregisterRecord}, even if it removes nothing
  * @param timestamp that of the data version of a native registration, or null. That registration or an earlier one
@@ -29,10 +29,10 @@ public record UnregisterBroker(BrokerIdentity broker, Epoch epoch, boolean recor
         this(broker, epoch, false, null);
     }
 
-    /** Returns whether it removes this member at its address. */
-    public boolean removes(MemberRecord member) {
-        return member.epoch().equals(epoch)
-                || (timestamp != null && member.dataVersion().timestamp() <= timestamp);
+    /** Returns whether it removes this replica at its address. */
+    public boolean removes(ReplicaRecord replica) {
+        return replica.epoch().equals(epoch)
+                || (timestamp != null && replica.dataVersion().timestamp() <= timestamp);
     }
 
     @Override

@@ -14,8 +14,8 @@ import java.util.zip.CRC32;
  * Holds the stored row that remembers unregistrations, so that no registration outlives the unregistration behind it.
  * A registration may be delayed for any time, in a socket, on its way to the leader or in the leader's queue.
  *
- * <p>Brokers share {@link #SLOTS} rows by the hash of their name and address, which bounds the table. A registration
- * that is refused for another broker's sake is only sent again.
+ * <p>Brokers share {@link #SLOTS} rows by the hash of their name and address, which bounds the number of rows. A
+ * registration that is refused for another broker's sake is only sent again.
  *
  * @param last the index of the slot's last unregistration
  * @param closed the index at which each of the last native registrations was closed, by the timestamp of its data

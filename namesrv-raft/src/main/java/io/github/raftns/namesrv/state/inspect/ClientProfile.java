@@ -18,7 +18,7 @@ import io.github.raftns.rpc.wire.ClientGroup;
  * @param agent the version of the Java agent; empty if no request has named one
  * @param proxy the mode of RocketMQ's proxy; empty if no request has shown it to be one
  * @param broker it has sent a request that only brokers send
- * @param extended it has sent a marked or a native request, which no stock program does by itself
+ * @param extended it has sent an extended or a native request, which no stock program does by itself
  * @param brokers the latest report of its agent
  */
 public record ClientProfile(
@@ -49,8 +49,9 @@ public record ClientProfile(
         String nextAgent = agent.isEmpty() ? agentOf(request) : agent;
         String nextProxy = proxyAfter(request, content);
         boolean nextBroker = broker || isFromBroker(request.code());
-        // Nodes send each other native requests without the mark. NODE_STATUS has the lowest native code.
-        boolean nextExtended = extended || request.marked() || request.code() >= RequestCode.NODE_STATUS;
+        // Nodes send each other native requests without the field {@code raftns}. NODE_STATUS has the lowest native
+        // code.
+        boolean nextExtended = extended || request.extended() || request.code() >= RequestCode.NODE_STATUS;
         return nextAgent.equals(agent) && nextProxy.equals(proxy) && nextBroker == broker && nextExtended == extended
                 ? this
                 : new ClientProfile(host, language, version, nextAgent, nextProxy, nextBroker, nextExtended, brokers);
@@ -61,13 +62,13 @@ public record ClientProfile(
     }
 
     private static String agentOf(RequestHeader request) {
-        String named = request.marked() ? request.marks().agent() : null;
+        String named = request.extended() ? request.extensions().agent() : null;
         return named == null ? "" : named.substring(0, Math.min(named.length(), AGENT_LENGTH_MAX));
     }
 
     private String proxyAfter(RequestHeader request, Request content) {
-        if (request.marked()) {
-            String mode = request.marks().proxy();
+        if (request.extended()) {
+            String mode = request.extensions().proxy();
             return CLUSTER_MODE.equals(mode) || LOCAL_MODE.equals(mode) ? mode : proxy;
         }
         return proxy.isEmpty()

@@ -50,15 +50,15 @@ public final class EventText {
         String because = reason.isEmpty() ? "" : " because " + reason;
         return switch (change.kind()) {
             case BROKER_REGISTERED ->
-                member(change) + " registered" + replaced(change)
+                replica(change) + " registered" + replaced(change)
                         + (change.topics().count() == 0 ? "" : " and added or changed " + counted(change)) + ".";
             case BROKER_CHANGED ->
-                member(change) + " reported another zone, HA address, timeout, acting-master flag or filter server.";
-            case BROKER_UNREGISTERED -> member(change) + " unregistered." + lostTopics(change);
-            case BROKER_EXPIRED -> member(change) + " was removed" + because + "." + lostTopics(change);
-            case BROKER_FENCED -> member(change) + " was fenced" + because + ".";
+                replica(change) + " reported another zone, HA address, timeout, acting-master flag or filter server.";
+            case BROKER_UNREGISTERED -> replica(change) + " unregistered." + lostTopics(change);
+            case BROKER_EXPIRED -> replica(change) + " was removed" + because + "." + lostTopics(change);
+            case BROKER_FENCED -> replica(change) + " was fenced" + because + ".";
             case BROKER_UNFENCED ->
-                member(change) + " is in the routes again" + (reason.isEmpty() ? " because it registered" : because)
+                replica(change) + " is in the routes again" + (reason.isEmpty() ? " because it registered" : because)
                         + ".";
             case TOPICS_CHANGED -> "Added or changed " + topics(change) + " on " + brokers + ".";
             case TOPICS_DROPPED -> "Dropped " + topics(change) + ", which " + brokers + " no longer reports.";
@@ -84,13 +84,13 @@ public final class EventText {
         };
     }
 
-    private static String member(Event.Change change) {
-        return member(change.brokers().get(0), change.member());
+    private static String replica(Event.Change change) {
+        return replica(change.brokers().get(0), change.replica());
     }
 
-    static String member(BrokerName name, Event.Member member) {
-        return (member.id().isMaster() ? "The master" : "Slave " + member.id()) + " of " + name + " at "
-                + member.address();
+    static String replica(BrokerName name, Event.Replica replica) {
+        return (replica.id().isMaster() ? "The master" : "Slave " + replica.id()) + " of " + name + " at "
+                + replica.address();
     }
 
     private static String electedMaster(Event.Change change) {
@@ -99,14 +99,14 @@ public final class EventText {
     }
 
     private static String replaced(Event.Change change) {
-        Event.Member former = change.former();
+        Event.Replica former = change.former();
         if (former == null) {
             return "";
         }
-        if (!former.address().equals(change.member().address())) {
+        if (!former.address().equals(change.replica().address())) {
             return " in place of " + former.address();
         }
-        if (former.id().equals(change.member().id())) {
+        if (former.id().equals(change.replica().id())) {
             return " as a new process";
         }
         return former.id().isMaster() ? " after being the master" : " after being slave " + former.id();

@@ -2,7 +2,7 @@ package io.github.raftns.namesrv.state.inspect;
 
 import io.github.raftns.namesrv.state.command.EventHistory;
 import io.github.raftns.namesrv.state.command.EventKind;
-import io.github.raftns.namesrv.state.command.MemberRecord;
+import io.github.raftns.namesrv.state.command.ReplicaRecord;
 import io.github.raftns.namesrv.state.view.RouteView;
 import io.github.raftns.rpc.model.LogIndex;
 import java.util.Comparator;
@@ -18,8 +18,8 @@ public final class FenceReasons {
     /** Reads the history back to the oldest fence in the view, if there is one. */
     public FenceReasons(RouteView view, Supplier<EventHistory> events) {
         Optional<LogIndex> oldest = view.groups().stream()
-                .flatMap(group -> group.members().values().stream())
-                .filter(MemberRecord::isFenced)
+                .flatMap(group -> group.replicas().values().stream())
+                .filter(ReplicaRecord::isFenced)
                 .map(broker -> broker.fence().since())
                 .min(Comparator.naturalOrder());
         if (oldest.isPresent()) {
@@ -34,12 +34,12 @@ public final class FenceReasons {
     }
 
     /** Returns the part of a sentence after "because". */
-    public String of(MemberRecord.Fence fence) {
+    public String of(ReplicaRecord.Fence fence) {
         return orByCause(recorded.getOrDefault(fence.since(), ""), fence);
     }
 
     /** Without the event, only the fence's cause is known. */
-    static String orByCause(String reason, MemberRecord.Fence fence) {
+    static String orByCause(String reason, ReplicaRecord.Fence fence) {
         if (!reason.isEmpty()) {
             return reason;
         }

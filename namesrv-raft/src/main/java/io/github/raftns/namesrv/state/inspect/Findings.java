@@ -4,8 +4,8 @@ import io.github.raftns.namesrv.state.command.Event;
 import io.github.raftns.namesrv.state.command.EventKind;
 import io.github.raftns.namesrv.state.command.FailoverGroup;
 import io.github.raftns.namesrv.state.command.GroupRecord;
-import io.github.raftns.namesrv.state.command.MemberRecord;
 import io.github.raftns.namesrv.state.command.Origin;
+import io.github.raftns.namesrv.state.command.ReplicaRecord;
 import io.github.raftns.namesrv.state.view.GroupView;
 import io.github.raftns.rpc.codec.SkippedTopic;
 import io.github.raftns.rpc.inspect.GroupFinding;
@@ -124,7 +124,7 @@ final class Findings {
     private Finding departed(Event event, BrokerName name) {
         boolean expired = event.kind() == EventKind.BROKER_EXPIRED;
         GroupView group = facts.view.group(name);
-        boolean back = group != null && !group.members().isEmpty();
+        boolean back = group != null && !group.replicas().isEmpty();
         String advice;
         if (back) {
             advice = "If the topic belongs there, run: " + createTopic();
@@ -144,7 +144,7 @@ final class Findings {
     }
 
     private static String departure(Event event) {
-        return EventText.member(event.change().brokers().get(0), event.change().member())
+        return EventText.replica(event.change().brokers().get(0), event.change().replica())
                 + (event.kind() == EventKind.BROKER_EXPIRED
                         ? " was removed because " + event.origin().reason() + "."
                         : " unregistered.");
@@ -159,19 +159,19 @@ final class Findings {
                 "If that was a mistake, run: " + createTopic());
     }
 
-    Finding fenced(MemberRecord member) {
+    Finding fenced(ReplicaRecord replica) {
         return finding(
                 "fenced",
-                List.of(member.key().name()),
-                fenceOrigin(member),
-                fence(member) + " No other broker of that name is live, so the name is left out of the route.",
-                member.isFencedForSilence()
+                List.of(replica.key().name()),
+                fenceOrigin(replica),
+                fence(replica) + " No other broker of that name is live, so the name is left out of the route.",
+                replica.isFencedForSilence()
                         ? "Check whether the broker hangs or is cut off. It returns to the route as soon as it answers."
                         : "Check that the broker runs and reaches the nodes. It returns to the route with its next"
                                 + " registration or heartbeat, and an answer at its address is not enough.");
     }
 
-    Finding fencedInRoute(MemberRecord master) {
+    Finding fencedInRoute(ReplicaRecord master) {
         return finding(
                 "fenced",
                 List.of(master.key().name()),
@@ -181,7 +181,7 @@ final class Findings {
     }
 
     /** @param master null unless it is fenced */
-    Finding noMaster(BrokerName name, MemberRecord master) {
+    Finding noMaster(BrokerName name, ReplicaRecord master) {
         Event last = facts.masterChanges.get(name);
         Origin origin = Origin.NONE;
         String why = "";
@@ -212,13 +212,13 @@ final class Findings {
                 .orElse("Its master is elected. To see its replicas, run: ns failover status");
     }
 
-    private Origin fenceOrigin(MemberRecord member) {
-        return facts.origin(member.fence().since(), member.fence().sinceMillis());
+    private Origin fenceOrigin(ReplicaRecord replica) {
+        return facts.origin(replica.fence().since(), replica.fence().sinceMillis());
     }
 
-    private String fence(MemberRecord member) {
-        return EventText.member(member.key().name(), Event.Member.of(member)) + " is fenced because "
-                + FenceReasons.orByCause(fenceOrigin(member).reason(), member.fence()) + ".";
+    private String fence(ReplicaRecord replica) {
+        return EventText.replica(replica.key().name(), Event.Replica.of(replica)) + " is fenced because "
+                + FenceReasons.orByCause(fenceOrigin(replica).reason(), replica.fence()) + ".";
     }
 
     Finding zoneFiltered(GroupView group) {

@@ -32,9 +32,9 @@ public final class GroupReport {
     private static Map<Long, String> routed(GroupView group) {
         Map<Long, String> routed = new HashMap<>();
         if (group != null) {
-            group.members().forEach((id, member) -> {
-                if (!member.isFenced()) {
-                    routed.put(id.value(), member.address().value());
+            group.replicas().forEach((id, replica) -> {
+                if (!replica.isFenced()) {
+                    routed.put(id.value(), replica.address().value());
                 }
             });
         }

@@ -39,7 +39,7 @@ public final class LostBrokers {
     private long lastSequence;
 
     /** Describes a broker that has left. */
-    public record Departure(BrokerName name, Event.Member member, long timeMillis, boolean unregistered) {}
+    public record Departure(BrokerName name, Event.Replica replica, long timeMillis, boolean unregistered) {}
 
     public LostBrokers(Supplier<EventHistory> events, LongSupplier wallMillis) {
         this.events = events;
@@ -87,7 +87,7 @@ public final class LostBrokers {
         boolean unregistered = event.kind() == EventKind.BROKER_UNREGISTERED;
         if (unregistered || event.kind() == EventKind.BROKER_EXPIRED) {
             departures.add(
-                    new Departure(name, event.change().member(), event.origin().timeMillis(), unregistered));
+                    new Departure(name, event.change().replica(), event.origin().timeMillis(), unregistered));
         } else if (event.kind() == EventKind.BROKER_REGISTERED) {
             endedBy(event.change(), departures, view).ifPresent(departures::remove);
         } else if (event.kind() == EventKind.WRITE_RESTORED && view.group(name) == null) {
@@ -96,24 +96,24 @@ public final class LostBrokers {
     }
 
     /**
-     * A broker returns at its address, or as an additional member at a new one, as a pod does. Then it has its former id,
-     * or another if a slave has taken that over. The promotion of that slave is no return.
+     * A broker returns at its address, or as an additional replica at a new one, as a pod does. Then it has its former
+     * id, or another if a slave has taken that over. The promotion of that slave is no return.
      */
     private static Optional<Departure> endedBy(Event.Change registration, List<Departure> departures, RouteView view) {
-        Event.Member member = registration.member();
+        Event.Replica replica = registration.replica();
         Optional<Departure> atAddress =
-                first(departures, left -> left.member().address().equals(member.address()));
+                first(departures, left -> left.replica().address().equals(replica.address()));
         if (atAddress.isPresent() || registration.former() != null) {
             return atAddress;
         }
-        return first(departures, left -> left.member().id().equals(member.id()))
+        return first(departures, left -> left.replica().id().equals(replica.id()))
                 .or(() -> first(
                         departures,
-                        left -> view.member(new BrokerKey(
-                                                left.name(), left.member().id()))
+                        left -> view.replica(new BrokerKey(
+                                                left.name(), left.replica().id()))
                                         != null
-                                && view.memberByAddress(
-                                                left.name(), left.member().address())
+                                && view.replicaByAddress(
+                                                left.name(), left.replica().address())
                                         == null));
     }
 

@@ -1,7 +1,7 @@
 package io.github.raftns.namesrv.state.inspect;
 
 import io.github.raftns.namesrv.state.command.Event;
-import io.github.raftns.namesrv.state.command.MemberRecord;
+import io.github.raftns.namesrv.state.command.ReplicaRecord;
 import io.github.raftns.namesrv.state.command.Tombstone;
 import io.github.raftns.namesrv.state.view.GroupView;
 import io.github.raftns.namesrv.state.view.RouteView;
@@ -41,7 +41,7 @@ public final class TopicExplainer {
     private final Findings words;
     private final List<RouteEntry> route;
     private final Optional<OrderConfiguration> order;
-    private final Map<BrokerName, MemberRecord> fencedMasters = new TreeMap<>(); // those that the route shows
+    private final Map<BrokerName, ReplicaRecord> fencedMasters = new TreeMap<>(); // those that the route shows
     private final List<Finding> findings = new ArrayList<>();
 
     private TopicExplainer(TopicFacts facts) {
@@ -107,8 +107,8 @@ public final class TopicExplainer {
         for (int i = 0; i < route.groups().size(); i++) {
             RouteGroup group = route.groups().get(i);
             RouteQueues queues = route.queues().get(i);
-            MemberRecord master =
-                    view.memberByAddress(group.name(), group.addresses().get(BrokerId.MASTER));
+            ReplicaRecord master =
+                    view.replicaByAddress(group.name(), group.addresses().get(BrokerId.MASTER));
             if (master != null && master.isFenced()) {
                 fencedMasters.put(group.name(), master);
             }
@@ -137,18 +137,18 @@ public final class TopicExplainer {
     }
 
     private boolean isReadable(RouteEntry entry) {
-        return view.group(new BrokerName(entry.getBroker())).hasLiveMember()
+        return view.group(new BrokerName(entry.getBroker())).hasLiveReplica()
                 && Permission.of(entry.getPermission()).isReadable()
                 && entry.getReadQueues() > 0;
     }
 
     /** Finds all that restricts a broker name that has the topic, so that mending one cause reveals no other. */
     private void examineHolder(GroupView group, boolean routed) {
-        MemberRecord master = group.members().get(BrokerId.MASTER);
+        ReplicaRecord master = group.replicas().get(BrokerId.MASTER);
         if (fencedMasters.containsKey(group.name())) {
             findings.add(words.fencedInRoute(fencedMasters.get(group.name())));
-        } else if (!group.hasLiveMember()) {
-            findings.add(words.fenced(group.members().get(group.members().firstKey())));
+        } else if (!group.hasLiveReplica()) {
+            findings.add(words.fenced(group.replicas().get(group.replicas().firstKey())));
         } else if (group.lacksMaster()) {
             findings.add(words.noMaster(group.name(), master != null && master.isFenced() ? master : null));
         }
@@ -156,7 +156,7 @@ public final class TopicExplainer {
                 .problemOf(group.name())
                 .filter(problem -> !group.lacksMaster() || problem.kind() != GroupFinding.Kind.NO_MASTER)
                 .ifPresent(problem -> findings.add(words.ofGroup(group.name(), problem)));
-        if (group.hasLiveMember() && !routed) {
+        if (group.hasLiveReplica() && !routed) {
             findings.add(words.zoneFiltered(group));
         }
         if (group.isMasked()) {
@@ -212,8 +212,8 @@ public final class TopicExplainer {
         if (tombstone != null && loss == null) {
             findings.add(words.deleted(facts.origin(tombstone.since(), 0), List.of(group.name())));
         }
-        group.members().values().stream()
-                .flatMap(member -> facts.skippedTopics.apply(member).stream())
+        group.replicas().values().stream()
+                .flatMap(replica -> facts.skippedTopics.apply(replica).stream())
                 .filter(skipped -> skipped.isOf(topic))
                 .findFirst()
                 .ifPresent(skipped -> findings.add(words.skipped(group.name(), skipped)));

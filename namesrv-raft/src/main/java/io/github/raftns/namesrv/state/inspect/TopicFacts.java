@@ -3,8 +3,8 @@ package io.github.raftns.namesrv.state.inspect;
 import io.github.raftns.namesrv.state.command.Event;
 import io.github.raftns.namesrv.state.command.EventHistory;
 import io.github.raftns.namesrv.state.command.EventKind;
-import io.github.raftns.namesrv.state.command.MemberRecord;
 import io.github.raftns.namesrv.state.command.Origin;
+import io.github.raftns.namesrv.state.command.ReplicaRecord;
 import io.github.raftns.namesrv.state.view.RouteView;
 import io.github.raftns.rpc.codec.SkippedTopic;
 import io.github.raftns.rpc.model.BrokerIdentity;
@@ -32,7 +32,7 @@ public final class TopicFacts {
     final String zone;
 
     final List<BrokerIdentity> refused;
-    final Function<MemberRecord, List<SkippedTopic>> skippedTopics;
+    final Function<ReplicaRecord, List<SkippedTopic>> skippedTopics;
     final GroupReport failover;
 
     /** For each broker name that had the topic and lacks it now, the event in which it lost it. */
@@ -53,7 +53,7 @@ public final class TopicFacts {
             TopicName topic,
             String zone,
             RefusedReports refusedReports,
-            Function<MemberRecord, List<SkippedTopic>> skippedTopics,
+            Function<ReplicaRecord, List<SkippedTopic>> skippedTopics,
             List<FailoverStatus> failoverGroups) {
         this.view = view;
         this.topic = topic;
@@ -72,7 +72,7 @@ public final class TopicFacts {
         }
         boolean removal = change.kind().removesTopics();
         if ((removal || change.kind() == EventKind.BROKER_REGISTERED)
-                && (isMaster(change.member()) || isMaster(change.former()))) {
+                && (isMaster(change.replica()) || isMaster(change.former()))) {
             masterChanges.putIfAbsent(change.brokers().get(0), event);
         }
         if (removal && change.topics().contains(topic)) {
@@ -82,8 +82,8 @@ public final class TopicFacts {
         }
     }
 
-    private static boolean isMaster(Event.Member member) {
-        return member != null && member.id().isMaster();
+    private static boolean isMaster(Event.Replica replica) {
+        return replica != null && replica.id().isMaster();
     }
 
     /**

@@ -68,7 +68,7 @@ public final class Batch {
         }
         if (!content.origin().equals(Origin.NONE)) {
             EventRules.of(content.command(), entry.groups(), own)
-                    .forEach(change -> events.add(EventTable.append(entry, content.origin(), change)));
+                    .forEach(change -> events.add(EventRows.append(entry, content.origin(), change)));
         }
         applied = new AppliedPoint(index, term, rows.digest());
         digests.put(index, rows.digest());

@@ -6,11 +6,11 @@ import io.github.raftns.namesrv.state.command.BrokerProcess;
 import io.github.raftns.namesrv.state.command.ClusterSetting;
 import io.github.raftns.namesrv.state.command.ExpireBroker;
 import io.github.raftns.namesrv.state.command.IdClaim;
-import io.github.raftns.namesrv.state.command.MemberRecord;
 import io.github.raftns.namesrv.state.command.Outcome;
 import io.github.raftns.namesrv.state.command.PurgeRows;
 import io.github.raftns.namesrv.state.command.Refusal;
 import io.github.raftns.namesrv.state.command.RegisterBroker;
+import io.github.raftns.namesrv.state.command.ReplicaRecord;
 import io.github.raftns.namesrv.state.command.UnregisterBroker;
 import io.github.raftns.rpc.model.BrokerIdentity;
 import io.github.raftns.rpc.model.BrokerKey;
@@ -33,34 +33,34 @@ final class BrokerRegistry {
     static Outcome register(Entry entry, RegisterBroker command) {
         Registration registration = command.registration();
         BrokerIdentity broker = registration.broker();
-        if (UnregisterTable.hasOvertaken(entry, command)) {
+        if (UnregisterRows.hasOvertaken(entry, command)) {
             return Entry.refused(Refusal.OVERTAKEN, broker.key() + " at " + broker.address());
         }
         GroupEdit group = entry.edit(broker.name());
-        Optional<MemberRecord> holder = group.member(broker.id());
+        Optional<ReplicaRecord> holder = group.replica(broker.id());
 
-        Base found = new Base(holder.map(MemberRecord::epoch).orElse(Epoch.NONE), group.revision());
+        Base found = new Base(holder.map(ReplicaRecord::epoch).orElse(Epoch.NONE), group.revision());
         if (command.base() != null && !command.base().equals(found)) {
             return baseMoved(broker.key(), command.base(), found);
         }
-        IdClaim claim = new IdClaim(registration, group.cluster(), group.members());
+        IdClaim claim = new IdClaim(registration, group.cluster(), group.replicas());
         Optional<Outcome.Refused> refusal =
-                claim.refusal(() -> SettingTable.isOn(entry.rows(), ClusterSetting.STRICT_BROKER_NAMES));
+                claim.refusal(() -> SettingRows.isOn(entry.rows(), ClusterSetting.STRICT_BROKER_NAMES));
         if (refusal.isPresent()) {
             return refusal.get();
         }
 
-        if (!group.hasLiveMember()) {
+        if (!group.hasLiveReplica()) {
             group.setCluster(broker.cluster()); // as if those that are fenced had expired
         }
         claim.underAnotherId()
-                .ifPresent(former -> group.removeMember(former.key().id()));
-        MemberRecord member = record(entry, command, holder);
-        group.put(member);
+                .ifPresent(former -> group.removeReplica(former.key().id()));
+        ReplicaRecord replica = record(entry, command, holder);
+        group.put(replica);
         if (broker.id().isMaster()) {
             group.setMasterUnregistered(false);
-            if (member.epoch().index() == entry.index().value()
-                    && MembershipTable.read(entry.rows()).featureLevel() >= Membership.SECOND_FEATURE_LEVEL) {
+            if (replica.epoch().index() == entry.index().value()
+                    && MembershipRows.read(entry.rows()).featureLevel() >= Membership.SECOND_FEATURE_LEVEL) {
                 group.followMaster();
             }
             if (command.process().isNew()) {
@@ -78,13 +78,13 @@ final class BrokerRegistry {
         if (!command.recorded()) {
             return removal;
         }
-        UnregisterTable.add(entry, command);
+        UnregisterRows.add(entry, command);
         return entry.applied(0);
     }
 
     private static Outcome remove(Entry entry, UnregisterBroker command) {
         GroupEdit group = entry.edit(command.broker().name());
-        Optional<MemberRecord> leaving = group.memberAt(command.broker().address());
+        Optional<ReplicaRecord> leaving = group.replicaAt(command.broker().address());
         if (leaving.isEmpty()) {
             return Entry.refused(
                     Refusal.UNKNOWN_BROKER,
@@ -95,7 +95,7 @@ final class BrokerRegistry {
             return EvictionGuard.stale(leaving.get(), command.epoch());
         }
         leave(group, leaving.get());
-        if (group.members().isEmpty()) {
+        if (group.replicas().isEmpty()) {
             group.removeAllTombstones();
             group.endWipe();
         } else if (leaving.get().key().id().isMaster()) {
@@ -113,14 +113,14 @@ final class BrokerRegistry {
         if (refusal.isPresent()) {
             return refusal.get();
         }
-        leave(group, group.member(command.broker().id()).orElseThrow());
+        leave(group, group.replica(command.broker().id()).orElseThrow());
         entry.close(group);
         return entry.applied(0);
     }
 
     static Outcome purge(Entry entry, PurgeRows command) {
         GroupEdit group = entry.edit(command.broker());
-        if (group.revision().value() != command.revision() || !group.members().isEmpty()) {
+        if (group.revision().value() != command.revision() || !group.replicas().isEmpty()) {
             return Entry.refused(Refusal.BASE_MOVED, command.broker() + " has changed or has members");
         }
         group.removeAllTombstones();
@@ -135,37 +135,37 @@ final class BrokerRegistry {
                         + ", now at epoch " + found.epoch() + " and revision " + found.revision());
     }
 
-    /** Queue data belongs to the broker name: it goes with the last member. */
-    private static void leave(GroupEdit group, MemberRecord member) {
-        group.removeMember(member.key().id());
-        if (group.members().isEmpty()) {
+    /** Queue data belongs to the broker name: it goes with the last replica. */
+    private static void leave(GroupEdit group, ReplicaRecord replica) {
+        group.removeReplica(replica.key().id());
+        if (group.replicas().isEmpty()) {
             group.topics().removeAll();
             group.setHasFormerTopics(false);
         }
     }
 
-    /** Builds the member's row. It is never fenced, since a broker that registers is alive. */
-    private static MemberRecord record(Entry entry, RegisterBroker command, Optional<MemberRecord> holder) {
+    /** Builds the replica's row. It is never fenced, since a broker that registers is alive. */
+    private static ReplicaRecord record(Entry entry, RegisterBroker command, Optional<ReplicaRecord> holder) {
         Registration registration = command.registration();
         BrokerIdentity broker = registration.broker();
         TopicTable table = registration.table();
-        Optional<MemberRecord> renewed =
-                holder.filter(member -> !command.process().isNew()
-                        && member.address().equals(broker.address())
-                        && member.cluster().equals(broker.cluster()));
-        DataVersion storedVersion = renewed.map(MemberRecord::dataVersion).orElse(DataVersion.INITIAL);
-        FilterServers storedServers = renewed.map(MemberRecord::filterServers).orElse(FilterServers.UNSAID);
-        return new MemberRecord(
+        Optional<ReplicaRecord> renewed =
+                holder.filter(replica -> !command.process().isNew()
+                        && replica.address().equals(broker.address())
+                        && replica.cluster().equals(broker.cluster()));
+        DataVersion storedVersion = renewed.map(ReplicaRecord::dataVersion).orElse(DataVersion.INITIAL);
+        FilterServers storedServers = renewed.map(ReplicaRecord::filterServers).orElse(FilterServers.UNSAID);
+        return new ReplicaRecord(
                 broker.key(),
                 broker.cluster(),
                 broker.address(),
-                renewed.map(MemberRecord::epoch).orElse(new Epoch(entry.index().value())),
+                renewed.map(ReplicaRecord::epoch).orElse(new Epoch(entry.index().value())),
                 command.complete() ? table.version() : storedVersion,
                 registration.haServerAddress(),
                 registration.heartbeatTimeoutMillis(),
                 registration.actingMaster(),
                 registration.zone(),
                 table.filterServers().said() ? table.filterServers() : storedServers,
-                renewed.map(MemberRecord::registeredAtMillis).orElse(command.leaderTimeMillis()));
+                renewed.map(ReplicaRecord::registeredAtMillis).orElse(command.leaderTimeMillis()));
     }
 }

@@ -74,17 +74,17 @@ final class CommandApplier implements CommandHandler<Outcome> {
 
     @Override
     public Outcome on(ChangeMembership command) {
-        return MembershipTable.change(entry, command);
+        return MembershipRows.change(entry, command);
     }
 
     @Override
     public Outcome on(PutKv command) {
-        return KvTable.put(entry, command);
+        return KvRows.put(entry, command);
     }
 
     @Override
     public Outcome on(DeleteKv command) {
-        return KvTable.delete(entry, command);
+        return KvRows.delete(entry, command);
     }
 
     @Override
@@ -99,39 +99,39 @@ final class CommandApplier implements CommandHandler<Outcome> {
 
     @Override
     public Outcome on(ChangeSettings command) {
-        return SettingTable.change(entry, command);
+        return SettingRows.change(entry, command);
     }
 
     @Override
     public Outcome on(OpenSession command) {
-        return SessionTable.open(entry);
+        return SessionRows.open(entry);
     }
 
     @Override
     public Outcome on(CloseSession command) {
-        return SessionTable.close(entry, command);
+        return SessionRows.close(entry, command);
     }
 
     @Override
     public Outcome on(EvictSession command) {
-        return SessionTable.evict(entry, command);
+        return SessionRows.evict(entry, command);
     }
 
     @Override
     public Outcome on(SequencedWrite command) {
-        return SessionTable.write(entry, command, this);
+        return SessionRows.write(entry, command, this);
     }
 
     @Override
     public Outcome on(ChangeFailoverGroup command) {
-        return FailoverTable.change(entry, command);
+        return FailoverRows.change(entry, command);
     }
 
     @Override
     public Outcome on(PurgeRows command) {
         return switch (command.kind()) {
             case TOMBSTONES -> BrokerRegistry.purge(entry, command);
-            case FAILOVER_GROUP -> FailoverTable.purge(entry, command);
+            case FAILOVER_GROUP -> FailoverRows.purge(entry, command);
         };
     }
 }

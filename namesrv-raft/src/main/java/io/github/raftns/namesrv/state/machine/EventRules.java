@@ -9,9 +9,9 @@ import io.github.raftns.namesrv.state.command.Event;
 import io.github.raftns.namesrv.state.command.EventKind;
 import io.github.raftns.namesrv.state.command.ExpireBroker;
 import io.github.raftns.namesrv.state.command.GroupRecord;
-import io.github.raftns.namesrv.state.command.MemberRecord;
 import io.github.raftns.namesrv.state.command.PutTopic;
 import io.github.raftns.namesrv.state.command.RegisterBroker;
+import io.github.raftns.namesrv.state.command.ReplicaRecord;
 import io.github.raftns.namesrv.state.command.RouteChange;
 import io.github.raftns.namesrv.state.command.SequencedWrite;
 import io.github.raftns.rpc.model.BrokerIdentity;
@@ -43,7 +43,7 @@ final class EventRules {
             return of(sequenced.write(), groups, rows);
         }
         if (command instanceof ChangeFailoverGroup change) {
-            return rows.isEmpty() ? List.of() : List.of(FailoverTable.event(change));
+            return rows.isEmpty() ? List.of() : List.of(FailoverRows.event(change));
         }
         if (command instanceof DeleteTopic deletion) {
             return ofTopic(EventKind.TOPIC_DELETED, deletion.topic(), groups, GroupChange::topicsRemoved);
@@ -105,54 +105,54 @@ final class EventRules {
     }
 
     private static void addRegistration(List<Event.Change> events, GroupChange group, BrokerIdentity broker) {
-        MemberRecord before = group.membersBefore().get(broker.id());
-        MemberRecord after = group.membersAfter().get(broker.id());
+        ReplicaRecord before = group.replicasBefore().get(broker.id());
+        ReplicaRecord after = group.replicasAfter().get(broker.id());
         Event.Topics topics = Event.Topics.put(group.topicsPut());
         if (before == null || !before.epoch().equals(after.epoch())) {
-            Event.Member former = Stream.concat(
+            Event.Replica former = Stream.concat(
                             Stream.ofNullable(before),
-                            group.membersBefore().values().stream()
-                                    .filter(member -> member.address().equals(broker.address())))
+                            group.replicasBefore().values().stream()
+                                    .filter(replica -> replica.address().equals(broker.address())))
                     .findFirst()
-                    .map(Event.Member::of)
+                    .map(Event.Replica::of)
                     .orElse(null);
             events.add(new Event.Change(
                     EventKind.BROKER_REGISTERED,
                     List.of(group.name()),
-                    Event.Member.of(after),
+                    Event.Replica.of(after),
                     former,
                     topics,
                     List.of()));
             return;
         }
         if (before.isFenced()) {
-            events.add(ofMember(EventKind.BROKER_UNFENCED, after, Event.Topics.NONE));
+            events.add(ofReplica(EventKind.BROKER_UNFENCED, after, Event.Topics.NONE));
         }
         if (!attributes(before).equals(attributes(after))) {
-            events.add(ofMember(EventKind.BROKER_CHANGED, after, Event.Topics.NONE));
+            events.add(ofReplica(EventKind.BROKER_CHANGED, after, Event.Topics.NONE));
         }
         addTopics(events, EventKind.TOPICS_CHANGED, group, topics);
     }
 
-    private static List<Object> attributes(MemberRecord member) {
+    private static List<Object> attributes(ReplicaRecord replica) {
         return Arrays.asList(
-                member.haServerAddress(),
-                member.heartbeatTimeoutMillis(),
-                member.actingMaster(),
-                member.zone(),
-                member.filterServers().addresses());
+                replica.haServerAddress(),
+                replica.heartbeatTimeoutMillis(),
+                replica.actingMaster(),
+                replica.zone(),
+                replica.filterServers().addresses());
     }
 
     private static void addDeparturesAndFences(List<Event.Change> events, GroupChange group, Command command) {
-        group.membersBefore().forEach((id, before) -> {
-            MemberRecord after = group.membersAfter().get(id);
+        group.replicasBefore().forEach((id, before) -> {
+            ReplicaRecord after = group.replicasAfter().get(id);
             if (after == null) {
                 EventKind kind =
                         command instanceof ExpireBroker ? EventKind.BROKER_EXPIRED : EventKind.BROKER_UNREGISTERED;
-                events.add(ofMember(kind, before, Event.Topics.removed(group.topicsRemoved())));
+                events.add(ofReplica(kind, before, Event.Topics.removed(group.topicsRemoved())));
             } else if (after.isFenced() != before.isFenced()) {
                 EventKind kind = after.isFenced() ? EventKind.BROKER_FENCED : EventKind.BROKER_UNFENCED;
-                events.add(ofMember(kind, after, Event.Topics.NONE));
+                events.add(ofReplica(kind, after, Event.Topics.NONE));
             }
         });
     }
@@ -181,7 +181,8 @@ final class EventRules {
         return new Event.Change(kind, List.of(group.name()), null, null, topics, List.of());
     }
 
-    private static Event.Change ofMember(EventKind kind, MemberRecord member, Event.Topics topics) {
-        return new Event.Change(kind, List.of(member.key().name()), Event.Member.of(member), null, topics, List.of());
+    private static Event.Change ofReplica(EventKind kind, ReplicaRecord replica, Event.Topics topics) {
+        return new Event.Change(
+                kind, List.of(replica.key().name()), Event.Replica.of(replica), null, topics, List.of());
     }
 }

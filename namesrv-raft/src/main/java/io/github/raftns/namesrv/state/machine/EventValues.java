@@ -16,7 +16,7 @@ import io.github.raftns.rpc.model.TopicName;
 final class EventValues {
     private EventValues() {}
 
-    static byte[] of(EventTable.Range range) {
+    static byte[] of(EventRows.Range range) {
         return RowWire.EventRangeRow.newBuilder()
                 .setOldest(range.oldest())
                 .setNewest(range.newest())
@@ -25,12 +25,12 @@ final class EventValues {
                 .toByteArray();
     }
 
-    static EventTable.Range range(byte[] value) {
+    static EventRows.Range range(byte[] value) {
         return RowValues.read(RowKeys.eventRange(), value, RowWire.EventRangeRow.parser(), wire -> {
             StrictWire.present(wire.hasOldest(), "EventRangeRow.oldest");
             StrictWire.present(wire.hasNewest(), "EventRangeRow.newest");
             StrictWire.present(wire.hasBytes(), "EventRangeRow.bytes");
-            return new EventTable.Range(wire.getOldest(), wire.getNewest(), wire.getBytes());
+            return new EventRows.Range(wire.getOldest(), wire.getNewest(), wire.getBytes());
         });
     }
 
@@ -45,8 +45,8 @@ final class EventValues {
                 .addAllNames(change.names());
         change.brokers().forEach(broker -> wire.addBrokers(broker.value()));
         change.topics().named().forEach(topic -> wire.addTopics(topic.value()));
-        if (change.member() != null) {
-            wire.setMember(toWire(change.member()));
+        if (change.replica() != null) {
+            wire.setMember(toWire(change.replica()));
         }
         if (change.former() != null) {
             wire.setFormer(toWire(change.former()));
@@ -75,17 +75,17 @@ final class EventValues {
         });
     }
 
-    private static RowWire.EventMember toWire(Event.Member member) {
+    private static RowWire.EventMember toWire(Event.Replica replica) {
         return RowWire.EventMember.newBuilder()
-                .setId(member.id().value())
-                .setAddress(member.address().value())
+                .setId(replica.id().value())
+                .setAddress(replica.address().value())
                 .build();
     }
 
-    private static Event.Member fromWire(RowWire.EventMember wire) {
+    private static Event.Replica fromWire(RowWire.EventMember wire) {
         StrictWire.known(wire);
         StrictWire.present(wire.hasId(), "EventMember.id");
         StrictWire.present(wire.hasAddress(), "EventMember.address");
-        return new Event.Member(new BrokerId(wire.getId()), new BrokerAddress(wire.getAddress()));
+        return new Event.Replica(new BrokerId(wire.getId()), new BrokerAddress(wire.getAddress()));
     }
 }

@@ -1,14 +1,14 @@
 package io.github.raftns.namesrv.state.machine;
 
 import io.github.raftns.namesrv.state.command.FenceBroker;
-import io.github.raftns.namesrv.state.command.MemberRecord;
 import io.github.raftns.namesrv.state.command.Outcome;
+import io.github.raftns.namesrv.state.command.ReplicaRecord;
 import io.github.raftns.namesrv.state.command.UnfenceBroker;
 import java.util.Optional;
 
 /**
  * Applies the commands that fence and unfence a broker. A fenced broker is one that seems to hang: it stays registered
- * but loses its traffic. Only the member's row and its group's revision change; its topics, permission mask and
+ * but loses its traffic. Only the replica's row and its group's revision change; its topics, permission mask and
  * epoch are kept for its return. A registration lifts a fence too ({@link BrokerRegistry}). Called by
  * {@link CommandApplier}; stateless.
  */
@@ -24,11 +24,12 @@ final class Fences {
         if (refusal.isPresent()) {
             return refusal.get();
         }
-        MemberRecord member = group.member(command.broker().id()).orElseThrow();
-        if (member.isFenced()) {
+        ReplicaRecord replica = group.replica(command.broker().id()).orElseThrow();
+        if (replica.isFenced()) {
             return entry.applied(0);
         }
-        group.put(member.withFence(new MemberRecord.Fence(entry.index(), command.leaderTimeMillis(), command.cause())));
+        group.put(
+                replica.withFence(new ReplicaRecord.Fence(entry.index(), command.leaderTimeMillis(), command.cause())));
         entry.close(group);
         return entry.applied(1);
     }
@@ -40,11 +41,11 @@ final class Fences {
         if (refusal.isPresent()) {
             return refusal.get();
         }
-        MemberRecord member = group.member(command.broker().id()).orElseThrow();
-        if (!member.isFenced()) {
+        ReplicaRecord replica = group.replica(command.broker().id()).orElseThrow();
+        if (!replica.isFenced()) {
             return entry.applied(0);
         }
-        group.put(member.withFence(null));
+        group.put(replica.withFence(null));
         entry.close(group);
         return entry.applied(1);
     }

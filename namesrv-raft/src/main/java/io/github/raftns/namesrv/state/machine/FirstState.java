@@ -33,13 +33,13 @@ public final class FirstState {
 
     /** Returns whether a row is a key-value item, a namespace or a setting, none of which describes a broker. */
     public static boolean isConfiguration(byte[] key) {
-        Table table = RowKeys.tableOf(key);
-        return table == Table.KV || table == Table.NAMESPACE || table == Table.SETTING;
+        RowKind kind = RowKeys.kindOf(key);
+        return kind == RowKind.KV || kind == RowKind.NAMESPACE || kind == RowKind.SETTING;
     }
 
     /** Adds a row of another state, which may be of format 1. Rows must come in the order of their keys. */
     public void put(byte[] key, byte[] value) {
-        if (RowKeys.tableOf(key) != Table.FORMAT_ONE_TOPIC) {
+        if (RowKeys.kindOf(key) != RowKind.FORMAT_ONE_TOPIC) {
             write(key, value);
             return;
         }
@@ -104,14 +104,14 @@ public final class FirstState {
                 RowKeys.membership(),
                 RowValues.of(
                         new Membership(membership.revision(), level, membership.established(), membership.members())));
-        FailoverTable.holdAll(store, batch);
+        FailoverRows.holdAll(store, batch);
         for (ClusterSetting setting : ClusterSetting.values()) {
             if (setting.level() > level) {
                 batch.delete(RowKeys.setting(setting)); // a leader stores it after the finalize
             }
         }
-        for (Table table : List.of(Table.SESSION, Table.UNREGISTER)) {
-            store.scan(RowKeys.table(table), (key, value) -> {
+        for (RowKind kind : List.of(RowKind.SESSION, RowKind.UNREGISTER)) {
+            store.scan(RowKeys.table(kind), (key, value) -> {
                 batch.delete(key);
                 return true;
             });

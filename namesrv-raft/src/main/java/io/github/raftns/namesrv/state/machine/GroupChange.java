@@ -1,7 +1,7 @@
 package io.github.raftns.namesrv.state.machine;
 
 import io.github.raftns.namesrv.state.command.GroupRecord;
-import io.github.raftns.namesrv.state.command.MemberRecord;
+import io.github.raftns.namesrv.state.command.ReplicaRecord;
 import io.github.raftns.rpc.model.BrokerId;
 import io.github.raftns.rpc.model.BrokerName;
 import io.github.raftns.rpc.model.TopicSet;
@@ -15,8 +15,8 @@ import java.util.SortedMap;
  */
 record GroupChange(
         BrokerName name,
-        SortedMap<BrokerId, MemberRecord> membersBefore,
-        SortedMap<BrokerId, MemberRecord> membersAfter,
+        SortedMap<BrokerId, ReplicaRecord> replicasBefore,
+        SortedMap<BrokerId, ReplicaRecord> replicasAfter,
         GroupRecord.Mask maskBefore,
         GroupRecord.Mask maskAfter,
         TopicSet topicsPut,

@@ -1,7 +1,7 @@
 package io.github.raftns.namesrv.state.machine;
 
 import io.github.raftns.namesrv.state.command.GroupRecord;
-import io.github.raftns.namesrv.state.command.MemberRecord;
+import io.github.raftns.namesrv.state.command.ReplicaRecord;
 import io.github.raftns.namesrv.state.command.RouteChange;
 import io.github.raftns.namesrv.state.command.Tombstone;
 import io.github.raftns.rpc.model.BrokerAddress;
@@ -26,7 +26,7 @@ import java.util.TreeMap;
  *
  * <ul>
  *   <li>the group's revision is this entry's index exactly when a row of the name changed;
- *   <li>the group's row exists exactly as long as there is a member, a mask or a tombstone;
+ *   <li>the group's row exists exactly as long as there is a replica, a mask or a tombstone;
  *   <li>a write that leaves a row as it is does not count as a change.
  * </ul>
  *
@@ -36,8 +36,8 @@ final class GroupEdit {
     private final RowOverlay rows;
     private final BrokerName name;
     private final GroupRecord before; // null when there was no row
-    private final SortedMap<BrokerId, MemberRecord> membersBefore;
-    private final SortedMap<BrokerId, MemberRecord> members;
+    private final SortedMap<BrokerId, ReplicaRecord> replicasBefore;
+    private final SortedMap<BrokerId, ReplicaRecord> replicas;
     private final List<RouteChange> changes = new ArrayList<>();
     private final StoredTopics topics;
     private ClusterName cluster;
@@ -50,8 +50,8 @@ final class GroupEdit {
         this.rows = rows;
         this.name = name;
         this.before = readGroup(rows, name);
-        this.membersBefore = readMembers(rows, name);
-        this.members = new TreeMap<>(membersBefore);
+        this.replicasBefore = readReplicas(rows, name);
+        this.replicas = new TreeMap<>(replicasBefore);
         this.topics = new StoredTopics(rows, name, changes, before == null);
         this.cluster = before == null ? null : before.cluster();
         this.mask = before == null ? null : before.mask();
@@ -80,36 +80,36 @@ final class GroupEdit {
     }
 
     /** By id, as edited so far; not to be changed. */
-    SortedMap<BrokerId, MemberRecord> members() {
-        return Collections.unmodifiableSortedMap(members);
+    SortedMap<BrokerId, ReplicaRecord> replicas() {
+        return Collections.unmodifiableSortedMap(replicas);
     }
 
-    Optional<MemberRecord> member(BrokerId id) {
-        return Optional.ofNullable(members.get(id));
+    Optional<ReplicaRecord> replica(BrokerId id) {
+        return Optional.ofNullable(replicas.get(id));
     }
 
-    boolean hasLiveMember() {
-        return members.values().stream().anyMatch(member -> !member.isFenced());
+    boolean hasLiveReplica() {
+        return replicas.values().stream().anyMatch(replica -> !replica.isFenced());
     }
 
-    /** Whether the member is in and no live one has a smaller id. */
+    /** Whether the replica is in and no live one has a smaller id. */
     boolean isSmallestLive(BrokerId id) {
-        return members.values().stream()
-                .filter(member -> !member.isFenced())
+        return replicas.values().stream()
+                .filter(replica -> !replica.isFenced())
                 .findFirst()
-                .filter(member -> member.key().id().equals(id))
+                .filter(replica -> replica.key().id().equals(id))
                 .isPresent();
     }
 
-    Optional<MemberRecord> memberAt(BrokerAddress address) {
-        return members.values().stream()
-                .filter(member -> member.address().equals(address))
+    Optional<ReplicaRecord> replicaAt(BrokerAddress address) {
+        return replicas.values().stream()
+                .filter(replica -> replica.address().equals(address))
                 .findFirst();
     }
 
-    /** Whether the name is part of a cluster: by its own record or by that of a member. */
+    /** Whether the name is part of a cluster: by its own record or by that of a replica. */
     boolean isOf(ClusterName asked) {
-        return asked.equals(cluster) || members.values().stream().anyMatch(member -> asked.equals(member.cluster()));
+        return asked.equals(cluster) || replicas.values().stream().anyMatch(replica -> asked.equals(replica.cluster()));
     }
 
     StoredTopics topics() {
@@ -117,7 +117,7 @@ final class GroupEdit {
     }
 
     private boolean hasTombstones() {
-        return rows.any(RowKeys.rowsOf(Table.TOMBSTONE, name));
+        return rows.any(RowKeys.rowsOf(RowKind.TOMBSTONE, name));
     }
 
     List<Tombstone> tombstones() {
@@ -144,21 +144,21 @@ final class GroupEdit {
 
     private List<Tombstone> firstTombstones(int countMax) {
         List<Tombstone> first = new ArrayList<>();
-        rows.scan(RowKeys.rowsOf(Table.TOMBSTONE, name), (key, value) -> {
+        rows.scan(RowKeys.rowsOf(RowKind.TOMBSTONE, name), (key, value) -> {
             first.add(RowValues.tombstone(key, value));
             return first.size() < countMax;
         });
         return first;
     }
 
-    void put(MemberRecord member) {
-        write(new RouteChange.MemberPut(member));
-        members.put(member.key().id(), member);
+    void put(ReplicaRecord replica) {
+        write(new RouteChange.ReplicaPut(replica));
+        replicas.put(replica.key().id(), replica);
     }
 
-    void removeMember(BrokerId id) {
-        write(new RouteChange.MemberRemoved(new BrokerKey(name, id)));
-        members.remove(id);
+    void removeReplica(BrokerId id) {
+        write(new RouteChange.ReplicaRemoved(new BrokerKey(name, id)));
+        replicas.remove(id);
     }
 
     void put(Tombstone tombstone) {
@@ -212,8 +212,8 @@ final class GroupEdit {
     GroupChange change() {
         return new GroupChange(
                 name,
-                membersBefore,
-                members,
+                replicasBefore,
+                replicas,
                 before == null ? null : before.mask(),
                 mask,
                 topics.topicsPut(),
@@ -222,7 +222,7 @@ final class GroupEdit {
 
     /** Writes the group's row and hands the entry's changes of this name over. */
     void close(LogIndex index, List<RouteChange> target) {
-        if (!members.isEmpty() || mask != null || hasTombstones()) {
+        if (!replicas.isEmpty() || mask != null || hasTombstones()) {
             if (!changes.isEmpty() || !isAsBefore()) {
                 RouteChange put = new RouteChange.GroupPut(row(index));
                 apply(put);
@@ -263,13 +263,13 @@ final class GroupEdit {
         return value == null ? null : RowValues.group(key, value);
     }
 
-    private static SortedMap<BrokerId, MemberRecord> readMembers(Reads rows, BrokerName name) {
-        SortedMap<BrokerId, MemberRecord> members = new TreeMap<>();
-        rows.scan(RowKeys.rowsOf(Table.MEMBER, name), (key, value) -> {
-            MemberRecord member = RowValues.member(key, value);
-            members.put(member.key().id(), member);
+    private static SortedMap<BrokerId, ReplicaRecord> readReplicas(Reads rows, BrokerName name) {
+        SortedMap<BrokerId, ReplicaRecord> replicas = new TreeMap<>();
+        rows.scan(RowKeys.rowsOf(RowKind.REPLICA, name), (key, value) -> {
+            ReplicaRecord replica = RowValues.replica(key, value);
+            replicas.put(replica.key().id(), replica);
             return true;
         });
-        return members;
+        return replicas;
     }
 }

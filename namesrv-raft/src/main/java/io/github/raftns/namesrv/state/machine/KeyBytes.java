@@ -21,8 +21,8 @@ final class KeyBytes {
     private byte[] bytes = new byte[64];
     private int length;
 
-    static KeyBytes of(Table table) {
-        return new KeyBytes().add(table.letter());
+    static KeyBytes of(RowKind kind) {
+        return new KeyBytes().add(kind.letter());
     }
 
     KeyBytes closed(String name) {
@@ -79,7 +79,7 @@ final class KeyBytes {
     /** Reads the parts back. Not thread-safe. */
     static final class Reader {
         private final byte[] key;
-        private int position = 1; // after the table's letter
+        private int position = 1; // after the kind's letter
 
         Reader(byte[] key) {
             this.key = key;

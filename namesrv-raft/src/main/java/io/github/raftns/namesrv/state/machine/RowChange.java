@@ -16,13 +16,13 @@ final class RowChange {
         return toRow.row;
     }
 
-    /** Of any table that a view holds. */
-    static RouteChange put(Table table, byte[] key, byte[] value) {
-        return switch (table) {
+    /** Of any kind of row that a view holds. */
+    static RouteChange put(RowKind kind, byte[] key, byte[] value) {
+        return switch (kind) {
             case MEMBERSHIP -> new RouteChange.MembershipPut(RowValues.membership(key, value));
             case FAILOVER_GROUP -> new RouteChange.FailoverGroupPut(RowValues.failoverGroup(key, value));
             case GROUP -> new RouteChange.GroupPut(RowValues.group(key, value));
-            case MEMBER -> new RouteChange.MemberPut(RowValues.member(key, value));
+            case REPLICA -> new RouteChange.ReplicaPut(RowValues.replica(key, value));
             case TOPICS -> {
                 RowKeys.BrokerBucket place = RowKeys.brokerBucket(key);
                 yield new RouteChange.TopicsReplaced(place.broker(), place.bucket(), RowValues.topics(key, value));
@@ -34,9 +34,9 @@ final class RowChange {
             case NAMESPACE -> new RouteChange.NamespacePut(RowValues.namespace(key, value));
             case KV -> new RouteChange.KvPut(RowKeys.kvKey(key), RowValues.kv(key, value));
             case SETTING -> RowValues.setting(key, value);
-            case UNREGISTER -> new RouteChange.UnregisterPut(UnregisterTable.record(key, value));
+            case UNREGISTER -> new RouteChange.UnregisterPut(UnregisterRows.record(key, value));
             case SESSION -> new RouteChange.SessionPut(SessionValues.session(key, value));
-            case APPLIED, EVENT, EVENT_RANGE -> throw new IllegalArgumentException("no view holds " + table.title());
+            case APPLIED, EVENT, EVENT_RANGE -> throw new IllegalArgumentException("no view holds " + kind.title());
         };
     }
 
@@ -54,13 +54,13 @@ final class RowChange {
         }
 
         @Override
-        public void on(RouteChange.MemberPut change) {
-            row = new Row(RowKeys.member(change.member().key()), RowValues.of(change.member()));
+        public void on(RouteChange.ReplicaPut change) {
+            row = new Row(RowKeys.replica(change.replica().key()), RowValues.of(change.replica()));
         }
 
         @Override
-        public void on(RouteChange.MemberRemoved change) {
-            row = new Row(RowKeys.member(change.key()), null);
+        public void on(RouteChange.ReplicaRemoved change) {
+            row = new Row(RowKeys.replica(change.key()), null);
         }
 
         @Override
@@ -118,7 +118,7 @@ final class RowChange {
 
         @Override
         public void on(RouteChange.UnregisterPut change) {
-            row = new Row(RowKeys.unregister(change.record().slot()), UnregisterTable.value(change.record()));
+            row = new Row(RowKeys.unregister(change.record().slot()), UnregisterRows.value(change.record()));
         }
 
         @Override

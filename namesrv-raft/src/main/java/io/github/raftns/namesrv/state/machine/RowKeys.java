@@ -22,7 +22,7 @@ import java.util.function.Function;
  * r                              the range of the stored events
  * f broker-name                  failover group
  * g broker-name                  group
- * m broker-name. id              member
+ * m broker-name. id              replica
  * p broker-name. bucket          topics
  * t broker-name. topic           topic, only in format 1
  * x broker-name. topic           tombstone
@@ -33,101 +33,101 @@ import java.util.function.Function;
  * w number                       session of a writer
  * </pre>
  *
- * <p>A dot is the end of a closed name (see {@link KeyBytes}). All rows of one broker name in one table are neighbours.
+ * <p>A dot is the end of a closed name (see {@link KeyBytes}). All rows of one kind and broker name are neighbours.
  */
 final class RowKeys {
     private RowKeys() {}
 
-    static byte[] table(Table table) {
-        return KeyBytes.of(table).toByteArray();
+    static byte[] table(RowKind kind) {
+        return KeyBytes.of(kind).toByteArray();
     }
 
     static byte[] applied() {
-        return table(Table.APPLIED);
+        return table(RowKind.APPLIED);
     }
 
     static byte[] membership() {
-        return table(Table.MEMBERSHIP);
+        return table(RowKind.MEMBERSHIP);
     }
 
     static byte[] event(long sequence) {
-        return KeyBytes.of(Table.EVENT).number(sequence).toByteArray();
+        return KeyBytes.of(RowKind.EVENT).number(sequence).toByteArray();
     }
 
     static byte[] eventRange() {
-        return table(Table.EVENT_RANGE);
+        return table(RowKind.EVENT_RANGE);
     }
 
     static byte[] group(BrokerName name) {
-        return KeyBytes.of(Table.GROUP).open(name.value()).toByteArray();
+        return KeyBytes.of(RowKind.GROUP).open(name.value()).toByteArray();
     }
 
     static byte[] failoverGroup(BrokerName name) {
-        return KeyBytes.of(Table.FAILOVER_GROUP).open(name.value()).toByteArray();
+        return KeyBytes.of(RowKind.FAILOVER_GROUP).open(name.value()).toByteArray();
     }
 
-    static byte[] member(BrokerKey key) {
-        return KeyBytes.of(Table.MEMBER)
+    static byte[] replica(BrokerKey key) {
+        return KeyBytes.of(RowKind.REPLICA)
                 .closed(key.name().value())
                 .number(key.id().value())
                 .toByteArray();
     }
 
     static byte[] topics(BrokerName broker, int bucket) {
-        return KeyBytes.of(Table.TOPICS).closed(broker.value()).number(bucket).toByteArray();
+        return KeyBytes.of(RowKind.TOPICS).closed(broker.value()).number(bucket).toByteArray();
     }
 
     static byte[] tombstone(BrokerName broker, TopicName topic) {
-        return KeyBytes.of(Table.TOMBSTONE)
+        return KeyBytes.of(RowKind.TOMBSTONE)
                 .closed(broker.value())
                 .open(topic.value())
                 .toByteArray();
     }
 
     static byte[] namespace(KvNamespace namespace) {
-        return KeyBytes.of(Table.NAMESPACE).open(namespace.value()).toByteArray();
+        return KeyBytes.of(RowKind.NAMESPACE).open(namespace.value()).toByteArray();
     }
 
     static byte[] kv(KvKey item) {
-        return KeyBytes.of(Table.KV)
+        return KeyBytes.of(RowKind.KV)
                 .closed(item.namespace().value())
                 .open(item.key())
                 .toByteArray();
     }
 
     static byte[] setting(ClusterSetting setting) {
-        return KeyBytes.of(Table.SETTING).number(setting.number()).toByteArray();
+        return KeyBytes.of(RowKind.SETTING).number(setting.number()).toByteArray();
     }
 
     static byte[] unregister(int slot) {
-        return KeyBytes.of(Table.UNREGISTER).number(slot).toByteArray();
+        return KeyBytes.of(RowKind.UNREGISTER).number(slot).toByteArray();
     }
 
     static byte[] session(SessionId session) {
-        return KeyBytes.of(Table.SESSION).number(session.index()).toByteArray();
+        return KeyBytes.of(RowKind.SESSION).number(session.index()).toByteArray();
     }
 
-    /** The prefix of all rows of one broker name in a table whose keys begin with a closed name. */
-    static byte[] rowsOf(Table table, BrokerName name) {
-        return KeyBytes.of(table).closed(name.value()).toByteArray();
+    /** The prefix of all rows of one broker name and of a kind whose keys begin with a closed name. */
+    static byte[] rowsOf(RowKind kind, BrokerName name) {
+        return KeyBytes.of(kind).closed(name.value()).toByteArray();
     }
 
-    static Table tableOf(byte[] key) {
+    static RowKind kindOf(byte[] key) {
         if (key.length == 0) {
             throw new StateFault("a row has an empty key");
         }
-        return Table.of(key[0]);
+        return RowKind.of(key[0]);
     }
 
     static BrokerName groupName(byte[] key) {
         return read(key, reader -> new BrokerName(reader.open()));
     }
 
-    static BrokerKey memberKey(byte[] key) {
+    static BrokerKey replicaKey(byte[] key) {
         return read(key, reader -> {
-            BrokerKey member = new BrokerKey(new BrokerName(reader.closed()), new BrokerId(reader.number()));
+            BrokerKey replica = new BrokerKey(new BrokerName(reader.closed()), new BrokerId(reader.number()));
             reader.end();
-            return member;
+            return replica;
         });
     }
 
@@ -194,19 +194,19 @@ final class RowKeys {
 
     /** For people: {@code tombstone/broker-a/TopicTest}. */
     static String text(byte[] key) {
-        Table table = tableOf(key);
-        return switch (table) {
-            case APPLIED, MEMBERSHIP, EVENT_RANGE -> table.title();
-            case EVENT -> table.title() + "/" + read(key, KeyBytes.Reader::number);
-            case GROUP, FAILOVER_GROUP -> table.title() + "/" + groupName(key);
-            case MEMBER -> table.title() + "/" + memberKey(key);
-            case TOPICS -> table.title() + "/" + brokerBucket(key);
-            case FORMAT_ONE_TOPIC, TOMBSTONE -> table.title() + "/" + brokerTopic(key);
-            case NAMESPACE -> table.title() + "/" + namespace(key);
-            case KV -> table.title() + "/" + kvKey(key);
-            case SETTING -> table.title() + "/" + setting(key).key();
-            case UNREGISTER -> table.title() + "/" + slot(key);
-            case SESSION -> table.title() + "/" + session(key);
+        RowKind kind = kindOf(key);
+        return switch (kind) {
+            case APPLIED, MEMBERSHIP, EVENT_RANGE -> kind.title();
+            case EVENT -> kind.title() + "/" + read(key, KeyBytes.Reader::number);
+            case GROUP, FAILOVER_GROUP -> kind.title() + "/" + groupName(key);
+            case REPLICA -> kind.title() + "/" + replicaKey(key);
+            case TOPICS -> kind.title() + "/" + brokerBucket(key);
+            case FORMAT_ONE_TOPIC, TOMBSTONE -> kind.title() + "/" + brokerTopic(key);
+            case NAMESPACE -> kind.title() + "/" + namespace(key);
+            case KV -> kind.title() + "/" + kvKey(key);
+            case SETTING -> kind.title() + "/" + setting(key).key();
+            case UNREGISTER -> kind.title() + "/" + slot(key);
+            case SESSION -> kind.title() + "/" + session(key);
         };
     }
 

@@ -9,8 +9,8 @@ import io.github.raftns.namesrv.state.command.FailoverGroup;
 import io.github.raftns.namesrv.state.command.FailoverGroupCodec;
 import io.github.raftns.namesrv.state.command.FenceCause;
 import io.github.raftns.namesrv.state.command.GroupRecord;
-import io.github.raftns.namesrv.state.command.MemberRecord;
 import io.github.raftns.namesrv.state.command.MembershipCodec;
+import io.github.raftns.namesrv.state.command.ReplicaRecord;
 import io.github.raftns.namesrv.state.command.RouteChange;
 import io.github.raftns.namesrv.state.command.StateDigest;
 import io.github.raftns.namesrv.state.command.StrictWire;
@@ -124,34 +124,34 @@ final class RowValues {
                 StrictWire.flag(wire.hasDrained(), wire.getDrained(), "MaskValue.drained"));
     }
 
-    static byte[] of(MemberRecord member) {
+    static byte[] of(ReplicaRecord replica) {
         RowWire.MemberRow.Builder wire = RowWire.MemberRow.newBuilder()
-                .setCluster(StrictWire.text(member.cluster().value()))
-                .setAddress(StrictWire.text(member.address().value()))
-                .setEpoch(member.epoch().index())
-                .setVersion(ValueCodec.toWire(member.dataVersion()))
-                .setHeartbeatTimeoutMillis(member.heartbeatTimeoutMillis())
-                .setActingMaster(ValueCodec.toWire(member.actingMaster()))
-                .setRegisteredAtMillis(member.registeredAtMillis());
-        if (member.haServerAddress() != null) {
-            wire.setHaServerAddress(StrictWire.text(member.haServerAddress()));
+                .setCluster(StrictWire.text(replica.cluster().value()))
+                .setAddress(StrictWire.text(replica.address().value()))
+                .setEpoch(replica.epoch().index())
+                .setVersion(ValueCodec.toWire(replica.dataVersion()))
+                .setHeartbeatTimeoutMillis(replica.heartbeatTimeoutMillis())
+                .setActingMaster(ValueCodec.toWire(replica.actingMaster()))
+                .setRegisteredAtMillis(replica.registeredAtMillis());
+        if (replica.haServerAddress() != null) {
+            wire.setHaServerAddress(StrictWire.text(replica.haServerAddress()));
         }
-        if (member.zone() != null) {
-            wire.setZone(StrictWire.text(member.zone()));
+        if (replica.zone() != null) {
+            wire.setZone(StrictWire.text(replica.zone()));
         }
-        if (member.filterServers().said()) {
-            wire.setFilterServers(ValueCodec.toWire(member.filterServers()));
+        if (replica.filterServers().said()) {
+            wire.setFilterServers(ValueCodec.toWire(replica.filterServers()));
         }
-        if (member.fence() != null) {
+        if (replica.fence() != null) {
             wire.setFence(RowWire.FenceValue.newBuilder()
-                    .setSince(member.fence().since().value())
-                    .setSinceMillis(member.fence().sinceMillis())
-                    .setCause(member.fence().cause().number()));
+                    .setSince(replica.fence().since().value())
+                    .setSinceMillis(replica.fence().sinceMillis())
+                    .setCause(replica.fence().cause().number()));
         }
         return wire.build().toByteArray();
     }
 
-    static MemberRecord member(byte[] key, byte[] value) {
+    static ReplicaRecord replica(byte[] key, byte[] value) {
         return read(key, value, RowWire.MemberRow.parser(), wire -> {
             StrictWire.present(wire.hasCluster(), "MemberRow.cluster");
             StrictWire.present(wire.hasAddress(), "MemberRow.address");
@@ -160,8 +160,8 @@ final class RowValues {
             StrictWire.present(wire.hasHeartbeatTimeoutMillis(), "MemberRow.heartbeat_timeout_millis");
             StrictWire.present(wire.hasActingMaster(), "MemberRow.acting_master");
             StrictWire.present(wire.hasRegisteredAtMillis(), "MemberRow.registered_at_millis");
-            return new MemberRecord(
-                    RowKeys.memberKey(key),
+            return new ReplicaRecord(
+                    RowKeys.replicaKey(key),
                     new ClusterName(wire.getCluster()),
                     new BrokerAddress(wire.getAddress()),
                     new Epoch(wire.getEpoch()),
@@ -176,12 +176,12 @@ final class RowValues {
         });
     }
 
-    private static MemberRecord.Fence fence(RowWire.FenceValue wire) {
+    private static ReplicaRecord.Fence fence(RowWire.FenceValue wire) {
         StrictWire.known(wire);
         StrictWire.present(wire.hasSince(), "FenceValue.since");
         StrictWire.present(wire.hasSinceMillis(), "FenceValue.since_millis");
         StrictWire.present(wire.hasCause(), "FenceValue.cause");
-        return new MemberRecord.Fence(
+        return new ReplicaRecord.Fence(
                 new LogIndex(wire.getSince()), wire.getSinceMillis(), FenceCause.of(wire.getCause()));
     }
 
@@ -282,15 +282,15 @@ final class RowValues {
 
     private static SortedMap<BrokerId, DataVersion> judged(RowWire.TombstoneRow wire) {
         TreeMap<BrokerId, DataVersion> judged = new TreeMap<>();
-        for (RowWire.MemberVersion member : wire.getVersionsList()) {
-            StrictWire.known(member);
-            StrictWire.present(member.hasId(), "MemberVersion.id");
-            StrictWire.present(member.hasVersion(), "MemberVersion.version");
-            BrokerId id = new BrokerId(member.getId());
+        for (RowWire.MemberVersion replica : wire.getVersionsList()) {
+            StrictWire.known(replica);
+            StrictWire.present(replica.hasId(), "MemberVersion.id");
+            StrictWire.present(replica.hasVersion(), "MemberVersion.version");
+            BrokerId id = new BrokerId(replica.getId());
             if (!judged.isEmpty() && judged.lastKey().compareTo(id) >= 0) {
                 throw new CommandFormatException("TombstoneRow.versions is not ascending");
             }
-            judged.put(id, ValueCodec.fromWire(member.getVersion()));
+            judged.put(id, ValueCodec.fromWire(replica.getVersion()));
         }
         return judged;
     }

@@ -29,14 +29,14 @@ import java.util.Objects;
  *                                                                 the command says
  *                    id 0                                         the master no longer counts as unregistered
  *                    id held, and fenced                          the fence goes, whatever else happens
- *                    address held under another id of the name    that member goes, whatever else happens
- *                    name without live members                    the name takes the registration's cluster; its mask and
+ *                    address held under another id of the name    that replica goes, whatever else happens
+ *                    name without live replicas                   it takes the registration's cluster; its mask and
  *                                                                 tombstones stay
  *                    not complete                                 data version stays (INITIAL in a new registration)
  *                    filter servers unsaid                        those known stay (none in a new registration)
- *                    member does not publish (neither id 0 nor    no topic is stored
+ *                    replica does not publish (neither id 0 nor   no topic is stored
  *                    a 5.x slave with the smallest live id)
- *                    tombstones up to the ended deletions         they go, if the member publishes
+ *                    tombstones up to the ended deletions         they go, if the replica publishes
  *                    topic with a tombstone that covers the id    ignored
  *                    at the reported version
  *                    any other reported topic                     row = report, tombstone goes
@@ -44,27 +44,27 @@ import java.util.Objects;
  *                    topic not reported                           stays
  *                    sent before a recorded unregistration        refused OVERTAKEN, before any other check
  * UnregisterBroker   recorded                                     its slot's record is written; it is never refused
- *                    no member of the name at the address         refused UNKNOWN_BROKER
+ *                    no replica of the name at the address        refused UNKNOWN_BROKER
  *                    it has another epoch, and a later timestamp  refused STALE_EPOCH
- *                    others remain                                member goes, topics stay
+ *                    others remain                                replica goes, topics stay
  *                    others remain, and it was the master         the master counts as unregistered
- *                    last member                                  member, topics, tombstones and wipe go; so does the
+ *                    last replica                                 replica, topics, tombstones and wipe go; so does the
  *                                                                 group, unless it is drained
  * ExpireBroker       entry of another term                        refused WRONG_TERM
- *                    no such member                               refused UNKNOWN_BROKER
- *                    that member has another epoch                refused STALE_EPOCH
+ *                    no such replica                              refused UNKNOWN_BROKER
+ *                    that replica has another epoch               refused STALE_EPOCH
  *                    its data version has moved since             refused BASE_MOVED
- *                    others remain                                member goes, topics stay
- *                    last member                                  member and topics go; mask and tombstones keep the group
+ *                    others remain                                replica goes, topics stay
+ *                    last replica                                 it and topics go; mask and tombstones keep the group
  * FenceBroker,       entry of another term                        refused WRONG_TERM
- * UnfenceBroker      no such member                               refused UNKNOWN_BROKER
- *                    that member has another epoch                refused STALE_EPOCH
+ * UnfenceBroker      no such replica                              refused UNKNOWN_BROKER
+ *                    that replica has another epoch               refused STALE_EPOCH
  * FenceBroker        its data version has moved since             refused BASE_MOVED
  *                    not fenced                                   fence = (index, leader time, cause); nothing else moves
  *                    fenced                                       nothing: the first fence stands
  * UnfenceBroker      fenced                                       the fence goes; nothing else moves
  *                    not fenced                                   nothing
- * DeleteTopic        name (of the cluster, if given) has topic    topic goes, tombstone = data version of each member
+ * DeleteTopic        name (of the cluster, if given) has topic    topic goes, tombstone = data version of each replica
  *                    name has it not                              nothing
  * ChangePermission   wipe, no mask                                mask = (index, leader time)
  *                    drain, no mask or a wipe                     mask = (index, leader time, drained)
@@ -72,11 +72,11 @@ import java.util.Objects;
  *                    wipe, mask; or add, no mask; or no name      nothing
  *                    add, mask                                    mask goes; so does a group that has nothing else
  * RegisterBroker,    id held by this address and cluster          as without: turning the switch on removes nobody
- * strict names       name has members, none of its cluster; or id refused NAME_TAKEN
+ * strict names       name has only other clusters' brokers; or id refused NAME_TAKEN
  *                    held by another address with an equal state
- *                    version, unless a member claims id 0
- * PutTopic           a name without live members                  refused UNKNOWN_BROKER
- *                    all names have live members                  row of each = given queues, its mapping stays; tombstone goes
+ *                    version, unless a replica claims id 0
+ * PutTopic           a name without live replicas                 refused UNKNOWN_BROKER
+ *                    all names have live replicas                 row of each = given queues, its mapping stays; tombstone goes
  * DropTopics         no former topics, and its switch is off      nothing
  *                    base not (epoch of the id's holder, revision  refused BASE_MOVED
  *                    of the name)
@@ -92,7 +92,7 @@ import java.util.Objects;
  * ChangeMembership   the same membership                          nothing
  *                    the revision before the given one            membership = given
  *                    any other revision                           refused BASE_MOVED
- * PurgeRows          another revision, a member or a replica      refused BASE_MOVED
+ * PurgeRows          another revision, or any replica             refused BASE_MOVED
  *                    of tombstones                                they go; so does a group that has no mask
  *                    of a failover group                          its row goes
  * MarkState          any                                          nothing

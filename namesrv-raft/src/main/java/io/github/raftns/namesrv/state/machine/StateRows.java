@@ -29,19 +29,19 @@ public final class StateRows {
 
     /** Returns {@link Membership#NONE} for a state that has none. */
     public static Membership membership(Reads state) {
-        return MembershipTable.read(state);
+        return MembershipRows.read(state);
     }
 
     /**
-     * All rows but the applied point and the events as the changes that would make them, in key order: table by table in the order of
-     * their letters ({@link Table}: the membership, groups, key-value items, members, namespaces, topics, switches,
-     * unregistrations, sessions, tombstones), within a table by the names' UTF-8 bytes.
+     * All rows but the applied point and the events as the changes that would make them, in key order: kind by kind in
+     * the order of their letters ({@link RowKind}: the membership, groups, key-value items, replicas, namespaces,
+     * topics, switches, unregistrations, sessions, tombstones), within a kind by the names' UTF-8 bytes.
      */
     public static void forEach(Reads state, Consumer<RouteChange> consumer) {
         state.scan(EVERYTHING, (key, value) -> {
-            Table table = RowKeys.tableOf(key);
-            if (table != Table.APPLIED && !table.isHistory()) {
-                consumer.accept(RowChange.put(table, key, value));
+            RowKind kind = RowKeys.kindOf(key);
+            if (kind != RowKind.APPLIED && !kind.isHistory()) {
+                consumer.accept(RowChange.put(kind, key, value));
             }
             return true;
         });
@@ -51,7 +51,7 @@ public final class StateRows {
     public static void forEachDigest(Reads state, DigestVisitor visitor) {
         RowHash hash = new RowHash();
         state.scan(EVERYTHING, (key, value) -> {
-            if (RowKeys.tableOf(key) != Table.APPLIED) {
+            if (RowKeys.kindOf(key) != RowKind.APPLIED) {
                 visitor.visit(key, hash.of(key, value));
             }
             return true;
@@ -61,9 +61,9 @@ public final class StateRows {
     /** Visits the digests of the rows that the digest covers but no view holds: those of the history of events. */
     public static void forEachHistoryDigest(Reads state, DigestVisitor visitor) {
         RowHash hash = new RowHash();
-        Arrays.stream(Table.values())
-                .filter(Table::isHistory)
-                .forEach(table -> state.scan(RowKeys.table(table), (key, value) -> {
+        Arrays.stream(RowKind.values())
+                .filter(RowKind::isHistory)
+                .forEach(kind -> state.scan(RowKeys.table(kind), (key, value) -> {
                     visitor.visit(key, hash.of(key, value));
                     return true;
                 }));

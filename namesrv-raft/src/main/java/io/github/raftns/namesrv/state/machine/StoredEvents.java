@@ -18,15 +18,15 @@ public final class StoredEvents implements EventHistory {
 
     @Override
     public long oldest() {
-        return EventTable.Range.of(state).oldest();
+        return EventRows.Range.of(state).oldest();
     }
 
     @Override
     public Stream<Event> newestFirst(LogIndex upTo) {
-        EventTable.Range range = EventTable.Range.of(state);
+        EventRows.Range range = EventRows.Range.of(state);
         long oldest = Math.max(1, range.oldest());
         return LongStream.iterate(range.newest(), sequence -> sequence >= oldest, sequence -> sequence - 1)
-                .mapToObj(sequence -> EventValues.event(sequence, EventTable.stored(state, sequence)))
+                .mapToObj(sequence -> EventValues.event(sequence, EventRows.stored(state, sequence)))
                 .dropWhile(event -> event.index().compareTo(upTo) > 0);
     }
 

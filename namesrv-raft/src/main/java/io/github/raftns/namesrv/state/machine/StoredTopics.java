@@ -40,7 +40,7 @@ final class StoredTopics {
 
     TopicSet all() {
         List<TopicChunk> chunks = new ArrayList<>();
-        rows.scan(RowKeys.rowsOf(Table.TOPICS, name), (key, value) -> chunks.add(RowValues.topics(key, value)));
+        rows.scan(RowKeys.rowsOf(RowKind.TOPICS, name), (key, value) -> chunks.add(RowValues.topics(key, value)));
         return TopicSet.ofChunks(chunks);
     }
 

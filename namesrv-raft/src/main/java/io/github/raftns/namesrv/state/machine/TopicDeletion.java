@@ -13,7 +13,7 @@ import java.util.TreeMap;
 
 /**
  * Applies the command that deletes a topic from all broker names, or from those of one cluster. It leaves a tombstone
- * with each member's data version, so that a repeated old registration does not bring the topic back. It reads one
+ * with each replica's data version, so that a repeated old registration does not bring the topic back. It reads one
  * bucket of each broker name. Called by {@link CommandApplier}; stateless.
  */
 final class TopicDeletion {
@@ -28,7 +28,7 @@ final class TopicDeletion {
                 continue;
             }
             group.topics().remove(List.of(command.topic()));
-            group.put(new Tombstone(name, command.topic(), entry.index(), memberVersions(group)));
+            group.put(new Tombstone(name, command.topic(), entry.index(), replicaVersions(group)));
             entry.close(group);
             touched++;
         }
@@ -37,7 +37,7 @@ final class TopicDeletion {
 
     private static List<BrokerName> namesWith(Entry entry, DeleteTopic command) {
         List<BrokerName> names = new ArrayList<>();
-        entry.rows().scan(RowKeys.table(Table.GROUP), (key, value) -> {
+        entry.rows().scan(RowKeys.table(RowKind.GROUP), (key, value) -> {
             BrokerName name = RowKeys.groupName(key);
             if (StoredTopics.has(entry.rows(), name, command.topic())) {
                 names.add(name);
@@ -47,9 +47,9 @@ final class TopicDeletion {
         return names;
     }
 
-    private static SortedMap<BrokerId, DataVersion> memberVersions(GroupEdit group) {
+    private static SortedMap<BrokerId, DataVersion> replicaVersions(GroupEdit group) {
         SortedMap<BrokerId, DataVersion> judged = new TreeMap<>();
-        group.members().forEach((id, member) -> judged.put(id, member.dataVersion()));
+        group.replicas().forEach((id, replica) -> judged.put(id, replica.dataVersion()));
         return judged;
     }
 }

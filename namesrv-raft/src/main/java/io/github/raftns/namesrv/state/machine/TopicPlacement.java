@@ -3,10 +3,10 @@ package io.github.raftns.namesrv.state.machine;
 import io.github.raftns.namesrv.state.command.Base;
 import io.github.raftns.namesrv.state.command.ClusterSetting;
 import io.github.raftns.namesrv.state.command.DropTopics;
-import io.github.raftns.namesrv.state.command.MemberRecord;
 import io.github.raftns.namesrv.state.command.Outcome;
 import io.github.raftns.namesrv.state.command.PutTopic;
 import io.github.raftns.namesrv.state.command.Refusal;
+import io.github.raftns.namesrv.state.command.ReplicaRecord;
 import io.github.raftns.rpc.model.BrokerName;
 import io.github.raftns.rpc.model.Epoch;
 import java.util.ArrayList;
@@ -25,7 +25,7 @@ final class TopicPlacement {
         List<GroupEdit> groups = new ArrayList<>();
         for (BrokerName name : command.queues().keySet()) {
             GroupEdit group = entry.edit(name);
-            if (!group.hasLiveMember()) {
+            if (!group.hasLiveReplica()) {
                 return Entry.refused(Refusal.UNKNOWN_BROKER, "no broker named " + name + " is registered");
             }
             groups.add(group);
@@ -45,15 +45,15 @@ final class TopicPlacement {
         GroupEdit group = entry.edit(command.broker().name());
         if (!group.followsMaster()
                 && !group.hasFormerTopics()
-                && !SettingTable.isOn(entry.rows(), ClusterSetting.DELETE_TOPIC_WITH_BROKER_REGISTRATION)) {
+                && !SettingRows.isOn(entry.rows(), ClusterSetting.DELETE_TOPIC_WITH_BROKER_REGISTRATION)) {
             return entry.applied(0);
         }
-        Optional<MemberRecord> member = group.member(command.broker().id());
-        Base found = new Base(member.map(MemberRecord::epoch).orElse(Epoch.NONE), group.revision());
+        Optional<ReplicaRecord> replica = group.replica(command.broker().id());
+        Base found = new Base(replica.map(ReplicaRecord::epoch).orElse(Epoch.NONE), group.revision());
         if (!command.base().equals(found)) {
             return BrokerRegistry.baseMoved(command.broker(), command.base(), found);
         }
-        if (member.isEmpty()) {
+        if (replica.isEmpty()) {
             return Entry.refused(Refusal.UNKNOWN_BROKER, "there is no " + command.broker());
         }
         int dropped = group.topics().remove(command.topics());

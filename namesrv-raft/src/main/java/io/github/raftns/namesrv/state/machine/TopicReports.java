@@ -11,17 +11,17 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Stores the topics of a registration, if its broker is the member that publishes them for the group. It never removes
+ * Stores the topics of a registration, if its broker is the replica that publishes them for the group. It never removes
  * a topic for being absent, since a registration may carry only a part of the table. Called by {@link BrokerRegistry};
  * stateless.
  */
 final class TopicReports {
     private TopicReports() {}
 
-    /** Stores the topics of a member that has just been put into its group. */
+    /** Stores the topics of a replica that has just been put into its group. */
     static void store(GroupEdit group, Registration registration, LogIndex endedDeletions) {
-        BrokerId member = registration.broker().id();
-        if (!publishes(group, member, registration.actingMaster())) {
+        BrokerId replica = registration.broker().id();
+        if (!publishes(group, replica, registration.actingMaster())) {
             return;
         }
         if (!endedDeletions.equals(LogIndex.NONE)) {
@@ -32,7 +32,7 @@ final class TopicReports {
         TopicTable table = registration.table();
         List<TopicName> stillDeleted = new ArrayList<>();
         for (Tombstone tombstone : group.tombstonesOf(table.topics())) {
-            if (tombstone.covers(member, table.version())) {
+            if (tombstone.covers(replica, table.version())) {
                 stillDeleted.add(tombstone.topic());
             } else {
                 group.removeTombstone(tombstone.topic());
@@ -45,7 +45,7 @@ final class TopicReports {
      * The master; or, unless it is older than acting masters, the slave with the smallest live id of a group without a
      * live master.
      */
-    private static boolean publishes(GroupEdit group, BrokerId member, ActingMaster actingMaster) {
-        return member.isMaster() || (actingMaster != ActingMaster.UNSAID && group.isSmallestLive(member));
+    private static boolean publishes(GroupEdit group, BrokerId replica, ActingMaster actingMaster) {
+        return replica.isMaster() || (actingMaster != ActingMaster.UNSAID && group.isSmallestLive(replica));
     }
 }

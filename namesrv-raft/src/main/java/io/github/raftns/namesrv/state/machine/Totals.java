@@ -6,7 +6,7 @@ import io.github.raftns.store.Reads;
  * Holds the totals over all rows that the state machine's limits need. They are counted from the rows at the start and
  * updated with each row that changes.
  *
- * @param kvBytes see {@link KvTable#BYTES_MAX}
+ * @param kvBytes see {@link KvRows#BYTES_MAX}
  * @param sessions rows of sessions
  */
 record Totals(long kvBytes, int sessions) {
@@ -14,8 +14,8 @@ record Totals(long kvBytes, int sessions) {
 
     static Totals of(Reads state) {
         Totals[] totals = {NONE};
-        for (Table table : new Table[] {Table.NAMESPACE, Table.KV, Table.SESSION}) {
-            state.scan(RowKeys.table(table), (key, value) -> {
+        for (RowKind kind : new RowKind[] {RowKind.NAMESPACE, RowKind.KV, RowKind.SESSION}) {
+            state.scan(RowKeys.table(kind), (key, value) -> {
                 totals[0] = totals[0].plus(key, value);
                 return true;
             });
@@ -34,10 +34,10 @@ record Totals(long kvBytes, int sessions) {
     }
 
     private Totals changed(byte[] key, byte[] value, int by) {
-        if (key[0] == Table.SESSION.letter()) {
+        if (key[0] == RowKind.SESSION.letter()) {
             return new Totals(kvBytes, sessions + by);
         }
-        long bytes = KvTable.bytes(key, value);
+        long bytes = KvRows.bytes(key, value);
         return bytes == 0 ? this : new Totals(kvBytes + by * bytes, sessions);
     }
 }

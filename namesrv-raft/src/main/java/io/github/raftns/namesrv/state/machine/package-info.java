@@ -16,10 +16,10 @@
  *       {@code AppliedBatch}. Its changes go to {@code view.RouteViewHolder}, which makes them visible to lookups.
  * </ol>
  *
- * <p>A <em>group</em> is all that belongs to one broker name, and its <em>members</em> are the master and the slaves. A
- * member's <em>epoch</em> is the log index that created its registration; a group's <em>revision</em> is the log index
- * of its last change. {@code RowKeys} and {@code RowValues} define the bytes of the rows, and {@code StateRows} reads a
- * whole state.
+ * <p>A <em>group</em> is all that belongs to one broker name, and its <em>replicas</em> are the master and the slaves.
+ * A replica's <em>epoch</em> is the log index that created its registration; a group's <em>revision</em> is the log
+ * index of its last change. {@code RowKeys} and {@code RowValues} define the bytes of the rows, and {@code StateRows}
+ * reads a whole state.
  *
  * <p>Only the apply thread writes. The package imports no clocks, threads, I/O, randomness or loggers, and calls no
  * collection factory whose iteration order differs between JVMs; a test checks this.

@@ -1,7 +1,7 @@
 package io.github.raftns.namesrv.state.view;
 
 import io.github.raftns.namesrv.state.command.GroupRecord;
-import io.github.raftns.namesrv.state.command.MemberRecord;
+import io.github.raftns.namesrv.state.command.ReplicaRecord;
 import io.github.raftns.rpc.message.RouteGroup;
 import io.github.raftns.rpc.model.ActingMaster;
 import io.github.raftns.rpc.model.BrokerAddress;
@@ -16,14 +16,14 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
- * Holds the part of a broker group that replies show of some of its members. When a group's rows change in a way
+ * Holds the part of a broker group that replies show of some of its replicas. When a group's rows change in a way
  * that replies do not show, the group keeps the same summary instance and every body encoded from it stays valid. That
  * is the usual case: most registrations change only a data version or a revision.
  *
- * @param group with at least one member
+ * @param group with at least one replica
  * @param masked write permission is wiped
- * @param clusters those that these members registered for; sorted, unmodifiable
- * @param filterServers of the members that have some; sorted, unmodifiable
+ * @param clusters those that these replicas registered for; sorted, unmodifiable
+ * @param filterServers of the replicas that have some; sorted, unmodifiable
  */
 record BrokerGroupSummary(
         RouteGroup group,
@@ -32,19 +32,19 @@ record BrokerGroupSummary(
         SortedMap<BrokerAddress, List<String>> filterServers) {
 
     /**
-     * @param members those to show, not empty; the one with the lowest id decides the group's zone and acting-master
+     * @param replicas those to show, not empty; the one with the lowest id decides the group's zone and acting-master
      *     flag, and its cluster if none of them is in the row's
      */
-    static BrokerGroupSummary of(GroupRecord row, SortedMap<BrokerId, MemberRecord> members) {
-        MemberRecord speaker = members.get(members.firstKey());
+    static BrokerGroupSummary of(GroupRecord row, SortedMap<BrokerId, ReplicaRecord> replicas) {
+        ReplicaRecord speaker = replicas.get(replicas.firstKey());
         SortedMap<BrokerId, BrokerAddress> addresses = new TreeMap<>();
         SortedSet<ClusterName> clusters = new TreeSet<>();
         SortedMap<BrokerAddress, List<String>> filterServers = new TreeMap<>();
-        members.forEach((id, member) -> {
-            addresses.put(id, member.address());
-            clusters.add(member.cluster());
-            if (!member.filterServers().addresses().isEmpty()) {
-                filterServers.put(member.address(), member.filterServers().addresses());
+        replicas.forEach((id, replica) -> {
+            addresses.put(id, replica.address());
+            clusters.add(replica.cluster());
+            if (!replica.filterServers().addresses().isEmpty()) {
+                filterServers.put(replica.address(), replica.filterServers().addresses());
             }
         });
         // The row keeps the name's first cluster when its brokers are restarted in another one.

@@ -56,7 +56,7 @@ public final class Configuration {
     }
 
     /** The body that lists the items, encoded once after a change; null when the namespace never had an item. */
-    public EncodedBody table(KvNamespace namespace) {
+    public EncodedBody itemsBody(KvNamespace namespace) {
         KvItems items = namespaces.get(namespace);
         return items == null ? null : items.body();
     }

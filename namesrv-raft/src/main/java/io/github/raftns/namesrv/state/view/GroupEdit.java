@@ -2,7 +2,7 @@ package io.github.raftns.namesrv.state.view;
 
 import io.github.raftns.namesrv.state.command.FailoverGroup;
 import io.github.raftns.namesrv.state.command.GroupRecord;
-import io.github.raftns.namesrv.state.command.MemberRecord;
+import io.github.raftns.namesrv.state.command.ReplicaRecord;
 import io.github.raftns.namesrv.state.command.Tombstone;
 import io.github.raftns.rpc.model.BrokerId;
 import io.github.raftns.rpc.model.BrokerName;
@@ -27,7 +27,7 @@ import org.pcollections.TreePMap;
 final class GroupEdit {
     private final BrokerName name;
     private final GroupView before;
-    private final TreeMap<BrokerId, MemberRecord> members = new TreeMap<>();
+    private final TreeMap<BrokerId, ReplicaRecord> replicas = new TreeMap<>();
     private final Map<Integer, TopicChunk> replacedChunks = new HashMap<>();
     private final TopicSet topicsBefore;
     private GroupRecord row;
@@ -42,7 +42,7 @@ final class GroupEdit {
         this.topicsBefore = before == null ? TopicSet.EMPTY : before.topics();
         if (before != null) {
             row = before.row();
-            members.putAll(before.members());
+            replicas.putAll(before.replicas());
             tombstones = before.tombstones();
             oldestTombstone = before.oldestTombstone();
         }
@@ -61,12 +61,12 @@ final class GroupEdit {
         row = null;
     }
 
-    void putMember(MemberRecord member) {
-        members.put(member.key().id(), member);
+    void putReplica(ReplicaRecord replica) {
+        replicas.put(replica.key().id(), replica);
     }
 
-    void removeMember(BrokerId id) {
-        members.remove(id);
+    void removeReplica(BrokerId id) {
+        replicas.remove(id);
     }
 
     TopicChunk chunk(int bucket) {
@@ -118,8 +118,8 @@ final class GroupEdit {
                                 replacedChunks.values().stream())
                         .toList());
         if (row == null) {
-            if (!members.isEmpty() || !topics.isEmpty() || !tombstones.isEmpty()) {
-                throw new IllegalStateException("broker name " + name + " has no group row but " + members.size()
+            if (!replicas.isEmpty() || !topics.isEmpty() || !tombstones.isEmpty()) {
+                throw new IllegalStateException("broker name " + name + " has no group row but " + replicas.size()
                         + " members, " + topics.size() + " topics, " + tombstones.size() + " tombstones");
             }
             return null;
@@ -128,11 +128,11 @@ final class GroupEdit {
             oldestTombstone = null;
             tombstones.values().forEach(this::noteAge);
         }
-        SortedMap<BrokerId, MemberRecord> frozen = Collections.unmodifiableSortedMap(members);
-        SortedMap<BrokerId, MemberRecord> shown = liveMembers(failover.routedMaster());
+        SortedMap<BrokerId, ReplicaRecord> frozen = Collections.unmodifiableSortedMap(replicas);
+        SortedMap<BrokerId, ReplicaRecord> shown = liveReplicas(failover.routedMaster());
         BrokerGroupSummary summary = summarize(shown, before == null ? null : before.summary());
         BrokerGroupSummary fallback = summary;
-        Optional<MemberRecord> silent = latestMaster(failover).filter(MemberRecord::isFencedForSilence);
+        Optional<ReplicaRecord> silent = latestMaster(failover).filter(ReplicaRecord::isFencedForSilence);
         if (silent.isPresent() && (summary == null || !summary.hasMasterOrActingMaster())) {
             shown.put(BrokerId.MASTER, silent.get());
             fallback = summarize(shown, before == null ? null : before.fallback());
@@ -140,17 +140,17 @@ final class GroupEdit {
         return new GroupView(row, frozen, topics, tombstones, oldestTombstone, summary, fallback);
     }
 
-    /** Returns the members that are not fenced, by the ids that replies show. */
-    private SortedMap<BrokerId, MemberRecord> liveMembers(Optional<FailoverGroup.Master> elected) {
-        TreeMap<BrokerId, MemberRecord> live = new TreeMap<>(members);
-        live.values().removeIf(MemberRecord::isFenced);
+    /** Returns the replicas that are not fenced, by the ids that replies show. */
+    private SortedMap<BrokerId, ReplicaRecord> liveReplicas(Optional<FailoverGroup.Master> elected) {
+        TreeMap<BrokerId, ReplicaRecord> live = new TreeMap<>(replicas);
+        live.values().removeIf(ReplicaRecord::isFenced);
         elected.filter(master -> !live.isEmpty() && live.values().stream().noneMatch(master::isOlderThan))
                 .ifPresent(master -> showAsMaster(master, live));
         return live;
     }
 
     /** Returns the former instance if it is equal, so that the bodies encoded from it stay cached. */
-    private BrokerGroupSummary summarize(SortedMap<BrokerId, MemberRecord> shown, BrokerGroupSummary former) {
+    private BrokerGroupSummary summarize(SortedMap<BrokerId, ReplicaRecord> shown, BrokerGroupSummary former) {
         if (shown.isEmpty()) {
             return null;
         }
@@ -159,20 +159,20 @@ final class GroupEdit {
     }
 
     /**
-     * Returns the master, fenced or not, unless an election may have deposed it. The state version of a member shows
+     * Returns the master, fenced or not, unless an election may have deposed it. The state version of a replica shows
      * the latest election that it knows, also one by DLedger or by stock's controller.
      */
-    private Optional<MemberRecord> latestMaster(FailoverGroup failover) {
+    private Optional<ReplicaRecord> latestMaster(FailoverGroup failover) {
         Optional<FailoverGroup.Master> elected = failover.routedMaster()
-                .filter(master -> members.values().stream().noneMatch(master::isOlderThan));
+                .filter(master -> replicas.values().stream().noneMatch(master::isOlderThan));
         if (elected.isPresent()) {
-            return members.values().stream()
+            return replicas.values().stream()
                     .filter(elected.get()::isRegisteredAs)
                     .findFirst();
         }
-        return Optional.ofNullable(members.get(BrokerId.MASTER))
+        return Optional.ofNullable(replicas.get(BrokerId.MASTER))
                 .filter(master -> !failover.exists() || failover.masterAddress().equals(Optional.of(master.address())))
-                .filter(master -> members.values().stream()
+                .filter(master -> replicas.values().stream()
                         .noneMatch(other -> other.dataVersion().stateVersion()
                                 > master.dataVersion().stateVersion()));
     }
@@ -181,13 +181,13 @@ final class GroupEdit {
      * Routes follow the latest election without waiting for the brokers to register their new ids. Another broker that
      * still claims id 0 is hidden. If it is the only one, it shows as a slave, so that its topics keep a route.
      */
-    private static void showAsMaster(FailoverGroup.Master elected, SortedMap<BrokerId, MemberRecord> live) {
-        Optional<MemberRecord> master =
+    private static void showAsMaster(FailoverGroup.Master elected, SortedMap<BrokerId, ReplicaRecord> live) {
+        Optional<ReplicaRecord> master =
                 live.values().stream().filter(elected::isRegisteredAs).findFirst();
-        MemberRecord claimant = live.remove(BrokerId.MASTER);
-        master.ifPresent(member -> {
-            live.remove(member.key().id());
-            live.put(BrokerId.MASTER, member);
+        ReplicaRecord claimant = live.remove(BrokerId.MASTER);
+        master.ifPresent(replica -> {
+            live.remove(replica.key().id());
+            live.put(BrokerId.MASTER, replica);
         });
         if (live.isEmpty()) {
             live.put(new BrokerId(1), claimant);

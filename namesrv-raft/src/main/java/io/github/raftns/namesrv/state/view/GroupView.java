@@ -1,7 +1,7 @@
 package io.github.raftns.namesrv.state.view;
 
 import io.github.raftns.namesrv.state.command.GroupRecord;
-import io.github.raftns.namesrv.state.command.MemberRecord;
+import io.github.raftns.namesrv.state.command.ReplicaRecord;
 import io.github.raftns.namesrv.state.command.Tombstone;
 import io.github.raftns.rpc.model.ActingMaster;
 import io.github.raftns.rpc.model.BrokerAddress;
@@ -21,7 +21,7 @@ public final class GroupView {
     private static final Duration OLD_WIPE = Duration.ofHours(1);
 
     private final GroupRecord row;
-    private final SortedMap<BrokerId, MemberRecord> members;
+    private final SortedMap<BrokerId, ReplicaRecord> replicas;
     private final TopicSet topics;
     private final PSortedMap<TopicName, Tombstone> tombstones;
     private final LogIndex oldestTombstone; // null when there is none
@@ -30,14 +30,14 @@ public final class GroupView {
 
     GroupView(
             GroupRecord row,
-            SortedMap<BrokerId, MemberRecord> members,
+            SortedMap<BrokerId, ReplicaRecord> replicas,
             TopicSet topics,
             PSortedMap<TopicName, Tombstone> tombstones,
             LogIndex oldestTombstone,
             BrokerGroupSummary summary,
             BrokerGroupSummary fallback) {
         this.row = row;
-        this.members = members;
+        this.replicas = replicas;
         this.topics = topics;
         this.tombstones = tombstones;
         this.oldestTombstone = oldestTombstone;
@@ -56,15 +56,15 @@ public final class GroupView {
     /**
      * Sorted by number, fenced ones included, unmodifiable; empty when only tombstones or a mask are left of the name.
      */
-    public SortedMap<BrokerId, MemberRecord> members() {
-        return members;
+    public SortedMap<BrokerId, ReplicaRecord> replicas() {
+        return replicas;
     }
 
-    /** The member that registered with this address, fenced or not; null when there is none. */
-    public MemberRecord memberByAddress(BrokerAddress address) {
-        for (MemberRecord member : members.values()) {
-            if (member.address().equals(address)) {
-                return member;
+    /** The replica that registered with this address, fenced or not; null when there is none. */
+    public ReplicaRecord replicaByAddress(BrokerAddress address) {
+        for (ReplicaRecord replica : replicas.values()) {
+            if (replica.address().equals(address)) {
+                return replica;
             }
         }
         return null;
@@ -97,28 +97,31 @@ public final class GroupView {
             return true;
         }
         return actingMaster != ActingMaster.UNSAID
-                && members.values().stream()
-                        .filter(member ->
-                                !member.isFenced() && !member.address().equals(broker.address()))
-                        .noneMatch(member -> member.key().id().compareTo(broker.id()) < 0);
+                && replicas.values().stream()
+                        .filter(replica ->
+                                !replica.isFenced() && !replica.address().equals(broker.address()))
+                        .noneMatch(replica -> replica.key().id().compareTo(broker.id()) < 0);
     }
 
-    /** Whether the name is part of a cluster: by its own record or by that of a member. */
+    /** Whether the name is part of a cluster: by its own record or by that of a replica. */
     public boolean isOf(ClusterName cluster) {
         return row.cluster().equals(cluster)
-                || members.values().stream().anyMatch(member -> member.cluster().equals(cluster));
+                || replicas.values().stream()
+                        .anyMatch(replica -> replica.cluster().equals(cluster));
     }
 
-    /** Whether the group has a member that is not fenced. */
-    public boolean hasLiveMember() {
+    /** Whether the group has a replica that is not fenced. */
+    public boolean hasLiveReplica() {
         return summary != null;
     }
 
-    /** Returns the live member that is shown as the master, which after an election may have another id yet; or null. */
-    public MemberRecord routedMaster() {
+    /**
+     * Returns the live replica that is shown as the master, which after an election may have another id yet; or null.
+     */
+    public ReplicaRecord routedMaster() {
         return summary == null
                 ? null
-                : memberByAddress(summary.group().addresses().get(BrokerId.MASTER));
+                : replicaByAddress(summary.group().addresses().get(BrokerId.MASTER));
     }
 
     /** Whether only slaves of the name are live. */
@@ -140,26 +143,26 @@ public final class GroupView {
         return isMasked() && !row.mask().drained();
     }
 
-    /** The flag of the live member with the lowest id; false when it sent none or there is no such member. */
+    /** The flag of the live replica with the lowest id; false when it sent none or there is no such replica. */
     public boolean actingMaster() {
         return summary != null && summary.group().actingMaster();
     }
 
-    /** The zone of the live member with the lowest id; null when it sent none or there is no such member. */
+    /** The zone of the live replica with the lowest id; null when it sent none or there is no such replica. */
     public String zone() {
         return summary == null ? null : summary.group().zone();
     }
 
-    /** Of the group's own row and those of its members and topics. */
+    /** Of the group's own row and those of its replicas and topics. */
     long weightBytes() {
         long weight = RowWeight.of(row) + RowWeight.of(row.name(), topics);
-        for (MemberRecord member : members.values()) {
-            weight += RowWeight.of(member);
+        for (ReplicaRecord replica : replicas.values()) {
+            weight += RowWeight.of(replica);
         }
         return weight;
     }
 
-    /** Null when there is no live member. */
+    /** Null when there is no live replica. */
     BrokerGroupSummary summary() {
         return summary;
     }

@@ -26,7 +26,7 @@ import java.util.stream.Stream;
 final class Listings {
     private Listings() {}
 
-    /** Answers {@code CLUSTER_INFO} (code 106): every broker name that has a live member. */
+    /** Answers {@code CLUSTER_INFO} (code 106): every broker name that has a live replica. */
     static EncodedBody clusterInfo(RouteView view) {
         SortedMap<BrokerName, RouteGroup> shown = new TreeMap<>();
         SortedMap<ClusterName, SortedSet<BrokerName>> clusters = new TreeMap<>();
@@ -48,7 +48,7 @@ final class Listings {
     }
 
     /**
-     * Answers {@code CLUSTER_TOPICS} (code 224): topics of the broker names that have a live member or a silent master
+     * Answers {@code CLUSTER_TOPICS} (code 224): topics of the broker names that have a live replica or a silent master
      * of this cluster; a name that two clusters share shows in both.
      */
     static EncodedBody topicsOfCluster(RouteView view, ClusterName cluster) {

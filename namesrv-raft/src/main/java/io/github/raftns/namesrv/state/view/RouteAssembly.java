@@ -20,8 +20,8 @@ import java.util.stream.IntStream;
  * Builds the route of a topic from what its brokers reported, by these rules:
  *
  * <ul>
- *   <li>A broker name counts when it has the topic and at least one live member; one whose members are all fenced is as
- *       one without any.
+ *   <li>A broker name counts when it has the topic and at least one live replica; one whose replicas are all fenced is
+ *       as one without any.
  *   <li>A fence only moves traffic. If the route, or its part in the client's zone, has no live writable master, it
  *       keeps the masters that are merely silent ({@link GroupView#fallback}).
  *   <li>Permission is as reported, without write when the group's summary clears it: wiped by an operator, or acting

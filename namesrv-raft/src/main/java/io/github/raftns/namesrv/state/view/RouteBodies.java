@@ -65,7 +65,7 @@ final class RouteBodies {
     @SuppressWarnings(
             "ReferenceEquality") // an unchanged summary is the same instance; comparing contents would cost as much as
     // encoding
-    boolean holdFor(TopicName topic, RouteView view) {
+    boolean areValidFor(TopicName topic, RouteView view) {
         if (basis == view.routeBasis()) {
             return true;
         }
@@ -95,7 +95,7 @@ final class RouteBodies {
                 : fallbacks;
     }
 
-    /** Empty when none of the topic's broker names has a member. */
+    /** Empty when none of the topic's broker names has a replica. */
     Optional<EncodedBody> body(BodyDialect dialect) {
         Optional<EncodedBody> known =
                 switch (dialect) {

@@ -2,7 +2,7 @@ package io.github.raftns.namesrv.state.view;
 
 import io.github.raftns.namesrv.state.command.AppliedPoint;
 import io.github.raftns.namesrv.state.command.FailoverGroup;
-import io.github.raftns.namesrv.state.command.MemberRecord;
+import io.github.raftns.namesrv.state.command.ReplicaRecord;
 import io.github.raftns.namesrv.state.command.RouteChange;
 import io.github.raftns.namesrv.state.command.SessionRecord;
 import io.github.raftns.namesrv.state.command.Tombstone;
@@ -118,7 +118,7 @@ public final class RouteView {
      *
      * @param zone null for a client that did not ask for its zone only; the filtered body follows the client's dialect,
      *     where stock falls back to the legacy one
-     * @return empty when the topic is unknown or none of its broker names has a live member or a silent master
+     * @return empty when the topic is unknown or none of its broker names has a live replica or a silent master
      */
     public Optional<EncodedBody> route(TopicName topic, boolean standardJson, String zone) {
         RouteBodies bodies = topics.bucketOf(topic).route(topic, this);
@@ -150,7 +150,7 @@ public final class RouteView {
         return bodies == null ? "" : bodies.tag();
     }
 
-    /** The body of a reply to {@code CLUSTER_INFO} (code 106): every broker name that has a live member. */
+    /** The body of a reply to {@code CLUSTER_INFO} (code 106): every broker name that has a live replica. */
     public EncodedBody clusterInfo() {
         return clusterInfo.get(() -> Listings.clusterInfo(this));
     }
@@ -197,7 +197,7 @@ public final class RouteView {
         return topicList.isEncoded();
     }
 
-    /** Returns the addresses of the live members of a broker name, by id; none if the name is unknown. */
+    /** Returns the addresses of the live replicas of a broker name, by id; none if the name is unknown. */
     public SortedMap<BrokerId, BrokerAddress> memberGroup(BrokerName name) {
         BrokerGroupSummary summary = summary(name);
         return summary == null ? Collections.emptySortedMap() : summary.group().addresses();
@@ -213,7 +213,7 @@ public final class RouteView {
         return routedTopics(any -> true).map(ReportedTopic::name).toList();
     }
 
-    /** Returns the topics of the selected groups that have a route. That of a member group needs a live member. */
+    /** Returns the topics of the selected groups that have a route. That of a member group needs a live replica. */
     Stream<ReportedTopic> routedTopics(Predicate<BrokerGroupSummary> selected) {
         Set<BrokerName> names = groups.values().stream()
                 .filter(group -> group.fallback() != null && selected.test(group.fallback()))
@@ -244,10 +244,10 @@ public final class RouteView {
         return group == null ? FailoverGroup.absent(name) : group;
     }
 
-    /** Returns whether the name has a member or a replica of its failover group at this address. */
+    /** Returns whether the name has a registered replica, or one in its failover group at this address. */
     public boolean hasBrokerAt(BrokerName name, BrokerAddress address) {
         FailoverGroup group = failoverGroups.get(name);
-        return memberByAddress(name, address) != null
+        return replicaByAddress(name, address) != null
                 || (group != null
                         && group.replicas().values().stream()
                                 .anyMatch(replica -> replica.address().equals(address)));
@@ -276,7 +276,7 @@ public final class RouteView {
         return group == null ? TopicSet.EMPTY : group.topics();
     }
 
-    /** Returns whether the broker name has no topic that this table lacks. */
+    /** Returns whether the broker name has no topic that this view lacks. */
     public boolean hasOnly(BrokerName broker, TopicTable table) {
         return topicsOf(broker).missingFrom(table.topics()).isEmpty();
     }
@@ -288,15 +288,15 @@ public final class RouteView {
     }
 
     /** Fenced or not; null when no such broker is registered. */
-    public MemberRecord member(BrokerKey key) {
+    public ReplicaRecord replica(BrokerKey key) {
         GroupView group = groups.get(key.name());
-        return group == null ? null : group.members().get(key.id());
+        return group == null ? null : group.replicas().get(key.id());
     }
 
     /** Fenced or not; null when no broker of that name is registered with that address. */
-    public MemberRecord memberByAddress(BrokerName name, BrokerAddress address) {
+    public ReplicaRecord replicaByAddress(BrokerName name, BrokerAddress address) {
         GroupView group = groups.get(name);
-        return group == null ? null : group.memberByAddress(address);
+        return group == null ? null : group.replicaByAddress(address);
     }
 
     /** Registered brokers, masters and slaves, fenced ones included. */
@@ -382,7 +382,7 @@ public final class RouteView {
     public void forEachRow(Consumer<RouteChange> sink) {
         groups.forEach((name, group) -> {
             sink.accept(new RouteChange.GroupPut(group.row()));
-            group.members().values().forEach(member -> sink.accept(new RouteChange.MemberPut(member)));
+            group.replicas().values().forEach(registered -> sink.accept(new RouteChange.ReplicaPut(registered)));
             group.topics()
                     .chunks()
                     .forEach(chunk -> sink.accept(new RouteChange.TopicsReplaced(name, chunk.bucket(), chunk)));
@@ -394,7 +394,7 @@ public final class RouteView {
         configuration.forEachRow(sink);
     }
 
-    /** What routes show of the group; null when it has no live member. */
+    /** What routes show of the group; null when it has no live replica. */
     BrokerGroupSummary summary(BrokerName name) {
         GroupView group = groups.get(name);
         return group == null ? null : group.summary();

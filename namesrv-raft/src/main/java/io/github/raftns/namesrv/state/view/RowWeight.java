@@ -2,7 +2,7 @@ package io.github.raftns.namesrv.state.view;
 
 import io.github.raftns.namesrv.state.command.FailoverGroup;
 import io.github.raftns.namesrv.state.command.GroupRecord;
-import io.github.raftns.namesrv.state.command.MemberRecord;
+import io.github.raftns.namesrv.state.command.ReplicaRecord;
 import io.github.raftns.namesrv.state.command.Tombstone;
 import io.github.raftns.rpc.model.BrokerName;
 import io.github.raftns.rpc.model.KvKey;
@@ -20,7 +20,7 @@ public final class RowWeight {
     /** Key, references, object headers and what the store adds. */
     private static final long ROW = 64;
 
-    private static final long MEMBER = 192;
+    private static final long REPLICA = 192;
     private static final long JUDGED = 48;
 
     /** The objects of a chunk of topics, and its place in the index. */
@@ -37,15 +37,15 @@ public final class RowWeight {
         return ROW + text(group.name().value()) + text(group.cluster().value());
     }
 
-    public static long of(MemberRecord member) {
+    public static long of(ReplicaRecord registered) {
         long weight = ROW
-                + MEMBER
-                + text(member.key().name().value())
-                + text(member.cluster().value())
-                + text(member.address().value())
-                + text(member.haServerAddress())
-                + text(member.zone());
-        for (String server : member.filterServers().addresses()) {
+                + REPLICA
+                + text(registered.key().name().value())
+                + text(registered.cluster().value())
+                + text(registered.address().value())
+                + text(registered.haServerAddress())
+                + text(registered.zone());
+        for (String server : registered.filterServers().addresses()) {
             weight += ROW + text(server);
         }
         return weight;
@@ -56,8 +56,10 @@ public final class RowWeight {
     }
 
     static long of(FailoverGroup group) {
-        long weight =
-                ROW + MEMBER + text(group.name().value()) + text(group.cluster().value());
+        long weight = ROW
+                + REPLICA
+                + text(group.name().value())
+                + text(group.cluster().value());
         for (FailoverGroup.Replica replica : group.replicas().values()) {
             weight += ROW + text(replica.address().value()) + text(replica.checkCode());
         }
@@ -71,9 +73,9 @@ public final class RowWeight {
                 + ofJudged(tombstone.versions().size());
     }
 
-    /** What a tombstone weighs for the data versions of so many members. */
-    public static long ofJudged(int members) {
-        return JUDGED * members;
+    /** What a tombstone weighs for the data versions of so many replicas. */
+    public static long ofJudged(int replicas) {
+        return JUDGED * replicas;
     }
 
     public static long of(KvNamespace namespace) {

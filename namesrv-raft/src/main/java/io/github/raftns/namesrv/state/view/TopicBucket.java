@@ -140,7 +140,7 @@ final class TopicBucket {
      */
     RouteBodies route(TopicName topic, RouteView view) {
         RouteBodies cached = routes.get(topic);
-        if (cached != null && cached.holdFor(topic, view)) {
+        if (cached != null && cached.areValidFor(topic, view)) {
             return cached;
         }
         List<TopicReport> reports = cached == null ? reports(topic) : cached.reports();

@@ -3,7 +3,7 @@ package io.github.raftns.namesrv.state.view;
 import io.github.raftns.namesrv.state.command.ClusterSetting;
 import io.github.raftns.namesrv.state.command.FailoverGroup;
 import io.github.raftns.namesrv.state.command.GroupRecord;
-import io.github.raftns.namesrv.state.command.MemberRecord;
+import io.github.raftns.namesrv.state.command.ReplicaRecord;
 import io.github.raftns.namesrv.state.command.RouteChange;
 import io.github.raftns.rpc.model.BrokerKey;
 import io.github.raftns.rpc.model.BrokerName;
@@ -71,41 +71,43 @@ public final class TouchedTopics implements RouteChange.Visitor {
     }
 
     @Override
-    public void on(RouteChange.MemberPut change) {
-        touch(change.member().key(), change.member());
+    public void on(RouteChange.ReplicaPut change) {
+        touch(change.replica().key(), change.replica());
     }
 
     @Override
-    public void on(RouteChange.MemberRemoved change) {
+    public void on(RouteChange.ReplicaRemoved change) {
         touch(change.key(), null);
     }
 
-    private void touch(BrokerKey key, MemberRecord member) {
-        MemberRecord former = before.member(key);
-        if (hadSilentMember(key.name())
-                || (member != null && member.isFencedForSilence())
-                || !showsAlike(former, member)
-                || showsLaterElection(former) != showsLaterElection(member)) {
+    private void touch(BrokerKey key, ReplicaRecord replica) {
+        ReplicaRecord former = before.replica(key);
+        if (hadSilentReplica(key.name())
+                || (replica != null && replica.isFencedForSilence())
+                || !showsAlike(former, replica)
+                || showsLaterElection(former) != showsLaterElection(replica)) {
             groups.add(key.name());
         }
     }
 
-    /** Any change of such a group's members or roles may decide whether its silent master is shown. */
-    private boolean hadSilentMember(BrokerName name) {
+    /** Any change of such a group's replicas or roles may decide whether its silent master is shown. */
+    private boolean hadSilentReplica(BrokerName name) {
         GroupView group = before.group(name);
-        return group != null && group.members().values().stream().anyMatch(MemberRecord::isFencedForSilence);
+        return group != null && group.replicas().values().stream().anyMatch(ReplicaRecord::isFencedForSilence);
     }
 
-    private boolean showsLaterElection(MemberRecord member) {
-        return member != null
-                && before.failoverGroup(member.key().name())
+    private boolean showsLaterElection(ReplicaRecord replica) {
+        return replica != null
+                && before.failoverGroup(replica.key().name())
                         .routedMaster()
-                        .filter(master -> master.isOlderThan(member))
+                        .filter(master -> master.isOlderThan(replica))
                         .isPresent();
     }
 
-    /** Whether the routes of the group are the same with either, as far as {@link BrokerGroupSummary} shows members. */
-    private static boolean showsAlike(MemberRecord one, MemberRecord other) {
+    /**
+     * Whether the routes of the group are the same with either, as far as {@link BrokerGroupSummary} shows replicas.
+     */
+    private static boolean showsAlike(ReplicaRecord one, ReplicaRecord other) {
         boolean oneShown = one != null && !one.isFenced();
         boolean otherShown = other != null && !other.isFenced();
         if (!oneShown || !otherShown) {
@@ -191,7 +193,7 @@ public final class TouchedTopics implements RouteChange.Visitor {
     @Override
     public void on(RouteChange.FailoverGroupPut change) {
         FailoverGroup row = change.group();
-        if (hadSilentMember(row.name())
+        if (hadSilentReplica(row.name())
                 || !before.failoverGroup(row.name()).routedMaster().equals(row.routedMaster())) {
             groups.add(row.name());
         }

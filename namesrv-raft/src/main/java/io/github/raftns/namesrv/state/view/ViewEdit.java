@@ -55,13 +55,13 @@ final class ViewEdit implements RouteChange.Visitor {
     }
 
     @Override
-    public void on(RouteChange.MemberPut change) {
-        group(change.member().key().name()).putMember(change.member());
+    public void on(RouteChange.ReplicaPut change) {
+        group(change.replica().key().name()).putReplica(change.replica());
     }
 
     @Override
-    public void on(RouteChange.MemberRemoved change) {
-        group(change.key().name()).removeMember(change.key().id());
+    public void on(RouteChange.ReplicaRemoved change) {
+        group(change.key().name()).removeReplica(change.key().id());
     }
 
     @Override
@@ -190,8 +190,8 @@ final class ViewEdit implements RouteChange.Visitor {
                     !Objects.equals(oldSummary, freshSummary) || !Objects.equals(oldFallback, freshFallback);
             presenceChanged |=
                     (oldSummary == null) != (freshSummary == null) || (oldFallback == null) != (freshFallback == null);
-            brokerCount += (fresh == null ? 0 : fresh.members().size())
-                    - (old == null ? 0 : old.members().size());
+            brokerCount += (fresh == null ? 0 : fresh.replicas().size())
+                    - (old == null ? 0 : old.replicas().size());
             weight += (fresh == null ? 0 : fresh.weightBytes()) - (old == null ? 0 : old.weightBytes());
         }
         return new RouteView(

@@ -59,14 +59,14 @@ class ConfirmationTest {
     @Test
     void anEvictionInTheLogIsWaitedFor() {
         Epoch epoch = world.registered(LivenessWorld.of("a").timeout(10_000));
-        world.log.hold();
+        world.log.pause();
         world.pass(12_000);
         assertThat(world.log.waiting()).isEqualTo(1);
 
         CompletableFuture<Outcome> result = confirm(epoch);
         world.pass(1_000);
         assertThat(result).isNotDone();
-        world.log.release();
+        world.log.resume();
         world.pass(0);
 
         assertThat(result.join()).isInstanceOf(Outcome.Refused.class);
@@ -74,7 +74,7 @@ class ConfirmationTest {
 
     @Test
     void aHeartbeatStopsAnEvictionThatIsNotProposedYet() {
-        world.forwarder.holdInquiries(true);
+        world.forwarder.delayQueries(true);
         Epoch epoch = world.registered(LivenessWorld.of("a").timeout(10_000));
         world.pass(11_000);
         assertThat(world.forwarder.inquired()).isNotEmpty();
@@ -144,7 +144,7 @@ class ConfirmationTest {
     @Test
     void whoWaitsWhenTheTermEndsIsToldToAskElsewhere() {
         Epoch epoch = world.registered(LivenessWorld.of("a").timeout(10_000));
-        world.log.hold();
+        world.log.pause();
         world.pass(12_000);
         CompletableFuture<Outcome> result = confirm(epoch);
         world.pass(500);

@@ -198,7 +198,7 @@ class DisconnectTest {
         world.pass(1_000);
         world.log.append(new UnregisterBroker(
                 LivenessWorld.of("a").identity(),
-                world.log.window().view().member(a).epoch()));
+                world.log.window().view().replica(a).epoch()));
         world.registered("a");
 
         world.pass(20_000);
@@ -476,7 +476,7 @@ class DisconnectTest {
 
     @Test
     void noMoreThanTwoHundredAndFiftySixAreAskedAboutAtATimeAndAllGo() {
-        world.forwarder.holdInquiries(true);
+        world.forwarder.delayQueries(true);
         for (int i = 0; i < 300; i++) {
             world.registered(LivenessWorld.of("b" + i)
                     .timeout(10_000 + i)); // one after the other, so that self-preservation stays off
@@ -494,7 +494,7 @@ class DisconnectTest {
                         .sum())
                 .isEqualTo(256);
 
-        world.forwarder.holdInquiries(false);
+        world.forwarder.delayQueries(false);
         world.forwarder.inquired().forEach(each -> each.word().complete(Optional.empty()));
         world.pass(2_000);
 
@@ -524,7 +524,7 @@ class DisconnectTest {
 
     private void disconnects(String name) {
         BrokerKey broker = LivenessWorld.of(name).identity().key();
-        Epoch epoch = world.log.window().view().member(broker).epoch();
+        Epoch epoch = world.log.window().view().replica(broker).epoch();
         world.service.opened(broker, epoch, epoch.index(), LivenessWorld.UNUSABLE_CHANNEL);
         world.service.closed(epoch.index(), true);
     }

@@ -99,10 +99,10 @@ class EventLoopLagTest {
     @Test
     void aLeaseThatHadEndedByThenIsOver() {
         world.registered("a");
-        world.barrier.hold(); // no eviction yet
+        world.barrier.pause(); // no eviction yet
         world.pass(125_000);
         world.lag.fallBehind();
-        world.barrier.release();
+        world.barrier.resume();
 
         world.pass(10_000);
 

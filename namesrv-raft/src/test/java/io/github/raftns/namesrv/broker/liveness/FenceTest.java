@@ -288,13 +288,13 @@ class FenceTest {
     void aHeartbeatThatArrivesWhileTheFenceIsInTheLogIsFollowedByAnUnfence() {
         Epoch epoch = world.proven("a");
         world.behaves("a", ProbeResult.SILENT);
-        world.log.hold();
+        world.log.pause();
         world.pass(13_000);
         assertThat(world.log.waiting()).isEqualTo(1);
 
         world.heartbeat("a", epoch);
         world.pass(500);
-        world.log.release();
+        world.log.resume();
         world.pass(1_000);
 
         assertThat(world.livenessCommands()).hasSize(2);

@@ -151,7 +151,7 @@ class LivenessServiceTest {
         registered(1, broker(A, 1, 10_000));
         leadership.publish(Nodes.leads(Nodes.N1, 3));
         advance(500); // the lease begins with the first tick
-        forwarder.holdInquiries(true);
+        forwarder.delayQueries(true);
         advance(10_400);
 
         service.handleReport(new HeartbeatReport(

@@ -98,7 +98,7 @@ final class LivenessWorld {
         leadership.publish(Nodes.noLeader(log.term().number()));
     }
 
-    /** A broker in the table, alone in its cluster, at an address of its own. */
+    /** A registered broker, alone in its cluster, at an address of its own. */
     Epoch registered(String name) {
         return registered(of(name));
     }
@@ -175,7 +175,7 @@ final class LivenessWorld {
     }
 
     boolean isRegistered(String name) {
-        return log.window().view().member(of(name).identity().key()) != null;
+        return log.window().view().replica(of(name).identity().key()) != null;
     }
 
     /** What this node says of that broker when a leader has it dialled, which takes a second. */
@@ -190,12 +190,12 @@ final class LivenessWorld {
     }
 
     boolean isFenced(String name) {
-        return log.window().view().member(of(name).identity().key()).isFenced();
+        return log.window().view().replica(of(name).identity().key()).isFenced();
     }
 
     /** Every member says the same of whoever it is asked about next. */
     void membersReply(int channels, boolean answers, long heardAgeMillis) {
-        forwarder.holdInquiries(true);
+        forwarder.delayQueries(true);
         answer = inquired -> inquired.word()
                 .complete(Optional.of(new LivenessReply(
                         inquired.member().id(),
@@ -207,7 +207,7 @@ final class LivenessWorld {
 
     /** No member can be asked. */
     void membersAreGone() {
-        forwarder.holdInquiries(true);
+        forwarder.delayQueries(true);
         answer = inquired -> inquired.word().complete(Optional.empty());
     }
 

@@ -111,7 +111,7 @@ class SelfPreservationTest {
     }
 
     @Test
-    void allOfAClusterOfTwoAreHeldBackAndOthersAreNot() {
+    void evictionsOfAWholeClusterOfTwoArePostponedAndOthersAreNot() {
         world.proven(LivenessWorld.of("a").in("pair"));
         world.proven(LivenessWorld.of("b").in("pair"));
         for (String name : List.of("c", "d", "e", "f")) {

@@ -8,8 +8,8 @@ import io.github.raftns.namesrv.state.command.Command;
 import io.github.raftns.namesrv.state.command.ExpireBroker;
 import io.github.raftns.namesrv.state.command.FenceBroker;
 import io.github.raftns.namesrv.state.command.FenceCause;
-import io.github.raftns.namesrv.state.command.MemberRecord;
 import io.github.raftns.namesrv.state.command.RegisterBroker;
+import io.github.raftns.namesrv.state.command.ReplicaRecord;
 import io.github.raftns.namesrv.state.command.UnfenceBroker;
 import io.github.raftns.namesrv.state.command.UnregisterBroker;
 import io.github.raftns.namesrv.state.machine.AppliedBatch;
@@ -52,12 +52,12 @@ class MinimumIdRuleTest {
     }
 
     @Test
-    void ofTheFirstMemberNobodyIsTold() {
+    void ofTheFirstReplicaNobodyIsTold() {
         assertThat(applied(comes(broker(1)))).isEmpty();
     }
 
     @Test
-    void theFirstMemberTellsItselfWhenItsIdIsBelowZeroAsInStock() {
+    void theFirstReplicaTellsItselfWhenItsIdIsBelowZeroAsInStock() {
         assertThat(applied(comes(broker(-1)))).containsExactly("-1=b--1:10911 ha=b--1:10912 to [b--1:10911]");
     }
 
@@ -203,7 +203,7 @@ class MinimumIdRuleTest {
     }
 
     @Test
-    void aFencedMemberIsNotToldAndItsOwnLeavingIsToldToNobody() {
+    void aFencedReplicaIsNotToldAndItsOwnLeavingIsToldToNobody() {
         applied(comes(broker(0)), comes(broker(1)), comes(broker(2)));
         applied(fences(broker(2)));
         assertThat(applied(fences(broker(0)))).containsExactly("1=b-1:10911 offline=b-0:10911 to [b-1:10911]");
@@ -233,27 +233,27 @@ class MinimumIdRuleTest {
     }
 
     private Command leaves(Brokers broker) {
-        MemberRecord member = member(broker);
-        return new UnregisterBroker(member.identity(), member.epoch());
+        ReplicaRecord replica = replica(broker);
+        return new UnregisterBroker(replica.identity(), replica.epoch());
     }
 
     private Command expires(Brokers broker) {
-        MemberRecord member = member(broker);
-        return new ExpireBroker(member.key(), member.epoch(), TERM);
+        ReplicaRecord replica = replica(broker);
+        return new ExpireBroker(replica.key(), replica.epoch(), TERM);
     }
 
     private Command fences(Brokers broker) {
-        MemberRecord member = member(broker);
-        return new FenceBroker(member.key(), member.epoch(), TERM, FenceCause.MERELY_SILENT, 1);
+        ReplicaRecord replica = replica(broker);
+        return new FenceBroker(replica.key(), replica.epoch(), TERM, FenceCause.MERELY_SILENT, 1);
     }
 
     private Command unfences(Brokers broker) {
-        MemberRecord member = member(broker);
-        return new UnfenceBroker(member.key(), member.epoch(), TERM);
+        ReplicaRecord replica = replica(broker);
+        return new UnfenceBroker(replica.key(), replica.epoch(), TERM);
     }
 
-    private MemberRecord member(Brokers broker) {
-        return views.view().member(broker.identity().key());
+    private ReplicaRecord replica(Brokers broker) {
+        return views.view().replica(broker.identity().key());
     }
 
     private static Command switched(boolean on) {

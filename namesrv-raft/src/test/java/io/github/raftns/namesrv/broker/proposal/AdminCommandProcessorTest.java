@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.github.raftns.namesrv.metrics.NodeMetrics;
 import io.github.raftns.namesrv.replication.leadership.LeadershipWatch;
 import io.github.raftns.namesrv.state.command.Command;
-import io.github.raftns.namesrv.state.command.ControllerRequest;
+import io.github.raftns.namesrv.state.command.LeaderRequest;
 import io.github.raftns.namesrv.state.command.OpenSession;
 import io.github.raftns.namesrv.state.command.Outcome;
 import io.github.raftns.namesrv.state.command.PutKv;
@@ -69,7 +69,7 @@ class AdminCommandProcessorTest {
 
     private Outcome handle(Command command) {
         return processor
-                .handle(new ControllerRequest.Direct(command))
+                .handle(new LeaderRequest.Direct(command))
                 .toCompletableFuture()
                 .join();
     }

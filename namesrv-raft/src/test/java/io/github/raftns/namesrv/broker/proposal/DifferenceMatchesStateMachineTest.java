@@ -9,17 +9,17 @@ import io.github.raftns.namesrv.state.command.ChangePermission;
 import io.github.raftns.namesrv.state.command.ChangeSettings;
 import io.github.raftns.namesrv.state.command.ClusterSetting;
 import io.github.raftns.namesrv.state.command.Command;
-import io.github.raftns.namesrv.state.command.ControllerRequest;
 import io.github.raftns.namesrv.state.command.DeleteTopic;
 import io.github.raftns.namesrv.state.command.ExpireBroker;
 import io.github.raftns.namesrv.state.command.FenceBroker;
 import io.github.raftns.namesrv.state.command.FenceCause;
+import io.github.raftns.namesrv.state.command.LeaderRequest;
 import io.github.raftns.namesrv.state.command.MarkState;
-import io.github.raftns.namesrv.state.command.MemberRecord;
 import io.github.raftns.namesrv.state.command.Outcome;
 import io.github.raftns.namesrv.state.command.PutTopic;
 import io.github.raftns.namesrv.state.command.Refusal;
 import io.github.raftns.namesrv.state.command.RegisterBroker;
+import io.github.raftns.namesrv.state.command.ReplicaRecord;
 import io.github.raftns.namesrv.state.command.UnfenceBroker;
 import io.github.raftns.namesrv.state.command.UnregisterBroker;
 import io.github.raftns.namesrv.state.view.RouteView;
@@ -116,7 +116,7 @@ class DifferenceMatchesStateMachineTest {
                         .map(Outcome.Refused.class::cast));
         int entriesBefore = byDifferences.entries().size();
         Outcome outcome = proposals
-                .handle(new ControllerRequest.Register(broker.registration()))
+                .handle(new LeaderRequest.Register(broker.registration()))
                 .toCompletableFuture()
                 .join();
         assertThat(outcome instanceof Outcome.Unchanged).isEqualTo(none);
@@ -153,12 +153,12 @@ class DifferenceMatchesStateMachineTest {
     }
 
     private Command direct(Random random) {
-        List<MemberRecord> members = new ArrayList<>();
+        List<ReplicaRecord> replicas = new ArrayList<>();
         byTables.window()
                 .view()
                 .groups()
-                .forEach(group -> members.addAll(group.members().values()));
-        if (members.isEmpty() || random.nextInt(2) == 0) {
+                .forEach(group -> replicas.addAll(group.replicas().values()));
+        if (replicas.isEmpty() || random.nextInt(2) == 0) {
             BrokerName name = new BrokerName("b" + random.nextInt(2));
             return switch (random.nextInt(4)) {
                 case 0 -> new DeleteTopic(new TopicName("t" + random.nextInt(5)), null);
@@ -167,13 +167,13 @@ class DifferenceMatchesStateMachineTest {
                 default -> strictNames(random.nextBoolean());
             };
         }
-        MemberRecord member = members.get(random.nextInt(members.size()));
+        ReplicaRecord replica = replicas.get(random.nextInt(replicas.size()));
         return switch (random.nextInt(5)) {
-            case 0 -> new UnregisterBroker(member.identity(), member.epoch());
-            case 1 -> new ExpireBroker(member.key(), member.epoch(), byTables.term());
-            case 2 -> new UnfenceBroker(member.key(), member.epoch(), byTables.term());
+            case 0 -> new UnregisterBroker(replica.identity(), replica.epoch());
+            case 1 -> new ExpireBroker(replica.key(), replica.epoch(), byTables.term());
+            case 2 -> new UnfenceBroker(replica.key(), replica.epoch(), byTables.term());
             default ->
-                new FenceBroker(member.key(), member.epoch(), byTables.term(), FenceCause.MERELY_SILENT, nowMillis);
+                new FenceBroker(replica.key(), replica.epoch(), byTables.term(), FenceCause.MERELY_SILENT, nowMillis);
         };
     }
 

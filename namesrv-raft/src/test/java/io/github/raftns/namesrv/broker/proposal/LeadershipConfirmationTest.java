@@ -9,7 +9,7 @@ import io.github.raftns.namesrv.replication.leadership.HeartbeatReport;
 import io.github.raftns.namesrv.replication.leadership.HeartbeatReportResult;
 import io.github.raftns.namesrv.replication.leadership.LeadershipWatch;
 import io.github.raftns.namesrv.state.command.Command;
-import io.github.raftns.namesrv.state.command.ControllerRequest;
+import io.github.raftns.namesrv.state.command.LeaderRequest;
 import io.github.raftns.namesrv.state.command.Outcome;
 import io.github.raftns.namesrv.state.command.Refusal;
 import io.github.raftns.namesrv.state.command.UnregisterBroker;
@@ -73,9 +73,9 @@ class LeadershipConfirmationTest {
         liveness.heartbeats.clear();
 
         proposals.handle(
-                new ControllerRequest.Register(BROKER.with("t2").versioned(2).registration()));
+                new LeaderRequest.Register(BROKER.with("t2").versioned(2).registration()));
 
-        ControllerRequest.Confirm heartbeat = new ControllerRequest.Confirm(B, new Epoch(1));
+        LeaderRequest.Confirm heartbeat = new LeaderRequest.Confirm(B, new Epoch(1));
         assertThat(liveness.heartbeats).as("before it is written and after").containsExactly(heartbeat, heartbeat);
     }
 
@@ -83,7 +83,7 @@ class LeadershipConfirmationTest {
     void whatDiffersInNothingIsUnchangedWhenLivenessConfirmsItsEpoch() {
         CompletableFuture<Outcome> renewal = register();
         assertThat(renewal).isNotDone();
-        assertThat(liveness.asked).containsExactly(new ControllerRequest.Confirm(B, new Epoch(1)));
+        assertThat(liveness.asked).containsExactly(new LeaderRequest.Confirm(B, new Epoch(1)));
 
         liveness.say(new Outcome.Unchanged(new LogIndex(1)));
 
@@ -99,7 +99,7 @@ class LeadershipConfirmationTest {
         liveness.say(GONE);
 
         assertThat(renewal).isCompletedWithValue(new Outcome.Applied(new LogIndex(3), 0));
-        assertThat(log.window().view().member(B).epoch()).isEqualTo(new Epoch(3));
+        assertThat(log.window().view().replica(B).epoch()).isEqualTo(new Epoch(3));
     }
 
     @Test
@@ -124,17 +124,17 @@ class LeadershipConfirmationTest {
 
     @Test
     void aRenewalThatMeetsAnUnregisterInFlightWaitsForItAndIsRegisteredAnew() {
-        log.hold();
+        log.pause();
         CompletableFuture<Outcome> unregister = direct(new UnregisterBroker(BROKER.identity(), new Epoch(1)));
         CompletableFuture<Outcome> renewal = register();
         assertThat(renewal).isNotDone();
         assertThat(liveness.asked).isEmpty();
 
-        log.release();
+        log.resume();
 
         assertThat(unregister).isCompletedWithValue(new Outcome.Applied(new LogIndex(2), 0));
         assertThat(renewal).isCompletedWithValue(new Outcome.Applied(new LogIndex(3), 0));
-        assertThat(log.window().view().member(B).epoch()).isEqualTo(new Epoch(3));
+        assertThat(log.window().view().replica(B).epoch()).isEqualTo(new Epoch(3));
     }
 
     @Test
@@ -150,15 +150,15 @@ class LeadershipConfirmationTest {
 
     @Test
     void aConfirmationThatMeetsAnUnregisterInFlightWaitsForIt() {
-        log.hold();
+        log.pause();
         assertThat(direct(new UnregisterBroker(BROKER.identity(), new Epoch(1))))
                 .isNotDone();
         CompletableFuture<Outcome> result =
-                proposals.handle(new ControllerRequest.Confirm(B, new Epoch(1))).toCompletableFuture();
+                proposals.handle(new LeaderRequest.Confirm(B, new Epoch(1))).toCompletableFuture();
         assertThat(liveness.asked).isEmpty();
 
-        log.release();
-        assertThat(liveness.asked).containsExactly(new ControllerRequest.Confirm(B, new Epoch(1)));
+        log.resume();
+        assertThat(liveness.asked).containsExactly(new LeaderRequest.Confirm(B, new Epoch(1)));
         liveness.say(GONE);
 
         assertThat(result).isCompletedWithValue(GONE);
@@ -166,18 +166,18 @@ class LeadershipConfirmationTest {
 
     private CompletableFuture<Outcome> register() {
         return proposals
-                .handle(new ControllerRequest.Register(BROKER.registration()))
+                .handle(new LeaderRequest.Register(BROKER.registration()))
                 .toCompletableFuture();
     }
 
     private CompletableFuture<Outcome> direct(Command command) {
-        return proposals.handle(new ControllerRequest.Direct(command)).toCompletableFuture();
+        return proposals.handle(new LeaderRequest.Direct(command)).toCompletableFuture();
     }
 
     /** Answers when the test says so. */
     private static final class AskedLiveness implements LeaderLiveness {
-        private final List<ControllerRequest.Confirm> asked = new ArrayList<>();
-        private final List<ControllerRequest.Confirm> heartbeats = new ArrayList<>();
+        private final List<LeaderRequest.Confirm> asked = new ArrayList<>();
+        private final List<LeaderRequest.Confirm> heartbeats = new ArrayList<>();
         private CompletableFuture<Outcome> last;
 
         void say(Outcome result) {
@@ -206,12 +206,12 @@ class LeadershipConfirmationTest {
 
         @Override
         public void registered(BrokerKey broker, Epoch epoch, long atNanos) {
-            heartbeats.add(new ControllerRequest.Confirm(broker, epoch));
+            heartbeats.add(new LeaderRequest.Confirm(broker, epoch));
         }
 
         @Override
         public CompletionStage<Outcome> confirm(BrokerKey broker, Epoch epoch) {
-            asked.add(new ControllerRequest.Confirm(broker, epoch));
+            asked.add(new LeaderRequest.Confirm(broker, epoch));
             last = new CompletableFuture<>();
             return last;
         }

@@ -35,7 +35,7 @@ class NameConflictTest {
     }
 
     @Test
-    void theSameNameForAnotherClusterIsAConflictWithAMemberOfTheFirst() {
+    void theSameNameForAnotherClusterIsAConflictWithAReplicaOfTheFirst() {
         Brokers claimant = broker("b", 1).in("c2");
 
         assertThat(met(claimant)).contains(new NameConflict(claimant.identity(), MASTER.identity()));
@@ -82,7 +82,7 @@ class NameConflictTest {
     }
 
     @Test
-    void aMemberRegisteredInAnotherClusterMeetsNobodyAgain() {
+    void aReplicaRegisteredInAnotherClusterMeetsNobodyAgain() {
         Brokers stranger = broker("b", 1).in("c2");
         register(stranger);
 

@@ -11,10 +11,10 @@ import io.github.raftns.namesrv.state.command.DeleteKv;
 import io.github.raftns.namesrv.state.command.DeleteTopic;
 import io.github.raftns.namesrv.state.command.FenceBroker;
 import io.github.raftns.namesrv.state.command.FenceCause;
-import io.github.raftns.namesrv.state.command.MemberRecord;
 import io.github.raftns.namesrv.state.command.PutKv;
 import io.github.raftns.namesrv.state.command.PutTopic;
 import io.github.raftns.namesrv.state.command.RegisterBroker;
+import io.github.raftns.namesrv.state.command.ReplicaRecord;
 import io.github.raftns.namesrv.state.command.UnregisterBroker;
 import io.github.raftns.namesrv.testing.Brokers;
 import io.github.raftns.namesrv.testing.InMemoryLog;
@@ -93,12 +93,12 @@ class NoOpDetectorTest {
     }
 
     private static void fenceSomebody(InMemoryLog log, Random random) {
-        List<MemberRecord> members = log.window().view().groups().stream()
-                .flatMap(group -> group.members().values().stream())
+        List<ReplicaRecord> replicas = log.window().view().groups().stream()
+                .flatMap(group -> group.replicas().values().stream())
                 .toList();
-        if (!members.isEmpty()) {
-            MemberRecord member = members.get(random.nextInt(members.size()));
-            log.append(new FenceBroker(member.key(), member.epoch(), log.term(), FenceCause.MERELY_SILENT, 1));
+        if (!replicas.isEmpty()) {
+            ReplicaRecord replica = replicas.get(random.nextInt(replicas.size()));
+            log.append(new FenceBroker(replica.key(), replica.epoch(), log.term(), FenceCause.MERELY_SILENT, 1));
         }
     }
 

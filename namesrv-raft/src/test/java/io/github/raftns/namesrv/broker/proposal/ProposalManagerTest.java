@@ -12,9 +12,9 @@ import io.github.raftns.namesrv.state.command.Base;
 import io.github.raftns.namesrv.state.command.ChangeSettings;
 import io.github.raftns.namesrv.state.command.ClusterSetting;
 import io.github.raftns.namesrv.state.command.Command;
-import io.github.raftns.namesrv.state.command.ControllerRequest;
 import io.github.raftns.namesrv.state.command.DeleteTopic;
 import io.github.raftns.namesrv.state.command.DropTopics;
+import io.github.raftns.namesrv.state.command.LeaderRequest;
 import io.github.raftns.namesrv.state.command.MarkState;
 import io.github.raftns.namesrv.state.command.Outcome;
 import io.github.raftns.namesrv.state.command.Refusal;
@@ -92,7 +92,7 @@ class ProposalManagerTest {
 
         assertThat(outcome).isEqualTo(new Outcome.Applied(new LogIndex(2), 0));
         assertThat(topicsOfB()).containsExactly("t1", "t2", "t3");
-        assertThat(log.window().view().member(B).epoch()).isEqualTo(new Epoch(1));
+        assertThat(log.window().view().replica(B).epoch()).isEqualTo(new Epoch(1));
         assertThat(update(broker("b").versioned(2).with("t3"), new Epoch(1)))
                 .as("sent again")
                 .isInstanceOf(Outcome.Unchanged.class);
@@ -110,7 +110,7 @@ class ProposalManagerTest {
         log.goesBeforeNext(new UnregisterBroker(broker("b").identity(), new Epoch(1)));
         assertThat(update(broker("b").versioned(2).with("t3"), new Epoch(1))).satisfies(ProposalManagerTest::isStale);
 
-        assertThat(log.window().view().member(B)).isNull();
+        assertThat(log.window().view().replica(B)).isNull();
         assertThat(topicsOfB()).isEmpty();
     }
 
@@ -167,7 +167,7 @@ class ProposalManagerTest {
 
     private Outcome differing(Brokers difference, Base from) {
         return proposals
-                .handle(new ControllerRequest.Register(difference.registration(), from))
+                .handle(new LeaderRequest.Register(difference.registration(), from))
                 .toCompletableFuture()
                 .join();
     }
@@ -175,21 +175,21 @@ class ProposalManagerTest {
     /** The node that told the broker of its epoch may be ahead of its leader. */
     @Test
     void anUpdateOfARegistrationNotYetSeenHereWaitsForIt() {
-        barrier.hold();
+        barrier.pause();
         CompletableFuture<Outcome> outcome = proposals
-                .handle(new ControllerRequest.Update(
+                .handle(new LeaderRequest.Update(
                         broker("b").versioned(2).with("t2").registration(), new Epoch(1)))
                 .toCompletableFuture();
         assertThat(outcome).isNotDone();
         log.append(new RegisterBroker(broker("b").with("t1").registration(), null, true, 0));
-        barrier.release();
+        barrier.resume();
 
         assertThat(outcome.join()).isInstanceOf(Outcome.Applied.class);
         assertThat(topicsOfB()).containsExactly("t1", "t2");
 
-        barrier.hold();
+        barrier.pause();
         CompletableFuture<Outcome> never = proposals
-                .handle(new ControllerRequest.Update(
+                .handle(new LeaderRequest.Update(
                         broker("b").versioned(3).with("t3").registration(), new Epoch(99)))
                 .toCompletableFuture();
         barrier.refuse("not in time");
@@ -198,7 +198,7 @@ class ProposalManagerTest {
 
     private Outcome update(Brokers changes, Epoch epoch) {
         return proposals
-                .handle(new ControllerRequest.Update(changes.registration(), epoch))
+                .handle(new LeaderRequest.Update(changes.registration(), epoch))
                 .toCompletableFuture()
                 .join();
     }
@@ -291,7 +291,7 @@ class ProposalManagerTest {
 
         assertThat(log.entries()).hasSize(2);
         assertThat(conflicts("refused")).isEqualTo(1);
-        assertThat(log.window().view().member(B).identity())
+        assertThat(log.window().view().replica(B).identity())
                 .isEqualTo(broker("b").identity());
     }
 
@@ -380,14 +380,14 @@ class ProposalManagerTest {
 
     @Test
     void theSameChangeThroughThreeNodesIsProposedOnce() {
-        log.hold();
+        log.pause();
         List<CompletableFuture<Outcome>> results = new ArrayList<>();
         for (int node = 0; node < 3; node++) {
             results.add(submit(broker("b").with("t1")));
         }
         assertThat(log.waiting()).isEqualTo(1);
 
-        log.release();
+        log.resume();
 
         assertThat(log.entries()).hasSize(1);
         assertThat(results.get(0)).isCompletedWithValue(new Outcome.Applied(new LogIndex(1), 0));
@@ -399,28 +399,28 @@ class ProposalManagerTest {
     @Test
     void aRepeatIsEvaluatedAfterItsOriginal() {
         register(broker("b").with("t1"));
-        log.hold();
+        log.pause();
         CompletableFuture<Outcome> first = submit(broker("b").versioned(2).with("t1"));
         CompletableFuture<Outcome> comesBack = submit(broker("b").versioned(2).with("t1"));
         // an unregister is applied before the first has its outcome; the other one came after it
         log.goesAfterNext(new UnregisterBroker(broker("b").identity(), new Epoch(1)));
 
-        log.release();
+        log.resume();
 
         assertThat(first).isCompletedWithValue(new Outcome.Applied(new LogIndex(2), 0));
         assertThat(comesBack).isCompletedWithValue(new Outcome.Applied(new LogIndex(4), 0));
-        assertThat(log.window().view().member(B).epoch()).isEqualTo(new Epoch(4));
+        assertThat(log.window().view().replica(B).epoch()).isEqualTo(new Epoch(4));
     }
 
     @Test
     void registrationsOfOneNameGoOneAfterTheOtherAndThoseOfOthersBesideThem() {
-        log.hold();
+        log.pause();
         begin(broker("b").with("t1"));
         begin(broker("b", 1));
         begin(broker("c").with("t1"));
         assertThat(log.waiting()).isEqualTo(2);
 
-        log.release();
+        log.resume();
 
         assertThat(log.entries()).hasSize(3);
         assertThat(log.window().view().brokerCount()).isEqualTo(3);
@@ -462,10 +462,10 @@ class ProposalManagerTest {
         for (int topic = 1; topic <= 4; topic++) {
             log.goesBeforeNext(new DeleteTopic(new TopicName("t" + topic), null));
         }
-        log.hold();
+        log.pause();
         CompletableFuture<Outcome> first = submit(newer);
         CompletableFuture<Outcome> repeated = submit(newer);
-        log.release();
+        log.resume();
 
         assertThat(first).isCompletedWithValueMatching(Outcome::isSuccess);
         assertThat(repeated).isCompletedWithValueMatching(Outcome::isSuccess);
@@ -493,10 +493,10 @@ class ProposalManagerTest {
 
     @Test
     void whatWaitedUntilLeadershipWasLostIsNotEvaluated() {
-        thread.hold();
+        thread.pause();
         CompletableFuture<Outcome> result = submit(broker("b"));
         leadership.publish(Nodes.follows(Nodes.N2, 2));
-        thread.release();
+        thread.resume();
 
         assertThat(result).isCompletedWithValue(new Outcome.NotLeader("n2"));
     }
@@ -510,14 +510,14 @@ class ProposalManagerTest {
     @Test
     void aFullQueueShedsAtOnceAndSaysSoInTheMetrics() {
         proposals = newProposalManager(new ProposalLimits(10_000, Long.MAX_VALUE));
-        log.hold();
+        log.pause();
         begin(broker("b").with("t1"));
         begin(broker("b").with("t2"));
 
         assertThat(submit(broker("c"))).isCompletedWithValueMatching(Outcome.Overloaded.class::isInstance);
         assertThat(proposals.inFlight()).isEqualTo(2);
 
-        log.release();
+        log.resume();
         assertThat(register(broker("c")).isSuccess()).isTrue();
         assertThat(meters.counter("raftns.sheds", "lane", "desk").count()).isEqualTo(1);
     }
@@ -526,14 +526,14 @@ class ProposalManagerTest {
     void aTableBeyondTheBudgetIsTakenAloneAsOneEntryAndKeepsNoUnregisterOut() {
         proposals = newProposalManager(new ProposalLimits(10_000, Long.MAX_VALUE));
         register(broker("c"));
-        log.hold();
+        log.pause();
         begin(broker("b").with(IntStream.range(0, 10_000).mapToObj(i -> "t" + i).toArray(String[]::new)));
 
         assertThat(submit(broker("d"))).isCompletedWithValueMatching(Outcome.Overloaded.class::isInstance);
         proposals.handle(
-                new ControllerRequest.Direct(new UnregisterBroker(broker("c").identity(), new Epoch(1))));
+                new LeaderRequest.Direct(new UnregisterBroker(broker("c").identity(), new Epoch(1))));
 
-        log.release();
+        log.resume();
         assertThat(log.entries()).hasSize(3);
         assertThat(topicsOfB()).hasSize(10_000);
     }
@@ -541,16 +541,16 @@ class ProposalManagerTest {
     @Test
     void anUnregisterWaitsForTheRegistrationsAheadOfIt() {
         register(broker("b").with("t1"));
-        log.hold();
+        log.pause();
         begin(broker("b").versioned(2).with("t2"));
         begin(broker("b").versioned(3).with("t3"));
         proposals.handle(
-                new ControllerRequest.Direct(new UnregisterBroker(broker("b").identity(), new Epoch(1))));
+                new LeaderRequest.Direct(new UnregisterBroker(broker("b").identity(), new Epoch(1))));
 
-        log.release();
+        log.resume();
 
         assertThat(started).allSatisfy(result -> assertThat(result).isCompletedWithValueMatching(Outcome::isSuccess));
-        assertThat(log.window().view().member(B)).isNull();
+        assertThat(log.window().view().replica(B)).isNull();
     }
 
     @Test
@@ -569,12 +569,12 @@ class ProposalManagerTest {
     /** Its broker was told that others are before it, and may have unregistered since. */
     @Test
     void whatWaitedForLongerThanItsBrokerDoesIsNotRegistered() {
-        log.hold();
+        log.pause();
         begin(broker("b").with("t1"));
         CompletableFuture<Outcome> late = submit(broker("b", 1));
         time.advance(Duration.ofSeconds(25));
 
-        log.release();
+        log.resume();
 
         assertThat(late).isCompletedWithValueMatching(Outcome.Overloaded.class::isInstance);
         assertThat(log.entries()).hasSize(1);
@@ -582,15 +582,15 @@ class ProposalManagerTest {
 
     @Test
     void theQueueDurationIsTheWaitForTheThreadAndNotForTheLog() {
-        thread.hold();
-        log.hold();
+        thread.pause();
+        log.pause();
         begin(broker("b"));
         time.advance(Duration.ofSeconds(2));
         begin(broker("b", 1));
         time.advance(Duration.ofSeconds(1));
-        thread.release();
+        thread.resume();
         time.advance(Duration.ofSeconds(10));
-        log.release();
+        log.resume();
 
         assertThat(started).allSatisfy(result -> assertThat(result).isCompletedWithValueMatching(Outcome::isSuccess));
         assertThat(proposals.queueDurations().count()).isEqualTo(2);
@@ -610,7 +610,7 @@ class ProposalManagerTest {
 
     private CompletableFuture<Outcome> submit(Brokers broker) {
         return proposals
-                .handle(new ControllerRequest.Register(broker.registration()))
+                .handle(new LeaderRequest.Register(broker.registration()))
                 .toCompletableFuture();
     }
 
@@ -626,7 +626,7 @@ class ProposalManagerTest {
 
     private Outcome direct(Command command) {
         return proposals
-                .handle(new ControllerRequest.Direct(command))
+                .handle(new LeaderRequest.Direct(command))
                 .toCompletableFuture()
                 .join();
     }

@@ -7,7 +7,7 @@ import io.github.raftns.namesrv.metrics.NodeMetrics;
 import io.github.raftns.namesrv.replication.leadership.LeadershipWatch;
 import io.github.raftns.namesrv.server.handler.WorkerPool;
 import io.github.raftns.namesrv.state.command.Command;
-import io.github.raftns.namesrv.state.command.ControllerRequest;
+import io.github.raftns.namesrv.state.command.LeaderRequest;
 import io.github.raftns.namesrv.state.command.Origin;
 import io.github.raftns.namesrv.state.command.Outcome;
 import io.github.raftns.namesrv.state.command.Proposer;
@@ -79,7 +79,7 @@ class ProposalRaceTest {
 
     private static CompletableFuture<Outcome> handle(ProposalManager proposals, int number, int version) {
         return proposals
-                .handle(new ControllerRequest.Register(broker("b" + number)
+                .handle(new LeaderRequest.Register(broker("b" + number)
                         .versioned(version)
                         .with("t" + version)
                         .registration()))

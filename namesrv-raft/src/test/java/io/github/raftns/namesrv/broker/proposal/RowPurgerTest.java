@@ -12,9 +12,9 @@ import io.github.raftns.namesrv.state.command.DeleteTopic;
 import io.github.raftns.namesrv.state.command.EventKind;
 import io.github.raftns.namesrv.state.command.ExpireBroker;
 import io.github.raftns.namesrv.state.command.FailoverGroup;
-import io.github.raftns.namesrv.state.command.MemberRecord;
 import io.github.raftns.namesrv.state.command.PurgeRows;
 import io.github.raftns.namesrv.state.command.RegisterBroker;
+import io.github.raftns.namesrv.state.command.ReplicaRecord;
 import io.github.raftns.namesrv.state.view.RouteView;
 import io.github.raftns.namesrv.testing.Brokers;
 import io.github.raftns.namesrv.testing.InMemoryLog;
@@ -93,7 +93,7 @@ class RowPurgerTest {
     void aNameThatIsUsedAgainWhileItsPurgeIsUnderWayKeepsItsRows() {
         leadAt(3);
         expireWithTombstone();
-        log.hold();
+        log.pause();
         time.advance(Duration.ofMinutes(2));
         assertThat(log.waiting()).isOne();
         cleanGroups(1);
@@ -103,7 +103,7 @@ class RowPurgerTest {
         log.append(new RegisterBroker(BROKER.registration(), null, true, 0));
         store(cleaned(0).withAddress(2, BROKER.identity().address()));
         Map<String, String> before = log.rows();
-        log.release();
+        log.resume();
         log.append(late);
 
         assertThat(log.rows()).isEqualTo(before);
@@ -135,8 +135,8 @@ class RowPurgerTest {
     private void expireWithTombstone() {
         log.append(new RegisterBroker(BROKER.registration(), null, true, 0));
         log.append(new DeleteTopic(ORDERS, null));
-        MemberRecord member = view().member(BROKER.identity().key());
-        log.append(new ExpireBroker(member.key(), member.epoch(), log.term()));
+        ReplicaRecord replica = view().replica(BROKER.identity().key());
+        log.append(new ExpireBroker(replica.key(), replica.epoch(), log.term()));
     }
 
     private void cleanGroups(int count) {

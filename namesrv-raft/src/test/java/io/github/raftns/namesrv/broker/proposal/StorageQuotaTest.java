@@ -10,7 +10,6 @@ import io.github.raftns.namesrv.state.command.Command;
 import io.github.raftns.namesrv.state.command.DeleteKv;
 import io.github.raftns.namesrv.state.command.DeleteTopic;
 import io.github.raftns.namesrv.state.command.ExpireBroker;
-import io.github.raftns.namesrv.state.command.MemberRecord;
 import io.github.raftns.namesrv.state.command.OpenSession;
 import io.github.raftns.namesrv.state.command.Origin;
 import io.github.raftns.namesrv.state.command.Outcome;
@@ -19,6 +18,7 @@ import io.github.raftns.namesrv.state.command.PutKv;
 import io.github.raftns.namesrv.state.command.PutTopic;
 import io.github.raftns.namesrv.state.command.Refusal;
 import io.github.raftns.namesrv.state.command.RegisterBroker;
+import io.github.raftns.namesrv.state.command.ReplicaRecord;
 import io.github.raftns.namesrv.state.command.SequencedWrite;
 import io.github.raftns.namesrv.state.command.UnregisterBroker;
 import io.github.raftns.namesrv.state.view.RouteView;
@@ -117,7 +117,7 @@ class StorageQuotaTest {
 
     /** Another try of it may be in the log, and would be applied once there is space. */
     @Test
-    void aWriteInASessionIsNotRefusedForGoodByAFullTable() {
+    void aWriteInASessionIsNotRefusedForGoodByAFullRouteTable() {
         SessionId session = new SessionId(
                 ((Outcome.Applied) log.append(new OpenSession())).index().value());
         StorageQuota bound = bound(1_000);
@@ -136,33 +136,33 @@ class StorageQuotaTest {
     }
 
     @Test
-    void aFullTableTakesWhatMakesItNoHeavier() {
+    void aFullRouteTableTakesWhatMakesItNoHeavier() {
         log.append(registers(broker("b").with("t1", "t2")));
         log.append(registers(broker("c").with("t1")));
         log.append(new PutKv(ITEM, new KvValue("value")));
         StorageQuota bound = bound(1);
-        MemberRecord member = view().member(broker("c").identity().key());
+        ReplicaRecord replica = view().replica(broker("c").identity().key());
         List<Command> light = List.of(
                 registers(broker("b").versioned(2).with(List.of(Brokers.topic("t1", 9)))),
                 new PutKv(ITEM, new KvValue("eulav")),
                 new ChangePermission(new BrokerName("b"), false, 7),
                 new DeleteKv(ITEM),
                 new DeleteTopic(new TopicName("t2"), null),
-                new ExpireBroker(member.key(), member.epoch(), log.term()),
+                new ExpireBroker(replica.key(), replica.epoch(), log.term()),
                 unregister(broker("b")));
         for (Command command : light) {
             assertThat(propose(bound, command)).as(command.toString()).isInstanceOf(Outcome.Applied.class);
         }
     }
 
-    /** The tombstone of each deleted topic stores a data version for each member. */
+    /** The tombstone of each deleted topic stores a data version for each replica. */
     @Test
-    void aNameHasNoMoreMembersThanAnybodyNeeds() {
+    void aNameHasNoMoreReplicasThanAnybodyNeeds() {
         StorageQuota bound = bound(1 << 20);
-        for (int id = 0; id < StorageQuota.MEMBERS_MAX; id++) {
+        for (int id = 0; id < StorageQuota.REPLICAS_MAX; id++) {
             assertThat(propose(bound, registers(broker("b", id).with("t1")))).isInstanceOf(Outcome.Applied.class);
         }
-        assertThat(propose(bound, registers(broker("b", StorageQuota.MEMBERS_MAX))))
+        assertThat(propose(bound, registers(broker("b", StorageQuota.REPLICAS_MAX))))
                 .isInstanceOfSatisfying(
                         Outcome.Refused.class,
                         refused -> assertThat(refused.detail())
@@ -177,14 +177,14 @@ class StorageQuotaTest {
     @Test
     void growthInFlightCountsUntilItIsDecided() {
         StorageQuota bound = bound(1_500);
-        log.hold();
+        log.pause();
         CompletableFuture<Outcome> first = bound.propose(
                         registers(broker("b").with(Brokers.topics(names(4)))), Origin.NONE)
                 .toCompletableFuture();
         assertThat(isFull(propose(bound, registers(broker("c").with(Brokers.topics(names(4)))))))
                 .isTrue();
         log.answerNextWith(new Outcome.Overloaded("full"));
-        log.release();
+        log.resume();
         assertThat(first.join()).isInstanceOf(Outcome.Applied.class);
         log.append(unregister(broker("b")));
         assertThat(propose(bound, registers(broker("c").with(Brokers.topics(names(4))))))
@@ -237,8 +237,8 @@ class StorageQuotaTest {
     }
 
     private Command unregister(Brokers broker) {
-        MemberRecord member = view().member(broker.identity().key());
-        return new UnregisterBroker(member.identity(), member.epoch());
+        ReplicaRecord replica = view().replica(broker.identity().key());
+        return new UnregisterBroker(replica.identity(), replica.epoch());
     }
 
     private static Command puts(String topic, String broker) {

@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.github.raftns.namesrv.state.command.FenceBroker;
 import io.github.raftns.namesrv.state.command.FenceCause;
-import io.github.raftns.namesrv.state.command.MemberRecord;
 import io.github.raftns.namesrv.state.command.RegisterBroker;
+import io.github.raftns.namesrv.state.command.ReplicaRecord;
 import io.github.raftns.namesrv.testing.Brokers;
 import io.github.raftns.namesrv.testing.InMemoryLog;
 import io.github.raftns.rpc.model.Epoch;
@@ -22,13 +22,13 @@ class StateCopyTest {
         log.append(new RegisterBroker(broker.registration(), null, true, 1));
         log.append(new FenceBroker(broker.identity().key(), new Epoch(1), log.term(), FenceCause.MERELY_SILENT, 1));
         StateCopy copy = new StateCopy(log.reads());
-        MemberRecord member = copy.view().member(broker.identity().key());
+        ReplicaRecord replica = copy.view().replica(broker.identity().key());
 
-        copy.setSilent(member, true, 2);
+        copy.setSilent(replica, true, 2);
         assertThat(copy.withoutSilent().hasRoute(orders)).isFalse();
         assertThat(copy.view().hasRoute(orders)).isTrue();
 
-        copy.setSilent(member, false, 3);
-        assertThat(copy.withoutSilent().member(member.key())).isEqualTo(member);
+        copy.setSilent(replica, false, 3);
+        assertThat(copy.withoutSilent().replica(replica.key())).isEqualTo(replica);
     }
 }

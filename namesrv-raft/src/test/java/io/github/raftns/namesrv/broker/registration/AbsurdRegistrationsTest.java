@@ -42,7 +42,7 @@ class AbsurdRegistrationsTest {
                 new Absurd(broker("b").at("10.0.0.1:99999"), "0:10.0.0.1:99999"),
                 new Absurd(broker("b").at("10.0.0.1:-1"), "0:10.0.0.1:-1"),
                 new Absurd(broker("b").at("no address at all"), "0:no address at all"),
-                // a member beside sane ones, in front of and behind them
+                // a replica beside sane ones, in front of and behind them
                 new Absurd(broker("sane", -1).versioned(7), "-1:sane--1:10911"),
                 new Absurd(broker("sane", Long.MAX_VALUE).versioned(7), "9223372036854775807:"));
     }
@@ -73,7 +73,7 @@ class AbsurdRegistrationsTest {
                         .answer()
                         .code())
                 .isZero();
-        assertThat(node.log.window().view().member(broker.identity().key())).isNull();
+        assertThat(node.log.window().view().replica(broker.identity().key())).isNull();
         assertThat(route("t1")).isEqualTo(saneRoute);
     }
 

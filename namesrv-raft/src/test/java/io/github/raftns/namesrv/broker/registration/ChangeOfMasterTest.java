@@ -76,6 +76,6 @@ class ChangeOfMasterTest {
     }
 
     private String master() {
-        return server.view().member(FIRST.identity().key()).address().value();
+        return server.view().replica(FIRST.identity().key()).address().value();
     }
 }

@@ -52,7 +52,7 @@ class DelayedTablesTest {
 
         assertThat(queuesOf("t")).isEqualTo(8);
         assertThat(queuesOf("chunked")).isEqualTo(4);
-        assertThat(view().member(BROKER.identity().key()).dataVersion()).isEqualTo(NEWER);
+        assertThat(view().replica(BROKER.identity().key()).dataVersion()).isEqualTo(NEWER);
     }
 
     @Test
@@ -117,7 +117,7 @@ class DelayedTablesTest {
 
         node.register(slave.versioned(6));
 
-        assertThat(view().member(slave.identity().key()).dataVersion()).isEqualTo(Brokers.version(6));
+        assertThat(view().replica(slave.identity().key()).dataVersion()).isEqualTo(Brokers.version(6));
     }
 
     private void throughAnotherNode(Brokers broker) {

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.github.raftns.namesrv.state.command.ChangeSettings;
 import io.github.raftns.namesrv.state.command.ClusterSetting;
-import io.github.raftns.namesrv.state.command.ControllerRequest;
+import io.github.raftns.namesrv.state.command.LeaderRequest;
 import io.github.raftns.namesrv.state.command.Outcome;
 import io.github.raftns.namesrv.state.command.Refusal;
 import io.github.raftns.namesrv.state.command.RegisterBroker;
@@ -16,9 +16,9 @@ import io.github.raftns.namesrv.testing.RecordedActivity;
 import io.github.raftns.namesrv.testing.RecordedCall;
 import io.github.raftns.namesrv.testing.TestNode;
 import io.github.raftns.namesrv.testing.TestPeer;
+import io.github.raftns.rpc.message.ExtensionFields;
+import io.github.raftns.rpc.message.Extensions;
 import io.github.raftns.rpc.message.HeartbeatRequest;
-import io.github.raftns.rpc.message.Marker;
-import io.github.raftns.rpc.message.Marks;
 import io.github.raftns.rpc.message.QueryDataVersionRequest;
 import io.github.raftns.rpc.message.ReadFreshness;
 import io.github.raftns.rpc.message.Request;
@@ -55,9 +55,9 @@ class NativeRegistrationsTest {
         node.register(broker("other"));
 
         assertThat(register(BROKER).extFields())
-                .containsEntry(Marker.EPOCH, "2")
-                .containsEntry(Marker.BEAT, "5000");
-        assertThat(register(BROKER).extFields()).as("a renewal").containsEntry(Marker.EPOCH, "2");
+                .containsEntry(ExtensionFields.EPOCH, "2")
+                .containsEntry(ExtensionFields.BEAT, "5000");
+        assertThat(register(BROKER).extFields()).as("a renewal").containsEntry(ExtensionFields.EPOCH, "2");
         assertThat(node.register(BROKER).answer().extFields())
                 .as("stock's reply")
                 .isEmpty();
@@ -104,7 +104,7 @@ class NativeRegistrationsTest {
 
     @Test
     void aNodeThatDoesNotShowTheRegistrationYetWaitsForItBeforeItSaysAnything() {
-        node.barrier.hold();
+        node.barrier.pause();
         List<RecordedCall> calls = ALL.stream()
                 .map(request -> node.ask(request, new TestPeer(), named(1)))
                 .toList();
@@ -112,10 +112,10 @@ class NativeRegistrationsTest {
         node.barrier.refuse("not in time");
         assertThat(calls).allSatisfy(call -> assertThat(call.answer().code()).isEqualTo(ResponseCode.BEHIND));
 
-        node.barrier.hold();
+        node.barrier.pause();
         RecordedCall heartbeat = node.ask(HEARTBEAT, new TestPeer(), named(1));
         node.log.append(new RegisterBroker(BROKER.registration(), null, true, 0));
-        node.barrier.release();
+        node.barrier.resume();
         node.time.advance(Duration.ZERO);
         assertThat(heartbeat.answer()).satisfies(NativeRegistrationsTest::isHeard);
     }
@@ -139,7 +139,7 @@ class NativeRegistrationsTest {
         node.leadership.publish(Nodes.follows(Nodes.N2, 1));
         RecordedCall first = node.ask(HEARTBEAT, named(1));
         assertThat(forwardedRequests())
-                .containsExactly(new ControllerRequest.Confirm(BROKER.identity().key(), new Epoch(1)));
+                .containsExactly(new LeaderRequest.Confirm(BROKER.identity().key(), new Epoch(1)));
         leaderReplies(0, new Outcome.Unchanged(new LogIndex(1)));
         assertThat(first.answer()).satisfies(NativeRegistrationsTest::isHeard);
 
@@ -157,7 +157,7 @@ class NativeRegistrationsTest {
         assertThat(calls).allSatisfy(call -> assertThat(call.answer().code()).isEqualTo(ResponseCode.UNKNOWN_EPOCH));
     }
 
-    /** A stock broker is held; a native one has other nodes to ask. */
+    /** A stock broker waits; a native one has other nodes to ask. */
     @Test
     void aNodeWithoutALeaderSendsItElsewhereAtOnceAndRemembersThatItLives() {
         register(BROKER);
@@ -180,7 +180,7 @@ class NativeRegistrationsTest {
 
         Response answer = update(BROKER.versioned(2).with("t3"), 1);
 
-        assertThat(answer.extFields()).containsEntry(Marker.EPOCH, "1").containsKey(Marker.BEAT);
+        assertThat(answer.extFields()).containsEntry(ExtensionFields.EPOCH, "1").containsKey(ExtensionFields.BEAT);
         assertThat(topics()).containsExactly("t1", "t2", "t3");
         assertThat(node.ask(new QueryDataVersionRequest(BROKER.identity(), Brokers.version(2)), named(1))
                         .answer()
@@ -240,7 +240,7 @@ class NativeRegistrationsTest {
     }
 
     private Response register(Brokers broker) {
-        return node.askMarked(TestNode.request(broker, 0)).answer();
+        return node.askExtended(TestNode.request(broker, 0)).answer();
     }
 
     private Response update(Brokers changes, long epoch) {
@@ -251,13 +251,13 @@ class NativeRegistrationsTest {
         return node.ask(request, named(epoch)).answer();
     }
 
-    private static Marks named(long epoch) {
-        return new Marks(ReadFreshness.LOCAL, null, new Epoch(epoch), null);
+    private static Extensions named(long epoch) {
+        return new Extensions(ReadFreshness.LOCAL, null, new Epoch(epoch), null);
     }
 
     private static void isHeard(Response response) {
         assertThat(response.code()).isZero();
-        assertThat(response.extFields()).containsEntry(Marker.BEAT, "5000");
+        assertThat(response.extFields()).containsEntry(ExtensionFields.BEAT, "5000");
     }
 
     private List<String> topics() {
@@ -266,7 +266,7 @@ class NativeRegistrationsTest {
                 .toList();
     }
 
-    private List<ControllerRequest> forwardedRequests() {
+    private List<LeaderRequest> forwardedRequests() {
         return node.forwarder.forwarded().stream()
                 .map(forwarded -> forwarded.intent())
                 .toList();

@@ -7,8 +7,8 @@ import io.github.raftns.namesrv.state.command.DeleteTopic;
 import io.github.raftns.namesrv.testing.Brokers;
 import io.github.raftns.namesrv.testing.TestNode;
 import io.github.raftns.namesrv.testing.TestPeer;
-import io.github.raftns.rpc.message.Marker;
-import io.github.raftns.rpc.message.Marks;
+import io.github.raftns.rpc.message.ExtensionFields;
+import io.github.raftns.rpc.message.Extensions;
 import io.github.raftns.rpc.message.QueryDataVersionRequest;
 import io.github.raftns.rpc.message.ReadFreshness;
 import io.github.raftns.rpc.message.Response;
@@ -31,7 +31,7 @@ class NativeTableTest {
     void startANewProcessThatSendsItsTopicsInParts() {
         send(FORMER.with("a", "b", "c", "former"), 4L, new TestPeer(9));
         epoch = new Epoch(Long.parseLong(
-                send(BROKER.with(List.of()), 3L, node.peer).extFields().get(Marker.EPOCH)));
+                send(BROKER.with(List.of()), 3L, node.peer).extFields().get(ExtensionFields.EPOCH)));
     }
 
     @Test
@@ -87,11 +87,11 @@ class NativeTableTest {
     }
 
     @Test
-    void aDeletedTopicThatTheBrokerHoldsReturnsWithOneTableAfterTheHold() {
+    void aDeletedTopicThatTheBrokerHasReturnsWithOneTableAfterTheGracePeriod() {
         send(BROKER.with("a", "b", "c"), 3L, node.peer);
         node.log.append(new DeleteTopic(new TopicName("c"), null));
         assertThat(isAskedForItsTable(3L)).isFalse();
-        node.time.advance(DeletionHolds.HOLD);
+        node.time.advance(DeletionGrace.PERIOD);
         assertThat(isAskedForItsTable(3L)).isTrue();
 
         send(BROKER.with("a", "b"), 3L, node.peer);
@@ -102,14 +102,15 @@ class NativeTableTest {
     }
 
     @Test
-    void anUpdateAfterTheHoldLeavesTheBrokerToBeAskedForItsTable() {
+    void anUpdateAfterTheGracePeriodLeavesTheBrokerToBeAskedForItsTable() {
         send(BROKER.with("a", "b", "c"), 3L, node.peer);
         node.log.append(new DeleteTopic(new TopicName("c"), null));
-        node.time.advance(DeletionHolds.HOLD);
+        node.time.advance(DeletionGrace.PERIOD);
         Brokers updated = BROKER.versioned(new DataVersion(0, 2, 2));
 
         send(updated.with("d"), 4L, node.peer);
-        Response heartbeat = node.ask(new QueryDataVersionRequest(updated.identity(), updated.version()), marks(4L))
+        Response heartbeat = node.ask(
+                        new QueryDataVersionRequest(updated.identity(), updated.version()), extensions(4L))
                 .answer();
         assertThat(heartbeat.extFields()).containsEntry("changed", "true");
 
@@ -121,7 +122,7 @@ class NativeTableTest {
     void aDeletedTopicThatTheBrokerHasGivenUpCostsOneTableAndStaysAway() {
         send(BROKER.with("a", "b", "c"), 3L, node.peer);
         node.log.append(new DeleteTopic(new TopicName("c"), null));
-        node.time.advance(DeletionHolds.HOLD);
+        node.time.advance(DeletionGrace.PERIOD);
         assertThat(isAskedForItsTable(2L)).isTrue();
 
         send(BROKER.with("a", "b"), 2L, node.peer);
@@ -132,20 +133,20 @@ class NativeTableTest {
 
     private Response send(Brokers part, Long held, TestPeer from) {
         Response response =
-                node.ask(TestNode.request(part, 0), from, marks(held)).answer();
+                node.ask(TestNode.request(part, 0), from, extensions(held)).answer();
         assertThat(response.code()).as(response.remark()).isZero();
         return response;
     }
 
     private boolean isAskedForItsTable(Long held) {
-        Response response = node.ask(new QueryDataVersionRequest(BROKER.identity(), BROKER.version()), marks(held))
+        Response response = node.ask(new QueryDataVersionRequest(BROKER.identity(), BROKER.version()), extensions(held))
                 .answer();
         assertThat(response.code()).as(response.remark()).isZero();
         return Boolean.parseBoolean(response.extFields().get("changed"));
     }
 
-    private Marks marks(Long held) {
-        return new Marks(ReadFreshness.LOCAL, null, epoch, null, held, null);
+    private Extensions extensions(Long held) {
+        return new Extensions(ReadFreshness.LOCAL, null, epoch, null, held, null);
     }
 
     private List<String> topics() {

@@ -8,13 +8,13 @@ import io.github.raftns.namesrv.replication.leadership.LivenessReply;
 import io.github.raftns.namesrv.state.command.Arrival;
 import io.github.raftns.namesrv.state.command.BrokerProcess;
 import io.github.raftns.namesrv.state.command.ChangePermission;
-import io.github.raftns.namesrv.state.command.ControllerRequest;
 import io.github.raftns.namesrv.state.command.DeleteTopic;
 import io.github.raftns.namesrv.state.command.ExpireBroker;
-import io.github.raftns.namesrv.state.command.MemberRecord;
+import io.github.raftns.namesrv.state.command.LeaderRequest;
 import io.github.raftns.namesrv.state.command.Outcome;
 import io.github.raftns.namesrv.state.command.Refusal;
 import io.github.raftns.namesrv.state.command.RegisterBroker;
+import io.github.raftns.namesrv.state.command.ReplicaRecord;
 import io.github.raftns.namesrv.state.command.SentAfter;
 import io.github.raftns.namesrv.state.view.RouteView;
 import io.github.raftns.namesrv.testing.Brokers;
@@ -23,7 +23,7 @@ import io.github.raftns.namesrv.testing.RecordedCall;
 import io.github.raftns.namesrv.testing.ScriptedForwarder;
 import io.github.raftns.namesrv.testing.TestNode;
 import io.github.raftns.namesrv.testing.TestPeer;
-import io.github.raftns.rpc.message.Marks;
+import io.github.raftns.rpc.message.Extensions;
 import io.github.raftns.rpc.message.QueryDataVersionRequest;
 import io.github.raftns.rpc.message.Response;
 import io.github.raftns.rpc.message.ResponseCode;
@@ -105,7 +105,7 @@ class NewProcessTest {
     @Test
     void itIsNoneWhileAnOlderConnectionAnswersAtAnotherNode() {
         close(old);
-        node.forwarder.holdInquiries(true);
+        node.forwarder.delayQueries(true);
         RecordedCall call = node.ask(TestNode.request(RESTARTED, 0), fresh);
         assertThat(call.isAnswered()).isFalse();
 
@@ -130,7 +130,7 @@ class NewProcessTest {
     }
 
     @Test
-    void afterAnUnregisterTheWipeHoldsUntilTheMasterIsBackEvenOnTheSameConnection() {
+    void afterAnUnregisterTheWipeLastsUntilTheMasterIsBackEvenOnTheSameConnection() {
         registers(ofSlave, SLAVE);
         node.ask(new UnregisterBrokerRequest(MASTER.identity()), old);
         registers(ofSlave, SLAVE.versioned(2));
@@ -142,7 +142,7 @@ class NewProcessTest {
     }
 
     @Test
-    void aMasterThatHadUnregisteredAsTheLastMemberIsNewOnItsOldConnectionToo() {
+    void aMasterThatHadUnregisteredAsTheLastReplicaIsNewOnItsOldConnectionToo() {
         node.ask(new UnregisterBrokerRequest(MASTER.identity()), old);
         registers(ofSlave, SLAVE);
         node.log.append(new ChangePermission(B, false, 0));
@@ -217,18 +217,18 @@ class NewProcessTest {
     @Test
     void aNativeBrokerIsNewWhenItsRegistrationBeganLater() {
         DataVersion before = MASTER.version();
-        node.ask(TestNode.request(MASTER.versioned(39), 0), fresh, Marks.PLAIN);
+        node.ask(TestNode.request(MASTER.versioned(39), 0), fresh, Extensions.PLAIN);
         assertThat(isWiped()).isTrue();
 
         Brokers later = RESTARTED.versioned(new DataVersion(0, before.timestamp() + 1, 50));
-        node.ask(TestNode.request(later, 0), fresh, Marks.PLAIN);
+        node.ask(TestNode.request(later, 0), fresh, Extensions.PLAIN);
 
         assertThat(isWiped()).isFalse();
         assertThat(has("former")).isFalse();
     }
 
     @Test
-    void aDeletionDoesNotHoldAgainstANewProcess() {
+    void aDeletionDoesNotApplyToANewProcess() {
         node.log.append(new DeleteTopic(new TopicName("kept"), null));
         close(old);
 
@@ -337,8 +337,8 @@ class NewProcessTest {
     @Test
     void oneQueryAboutTheFormerProcessAnswersAllTheDeltasThatWaitBehindIt() {
         close(old);
-        node.forwarder.holdInquiries(true);
-        ControllerRequest delta = new ControllerRequest.Register(
+        node.forwarder.delayQueries(true);
+        LeaderRequest delta = new LeaderRequest.Register(
                 RESTARTED.with("b").registration(),
                 RegistrationDifference.base(view(), master().key()),
                 new Arrival(
@@ -378,11 +378,11 @@ class NewProcessTest {
         close(old);
         fresh.answers(PeerAnswer.SILENT);
         Epoch epoch = master().epoch();
-        node.workers.hold();
+        node.workers.pause();
         RecordedCall late = node.ask(TestNode.request(RESTARTED, 0), fresh);
         node.log.append(new RegisterBroker(MASTER.versioned(41).registration(), null, true, 0));
 
-        node.workers.release();
+        node.workers.resume();
         node.time.advance(Duration.ZERO);
 
         assertThat(late.answer().remark()).contains("restart of its broker");
@@ -414,8 +414,8 @@ class NewProcessTest {
         return Boolean.parseBoolean(answer.extFields().get("changed"));
     }
 
-    private MemberRecord master() {
-        return view().member(MASTER.identity().key());
+    private ReplicaRecord master() {
+        return view().replica(MASTER.identity().key());
     }
 
     private boolean isWiped() {

@@ -4,7 +4,7 @@ import static io.github.raftns.namesrv.testing.Brokers.broker;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.github.raftns.namesrv.state.command.ExpireBroker;
-import io.github.raftns.namesrv.state.command.MemberRecord;
+import io.github.raftns.namesrv.state.command.ReplicaRecord;
 import io.github.raftns.namesrv.testing.Brokers;
 import io.github.raftns.namesrv.testing.TestNode;
 import io.github.raftns.namesrv.testing.TestPeer;
@@ -65,7 +65,7 @@ class OperatorTopicsTest {
     }
 
     @Test
-    void aBrokersOwnSingleTopicCountsAsAReportAndGetsNoMark() {
+    void aBrokersOwnSingleTopicCountsAsAReportAndGetsNoPin() {
         server.finalizeUpgrade();
         server.register(OLD, NEW, NEW);
         server.putTopic(node.peer, "gone");
@@ -87,7 +87,7 @@ class OperatorTopicsTest {
         server.register(later, later, later);
         assertThat(server.topics()).contains("gone", "put");
 
-        MemberRecord master = server.view().member(OLD.identity().key());
+        ReplicaRecord master = server.view().replica(OLD.identity().key());
         node.log.append(new ExpireBroker(master.key(), master.epoch(), node.log.term()));
         server.register(later, later, later);
         assertThat(server.topics()).containsExactly("b", "kept");

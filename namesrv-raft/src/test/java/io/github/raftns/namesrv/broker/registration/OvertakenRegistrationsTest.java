@@ -3,8 +3,8 @@ package io.github.raftns.namesrv.broker.registration;
 import static io.github.raftns.namesrv.testing.Brokers.broker;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.github.raftns.namesrv.state.command.ControllerRequest;
 import io.github.raftns.namesrv.state.command.ExpireBroker;
+import io.github.raftns.namesrv.state.command.LeaderRequest;
 import io.github.raftns.namesrv.state.command.Outcome;
 import io.github.raftns.namesrv.state.command.Refusal;
 import io.github.raftns.namesrv.state.command.RegisterBroker;
@@ -14,7 +14,7 @@ import io.github.raftns.namesrv.testing.Nodes;
 import io.github.raftns.namesrv.testing.RecordedCall;
 import io.github.raftns.namesrv.testing.TestNode;
 import io.github.raftns.namesrv.testing.TestPeer;
-import io.github.raftns.rpc.message.Marks;
+import io.github.raftns.rpc.message.Extensions;
 import io.github.raftns.rpc.message.ReadFreshness;
 import io.github.raftns.rpc.message.Request;
 import io.github.raftns.rpc.message.Response;
@@ -47,7 +47,7 @@ class OvertakenRegistrationsTest {
     @Test
     void aFirstAttemptThatIsReadAfterTheCloseOfAnOlderClientIsRefused() {
         registerNative(BROKER, node.peer);
-        node.ask(UNREGISTER, new Marks(ReadFreshness.LOCAL, null, new Epoch(1), null));
+        node.ask(UNREGISTER, new Extensions(ReadFreshness.LOCAL, null, new Epoch(1), null));
         node.log.nextTerm();
 
         assertThat(registerNative(BROKER, slow).answer().remark()).contains("older than an unregistration");
@@ -58,9 +58,9 @@ class OvertakenRegistrationsTest {
     void attemptsThatAreReadAfterACloseWhichFoundNothingAreAllRefused() {
         assertThat(close().code()).isZero();
 
-        node.workers.hold();
+        node.workers.pause();
         List<RecordedCall> attempts = List.of(registerNative(BROKER, slow), registerNative(BROKER, slow));
-        node.workers.release();
+        node.workers.resume();
 
         assertThat(attempts).allSatisfy(call -> assertThat(call.answer().code()).isEqualTo(ResponseCode.SYSTEM_ERROR));
         assertThat(brokers()).isZero();
@@ -126,7 +126,7 @@ class OvertakenRegistrationsTest {
     void aStockRegistrationThatReachesANewLeaderAfterTheUnregisterBehindItIsRefused() {
         node.leadership.publish(Nodes.follows(Nodes.N2, 1));
         RecordedCall register = node.register(BROKER);
-        ControllerRequest delayed = node.forwarder.forwarded().get(0).intent();
+        LeaderRequest delayed = node.forwarder.forwarded().get(0).intent();
         node.time.advance(PendingRegistration.LONG_TIMEOUT);
         assertThat(register.answer().code()).isEqualTo(ResponseCode.SYSTEM_BUSY);
         node.log.nextTerm();
@@ -173,7 +173,7 @@ class OvertakenRegistrationsTest {
     @ValueSource(booleans = {false, true})
     void aTableThatComesAfterItsSuccessorsIsRefusedThoughItsConnectionStillSeemsOpen(boolean nativeBroker) {
         slow.answers(PeerAnswer.SILENT);
-        node.workers.hold();
+        node.workers.pause();
         RecordedCall late = nativeBroker ? registerNative(BROKER, slow) : node.ask(TestNode.request(BROKER, 0), slow);
 
         node.log.append(new RegisterBroker(successor().with("t1").registration(), null, true, 0));
@@ -186,7 +186,7 @@ class OvertakenRegistrationsTest {
 
     @Test
     void aChunkThatAnotherNodeHasOvertakenGetsInOnceItsBrokerHasAnsweredAProbe() {
-        node.workers.hold();
+        node.workers.pause();
         RecordedCall late = node.register(BROKER.with("t2"));
 
         node.log.append(new RegisterBroker(BROKER.with("t1").registration(), null, true, 0));
@@ -201,7 +201,7 @@ class OvertakenRegistrationsTest {
     void theSameTableThroughAnotherNodeNeedsNoProbe() {
         Brokers table = BROKER.filters(FilterServers.of(List.of()));
         node.peer.answers(PeerAnswer.SILENT);
-        node.workers.hold();
+        node.workers.pause();
         RecordedCall late = node.register(table);
 
         node.log.append(new RegisterBroker(table.registration(), null, true, 0));
@@ -211,7 +211,7 @@ class OvertakenRegistrationsTest {
     }
 
     private void releaseWorkers() {
-        node.workers.release();
+        node.workers.resume();
         node.time.advance(Duration.ZERO); // liveness has a thread of its own
     }
 
@@ -226,11 +226,11 @@ class OvertakenRegistrationsTest {
     }
 
     private RecordedCall registerNative(Brokers broker, TestPeer from) {
-        return node.ask(TestNode.request(broker, 0), from, Marks.PLAIN);
+        return node.ask(TestNode.request(broker, 0), from, Extensions.PLAIN);
     }
 
     private Response close() {
-        return node.ask(UNREGISTER, new Marks(ReadFreshness.LOCAL, null, null, null, null, TIMESTAMP))
+        return node.ask(UNREGISTER, new Extensions(ReadFreshness.LOCAL, null, null, null, null, TIMESTAMP))
                 .answer();
     }
 

@@ -11,10 +11,10 @@ import io.github.raftns.namesrv.state.command.ClusterSetting;
 import io.github.raftns.namesrv.state.command.CommandCodec;
 import io.github.raftns.namesrv.state.command.FenceBroker;
 import io.github.raftns.namesrv.state.command.FenceCause;
-import io.github.raftns.namesrv.state.command.MemberRecord;
 import io.github.raftns.namesrv.state.command.Outcome;
 import io.github.raftns.namesrv.state.command.Refusal;
 import io.github.raftns.namesrv.state.command.RegisterBroker;
+import io.github.raftns.namesrv.state.command.ReplicaRecord;
 import io.github.raftns.namesrv.state.command.UnregisterBroker;
 import io.github.raftns.namesrv.testing.Brokers;
 import io.github.raftns.namesrv.testing.Nodes;
@@ -77,7 +77,7 @@ class RegisterBrokerHandlerTest {
         TestNode small = new TestNode(new AdmissionLimits(1, 1 << 20, 1, 1, 1, 1));
         small.register(broker("b"));
         small.register(broker("b"));
-        small.workers.hold();
+        small.workers.pause();
         small.register(broker("other")); // takes the only permit
         small.time.advance(Duration.ofSeconds(3));
 
@@ -108,7 +108,7 @@ class RegisterBrokerHandlerTest {
     void whatIsKnownIsForgottenWhenAnyRowOfTheNameChanges() {
         node.register(broker("b").with("t1"));
         node.register(broker("b").with("t1"));
-        node.register(broker("b", 1)); // another member of the name
+        node.register(broker("b", 1)); // another replica of the name
         node.register(broker("b").with("t1"));
 
         assertThat(results("renewal_recognised")).isEqualTo(1);
@@ -122,7 +122,7 @@ class RegisterBrokerHandlerTest {
         node.log.append(new UnregisterBroker(broker("b").identity(), new Epoch(1)));
 
         assertThat(node.register(broker("b").with("t1")).answer()).isEqualTo(SUCCESS);
-        assertThat(member("b").epoch()).isEqualTo(new Epoch(3));
+        assertThat(replica("b").epoch()).isEqualTo(new Epoch(3));
     }
 
     @Test
@@ -132,19 +132,19 @@ class RegisterBrokerHandlerTest {
         node.register(broker("b").versioned(2).with("t3"));
 
         assertThat(node.log.window().view().topicCount()).isEqualTo(3);
-        assertThat(member("b").dataVersion()).isEqualTo(Brokers.version(2));
+        assertThat(replica("b").dataVersion()).isEqualTo(Brokers.version(2));
     }
 
     @Test
     void theBodyIsCopiedBeforeTheHandlerReturns() {
-        node.workers.hold();
+        node.workers.pause();
         byte[] bytes = TestNode.body(broker("b").with("t1"), 0).getBytes(StandardCharsets.UTF_8);
         RegisterBrokerRequest like = TestNode.request(broker("b"), "", 0);
         RecordedCall call = node.ask(new RegisterBrokerRequest(
                 like.broker(), like.haServerAddress(), 0, like.actingMaster(), null, false, 0, ByteBuffer.wrap(bytes)));
         Arrays.fill(bytes, (byte) 0); // the buffer goes to the next frame
 
-        node.workers.release();
+        node.workers.resume();
 
         assertThat(call.answer()).isEqualTo(SUCCESS);
         assertThat(node.log.window().view().topicCount()).isEqualTo(1);
@@ -209,7 +209,7 @@ class RegisterBrokerHandlerTest {
     }
 
     private boolean isFenced(String name) {
-        return node.log.window().view().member(broker(name).identity().key()).isFenced();
+        return node.log.window().view().replica(broker(name).identity().key()).isFenced();
     }
 
     @Test
@@ -302,10 +302,10 @@ class RegisterBrokerHandlerTest {
         assertThat(node.register(broker("b")).answer()).isEqualTo(OutcomeReply.overloaded());
 
         TestNode small = new TestNode(new AdmissionLimits(1, 1 << 20, 1, 1, 1, 1));
-        small.workers.hold();
+        small.workers.pause();
         small.register(broker("b"));
         assertThat(small.register(broker("c")).answer()).isEqualTo(OutcomeReply.overloaded());
-        small.workers.release();
+        small.workers.resume();
         assertThat(small.register(broker("c")).answer()).isEqualTo(SUCCESS);
         assertThat(small.count("raftns.sheds", "lane", "registration")).isEqualTo(1);
     }
@@ -315,11 +315,11 @@ class RegisterBrokerHandlerTest {
         Brokers table = broker("b").with(names(100, 4));
         int body = TestNode.body(table, 0).length();
         TestNode crowded = new TestNode(new AdmissionLimits(8, 4L * body, 1, 1, 1, 1));
-        crowded.workers.hold();
+        crowded.workers.pause();
         List<RecordedCall> calls = Stream.of("b", "c", "d", "e")
                 .map(name -> crowded.register(broker(name).with(names(100, 4))))
                 .toList();
-        crowded.workers.release();
+        crowded.workers.resume();
 
         assertThat(calls.get(0).answer()).isEqualTo(OutcomeReply.overloaded());
         assertThat(calls.get(3).answer()).isEqualTo(SUCCESS);
@@ -335,12 +335,12 @@ class RegisterBrokerHandlerTest {
     void aParsedBodyHoldsNoMemoryWhileItsTableWaitsForTheLog() {
         int body = TestNode.body(broker("b0").with(names(100, 4)), 0).length();
         TestNode small = new TestNode(new AdmissionLimits(8, 4L * body, 1, 1, 1, 1));
-        small.log.hold();
+        small.log.pause();
 
         List<RecordedCall> calls = IntStream.range(0, 6)
                 .mapToObj(i -> small.register(broker("b" + i).with(names(100, 4))))
                 .toList();
-        small.log.release();
+        small.log.resume();
 
         assertThat(calls).allSatisfy(call -> assertThat(call.answer()).isEqualTo(SUCCESS));
     }
@@ -393,7 +393,7 @@ class RegisterBrokerHandlerTest {
     }
 
     @Test
-    void aRegistrationIsHeldThroughAnElection() {
+    void aRegistrationWaitsThroughAnElection() {
         node.leadership.publish(Nodes.noLeader(1));
         RecordedCall call = node.register(broker("b").with("t1"));
         node.time.advance(Duration.ofMillis(4_800));
@@ -458,8 +458,8 @@ class RegisterBrokerHandlerTest {
     }
 
     @Test
-    void aMarkedReplyNamesTheIndexThatShowsTheChange() {
-        Response answer = node.askMarked(TestNode.request(broker("b"), 0)).answer();
+    void anExtendedReplyNamesTheIndexThatShowsTheChange() {
+        Response answer = node.askExtended(TestNode.request(broker("b"), 0)).answer();
 
         assertThat(answer.extFields())
                 .containsEntry("raftnsIndex", "1")
@@ -485,14 +485,14 @@ class RegisterBrokerHandlerTest {
         assertThat(results("renewal_parsed")).isEqualTo(201);
     }
 
-    private MemberRecord member(String name) {
+    private ReplicaRecord replica(String name) {
         BrokerKey key = broker(name).identity().key();
-        return node.log.window().view().member(key);
+        return node.log.window().view().replica(key);
     }
 
     private long heardAge(String name) {
         return node.liveness
-                .describe(broker(name).identity().key(), member(name).epoch())
+                .describe(broker(name).identity().key(), replica(name).epoch())
                 .contactAgeMillis();
     }
 

@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.github.raftns.namesrv.state.command.Arrival;
 import io.github.raftns.namesrv.state.command.Base;
-import io.github.raftns.namesrv.state.command.ControllerRequest;
+import io.github.raftns.namesrv.state.command.LeaderRequest;
 import io.github.raftns.namesrv.state.command.Outcome;
 import io.github.raftns.namesrv.state.command.Refusal;
 import io.github.raftns.namesrv.state.command.RegisterBroker;
@@ -76,7 +76,7 @@ class RegistrationSubmitterTest {
         answer(0, MOVED);
 
         assertThat(forwardedRequests())
-                .containsExactly(differing(1), new ControllerRequest.Register(changed.registration()));
+                .containsExactly(differing(1), new LeaderRequest.Register(changed.registration()));
         assertThat(call.isAnswered()).isFalse();
     }
 
@@ -87,17 +87,17 @@ class RegistrationSubmitterTest {
         node.register(fresh);
 
         assertThat(forwardedRequests())
-                .containsExactly(new ControllerRequest.Register(
+                .containsExactly(new LeaderRequest.Register(
                         fresh.registration(), null, new Arrival(true, false, LogIndex.NONE)));
     }
 
     @ParameterizedTest
     @CsvSource({"412, 5", "413, 23"})
     void theWaitForAWorkerAndForTheLeaderLastsAsLongAsTheBrokerWaits(int version, int seconds) {
-        node.workers.hold();
+        node.workers.pause();
         RecordedCall call = node.ask(TestNode.request(changed, 0), node.peer, null, version);
         node.time.advance(Duration.ofSeconds(2));
-        node.workers.release();
+        node.workers.resume();
 
         node.time.advance(Duration.ofSeconds(seconds - 2).minusMillis(1));
         assertThat(call.isAnswered()).isFalse();
@@ -122,15 +122,15 @@ class RegistrationSubmitterTest {
 
         node.register(large());
 
-        assertThat(forwardedRequests()).hasSize(2).hasOnlyElementsOfType(ControllerRequest.Register.class);
+        assertThat(forwardedRequests()).hasSize(2).hasOnlyElementsOfType(LeaderRequest.Register.class);
     }
 
     @Test
     void aTableThatWasReadTooLateIsStillSent() {
-        node.workers.hold();
+        node.workers.pause();
         node.register(changed);
         node.time.advance(PendingRegistration.LONG_TIMEOUT);
-        node.workers.release();
+        node.workers.resume();
 
         assertThat(forwardedRequests()).containsExactly(differing(1));
     }
@@ -192,7 +192,7 @@ class RegistrationSubmitterTest {
         answer(0, new Outcome.Refused(Refusal.BODY_REQUIRED, "a new process"));
 
         assertThat(forwardedRequests())
-                .containsExactly(differing(1), new ControllerRequest.Register(changed.registration()));
+                .containsExactly(differing(1), new LeaderRequest.Register(changed.registration()));
     }
 
     @Test
@@ -204,7 +204,7 @@ class RegistrationSubmitterTest {
 
         assertThat(forwardedRequests())
                 .hasSize(2)
-                .allMatch(request -> ((ControllerRequest.Register) request).base() != null, "is a small difference");
+                .allMatch(request -> ((LeaderRequest.Register) request).base() != null, "is a small difference");
     }
 
     @Test
@@ -219,7 +219,7 @@ class RegistrationSubmitterTest {
         assertThat(forwardedRequests()).hasSize(2);
         append(changedAgain);
         answer(1, new Outcome.Applied(new LogIndex(3), 1));
-        assertThat(((ControllerRequest.Register) forwardedRequests().get(2)).registration())
+        assertThat(((LeaderRequest.Register) forwardedRequests().get(2)).registration())
                 .isEqualTo(large().registration());
     }
 
@@ -242,17 +242,16 @@ class RegistrationSubmitterTest {
                         .toList());
     }
 
-    private ControllerRequest bothChanges() {
+    private LeaderRequest bothChanges() {
         return differing(BROKER.versioned(3).with(List.of(topic("t2", 8), topic("t3", 16))), 1);
     }
 
-    private ControllerRequest differing(long revision) {
+    private LeaderRequest differing(long revision) {
         return differing(difference, revision);
     }
 
-    private static ControllerRequest differing(Brokers difference, long revision) {
-        return new ControllerRequest.Register(
-                difference.registration(), new Base(new Epoch(1), new LogIndex(revision)));
+    private static LeaderRequest differing(Brokers difference, long revision) {
+        return new LeaderRequest.Register(difference.registration(), new Base(new Epoch(1), new LogIndex(revision)));
     }
 
     /** Lets this node acknowledge the broker's renewals without the leader. */
@@ -270,7 +269,7 @@ class RegistrationSubmitterTest {
         node.forwarder.forwarded().get(number).word().complete(outcome);
     }
 
-    private List<ControllerRequest> forwardedRequests() {
+    private List<LeaderRequest> forwardedRequests() {
         return node.forwarder.forwarded().stream()
                 .map(ScriptedForwarder.Forwarded::undated)
                 .toList();

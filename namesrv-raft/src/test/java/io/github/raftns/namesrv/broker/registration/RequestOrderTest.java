@@ -30,7 +30,7 @@ class RequestOrderTest {
     @BeforeEach
     void makeTheMastersRegistrationAKnownRepeat() {
         List.of(MASTER, MASTER, MASTER).forEach(node::register);
-        node.workers.hold();
+        node.workers.pause();
     }
 
     @Test
@@ -39,10 +39,10 @@ class RequestOrderTest {
         RecordedCall repeat = node.register(MASTER);
         assertThat(repeat.isAnswered()).isFalse();
 
-        node.workers.release();
+        node.workers.resume();
 
         assertThat(repeat.answer().code()).isZero();
-        assertThat(group().members()).containsOnlyKeys(BrokerId.MASTER);
+        assertThat(group().replicas()).containsOnlyKeys(BrokerId.MASTER);
     }
 
     @Test
@@ -51,7 +51,7 @@ class RequestOrderTest {
                 .mapToObj(queues -> node.register(queues % 2 == 0 ? MASTER : MASTER.with(List.of(topic("t", queues)))))
                 .toList();
 
-        node.workers.release();
+        node.workers.resume();
 
         assertThat(calls).allMatch(call -> call.answer().code() == 0);
         assertThat(node.log.window().view().topic(group().name(), new TopicName("t")))
@@ -64,22 +64,22 @@ class RequestOrderTest {
         RecordedCall unregister = node.ask(new UnregisterBrokerRequest(MASTER.identity()));
         RecordedCall again = node.register(MASTER);
 
-        node.workers.release();
+        node.workers.resume();
 
         assertThat(unregister.answer().code()).isZero();
         assertThat(again.answer().code()).isZero();
-        assertThat(group().members().get(BrokerId.MASTER).epoch()).isGreaterThan(new Epoch(1));
+        assertThat(group().replicas().get(BrokerId.MASTER).epoch()).isGreaterThan(new Epoch(1));
     }
 
     @Test
     void aNativeUnregisterBehindASlowRegistrationStillRemovesIt() {
-        node.workers.release();
-        node.log.hold();
-        node.askMarked(TestNode.request(MASTER.versioned(2), 0));
-        RecordedCall unregister = node.askMarked(new UnregisterBrokerRequest(MASTER.identity()));
+        node.workers.resume();
+        node.log.pause();
+        node.askExtended(TestNode.request(MASTER.versioned(2), 0));
+        RecordedCall unregister = node.askExtended(new UnregisterBrokerRequest(MASTER.identity()));
         node.time.advance(Duration.ofSeconds(3));
 
-        node.log.release();
+        node.log.resume();
 
         assertThat(unregister.answer().code()).isZero();
         assertThat(group()).isNull();
@@ -103,7 +103,7 @@ class RequestOrderTest {
         node.register(changed);
         RecordedCall query = node.ask(new QueryDataVersionRequest(changed.identity(), changed.version()));
 
-        node.workers.release();
+        node.workers.resume();
         node.time.advance(Duration.ZERO);
 
         assertThat(query.answer().extFields()).containsEntry("changed", "false");
@@ -112,9 +112,9 @@ class RequestOrderTest {
     @Test
     void anotherBrokerOnTheConnectionDoesNotWait() {
         Brokers other = broker("other").with("t");
-        node.workers.release();
+        node.workers.resume();
         List.of(other, other).forEach(node::register);
-        node.workers.hold();
+        node.workers.pause();
         node.register(AS_SLAVE);
 
         assertThat(node.register(other).answer().code()).isZero();

@@ -4,8 +4,8 @@ import static io.github.raftns.namesrv.testing.Brokers.broker;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.InvalidProtocolBufferException;
-import io.github.raftns.namesrv.state.command.MemberRecord;
 import io.github.raftns.namesrv.state.command.RegisterBroker;
+import io.github.raftns.namesrv.state.command.ReplicaRecord;
 import io.github.raftns.namesrv.state.command.UnregisterBroker;
 import io.github.raftns.namesrv.testing.Brokers;
 import io.github.raftns.namesrv.testing.TestNode;
@@ -89,9 +89,9 @@ class SkippedTopicsTest {
     @Test
     void aBrokerThatReturnsThroughAnotherNodeDoesNotInheritIt() throws Exception {
         register(0, 3, BLANK);
-        MemberRecord member =
-                node.log.window().view().member(broker("b").identity().key());
-        node.log.append(new UnregisterBroker(member.identity(), member.epoch()));
+        ReplicaRecord replica =
+                node.log.window().view().replica(broker("b").identity().key());
+        node.log.append(new UnregisterBroker(replica.identity(), replica.epoch()));
         node.log.append(new RegisterBroker(broker("b").with("t0").registration(), null, true, 0));
 
         assertThat(shown()).isEmpty();

@@ -177,7 +177,7 @@ class SteadyRegistrationsTest {
         return node.log
                 .window()
                 .view()
-                .member(new BrokerKey(new BrokerName("b"), BrokerId.MASTER))
+                .replica(new BrokerKey(new BrokerName("b"), BrokerId.MASTER))
                 .dataVersion();
     }
 

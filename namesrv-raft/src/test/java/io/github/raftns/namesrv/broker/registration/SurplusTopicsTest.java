@@ -109,10 +109,10 @@ class SurplusTopicsTest {
     @Test
     void aTableWhoseConnectionHasClosedRemovesNothing() {
         server.register(NEW, NEW);
-        node.workers.hold();
+        node.workers.pause();
         node.register(NEW);
         node.router.closed(node.peer, new Ending(false));
-        node.workers.release();
+        node.workers.resume();
         assertThat(server.topics()).contains("gone");
     }
 
@@ -182,7 +182,8 @@ class SurplusTopicsTest {
     @Test
     void aNativeBrokerKeepsWhatItOmits() {
         for (int table = 0; table < 4; table++) {
-            assertThat(node.askMarked(TestNode.request(NEW, 0)).answer().code()).isZero();
+            assertThat(node.askExtended(TestNode.request(NEW, 0)).answer().code())
+                    .isZero();
         }
         assertThat(server.topics()).contains("gone");
     }
@@ -192,12 +193,12 @@ class SurplusTopicsTest {
         RegisteringNode small = new RegisteringNode(new TestNode(new AdmissionLimits(1, 1 << 20, 1, 1, 1, 1)));
         small.finalizeUpgrade();
         small.register(OLD, NEW, NEW);
-        small.node.workers.hold();
+        small.node.workers.pause();
         small.node.register(broker("other")); // takes the only permit
         small.register(NEW);
         assertThat(small.topics()).contains("gone");
 
-        small.node.workers.release();
+        small.node.workers.resume();
         small.register(NEW, NEW, NEW);
         assertThat(small.topics()).doesNotContain("gone");
     }

@@ -5,9 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.github.raftns.namesrv.state.command.Arrival;
 import io.github.raftns.namesrv.state.command.Base;
-import io.github.raftns.namesrv.state.command.ControllerRequest;
 import io.github.raftns.namesrv.state.command.FenceBroker;
 import io.github.raftns.namesrv.state.command.FenceCause;
+import io.github.raftns.namesrv.state.command.LeaderRequest;
 import io.github.raftns.namesrv.state.command.Outcome;
 import io.github.raftns.namesrv.state.command.Refusal;
 import io.github.raftns.namesrv.state.command.RegisterBroker;
@@ -42,8 +42,8 @@ import org.junit.jupiter.api.Test;
 class SuspectRenewalsTest {
     private static final Brokers BROKER = broker("b").with("b", "t1").filters(FilterServers.of(List.of()));
     private static final BrokerKey B = BROKER.identity().key();
-    private static final ControllerRequest NOTHING_NEW =
-            new ControllerRequest.Register(BROKER.with().registration(), new Base(new Epoch(1), new LogIndex(1)));
+    private static final LeaderRequest NOTHING_NEW =
+            new LeaderRequest.Register(BROKER.with().registration(), new Base(new Epoch(1), new LogIndex(1)));
     private static final Arrival FIRST = new Arrival(true, false, LogIndex.NONE);
     private static final Outcome STANDS = new Outcome.Unchanged(new LogIndex(1));
     private static final Outcome GONE = new Outcome.Refused(Refusal.STALE_EPOCH, "gone");
@@ -83,14 +83,14 @@ class SuspectRenewalsTest {
 
         assertThat(call.isAnswered()).isFalse();
         assertThat(forwardedRequests())
-                .containsExactly(new ControllerRequest.Register(
+                .containsExactly(new LeaderRequest.Register(
                         BROKER.with().registration(), new Base(new Epoch(1), new LogIndex(1)), FIRST));
     }
 
     @Test
     void aConfirmedHeartbeatMakesItsConnectionKnownAsWell() {
         heartbeat(true);
-        assertThat(forwardedRequests()).containsExactly(new ControllerRequest.Confirm(B, new Epoch(1), true));
+        assertThat(forwardedRequests()).containsExactly(new LeaderRequest.Confirm(B, new Epoch(1), true));
         leaderReplies(0).complete(STANDS);
         assertThat(node.activity.opened).containsExactly(new RecordedActivity.Opened(B, new Epoch(1), 1));
 
@@ -108,7 +108,7 @@ class SuspectRenewalsTest {
         assertThat(version().isAnswered()).isFalse();
         assertThat(register().isAnswered()).isFalse();
 
-        assertThat(forwardedRequests()).containsExactly(new ControllerRequest.Confirm(B, new Epoch(1)), NOTHING_NEW);
+        assertThat(forwardedRequests()).containsExactly(new LeaderRequest.Confirm(B, new Epoch(1)), NOTHING_NEW);
     }
 
     @Test
@@ -127,7 +127,7 @@ class SuspectRenewalsTest {
     }
 
     @Test
-    void withoutALeaderARegistrationIsHeldAndFailsAndIsAHeartbeatAllTheSame() {
+    void withoutALeaderARegistrationWaitsAndFailsAndIsAHeartbeatAllTheSame() {
         acknowledged();
         nobodyLeads();
         node.time.advance(Duration.ofSeconds(60));
@@ -141,7 +141,7 @@ class SuspectRenewalsTest {
     }
 
     @Test
-    void oneThatIsHeldIsGivenUpWhenItsConnectionEnds() {
+    void aWaitingRenewalIsGivenUpWhenItsConnectionEnds() {
         int before = node.log.entries().size();
         nobodyLeads();
         node.register(broker("other"));
@@ -155,7 +155,7 @@ class SuspectRenewalsTest {
     }
 
     @Test
-    void oneThatIsHeldIsConfirmedByWhoeverLeadsNext() {
+    void aWaitingRenewalIsConfirmedByTheNextLeader() {
         acknowledged();
         nobodyLeads();
         RecordedCall call = register();
@@ -291,7 +291,7 @@ class SuspectRenewalsTest {
 
         assertThat(unregister.answer().code()).isZero();
         assertThat(forwardedRequests().subList(1, forwardedRequests().size()))
-                .containsExactly(new ControllerRequest.Register(BROKER.registration(), null, FIRST));
+                .containsExactly(new LeaderRequest.Register(BROKER.registration(), null, FIRST));
         assertThat(comesBack.isAnswered()).isFalse();
         assertThat(version.isAnswered()).isFalse();
     }
@@ -314,7 +314,7 @@ class SuspectRenewalsTest {
 
         heartbeat(true);
 
-        assertThat(forwardedRequests()).containsExactly(new ControllerRequest.Confirm(B, new Epoch(1)));
+        assertThat(forwardedRequests()).containsExactly(new LeaderRequest.Confirm(B, new Epoch(1)));
     }
 
     @Test
@@ -325,7 +325,7 @@ class SuspectRenewalsTest {
 
         heartbeat(true);
 
-        assertThat(forwardedRequests()).containsExactly(new ControllerRequest.Confirm(B, new Epoch(3)));
+        assertThat(forwardedRequests()).containsExactly(new LeaderRequest.Confirm(B, new Epoch(3)));
     }
 
     @Test
@@ -375,7 +375,7 @@ class SuspectRenewalsTest {
         return node.forwarder.forwarded().get(number).word();
     }
 
-    private List<ControllerRequest> forwardedRequests() {
+    private List<LeaderRequest> forwardedRequests() {
         return node.forwarder.forwarded().stream()
                 .map(ScriptedForwarder.Forwarded::undated)
                 .toList();

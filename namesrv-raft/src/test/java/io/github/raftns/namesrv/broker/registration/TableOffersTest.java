@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.github.raftns.namesrv.broker.proposal.PendingTables;
 import io.github.raftns.namesrv.replication.forwarding.SubmitLimits;
 import io.github.raftns.namesrv.request.admission.AdmissionLimits;
-import io.github.raftns.namesrv.state.command.ControllerRequest;
 import io.github.raftns.namesrv.state.command.ExpireBroker;
+import io.github.raftns.namesrv.state.command.LeaderRequest;
 import io.github.raftns.namesrv.state.command.Outcome;
 import io.github.raftns.namesrv.state.command.RegisterBroker;
 import io.github.raftns.namesrv.testing.Brokers;
@@ -43,8 +43,8 @@ class TableOffersTest {
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
     void aFollowerNeitherParsesNorForwardsWhatTheLeaderReceivesToo(boolean offerComesFirst) {
-        follower.workers.hold();
-        leader.workers.hold();
+        follower.workers.pause();
+        leader.workers.pause();
         RecordedCall call = follower.register(BROKER);
         if (!offerComesFirst) {
             leader.register(BROKER);
@@ -56,7 +56,7 @@ class TableOffersTest {
         leader.time.advance(PendingTables.ARRIVAL_TIMEOUT.multipliedBy(3));
         assertThat(outcome).isNotDone();
 
-        leader.workers.release();
+        leader.workers.resume();
         leader.time.advance(Duration.ZERO);
         storeOnFollower();
         answerOffer(outcome);
@@ -146,7 +146,7 @@ class TableOffersTest {
     void theTableOfABrokerThatWaitsOnlySixSecondsIsSentAtOnce() {
         follower.ask(TestNode.request(BROKER, 0), follower.peer, null, 412);
 
-        assertThat(follower.forwarder.forwarded().get(0).intent()).isInstanceOf(ControllerRequest.Register.class);
+        assertThat(follower.forwarder.forwarded().get(0).intent()).isInstanceOf(LeaderRequest.Register.class);
     }
 
     @Test
@@ -201,7 +201,7 @@ class TableOffersTest {
     void onlyTheLeaderParsesAChangedTable(boolean offerComesFirst) {
         registerWithBoth();
         Brokers changed = BROKER.versioned(2);
-        follower.workers.hold();
+        follower.workers.pause();
 
         RecordedCall call = follower.register(changed);
         if (!offerComesFirst) {
@@ -226,7 +226,7 @@ class TableOffersTest {
 
         follower.time.advance(Duration.ofSeconds(2));
 
-        assertThat(follower.forwarder.forwarded().get(2).intent()).isInstanceOf(ControllerRequest.Register.class);
+        assertThat(follower.forwarder.forwarded().get(2).intent()).isInstanceOf(LeaderRequest.Register.class);
     }
 
     @Test
@@ -239,7 +239,7 @@ class TableOffersTest {
 
         follower.register(BROKER.versioned(2));
 
-        assertThat(follower.forwarder.forwarded().get(last()).intent()).isInstanceOf(ControllerRequest.Register.class);
+        assertThat(follower.forwarder.forwarded().get(last()).intent()).isInstanceOf(LeaderRequest.Register.class);
     }
 
     private void registerWithBoth() {
@@ -263,9 +263,9 @@ class TableOffersTest {
                         .toArray(String[]::new));
     }
 
-    private ControllerRequest offer() {
-        ControllerRequest sent = follower.forwarder.forwarded().get(last()).intent();
-        assertThat(sent).isInstanceOf(ControllerRequest.Offer.class);
+    private LeaderRequest offer() {
+        LeaderRequest sent = follower.forwarder.forwarded().get(last()).intent();
+        assertThat(sent).isInstanceOf(LeaderRequest.Offer.class);
         return sent;
     }
 
@@ -284,8 +284,6 @@ class TableOffersTest {
 
     private Registration lastForwardedTable() {
         assertThat(follower.forwarder.forwarded()).hasSize(2);
-        return ((ControllerRequest.Register)
-                        follower.forwarder.forwarded().get(1).intent())
-                .registration();
+        return ((LeaderRequest.Register) follower.forwarder.forwarded().get(1).intent()).registration();
     }
 }

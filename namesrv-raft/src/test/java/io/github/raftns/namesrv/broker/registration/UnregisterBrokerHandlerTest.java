@@ -41,9 +41,9 @@ class UnregisterBrokerHandlerTest {
     @Test
     void anUnregisterNamesTheEpochAcknowledgedOnItsConnection() {
         node.register(broker("b"));
-        node.log.hold();
+        node.log.pause();
         unregister(broker("b"), node.peer);
-        node.log.release();
+        node.log.resume();
 
         assertThat(node.log.entries().get(1))
                 .isEqualTo(new UnregisterBroker(broker("b").identity(), new Epoch(1), true, null));
@@ -93,14 +93,14 @@ class UnregisterBrokerHandlerTest {
     void aRegistrationStillInFlightOnTheConnectionIsTakenBackByTheUnregisterBehindIt() {
         node.register(broker("b"));
         node.log.append(new UnregisterBroker(broker("b").identity(), new Epoch(1))); // received by another node before
-        node.workers.hold();
+        node.workers.pause();
         RecordedCall late = node.register(broker("b"));
         RecordedCall unregister = unregister(broker("b"), node.peer);
         RecordedCall ofAnother = unregister(broker("b"), elsewhere);
         assertThat(ofAnother.isAnswered()).isFalse();
         assertThat(unregister.isAnswered()).isFalse();
 
-        node.workers.release();
+        node.workers.resume();
 
         assertThat(late.answer().code()).as("not wanted any more").isNotZero();
         assertThat(ofAnother.answer()).isEqualTo(SUCCESS);
@@ -110,13 +110,13 @@ class UnregisterBrokerHandlerTest {
 
     @Test
     void aRegistrationStillInFlightOnAConnectionThatWasGivenUpIsTakenBackToo() {
-        node.log.hold();
+        node.log.pause();
         node.register(broker("b"));
         node.router.closed(node.peer, new Ending(true));
         RecordedCall unregister = unregister(broker("b"), elsewhere);
         assertThat(unregister.isAnswered()).isFalse();
 
-        node.log.release();
+        node.log.resume();
         node.time.advance(Duration.ZERO);
         node.time.advance(Duration.ofSeconds(1));
 
@@ -129,12 +129,12 @@ class UnregisterBrokerHandlerTest {
     void anUnregisterTargetsTheRegistrationBeforeItThoughTheirConnectionEndsMeanwhile() {
         node.register(broker("b"));
         node.log.append(new UnregisterBroker(broker("b").identity(), new Epoch(1))); // received by another node before
-        node.log.hold();
+        node.log.pause();
         node.register(broker("b"));
         unregister(broker("b"), node.peer);
         node.router.closed(node.peer, new Ending(false));
 
-        node.log.release();
+        node.log.resume();
         node.time.advance(Duration.ofSeconds(1));
 
         assertThat(node.log.entries()).hasSize(4);
@@ -163,14 +163,14 @@ class UnregisterBrokerHandlerTest {
 
     @Test
     void anUnregisterWaitsForEveryRegistrationBeforeItHoweverTheyEnd() {
-        node.workers.hold();
+        node.workers.pause();
         node.register(broker("b"));
         node.register(broker("b").with("t"));
         node.register(broker("a"));
         RecordedCall unreadable = node.ask(TestNode.request(broker("b"), "{broken", 0));
         RecordedCall unregister = unregister(broker("b"), node.peer);
 
-        node.workers.release();
+        node.workers.resume();
 
         assertThat(unreadable.answer().code()).isEqualTo(ResponseCode.SYSTEM_ERROR);
         assertThat(unregister.answer()).isEqualTo(SUCCESS);
@@ -178,7 +178,7 @@ class UnregisterBrokerHandlerTest {
     }
 
     @Test
-    void theMemberIsFoundByAddressWhateverItsId() {
+    void theReplicaIsFoundByAddressWhateverItsId() {
         node.register(broker("b", 1));
 
         unregister(broker("b", 7).at("b-1:10911"), elsewhere);
@@ -242,14 +242,14 @@ class UnregisterBrokerHandlerTest {
         TestNode small = new TestNode(new AdmissionLimits(8, 1 << 20, 1, 1, 1, 1));
         small.register(broker("a"));
         small.register(broker("b"));
-        small.log.hold();
+        small.log.pause();
         small.ask(new UnregisterBrokerRequest(broker("a").identity()));
 
         assertThat(small.ask(new UnregisterBrokerRequest(broker("b").identity()))
                         .answer())
                 .isEqualTo(OutcomeReply.overloaded());
 
-        small.log.release();
+        small.log.resume();
         assertThat(small.ask(new UnregisterBrokerRequest(broker("b").identity()))
                         .answer())
                 .isEqualTo(SUCCESS);

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.github.raftns.namesrv.state.command.FenceBroker;
 import io.github.raftns.namesrv.state.command.FenceCause;
-import io.github.raftns.namesrv.state.command.MemberRecord;
+import io.github.raftns.namesrv.state.command.ReplicaRecord;
 import io.github.raftns.namesrv.state.command.UnfenceBroker;
 import io.github.raftns.namesrv.testing.Brokers;
 import io.github.raftns.namesrv.testing.TestNode;
@@ -61,7 +61,7 @@ class VersionQueryTest {
         assertThat(server.asksForTable(OLD)).isFalse();
         assertThat(server.asksForTable(slave)).isFalse();
 
-        MemberRecord master = server.view().member(OLD.identity().key());
+        ReplicaRecord master = server.view().replica(OLD.identity().key());
         node.log.append(new FenceBroker(master.key(), master.epoch(), node.log.term(), FenceCause.MERELY_SILENT, 0));
         server.register(slave);
         node.log.append(new UnfenceBroker(master.key(), master.epoch(), node.log.term()));

@@ -152,7 +152,7 @@ class ApplyLoopTest {
     }
 
     @Test
-    void anEntryThatDoesNotDecodeHaltsTheReplicaAndNothingOfItsBatchCounts() {
+    void anEntryThatDoesNotDecodeHaltsTheNodeAndNothingOfItsBatchCounts() {
         Entries entries = new Entries(1);
         Proposal first = proposal();
         entries.add(Brokers.register("one"), null);
@@ -218,7 +218,7 @@ class ApplyLoopTest {
     }
 
     @Test
-    void aFeatureLevelThatThisReleaseLacksHaltsTheReplicaBeforeItIsApplied() {
+    void aFeatureLevelThatThisReleaseLacksHaltsTheNodeBeforeItIsApplied() {
         Entries entries = new Entries(1);
         entries.add(
                 new ChangeMembership(Membership.NONE.withFeatureLevel(Membership.NEWEST_FEATURE_LEVEL + 1)),

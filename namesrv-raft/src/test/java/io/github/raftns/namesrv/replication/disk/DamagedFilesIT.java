@@ -70,13 +70,13 @@ class DamagedFilesIT {
     @BeforeAll
     static void write() throws Exception {
         DiskState founded = Directories.found(original, Founding.Source.NOTHING);
-        try (SoloReplica replica = SoloReplica.start(original, founded)) {
-            replica.put("a", "b");
-            replica.snapshot();
-            replica.put("c", "d");
+        try (SoloRuntime runtime = SoloRuntime.start(original, founded)) {
+            runtime.put("a", "b");
+            runtime.snapshot();
+            runtime.put("c", "d");
         }
-        try (SoloReplica replica = SoloReplica.start(original, founded)) {
-            replica.put("e", "f", "g");
+        try (SoloRuntime runtime = SoloRuntime.start(original, founded)) {
+            runtime.put("e", "f", "g");
         }
         whole = stateOf(original);
         rows = Directories.rowsOf(original);
@@ -111,7 +111,7 @@ class DamagedFilesIT {
             assertThat(state.lastLog()).isEqualTo(whole.lastLog());
         } else {
             assertThat(state).isEqualTo(whole);
-            SoloReplica.start(path, state).close();
+            SoloRuntime.start(path, state).close();
             assertThat(Directories.rowsOf(path)).isEqualTo(rows);
             assertThat(stateOf(path).lastLog()).isEqualTo(new LogPosition(4, 11));
         }

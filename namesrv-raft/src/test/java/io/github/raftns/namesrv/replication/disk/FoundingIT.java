@@ -57,7 +57,7 @@ class FoundingIT {
                     .isEqualTo(founding.membership(
                             new Peer(NODE, state.incarnation().orElseThrow())));
         }
-        assertThat(tablesOf(path)).containsExactly("membership", "setting");
+        assertThat(rowKindsOf(path)).containsExactly("membership", "setting");
         assertThat(path.resolve("set-aside")).doesNotExist();
         assertLeadsFrom(1);
     }
@@ -73,9 +73,9 @@ class FoundingIT {
     void aRecoveryAppliesEntriesThatTheStateHasNotSeenAndDropsSessions() throws Exception {
         DiskState first = Directories.found(path, Founding.Source.NOTHING);
         Directories.copy(path, elsewhere);
-        try (SoloReplica replica = SoloReplica.start(path, first)) {
-            replica.apply(new OpenSession());
-            replica.put("a");
+        try (SoloRuntime runtime = SoloRuntime.start(path, first)) {
+            runtime.apply(new OpenSession());
+            runtime.put("a");
         }
         Disk.deleteTree(path.resolve("state"));
         Files.move(elsewhere.resolve("state"), path.resolve("state"));
@@ -83,7 +83,7 @@ class FoundingIT {
 
         Directories.found(path, Founding.Source.OWN_DIRECTORY);
 
-        assertThat(tablesOf(path)).containsExactly("membership", "kv", "namespace", "setting");
+        assertThat(rowKindsOf(path)).containsExactly("membership", "kv", "namespace", "setting");
         assertThat(stateOf(path.resolve("set-aside/19700102T000000Z-recovered")))
                 .isEqualTo(before);
         assertLeadsFrom(4 + Founding.INDEX_GAP);
@@ -93,8 +93,8 @@ class FoundingIT {
     void aRecoveryKeepsAFeatureLevelThatOnlyTheLogHas() throws Exception {
         DiskState first = Directories.found(path, Founding.Source.NOTHING);
         Directories.copy(path, elsewhere);
-        try (SoloReplica replica = SoloReplica.start(path, first)) {
-            replica.apply(new ChangeMembership(first.membership().withFeatureLevel(2)));
+        try (SoloRuntime runtime = SoloRuntime.start(path, first)) {
+            runtime.apply(new ChangeMembership(first.membership().withFeatureLevel(2)));
         }
         Disk.deleteTree(path.resolve("state"));
         Files.move(elsewhere.resolve("state"), path.resolve("state"));
@@ -125,7 +125,7 @@ class FoundingIT {
             assertThat(directory.state().promise()).isEmpty();
         }
         assertThat(rowsOf(path)).filteredOn(key -> key.startsWith("kv/")).hasSize(items);
-        assertThat(tablesOf(path)).contains("topics").doesNotContain("topic", "session");
+        assertThat(rowKindsOf(path)).contains("topics").doesNotContain("topic", "session");
         assertThat(checksums(path.resolve("set-aside/19700102T000000Z-format-1")))
                 .isEqualTo(files);
     }
@@ -155,7 +155,7 @@ class FoundingIT {
         try (DataDirectory directory = inspected(restoring(backup(), brokers))) {
             directory.found(Directories.founding(Founding.Source.BACKUP));
         }
-        assertThat(tablesOf(path))
+        assertThat(rowKindsOf(path))
                 .containsExactlyElementsOf(
                         brokers
                                 ? List.of("membership", "group", "kv", "member", "namespace", "topics", "setting")
@@ -193,14 +193,14 @@ class FoundingIT {
         DiskState founded = stateOf(path);
         assertThat(founded.condition()).as(founded.damage()).isEqualTo(Condition.INTACT);
         assertThat(founded.lastLog()).isEqualTo(new LogPosition(1, index));
-        try (SoloReplica replica = SoloReplica.start(path, founded)) {
-            replica.put("new");
+        try (SoloRuntime runtime = SoloRuntime.start(path, founded)) {
+            runtime.put("new");
         }
         assertThat(stateOf(path).lastLog()).isEqualTo(new LogPosition(2, index + 2));
         assertThat(rowsOf(path)).contains("kv/n/new");
     }
 
-    private static List<String> tablesOf(Path path) {
+    private static List<String> rowKindsOf(Path path) {
         return rowsOf(path).stream()
                 .map(key -> key.replaceAll("/.*", ""))
                 .distinct()

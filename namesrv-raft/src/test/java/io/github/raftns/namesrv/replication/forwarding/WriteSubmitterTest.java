@@ -11,8 +11,8 @@ import io.github.raftns.namesrv.replication.leadership.LeadershipWatch;
 import io.github.raftns.namesrv.replication.leadership.ReadNotPossible;
 import io.github.raftns.namesrv.replication.leadership.ReadPolicy;
 import io.github.raftns.namesrv.state.command.ChangePermission;
-import io.github.raftns.namesrv.state.command.ControllerRequest;
 import io.github.raftns.namesrv.state.command.DeleteTopic;
+import io.github.raftns.namesrv.state.command.LeaderRequest;
 import io.github.raftns.namesrv.state.command.MarkState;
 import io.github.raftns.namesrv.state.command.Outcome;
 import io.github.raftns.namesrv.state.command.Refusal;
@@ -36,15 +36,14 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 class WriteSubmitterTest {
-    private static final ControllerRequest REGISTRATION =
-            new ControllerRequest.Register(broker("b").with("t").registration());
-    private static final ControllerRequest MARK = new ControllerRequest.Direct(new MarkState());
-    private static final ControllerRequest UNREGISTER =
-            new ControllerRequest.Direct(new UnregisterBroker(broker("b").identity(), new Epoch(1)));
-    private static final ControllerRequest WIPE =
-            new ControllerRequest.Direct(new ChangePermission(new BrokerName("b"), false, 0));
-    private static final ControllerRequest DELETION =
-            new ControllerRequest.Direct(new DeleteTopic(new TopicName("t"), null));
+    private static final LeaderRequest REGISTRATION =
+            new LeaderRequest.Register(broker("b").with("t").registration());
+    private static final LeaderRequest MARK = new LeaderRequest.Direct(new MarkState());
+    private static final LeaderRequest UNREGISTER =
+            new LeaderRequest.Direct(new UnregisterBroker(broker("b").identity(), new Epoch(1)));
+    private static final LeaderRequest WIPE =
+            new LeaderRequest.Direct(new ChangePermission(new BrokerName("b"), false, 0));
+    private static final LeaderRequest DELETION = new LeaderRequest.Direct(new DeleteTopic(new TopicName("t"), null));
     private static final Outcome APPLIED = new Outcome.Applied(new LogIndex(7), 0);
     private static final Outcome UNCHANGED = new Outcome.Unchanged(new LogIndex(7));
     private static final Outcome UNKNOWN = new Outcome.Unknown("lost");
@@ -53,7 +52,7 @@ class WriteSubmitterTest {
     private final ManualWorkers retryThread = new ManualWorkers();
     private final LeadershipWatch leadership = new LeadershipWatch();
     private final ScriptedForwarder forwarder = new ScriptedForwarder();
-    private final FakeController controller = new FakeController();
+    private final FakeLeader leaderApi = new FakeLeader();
     private final List<CompletableFuture<Void>> barriers = new ArrayList<>();
     private final List<ReadPolicy> policies = new ArrayList<>();
     private final List<CompletableFuture<Outcome>> started = new ArrayList<>();
@@ -65,7 +64,7 @@ class WriteSubmitterTest {
                 new WriteSubmitter.Ports(
                         Nodes.N1.id(),
                         leadership,
-                        controller,
+                        leaderApi,
                         forwarder,
                         (policy, timeout) -> {
                             policies.add(policy);
@@ -80,10 +79,10 @@ class WriteSubmitterTest {
     }
 
     @Test
-    void theLeaderAsksItsOwnController() {
+    void theLeaderDecidesItsOwnWrites() {
         leadership.publish(Nodes.leads(Nodes.N1, 1));
         CompletableFuture<Outcome> result = submit(REGISTRATION);
-        controller.answerLast(APPLIED);
+        leaderApi.answerLast(APPLIED);
 
         assertThat(result).isCompletedWithValue(APPLIED);
         assertThat(forwarder.forwarded()).isEmpty();
@@ -106,7 +105,7 @@ class WriteSubmitterTest {
 
         barriers.get(0).complete(null);
         assertThat(result).isCompletedWithValue(APPLIED);
-        assertThat(controller.requests).isEmpty();
+        assertThat(leaderApi.requests).isEmpty();
     }
 
     @Test
@@ -131,7 +130,7 @@ class WriteSubmitterTest {
     }
 
     @Test
-    void aRegistrationIsHeldThroughAnElectionAndGoesToTheNewLeader() {
+    void aRegistrationWaitsThroughAnElectionAndGoesToTheNewLeader() {
         leadership.publish(Nodes.noLeader(1));
         CompletableFuture<Outcome> result = submit(REGISTRATION);
         advance(3_000);
@@ -168,13 +167,13 @@ class WriteSubmitterTest {
     }
 
     @Test
-    void aNodeThatBecomesLeaderItselfTakesWhatItHeldToItsOwnController() {
+    void aNodeThatBecomesTheLeaderDecidesItsWaitingWritesItself() {
         leadership.publish(Nodes.follows(Nodes.N1, 2)); // elected, but it has not committed an entry yet
         CompletableFuture<Outcome> result = submit(REGISTRATION);
         assertThat(forwarder.forwarded()).isEmpty();
 
         leadership.publish(Nodes.leads(Nodes.N1, 2));
-        controller.answerLast(APPLIED);
+        leaderApi.answerLast(APPLIED);
 
         assertThat(result).isCompletedWithValue(APPLIED);
     }
@@ -206,7 +205,7 @@ class WriteSubmitterTest {
     @Test
     void anUnknownOutcomeIsRetriedForWhatDoesNoHarmTwice() {
         leadership.publish(Nodes.follows(Nodes.N2, 1));
-        for (ControllerRequest request : List.of(REGISTRATION, UNREGISTER, MARK)) {
+        for (LeaderRequest request : List.of(REGISTRATION, UNREGISTER, MARK)) {
             int before = forwarder.forwarded().size();
             begin(request);
             answerLast(UNKNOWN);
@@ -219,7 +218,7 @@ class WriteSubmitterTest {
     @Test
     void anUnknownOutcomeIsTheAnswerForWhatMayDoHarmTwice() {
         leadership.publish(Nodes.follows(Nodes.N2, 1));
-        for (ControllerRequest request : List.of(WIPE, DELETION)) {
+        for (LeaderRequest request : List.of(WIPE, DELETION)) {
             CompletableFuture<Outcome> result = submit(request);
             answerLast(UNKNOWN);
             assertThat(result).isCompletedWithValue(UNKNOWN);
@@ -264,8 +263,7 @@ class WriteSubmitterTest {
         leadership.publish(Nodes.follows(Nodes.N2, 1));
 
         started.add(submit(REGISTRATION));
-        started.add(
-                submit(new ControllerRequest.Register(broker("c").with(topics).registration())));
+        started.add(submit(new LeaderRequest.Register(broker("c").with(topics).registration())));
 
         assertThat(forwarder.forwarded())
                 .extracting(ScriptedForwarder.Forwarded::timeout)
@@ -276,13 +274,13 @@ class WriteSubmitterTest {
     void duringAnElectionNothingIsTriedInVain() {
         leadership.publish(Nodes.noLeader(1));
         CompletableFuture<Outcome> result = submit(REGISTRATION);
-        retryThread.hold();
+        retryThread.pause();
         advance(3_000);
         assertThat(retryThread.waiting()).isZero();
 
         leadership.publish(Nodes.follows(Nodes.N2, 2));
         assertThat(retryThread.waiting()).isEqualTo(1);
-        retryThread.release();
+        retryThread.resume();
         answerLast(APPLIED);
         barriers.get(0).complete(null);
 
@@ -318,7 +316,7 @@ class WriteSubmitterTest {
         advance(5_000);
 
         assertThat(result).isCompletedWithValueMatching(Outcome.Unknown.class::isInstance);
-        controller.answerLast(APPLIED); // too late, and harmless
+        leaderApi.answerLast(APPLIED); // too late, and harmless
         assertThat(result).isCompletedWithValueMatching(Outcome.Unknown.class::isInstance);
     }
 
@@ -348,7 +346,7 @@ class WriteSubmitterTest {
     }
 
     @Test
-    void oneTryDoesNotEatTheWholeHoldOfWhatMayBeAskedAgain() {
+    void oneAttemptDoesNotUseTheWholeTimeoutOfARepeatableWrite() {
         leadership.publish(Nodes.follows(Nodes.N2, 1));
         begin(REGISTRATION);
         begin(WIPE);
@@ -380,11 +378,11 @@ class WriteSubmitterTest {
     }
 
     /** Submits what the test does not wait for. */
-    private void begin(ControllerRequest request) {
+    private void begin(LeaderRequest request) {
         started.add(submit(request));
     }
 
-    private CompletableFuture<Outcome> submit(ControllerRequest request) {
+    private CompletableFuture<Outcome> submit(LeaderRequest request) {
         return submitter.submit(request, Duration.ofSeconds(5)).toCompletableFuture();
     }
 
@@ -396,8 +394,8 @@ class WriteSubmitterTest {
         time.advance(Duration.ofMillis(millis));
     }
 
-    private static final class FakeController implements LeaderApi {
-        private final List<ControllerRequest> requests = new ArrayList<>();
+    private static final class FakeLeader implements LeaderApi {
+        private final List<LeaderRequest> requests = new ArrayList<>();
         private final List<CompletableFuture<Outcome>> results = new ArrayList<>();
 
         void answerLast(Outcome outcome) {
@@ -405,7 +403,7 @@ class WriteSubmitterTest {
         }
 
         @Override
-        public CompletionStage<Outcome> handle(ControllerRequest request) {
+        public CompletionStage<Outcome> handle(LeaderRequest request) {
             requests.add(request);
             CompletableFuture<Outcome> result = new CompletableFuture<>();
             results.add(result);

@@ -57,7 +57,7 @@ class DigestCheckTest {
     }
 
     @Test
-    void replicasAndOtherHistoriesDoNotMakeAMajority() {
+    void learnersAndOtherHistoriesDoNotMakeAMajority() {
         TestNode stranger = follower(3).in(History.first(new UUID(0, 9)));
 
         assertThat(compare(reply(follower(2), OTHER), reply(stranger, OTHER), reply(follower(4), OTHER)))

@@ -144,7 +144,7 @@ class IdleRoundsTest {
     private <T> T port(Class<T> type) {
         InvocationHandler handler = (proxy, method, arguments) -> switch (method.getName()) {
             case "hello" -> answer((HostPort) arguments[0]);
-            case "start" -> port(Replica.class);
+            case "start" -> port(RaftRuntime.class);
             case "state" -> leader(1).report().disk();
             case "status" -> self.report().raft().orElseThrow();
             case "storage" -> new StorageState.Writable();

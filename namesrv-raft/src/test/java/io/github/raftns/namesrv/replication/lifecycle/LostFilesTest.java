@@ -27,7 +27,7 @@ class LostFilesTest {
     private final List<Long> saves = new ArrayList<>();
     private long applied = 10;
     private Optional<String> failure = Optional.empty();
-    private final LostFiles lost = new LostFiles(replica(), "000004.log was deleted", time);
+    private final LostFiles lost = new LostFiles(runtime(), "000004.log was deleted", time);
 
     @Test
     void anEntryThatIsAppliedAfterASaveIsSavedToo() {
@@ -86,9 +86,9 @@ class LostFilesTest {
         assertThat(reply.join().getMessage()).contains("node n1", "the disk is full", "--lost");
     }
 
-    private Replica replica() {
-        return (Replica) Proxy.newProxyInstance(
-                getClass().getClassLoader(), new Class<?>[] {Replica.class}, (proxy, method, arguments) -> {
+    private RaftRuntime runtime() {
+        return (RaftRuntime) Proxy.newProxyInstance(
+                getClass().getClassLoader(), new Class<?>[] {RaftRuntime.class}, (proxy, method, arguments) -> {
                     if (method.getName().equals("status")) {
                         return new RaftStatus(
                                 false, 1, RaftConfiguration.NONE, LogPosition.NONE, applied, TestNode.THREE);

@@ -30,10 +30,10 @@ class MemberCommandsTest {
     private static final AdminRequest.Builder FINALIZE =
             AdminRequest.newBuilder().setFinalizeUpgrade(FinalizeUpgrade.getDefaultInstance());
 
-    private final RecordingReplica raft = new RecordingReplica();
+    private final RecordingRuntime raft = new RecordingRuntime();
 
     private AdminReply execute(Survey survey, AdminRequest.Builder request) {
-        return new MemberCommands(raft.replica(), survey, request.build())
+        return new MemberCommands(raft.runtime(), survey, request.build())
                 .execute()
                 .toCompletableFuture()
                 .join();

@@ -69,7 +69,7 @@ class RecoveryPlannerTest {
     }
 
     @Test
-    void aSourceThatHasStoppedItsReplicaRemainsTheSource() {
+    void aSourceThatHasStoppedItsRuntimeRemainsTheSource() {
         NodeReport running = follower(1).report();
         NodeReport stopped = running.stopped(running.disk(), "restarting the Raft node");
         Survey survey = new Survey(empty(2).report(), List.of(stopped), List.of());

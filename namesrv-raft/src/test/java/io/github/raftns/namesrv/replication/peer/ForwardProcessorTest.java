@@ -6,8 +6,8 @@ import io.github.raftns.namesrv.replication.leadership.HeartbeatReport;
 import io.github.raftns.namesrv.replication.leadership.HeartbeatReportResult;
 import io.github.raftns.namesrv.replication.leadership.LeaderApi;
 import io.github.raftns.namesrv.state.cluster.FeatureGate;
-import io.github.raftns.namesrv.state.command.ControllerRequest;
-import io.github.raftns.namesrv.state.command.ControllerRequestCodec;
+import io.github.raftns.namesrv.state.command.LeaderRequest;
+import io.github.raftns.namesrv.state.command.LeaderRequestCodec;
 import io.github.raftns.namesrv.state.command.Outcome;
 import io.github.raftns.namesrv.state.command.OutcomeCodec;
 import io.github.raftns.namesrv.state.command.Refusal;
@@ -27,16 +27,16 @@ class ForwardProcessorTest implements LeaderApi {
     }
 
     private Outcome answerAt(int level) {
-        ReplicaHandlers handlers = new ReplicaHandlers("history", new FeatureGate(() -> level), this, null, null);
+        RuntimeHandlers handlers = new RuntimeHandlers("history", new FeatureGate(() -> level), this, null, null);
         byte[] reply = new ForwardProcessor(() -> Optional.of(handlers), Runnable::run)
-                .answer(new ForwardRequest("history", ControllerRequestCodec.encode(SampleMessages.WRITE)))
+                .answer(new ForwardRequest("history", LeaderRequestCodec.encode(SampleMessages.WRITE)))
                 .toCompletableFuture()
                 .join();
         return OutcomeCodec.decode(ByteBuffer.wrap(reply));
     }
 
     @Override
-    public CompletionStage<Outcome> handle(ControllerRequest request) {
+    public CompletionStage<Outcome> handle(LeaderRequest request) {
         return CompletableFuture.completedStage(OF_LEVEL_TWO);
     }
 

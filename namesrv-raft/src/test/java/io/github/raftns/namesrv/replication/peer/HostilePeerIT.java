@@ -7,15 +7,15 @@ import com.alipay.remoting.exception.CodecException;
 import com.alipay.remoting.rpc.exception.RpcServerException;
 import com.alipay.remoting.serialization.SerializerManager;
 import io.github.raftns.namesrv.replication.Brokers;
-import io.github.raftns.namesrv.replication.Replica;
-import io.github.raftns.namesrv.replication.ReplicaGroup;
+import io.github.raftns.namesrv.replication.TestMember;
+import io.github.raftns.namesrv.replication.TestRaftGroup;
 import io.github.raftns.namesrv.replication.leadership.HeartbeatReport;
 import io.github.raftns.namesrv.replication.leadership.HeartbeatReportResult;
 import io.github.raftns.namesrv.replication.leadership.LivenessQuery;
 import io.github.raftns.namesrv.replication.leadership.LivenessReply;
 import io.github.raftns.namesrv.state.cluster.Member;
 import io.github.raftns.namesrv.state.cluster.NodeId;
-import io.github.raftns.namesrv.state.command.ControllerRequest;
+import io.github.raftns.namesrv.state.command.LeaderRequest;
 import io.github.raftns.namesrv.state.command.Outcome;
 import io.github.raftns.rpc.model.EncodedBody;
 import io.github.raftns.rpc.model.HostPort;
@@ -53,7 +53,7 @@ class HostilePeerIT {
 
     @Test
     void requestsThatNameForeignClassesAreRefusedAndTheNodeGoesOn() throws IOException {
-        try (ReplicaGroup group = ReplicaGroup.single(directory);
+        try (TestRaftGroup group = TestRaftGroup.single(directory);
                 Socket socket = connect(group.leader().member().raft())) {
             int id = 0;
             for (byte[] hostile : HostileBytes.bringingToLife(GADGET).values()) {
@@ -92,7 +92,7 @@ class HostilePeerIT {
             })
     void anEnvelopeWithMissingOrBrokenPartsIsRefusedWithAReason(Class<?> type) throws IOException {
         String envelope = type.getName();
-        try (ReplicaGroup group = ReplicaGroup.single(directory);
+        try (TestRaftGroup group = TestRaftGroup.single(directory);
                 Socket socket = connect(group.leader().member().raft())) {
             byte[] cluster = HostileBytes.concat(
                     new byte[] {'S', 0, 36},
@@ -129,12 +129,12 @@ class HostilePeerIT {
 
     @Test
     void repliesThatNameForeignClassesAreRefused() throws IOException {
-        try (ReplicaGroup group = ReplicaGroup.single(directory);
+        try (TestRaftGroup group = TestRaftGroup.single(directory);
                 RogueServer rogue = new RogueServer()) {
-            Replica node = group.leader();
+            TestMember node = group.leader();
             Member liar = new Member(
                     new NodeId("liar"), new HostPort("127.0.0.1", 1), new HostPort("127.0.0.1", rogue.port()));
-            ControllerRequest request = new ControllerRequest.Direct(Brokers.register("b"));
+            LeaderRequest request = new LeaderRequest.Direct(Brokers.register("b"));
             for (Map.Entry<String, byte[]> hostile :
                     HostileBytes.bringingToLife(GADGET).entrySet()) {
                 for (String declared : List.of(
@@ -144,8 +144,8 @@ class HostilePeerIT {
                         RpcServerException.class.getName())) {
                     for (int status : new int[] {0, 1, 2, 3, 5, 7, 8, 17}) {
                         rogue.answerWith(status, declared, hostile.getValue());
-                        Outcome outcome =
-                                Replica.outcomeOf(node.replication().forwarder().forward(liar, request, TIMEOUT));
+                        Outcome outcome = TestMember.outcomeOf(
+                                node.replication().forwarder().forward(liar, request, TIMEOUT));
                         assertThat(outcome)
                                 .as("%s as %s with status %d", hostile.getKey(), declared, status)
                                 .matches(it -> it instanceof Outcome.Unknown || it instanceof Outcome.Overloaded);
@@ -191,7 +191,7 @@ class HostilePeerIT {
 
     @Test
     void aFrameOfAbsurdLengthEndsTheConnectionAndNothingElse() throws IOException {
-        try (ReplicaGroup group = ReplicaGroup.single(directory);
+        try (TestRaftGroup group = TestRaftGroup.single(directory);
                 Socket socket = connect(group.leader().member().raft())) {
             byte[] frame = HostileBytes.request(1, ENVELOPE, 1, new byte[16]);
             ByteBuffer.wrap(frame).putInt(18, 1_500_000_000);
@@ -203,7 +203,7 @@ class HostilePeerIT {
 
     @Test
     void theNodeListensOnItsOwnAddressAlone() throws IOException {
-        try (ReplicaGroup group = ReplicaGroup.single(directory)) {
+        try (TestRaftGroup group = TestRaftGroup.single(directory)) {
             HostPort raft = group.leader().member().raft();
             InetAddress another = InetAddress.getByAddress(new byte[] {127, 0, 0, 2}); // also this machine's, on Linux
             assertThatThrownBy(() -> new Socket(another, raft.port()).close()).isInstanceOf(ConnectException.class);

@@ -15,7 +15,7 @@ import io.github.raftns.namesrv.state.cluster.FeatureGate;
 import io.github.raftns.namesrv.state.cluster.Member;
 import io.github.raftns.namesrv.state.cluster.Membership;
 import io.github.raftns.namesrv.state.cluster.NodeId;
-import io.github.raftns.namesrv.state.command.ControllerRequest;
+import io.github.raftns.namesrv.state.command.LeaderRequest;
 import io.github.raftns.namesrv.state.command.MarkState;
 import io.github.raftns.namesrv.state.command.Outcome;
 import io.github.raftns.namesrv.state.command.Refusal;
@@ -46,7 +46,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Timeout(60)
 class PeerForwarderIT implements LeaderApi {
     private static final Duration TIMEOUT = Duration.ofSeconds(30);
-    private static final ControllerRequest WRITE = new ControllerRequest.Direct(new MarkState());
+    private static final LeaderRequest WRITE = new LeaderRequest.Direct(new MarkState());
 
     private final Member other = member("other", FreePorts.one());
     private final Member dead = member("dead", FreePorts.one());
@@ -161,7 +161,7 @@ class PeerForwarderIT implements LeaderApi {
     }
 
     @Override
-    public CompletionStage<Outcome> handle(ControllerRequest request) {
+    public CompletionStage<Outcome> handle(LeaderRequest request) {
         received.incrementAndGet();
         return new CompletableFuture<>();
     }

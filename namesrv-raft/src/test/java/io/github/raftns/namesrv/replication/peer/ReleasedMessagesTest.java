@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import com.alipay.remoting.exception.CodecException;
 import io.github.raftns.namesrv.state.cluster.FeatureGated;
-import io.github.raftns.namesrv.state.command.ControllerRequestCodec;
+import io.github.raftns.namesrv.state.command.LeaderRequestCodec;
 import io.github.raftns.namesrv.state.command.OutcomeCodec;
 import io.github.raftns.namesrv.wire.PeerMessages;
 import io.github.raftns.namesrv.wire.PeerMessages.LifecycleCall;
@@ -53,8 +53,7 @@ class ReleasedMessagesTest {
     @Test
     void itsForwardedWritesAreRead() throws CodecException {
         assertThat(((PeerRequest) read("write")).historyId()).isEqualTo(SampleMessages.HISTORY);
-        assertThat(ControllerRequestCodec.decode(ByteBuffer.wrap(content("write"))))
-                .isEqualTo(SampleMessages.WRITE);
+        assertThat(LeaderRequestCodec.decode(ByteBuffer.wrap(content("write")))).isEqualTo(SampleMessages.WRITE);
         assertThat(OutcomeCodec.decode(ByteBuffer.wrap(content("outcome")))).isEqualTo(SampleMessages.OUTCOME);
         assertThat(((PeerReply) read("refusal")).refusal()).isEqualTo("another history");
     }

@@ -20,8 +20,8 @@ import io.github.raftns.namesrv.state.cluster.NodeId;
 import io.github.raftns.namesrv.state.cluster.Peer;
 import io.github.raftns.namesrv.state.cluster.RaftConfiguration;
 import io.github.raftns.namesrv.state.command.ChangePermission;
-import io.github.raftns.namesrv.state.command.ControllerRequest;
-import io.github.raftns.namesrv.state.command.ControllerRequestCodec;
+import io.github.raftns.namesrv.state.command.LeaderRequest;
+import io.github.raftns.namesrv.state.command.LeaderRequestCodec;
 import io.github.raftns.namesrv.state.command.Outcome;
 import io.github.raftns.namesrv.state.command.OutcomeCodec;
 import io.github.raftns.namesrv.state.command.StateDigest;
@@ -61,8 +61,8 @@ final class SampleMessages {
     private static final BrokerKey BROKER = new BrokerKey(new BrokerName("broker-a"), new BrokerId(1));
     private static final Epoch EPOCH = new Epoch(7);
 
-    static final ControllerRequest WRITE =
-            new ControllerRequest.Direct(new ChangePermission(BROKER.name(), false, 5), "127.0.0.1:51234");
+    static final LeaderRequest WRITE =
+            new LeaderRequest.Direct(new ChangePermission(BROKER.name(), false, 5), "127.0.0.1:51234");
     static final Outcome OUTCOME = new Outcome.Applied(new LogIndex(300), 12);
     static final HeartbeatReport REPORT = new HeartbeatReport(
             NODE.id(),
@@ -179,7 +179,7 @@ final class SampleMessages {
 
     private static Map<String, Envelope> envelopes() {
         Map<String, Envelope> all = new TreeMap<>();
-        all.put("write", new ForwardRequest(HISTORY, ControllerRequestCodec.encode(WRITE)));
+        all.put("write", new ForwardRequest(HISTORY, LeaderRequestCodec.encode(WRITE)));
         all.put("outcome", new ForwardReply("", OutcomeCodec.encode(OUTCOME)));
         all.put("refusal", new ForwardReply("another history", new byte[0]));
         all.put("report", new HeartbeatReportRequest(HISTORY, HeartbeatReportCodec.encode(REPORT)));

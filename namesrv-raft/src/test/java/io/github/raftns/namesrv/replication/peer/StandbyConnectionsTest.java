@@ -48,10 +48,10 @@ class StandbyConnectionsTest {
     void noRoundsPileUpBehindOneThatHangs() {
         new StandbyConnections(() -> List.of(A, B), dialled::add, worker)
                 .keep(time, ELECTION_TIMEOUT, () -> Long.MAX_VALUE);
-        worker.hold();
+        worker.pause();
 
         time.advance(ELECTION_TIMEOUT.multipliedBy(3));
-        worker.release();
+        worker.resume();
 
         assertThat(dialled).containsExactly(A, B);
     }

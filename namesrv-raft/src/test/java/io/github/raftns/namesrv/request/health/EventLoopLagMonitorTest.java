@@ -34,7 +34,7 @@ class EventLoopLagMonitorTest {
     @Test
     void aTaskThatStillWaitsCountsAsFarAsItHas() {
         delays.sample();
-        loop.hold();
+        loop.pause();
         delays.sample();
         time.advance(Duration.ofMillis(300));
         delays.sample();
@@ -72,7 +72,7 @@ class EventLoopLagMonitorTest {
         time.every(EventLoopLagMonitor.INTERVAL, two::sample);
         time.advance(EventLoopLagMonitor.INTERVAL);
         long begun = time.nanoTime();
-        loop.hold();
+        loop.pause();
 
         time.advance(EventLoopLagMonitor.INTERVAL.plus(EventLoopLagMonitor.BEHIND));
         assertThat(two.wasBehindSince(begun)).isFalse();
@@ -81,7 +81,7 @@ class EventLoopLagMonitorTest {
                 .isEqualTo(EventLoopLagMonitor.BEHIND.plusSeconds(1).toNanos());
         assertThat(two.wasBehindSince(time.nanoTime())).isTrue();
 
-        loop.release();
+        loop.resume();
         time.advance(Duration.ofSeconds(1));
         assertThat(two.behindNanos()).isZero();
         assertThat(two.wasBehindSince(begun)).isTrue();
@@ -101,9 +101,9 @@ class EventLoopLagMonitorTest {
     }
 
     private void waitFor(Duration delay) {
-        loop.hold();
+        loop.pause();
         delays.sample();
         time.advance(delay);
-        loop.release();
+        loop.resume();
     }
 }

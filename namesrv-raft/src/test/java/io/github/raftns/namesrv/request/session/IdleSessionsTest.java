@@ -127,12 +127,12 @@ class IdleSessionsTest {
     @Test
     void aSessionUsedWhileItsEvictionIsInFlightStays() {
         SessionId session = open();
-        log.hold();
+        log.pause();
         time.advance(SOON);
         assertThat(log.waiting()).isEqualTo(1);
 
         use(session);
-        log.release();
+        log.resume();
 
         assertThat(isOpen(session)).isTrue();
         assertThat(evicted()).isZero();
@@ -159,11 +159,11 @@ class IdleSessionsTest {
         for (int i = 0; i < sessions; i++) {
             open();
         }
-        log.hold();
+        log.pause();
         time.advance(SOON.multipliedBy(2));
         assertThat(log.waiting()).isEqualTo(IdleSessions.EVICTIONS_AT_ONCE);
 
-        log.release();
+        log.resume();
         time.advance(LOOK.multipliedBy(2));
 
         assertThat(log.window().view().sessionCount()).isZero();

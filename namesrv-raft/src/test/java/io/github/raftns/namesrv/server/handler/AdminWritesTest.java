@@ -229,7 +229,7 @@ class AdminWritesTest {
     }
 
     @Test
-    void withoutALeaderAWriteIsHeldAndThenBusy() {
+    void withoutALeaderAWriteWaitsAndIsThenAnsweredBusy() {
         node.leadership.publish(Nodes.noLeader(2));
         RecordedCall call = node.ask(new PutKvRequest(ITEM, new KvValue("v")));
         assertThat(call.isAnswered()).isFalse();
@@ -243,13 +243,13 @@ class AdminWritesTest {
     @Test
     void aFullAdmissionLimitIsBusyAtOnceAndReadsGoOn() {
         TestNode small = new TestNode(new AdmissionLimits(8, 1 << 20, 1, 1, 1, 1));
-        small.log.hold();
+        small.log.pause();
         RecordedCall first = small.ask(new PutKvRequest(ITEM, new KvValue("v")));
 
         assertThat(small.ask(new DeleteKvRequest(ITEM)).answer()).isEqualTo(OutcomeReply.overloaded());
         assertThat(small.ask(new GetKvRequest(ITEM)).answer().code()).isEqualTo(ResponseCode.QUERY_NOT_FOUND);
 
-        small.log.release();
+        small.log.resume();
         assertThat(first.answer()).isEqualTo(Response.ok());
         assertThat(small.ask(new DeleteKvRequest(ITEM)).answer()).isEqualTo(Response.ok());
     }

@@ -60,7 +60,7 @@ class ClosedConnectionsTest {
     void aCloseWithARequestUnansweredForTooLongDoesNotAndWithOneThatHasJustComeItDoes() {
         register();
         advance(Duration.ZERO);
-        node.workers.hold();
+        node.workers.pause();
         node.ask(TestNode.request(broker("b").with("t"), 0), peer);
         advance(ReplyHistory.LATE);
         assertThat(countsWhenEnded(BY_PEER)).isTrue();
@@ -93,16 +93,16 @@ class ClosedConnectionsTest {
     void afterALateAnswerItDoesNotAndAfterOneInTimeItDoes() {
         register();
         advance(Duration.ZERO);
-        node.workers.hold();
+        node.workers.pause();
         node.ask(TestNode.request(broker("b").with("t"), 0), peer);
         advance(ReplyHistory.LATE);
-        node.workers.release();
+        node.workers.resume();
         assertThat(countsWhenEnded(BY_PEER)).isTrue();
 
-        node.workers.hold();
+        node.workers.pause();
         node.ask(TestNode.request(broker("b").with("t", "u"), 0), peer);
         advance(ReplyHistory.LATE.plusMillis(1));
-        node.workers.release();
+        node.workers.resume();
         assertThat(countsWhenEnded(BY_PEER)).isFalse();
     }
 
@@ -137,14 +137,14 @@ class ClosedConnectionsTest {
     void onAnEventLoopThatKeptItWaitingItDoesNot() {
         register();
         node.eventLoopLag.sample();
-        node.loop.hold();
+        node.loop.pause();
         node.eventLoopLag.sample();
         advance(ReplyHistory.LATE);
         assertThat(countsWhenEnded(BY_PEER)).isTrue();
         advance(Duration.ofMillis(1));
         assertThat(countsWhenEnded(BY_PEER)).as("while it is behind").isFalse();
 
-        node.loop.release();
+        node.loop.resume();
         node.eventLoopLag.sample();
         advance(ReplyHistory.MEMORY.minusMillis(1));
         assertThat(countsWhenEnded(BY_PEER)).as("soon after").isFalse();
@@ -163,11 +163,11 @@ class ClosedConnectionsTest {
 
     @Test
     void anAcknowledgementThatComesAfterTheCloseIsFollowedByIt() {
-        node.log.hold();
+        node.log.pause();
         node.ask(TestNode.request(broker("b"), 0), peer);
         node.router.closed(peer, BY_PEER);
 
-        node.log.release();
+        node.log.resume();
 
         assertThat(node.log.entries()).hasSize(1);
         assertThat(node.activity.opened).containsExactly(new RecordedActivity.Opened(B, new Epoch(1), 7));

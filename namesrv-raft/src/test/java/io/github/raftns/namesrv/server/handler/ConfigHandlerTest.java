@@ -87,7 +87,7 @@ class ConfigHandlerTest {
     }
 
     @Test
-    void withoutALeaderAChangeIsHeldAndMadeByTheNextOne() {
+    void withoutALeaderAChangeWaitsAndIsMadeByTheNextOne() {
         node.leadership.publish(Nodes.noLeader(2));
         RecordedCall call = update(Map.of("orderMessageEnable", "true"));
         assertThat(call.isAnswered()).isFalse();
@@ -100,10 +100,10 @@ class ConfigHandlerTest {
 
     @Test
     void aChangeAnsweredGivesItsPermitBackAndAFullAdmissionLimitIsBusy() {
-        node.log.hold();
+        node.log.pause();
         RecordedCall first = update(Map.of("orderMessageEnable", "true"));
         assertThat(update(Map.of("orderMessageEnable", "true")).answer()).isEqualTo(OutcomeReply.overloaded());
-        node.log.release();
+        node.log.resume();
         assertThat(first.answer()).isEqualTo(Response.ok());
 
         assertThat(update(Map.of("orderMessageEnable", "false")).answer()).isEqualTo(Response.ok());

@@ -8,10 +8,10 @@ import io.github.raftns.namesrv.testing.RecordedCall;
 import io.github.raftns.namesrv.testing.TestNode;
 import io.github.raftns.rpc.message.ClusterInfoRequest;
 import io.github.raftns.rpc.message.ClusterTopicsRequest;
+import io.github.raftns.rpc.message.Extensions;
 import io.github.raftns.rpc.message.GetKvRequest;
 import io.github.raftns.rpc.message.ListKvRequest;
 import io.github.raftns.rpc.message.LookupRouteRequest;
-import io.github.raftns.rpc.message.Marks;
 import io.github.raftns.rpc.message.MemberGroupRequest;
 import io.github.raftns.rpc.message.NativeRequest;
 import io.github.raftns.rpc.message.ReadFreshness;
@@ -60,7 +60,7 @@ class FreshReadsTest {
     @ParameterizedTest
     @MethodSource("reads")
     void everyReadIsAsFreshAsItsSenderAsksOrIsToldThatItCannotBe(Request read) {
-        node.barrier.hold();
+        node.barrier.pause();
         RecordedCall linearizable = node.ask(read, asking(ReadFreshness.linearizable(PATIENCE)));
         RecordedCall later = node.ask(read, asking(ReadFreshness.atLeast(9, PATIENCE)));
         assertThat(List.of(linearizable.isAnswered(), later.isAnswered())).containsOnly(false);
@@ -76,16 +76,16 @@ class FreshReadsTest {
     @ParameterizedTest
     @MethodSource("reads")
     void whoAsksForNothingWaitsForNothing(Request read) {
-        node.barrier.hold();
+        node.barrier.pause();
 
         assertThat(node.ask(read).isAnswered()).isTrue();
-        assertThat(node.askMarked(read).isAnswered()).isTrue();
+        assertThat(node.askExtended(read).isAnswered()).isTrue();
     }
 
     @Test
     void whatTheViewShowsAlreadyIsAnsweredAtOnce() {
         node.register(broker("b").with("t1"));
-        node.barrier.hold();
+        node.barrier.pause();
 
         assertThat(node.ask(LOOKUP, asking(ReadFreshness.atLeast(1, PATIENCE)))
                         .answer()
@@ -100,10 +100,10 @@ class FreshReadsTest {
 
     @Test
     void whatWaitedIsAnsweredFromTheViewThatItWaitedFor() {
-        node.barrier.hold();
+        node.barrier.pause();
         RecordedCall call = node.ask(LOOKUP, asking(ReadFreshness.atLeast(1, PATIENCE)));
         node.register(broker("b").with("t1"));
-        node.barrier.release();
+        node.barrier.resume();
 
         assertThat(call.answer().code()).isZero();
         assertThat(call.answer().extFields()).containsEntry("raftnsIndex", "1");
@@ -111,7 +111,7 @@ class FreshReadsTest {
 
     @Test
     void nobodyWaitsForLongerThanTheNodeSeesFit() {
-        node.barrier.hold();
+        node.barrier.pause();
         node.ask(LOOKUP, asking(ReadFreshness.linearizable(Duration.ofMillis(Long.MAX_VALUE))));
 
         assertThat(node.barrier.patience()).isEqualTo(FreshReads.MAX_WAIT);
@@ -120,37 +120,37 @@ class FreshReadsTest {
     @Test
     void whoWaitsTakesAPermitAndGivesItBackHoweverItEnds() {
         TestNode small = new TestNode(new AdmissionLimits(1, 1, 1, 1, 1, 1));
-        Marks linearizable = asking(ReadFreshness.linearizable(PATIENCE));
-        small.barrier.hold();
+        Extensions linearizable = asking(ReadFreshness.linearizable(PATIENCE));
+        small.barrier.pause();
         RecordedCall first = small.ask(LOOKUP, linearizable);
 
         assertThat(small.ask(LOOKUP, linearizable).answer().code()).isEqualTo(ResponseCode.SYSTEM_BUSY);
         assertThat(small.count("raftns.sheds", "lane", "read")).isEqualTo(1);
-        assertThat(small.askMarked(LOOKUP).answer().code())
+        assertThat(small.askExtended(LOOKUP).answer().code())
                 .as("a read that need not wait")
                 .isEqualTo(ResponseCode.TOPIC_NOT_EXIST);
 
         small.barrier.refuse("too late");
         assertThat(first.answer().code()).isEqualTo(ResponseCode.BEHIND);
-        small.barrier.hold();
+        small.barrier.pause();
         RecordedCall second = small.ask(LOOKUP, linearizable);
-        small.barrier.release();
+        small.barrier.resume();
         assertThat(second.answer().code()).isEqualTo(ResponseCode.TOPIC_NOT_EXIST);
         assertThat(small.ask(LOOKUP, linearizable).answer().code()).isEqualTo(ResponseCode.TOPIC_NOT_EXIST);
     }
 
     @Test
     void aFaultAfterTheWaitIsAnsweredAsWell() {
-        node.barrier.hold();
+        node.barrier.pause();
         RecordedCall call = node.ask(LOOKUP, asking(ReadFreshness.atLeast(1, PATIENCE)));
         node.leaderAgeFault = new IllegalStateException("a fault of ours");
-        node.barrier.release();
+        node.barrier.resume();
 
         assertThat(call.answer().code()).isEqualTo(ResponseCode.SYSTEM_ERROR);
         assertThat(call.answer().remark()).contains("a fault of ours");
     }
 
-    private static Marks asking(ReadFreshness freshness) {
-        return new Marks(freshness, null, null, null);
+    private static Extensions asking(ReadFreshness freshness) {
+        return new Extensions(freshness, null, null, null);
     }
 }

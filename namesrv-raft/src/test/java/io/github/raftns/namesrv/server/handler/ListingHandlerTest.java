@@ -42,12 +42,12 @@ class ListingHandlerTest {
     @Test
     void aLongListIsEncodedOnAWorkerAndIsQuickFromThenOn() {
         node.register(withManyTopics());
-        node.workers.hold();
+        node.workers.pause();
         RecordedCall first = node.ask(new TopicListRequest());
         assertThat(first.isAnswered()).isFalse();
         assertThat(view().isTopicListEncoded()).isFalse();
 
-        node.workers.release();
+        node.workers.resume();
         assertThat(first.answer()).isEqualTo(Response.ok(view().topicList()));
         assertThat(text(first)).contains("\"t0\"", "\"t1000\"");
 
@@ -58,10 +58,10 @@ class ListingHandlerTest {
     @Test
     void aLongListShowsWhatIsThereWhenItIsEncoded() {
         node.register(withManyTopics());
-        node.workers.hold();
+        node.workers.pause();
         RecordedCall call = node.ask(new TopicListRequest());
         node.log.append(new DeleteTopic(new TopicName("t0"), null));
-        node.workers.release();
+        node.workers.resume();
 
         assertThat(text(call)).doesNotContain("\"t0\"").contains("\"t1\"");
     }
@@ -71,10 +71,10 @@ class ListingHandlerTest {
         for (int i = 0; i <= ListingHandler.INLINE_MAX; i++) {
             node.register(broker("b" + i));
         }
-        node.workers.hold();
+        node.workers.pause();
         RecordedCall call = node.ask(new ClusterInfoRequest());
         assertThat(call.isAnswered()).isFalse();
-        node.workers.release();
+        node.workers.resume();
 
         assertThat(call.answer()).isEqualTo(Response.ok(view().clusterInfo()));
     }
@@ -85,13 +85,13 @@ class ListingHandlerTest {
         node.workers.full(true);
         assertThat(node.ask(new TopicListRequest()).answer()).isEqualTo(OutcomeReply.overloaded());
         node.workers.full(false);
-        node.workers.hold();
+        node.workers.pause();
         RecordedCall first = node.ask(new TopicListRequest());
         assertThat(first.isAnswered()).isFalse();
 
         assertThat(node.ask(new TopicListRequest()).answer()).isEqualTo(OutcomeReply.overloaded());
 
-        node.workers.release();
+        node.workers.resume();
         assertThat(first.answer().code()).isZero();
         assertThat(node.count("raftns.sheds", "lane", "listing")).isEqualTo(1);
     }
@@ -114,10 +114,10 @@ class ListingHandlerTest {
     void aLongFilteredListIsMadeByAWorkerEachTime() {
         node.register(withManyTopics());
         for (int ask = 0; ask < 2; ask++) {
-            node.workers.hold();
+            node.workers.pause();
             RecordedCall call = node.ask(ofCluster("c1"));
             assertThat(call.isAnswered()).isFalse();
-            node.workers.release();
+            node.workers.resume();
             assertThat(call.answer()).isEqualTo(Response.ok(view().topicList()));
         }
     }

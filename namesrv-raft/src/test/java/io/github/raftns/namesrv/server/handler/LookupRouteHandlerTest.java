@@ -81,7 +81,7 @@ class LookupRouteHandlerTest {
     }
 
     @Test
-    void aStaleNodeHoldsAnUnknownTopicAndClosesInsteadOfAnswering() {
+    void aStaleNodeWaitsForAnUnknownTopicAndClosesInsteadOfAnswering() {
         node.leaderAgeMillis = 10_001;
         RecordedCall call = lookUp("t9");
         node.time.advance(Duration.ofMillis(1_999));
@@ -118,12 +118,12 @@ class LookupRouteHandlerTest {
     /** The leader contact returns, and brings the topic, right after the lookup has missed. */
     @Test
     void whatMakesANodeSureMayBringTheTopic() {
-        for (boolean marked : new boolean[] {false, true}) {
-            String topic = "t-" + marked;
+        for (boolean extended : new boolean[] {false, true}) {
+            String topic = "t-" + extended;
             LookupRouteRequest request = new LookupRouteRequest(new TopicName(topic), false, null);
-            node.beforeLeaderAge = () -> node.register(broker("b-" + marked).with(topic));
+            node.beforeLeaderAge = () -> node.register(broker("b-" + extended).with(topic));
 
-            assertThat((marked ? node.askMarked(request) : node.ask(request))
+            assertThat((extended ? node.askExtended(request) : node.ask(request))
                             .answer()
                             .code())
                     .isZero();
@@ -131,7 +131,7 @@ class LookupRouteHandlerTest {
     }
 
     @Test
-    void aTopicThatTurnsUpDuringTheHoldIsAnswered() {
+    void aTopicThatTurnsUpDuringTheWaitIsAnswered() {
         node.leaderAgeMillis = 60_000;
         RecordedCall call = lookUp("t1");
         node.register(broker("b").with("t1"));
@@ -141,7 +141,7 @@ class LookupRouteHandlerTest {
     }
 
     @Test
-    void aLeaderThatTurnsUpDuringTheHoldMakesTheAnswerSure() {
+    void aLeaderThatTurnsUpDuringTheWaitMakesTheAnswerSure() {
         node.leaderAgeMillis = 60_000;
         RecordedCall call = lookUp("t9");
         node.leaderAgeMillis = 0;
@@ -151,13 +151,13 @@ class LookupRouteHandlerTest {
     }
 
     @Test
-    void aMarkedAnswerNamesTheIndexItWasReadFromAndAnUnmarkedOneNothing() {
+    void anExtendedAnswerNamesTheIndexItWasReadFromAndAnUnextendedOneNothing() {
         node.register(broker("b").with("t1"));
         LookupRouteRequest request = new LookupRouteRequest(new TopicName("t1"), true, null);
         node.leadership.publish(Nodes.noLeader(4));
         node.leaderAgeMillis = 1_234;
 
-        assertThat(node.askMarked(request).answer().extFields())
+        assertThat(node.askExtended(request).answer().extFields())
                 .containsEntry("raftnsIndex", "1")
                 .containsEntry("raftnsTerm", "4")
                 .containsEntry("raftnsAge", "1234")

@@ -13,9 +13,9 @@ import io.github.raftns.namesrv.state.command.ChangePermission;
 import io.github.raftns.namesrv.state.command.FenceBroker;
 import io.github.raftns.namesrv.state.command.FenceCause;
 import io.github.raftns.namesrv.state.command.MarkState;
-import io.github.raftns.namesrv.state.command.MemberRecord;
 import io.github.raftns.namesrv.state.command.Outcome;
 import io.github.raftns.namesrv.state.command.PutKv;
+import io.github.raftns.namesrv.state.command.ReplicaRecord;
 import io.github.raftns.namesrv.testing.Nodes;
 import io.github.raftns.namesrv.testing.RecordedCall;
 import io.github.raftns.namesrv.testing.TestNode;
@@ -148,10 +148,10 @@ class NativeHandlerTest {
     void theBrokerTableShowsWhoIsFencedSinceWhenAndWhy() throws InvalidProtocolBufferException {
         node.register(broker("b"));
         node.register(broker("c"));
-        MemberRecord member =
-                node.log.window().view().group(new BrokerName("b")).members().get(BrokerId.MASTER);
+        ReplicaRecord replica =
+                node.log.window().view().group(new BrokerName("b")).replicas().get(BrokerId.MASTER);
         node.log.append(new FenceBroker(
-                member.key(), member.epoch(), node.log.term(), FenceCause.SEEMS_GONE, 1_700_000_000_123L));
+                replica.key(), replica.epoch(), node.log.term(), FenceCause.SEEMS_GONE, 1_700_000_000_123L));
 
         BrokerTable table = ask(RequestCode.BROKER_TABLE, BrokerTable.parser());
 
@@ -196,7 +196,7 @@ class NativeHandlerTest {
     void withoutALeaderAMarkIsToldSoAtOnce() {
         node.leadership.publish(Nodes.noLeader(2));
 
-        Response answer = node.askMarked(new NativeRequest(RequestCode.MARK_STATE, EncodedBody.EMPTY))
+        Response answer = node.askExtended(new NativeRequest(RequestCode.MARK_STATE, EncodedBody.EMPTY))
                 .answer();
 
         assertThat(answer.code()).isEqualTo(ResponseCode.NOT_LEADER);
@@ -220,13 +220,13 @@ class NativeHandlerTest {
 
     @Test
     void aRecountIsDoneOnAWorkerAndAnsweredFromTheAudit() throws InvalidProtocolBufferException {
-        node.workers.hold();
+        node.workers.pause();
         RecordedCall call = node.ask(new NativeRequest(
                 RequestCode.RECOUNT,
                 EncodedBody.owning(
                         RecountRequest.newBuilder().setIndex(5).build().toByteArray())));
         assertThat(call.isAnswered()).isFalse();
-        node.workers.release();
+        node.workers.resume();
 
         assertThat(RecountReply.parseFrom(call.answer().body().buffer()))
                 .isEqualTo(RecountReply.newBuilder()
@@ -247,7 +247,7 @@ class NativeHandlerTest {
 
     @Test
     void recountsLeaveAWorkerToOthers() {
-        node.workers.hold();
+        node.workers.pause();
         RecordedCall first = node.ask(new NativeRequest(RequestCode.RECOUNT, EncodedBody.EMPTY));
         assertThat(node.ask(new NativeRequest(RequestCode.RECOUNT_BUCKET, EncodedBody.EMPTY))
                         .answer())
@@ -257,7 +257,7 @@ class NativeHandlerTest {
                         .code())
                 .isZero();
 
-        node.workers.release();
+        node.workers.resume();
         assertThat(first.answer().code()).isZero();
         assertThat(node.ask(new NativeRequest(RequestCode.RECOUNT, EncodedBody.EMPTY))
                         .answer()
@@ -305,7 +305,7 @@ class NativeHandlerTest {
                         .answer())
                 .isEqualTo(OutcomeReply.overloaded());
         small.workers.full(false);
-        small.workers.hold();
+        small.workers.pause();
         small.ask(new NativeRequest(RequestCode.BROKER_TABLE, EncodedBody.EMPTY));
 
         assertThat(small.ask(new NativeRequest(RequestCode.DIGEST_AT, EncodedBody.EMPTY))
@@ -317,7 +317,7 @@ class NativeHandlerTest {
                 .as("the status of a busy node")
                 .isZero();
 
-        small.workers.release();
+        small.workers.resume();
         assertThat(small.ask(new NativeRequest(RequestCode.DIGEST_AT, EncodedBody.EMPTY))
                         .answer()
                         .code())

@@ -10,9 +10,9 @@ import io.github.raftns.namesrv.request.health.EventLoopLagMonitor;
 import io.github.raftns.namesrv.state.command.RegisterBroker;
 import io.github.raftns.namesrv.testing.RecordedCall;
 import io.github.raftns.namesrv.testing.TestNode;
+import io.github.raftns.rpc.message.ExtensionFields;
+import io.github.raftns.rpc.message.Extensions;
 import io.github.raftns.rpc.message.LookupRouteRequest;
-import io.github.raftns.rpc.message.Marker;
-import io.github.raftns.rpc.message.Marks;
 import io.github.raftns.rpc.message.NativeRequest;
 import io.github.raftns.rpc.message.ReadFreshness;
 import io.github.raftns.rpc.message.RequestCode;
@@ -39,7 +39,7 @@ class NativeLookupsTest {
     void whoNamesTheTagOfTheRouteIsToldInAHeaderThatNothingHasChanged() {
         node.register(broker("b").with("t1"));
         Response first = lookUp("t1", null);
-        String tag = first.extFields().get(Marker.TAG);
+        String tag = first.extFields().get(ExtensionFields.TAG);
         assertThat(first.code()).isZero();
         assertThat(first.body()).isEqualTo(route("t1"));
 
@@ -47,7 +47,7 @@ class NativeLookupsTest {
 
         assertThat(second.code()).isEqualTo(ResponseCode.NOT_CHANGED);
         assertThat(second.body().isEmpty()).isTrue();
-        assertThat(second.extFields()).containsEntry(Marker.TAG, tag).containsKey(Marker.INDEX);
+        assertThat(second.extFields()).containsEntry(ExtensionFields.TAG, tag).containsKey(ExtensionFields.INDEX);
         assertThat(node.count("raftns.lookups", "result", "not_changed")).isEqualTo(1);
 
         node.register(broker("b").with("t1", "t2").versioned(2));
@@ -55,7 +55,7 @@ class NativeLookupsTest {
         node.register(broker("d").with("t1"));
         Response changed = lookUp("t1", tag);
         assertThat(changed.code()).isZero();
-        assertThat(changed.extFields().get(Marker.TAG)).isNotEqualTo(tag);
+        assertThat(changed.extFields().get(ExtensionFields.TAG)).isNotEqualTo(tag);
         assertThat(changed.body()).isEqualTo(route("t1"));
     }
 
@@ -65,13 +65,13 @@ class NativeLookupsTest {
         node.register(broker("b").with("t1"));
         LookupRouteRequest question = new LookupRouteRequest(new TopicName("t1"), true, null);
 
-        assertThat(node.ask(question, new Marks(ReadFreshness.LOCAL, null, null, "another"))
+        assertThat(node.ask(question, new Extensions(ReadFreshness.LOCAL, null, null, "another"))
                         .answer()
                         .code())
                 .isEqualTo(ResponseCode.OTHER_CLUSTER);
         assertThat(node.ask(
                                 question,
-                                new Marks(
+                                new Extensions(
                                         ReadFreshness.LOCAL,
                                         null,
                                         null,
@@ -84,16 +84,16 @@ class NativeLookupsTest {
     @Test
     void aRouteHasOneTagInBothDialectsAndNoneInAZone() {
         node.register(broker("b").with("t1"));
-        String tag = lookUp("t1", null).extFields().get(Marker.TAG);
+        String tag = lookUp("t1", null).extFields().get(ExtensionFields.TAG);
 
-        assertThat(node.askMarked(new LookupRouteRequest(new TopicName("t1"), false, null))
+        assertThat(node.askExtended(new LookupRouteRequest(new TopicName("t1"), false, null))
                         .answer()
                         .extFields())
-                .containsEntry(Marker.TAG, tag);
+                .containsEntry(ExtensionFields.TAG, tag);
         Response zoned = node.ask(new LookupRouteRequest(new TopicName("t1"), true, "east"), tagged(tag))
                 .answer();
         assertThat(zoned.code()).isZero();
-        assertThat(zoned.extFields()).doesNotContainKey(Marker.TAG);
+        assertThat(zoned.extFields()).doesNotContainKey(ExtensionFields.TAG);
     }
 
     /** A stock client would be parked and then disconnected; a native one tries another node at once. */
@@ -105,7 +105,7 @@ class NativeLookupsTest {
         assertThat(lookUp("t9", null).code()).isEqualTo(ResponseCode.BEHIND);
         assertThat(node.count("raftns.lookups", "result", "unsure")).isEqualTo(1);
 
-        Marks linearizable = new Marks(ReadFreshness.linearizable(Duration.ofSeconds(1)), null, null, null);
+        Extensions linearizable = new Extensions(ReadFreshness.linearizable(Duration.ofSeconds(1)), null, null, null);
         assertThat(node.ask(new LookupRouteRequest(new TopicName("t9"), true, null), linearizable)
                         .answer()
                         .code())
@@ -116,10 +116,10 @@ class NativeLookupsTest {
     @Test
     void onALoopThatIsLateNativeLookupsAreSentAwayAndStockOnesAnswered() {
         node.register(broker("b").with("t1"));
-        node.loop.hold();
+        node.loop.pause();
         node.eventLoopLag.sample();
         node.time.advance(LATE);
-        node.loop.release();
+        node.loop.resume();
 
         assertThat(lookUp("t1", null)).satisfies(NativeLookupsTest::isBusy);
         assertThat(ask(question("t1")).answer()).satisfies(NativeLookupsTest::isBusy);
@@ -207,11 +207,11 @@ class NativeLookupsTest {
 
     @Test
     void aLargeRequestGoesToAWorkerAndIsAnsweredFromTheStateThen() throws InvalidProtocolBufferException {
-        node.workers.hold();
+        node.workers.pause();
         RecordedCall call = ask(manyWith("t1"));
         assertThat(call.isAnswered()).isFalse();
         node.log.append(new RegisterBroker(broker("b").with("t1").registration(), null, true, 0));
-        node.workers.release();
+        node.workers.resume();
 
         assertThat(answers(call).get(0).getCode()).isZero();
     }
@@ -219,14 +219,14 @@ class NativeLookupsTest {
     @Test
     void aLargeRequestThatWaitedTooLongOrFindsNoPermitIsSentElsewhere() {
         TestNode small = new TestNode(new AdmissionLimits(1, 1, 1, 1, 1, 1));
-        small.workers.hold();
-        RecordedCall old = small.askMarked(request(manyWith("t1")));
-        assertThat(small.askMarked(request(manyWith("t1"))).answer()).satisfies(NativeLookupsTest::isBusy);
+        small.workers.pause();
+        RecordedCall old = small.askExtended(request(manyWith("t1")));
+        assertThat(small.askExtended(request(manyWith("t1"))).answer()).satisfies(NativeLookupsTest::isBusy);
         small.time.advance(LATE);
-        small.workers.release();
+        small.workers.resume();
 
         assertThat(old.answer()).satisfies(NativeLookupsTest::isBusy);
-        assertThat(small.askMarked(request(manyWith("t1"))).answer().code()).isZero();
+        assertThat(small.askExtended(request(manyWith("t1"))).answer().code()).isZero();
     }
 
     @Test
@@ -252,12 +252,12 @@ class NativeLookupsTest {
                 .answer();
     }
 
-    private static Marks tagged(String tag) {
-        return new Marks(ReadFreshness.LOCAL, tag, null, null);
+    private static Extensions tagged(String tag) {
+        return new Extensions(ReadFreshness.LOCAL, tag, null, null);
     }
 
     private RecordedCall ask(TopicQuestion... questions) {
-        return node.askMarked(request(questions));
+        return node.askExtended(request(questions));
     }
 
     private static NativeRequest request(TopicQuestion... questions) {

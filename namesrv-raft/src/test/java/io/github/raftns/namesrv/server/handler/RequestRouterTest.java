@@ -54,16 +54,16 @@ class RequestRouterTest {
     }
 
     @Test
-    void clustersTopicsAndMembersComeFromTheView() {
+    void clustersTopicsAndReplicasComeFromTheView() {
         node.register(broker("b").with("t1"));
 
         assertThat(node.ask(new ClusterInfoRequest()).answer())
                 .isEqualTo(Response.ok(node.log.window().view().clusterInfo()));
         assertThat(node.ask(new TopicListRequest()).answer().body().toString()).contains("t1");
-        Response members = node.ask(new MemberGroupRequest(new ClusterName("c1"), new BrokerName("b")))
+        Response replicas = node.ask(new MemberGroupRequest(new ClusterName("c1"), new BrokerName("b")))
                 .answer();
-        assertThat(members.code()).isZero();
-        assertThat(members.body().toString()).contains("b-0:10911");
+        assertThat(replicas.code()).isZero();
+        assertThat(replicas.body().toString()).contains("b-0:10911");
     }
 
     @Test

@@ -98,7 +98,7 @@ class SessionWritesTest {
         node.ask(put("of somebody else"));
 
         Response repeated =
-                node.askMarked(new SequencedRequest(first(session), put("v"))).answer();
+                node.askExtended(new SequencedRequest(first(session), put("v"))).answer();
 
         assertThat(repeated.code()).isZero();
         assertThat(repeated.extFields()).containsEntry("raftnsIndex", "3");
@@ -134,13 +134,13 @@ class SessionWritesTest {
     @Test
     void twoArrivalsAtOnceAreTwoEntriesWithOneEffect() {
         SessionId session = open();
-        node.log.hold();
+        node.log.pause();
         RecordedCall one = node.ask(new SequencedRequest(first(session), put("v")));
         node.log.append(new PutKv(ITEM, new KvValue("of somebody else")));
         RecordedCall other = node.ask(new SequencedRequest(first(session), put("v")));
         assertThat(node.log.waiting()).isEqualTo(2);
 
-        node.log.release();
+        node.log.resume();
 
         assertThat(one.answer()).isEqualTo(other.answer()).isEqualTo(Response.ok());
         assertThat(node.log.entries()).hasSize(4);

@@ -213,7 +213,7 @@ class WatchManagerTest {
 
         node.append(new UnregisterBroker(
                 broker("b").identity(),
-                node.view().member(broker("b").identity().key()).epoch()));
+                node.view().replica(broker("b").identity().key()).epoch()));
         node.settle();
 
         assertThat(watcher.tags()).containsOnlyKeys("Stays");
@@ -238,7 +238,7 @@ class WatchManagerTest {
         node.register(broker("c").with(topics));
         node.append(new UnregisterBroker(
                 broker("c").identity(),
-                node.view().member(broker("c").identity().key()).epoch()));
+                node.view().replica(broker("c").identity().key()).epoch()));
         assertHearsTheRest();
 
         List<RoutesChanged> told = watcher.told().subList(before, watcher.told().size());
@@ -304,7 +304,7 @@ class WatchManagerTest {
         long known = watcher.index();
         node.append(new UnregisterBroker(
                 broker("b").identity(),
-                node.view().member(broker("b").identity().key()).epoch()));
+                node.view().replica(broker("b").identity().key()).epoch()));
         node.settle();
         node.pass(WatchLimits.DEFAULT.unwatchedMax().minusSeconds(1));
         node.register(broker("c").with("U"));

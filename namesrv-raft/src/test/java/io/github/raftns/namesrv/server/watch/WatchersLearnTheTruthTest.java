@@ -9,9 +9,9 @@ import io.github.raftns.namesrv.state.command.DeleteTopic;
 import io.github.raftns.namesrv.state.command.FenceBroker;
 import io.github.raftns.namesrv.state.command.FenceCause;
 import io.github.raftns.namesrv.state.command.MarkState;
-import io.github.raftns.namesrv.state.command.MemberRecord;
 import io.github.raftns.namesrv.state.command.PutKv;
 import io.github.raftns.namesrv.state.command.RegisterBroker;
+import io.github.raftns.namesrv.state.command.ReplicaRecord;
 import io.github.raftns.namesrv.state.command.UnfenceBroker;
 import io.github.raftns.namesrv.state.command.UnregisterBroker;
 import io.github.raftns.namesrv.state.view.GroupView;
@@ -141,23 +141,24 @@ class WatchersLearnTheTruthTest {
     private static Command command(Random random, WatchedNode node) {
         String name = pick(random, BROKERS);
         GroupView group = node.view().group(new BrokerName(name));
-        MemberRecord member = group == null || group.members().isEmpty()
+        ReplicaRecord replica = group == null || group.replicas().isEmpty()
                 ? null
-                : pick(random, List.copyOf(group.members().values()));
+                : pick(random, List.copyOf(group.replicas().values()));
         switch (random.nextInt(12)) {
             case 0, 1:
-                if (member != null) {
-                    return new UnregisterBroker(member.identity(), member.epoch());
+                if (replica != null) {
+                    return new UnregisterBroker(replica.identity(), replica.epoch());
                 }
                 break;
             case 2:
-                if (member != null) {
-                    return new FenceBroker(member.key(), member.epoch(), node.log.term(), FenceCause.MERELY_SILENT, 0);
+                if (replica != null) {
+                    return new FenceBroker(
+                            replica.key(), replica.epoch(), node.log.term(), FenceCause.MERELY_SILENT, 0);
                 }
                 break;
             case 3:
-                if (member != null) {
-                    return new UnfenceBroker(member.key(), member.epoch(), node.log.term());
+                if (replica != null) {
+                    return new UnfenceBroker(replica.key(), replica.epoch(), node.log.term());
                 }
                 break;
             case 4:

@@ -150,7 +150,7 @@ class FailoverSimulationTest {
         }
     }
 
-    /** If two of three acknowledge, a member of the set may lack messages, and choosing it is the operator's risk. */
+    /** If two of three acknowledge, a replica of the set may lack messages, and choosing it is the operator's risk. */
     private static void designate(FailoverWorld world, ModelBroker broker) {
         if (!broker.group.settings.twoOfThreeAcknowledge()) {
             world.ask(request(Kind.DESIGNATE, broker.id).setBroker(broker.group.name.value()));

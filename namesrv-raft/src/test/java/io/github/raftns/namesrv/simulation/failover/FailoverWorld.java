@@ -276,13 +276,13 @@ final class FailoverWorld {
 
     private void removeRowsOfDeadBrokers() {
         view().groups().stream()
-                .flatMap(group -> group.members().values().stream())
-                .filter(member -> hasLeader()
+                .flatMap(group -> group.replicas().values().stream())
+                .filter(replica -> hasLeader()
                         && time.millis()
                                         - registeredMillis.getOrDefault(
-                                                BrokerSender.of(member.identity()), time.millis())
+                                                BrokerSender.of(replica.identity()), time.millis())
                                 > ROW_STAYS_MILLIS)
-                .forEach(member -> log.append(new UnregisterBroker(member.identity(), member.epoch())));
+                .forEach(replica -> log.append(new UnregisterBroker(replica.identity(), replica.epoch())));
     }
 
     boolean hasLeader() {

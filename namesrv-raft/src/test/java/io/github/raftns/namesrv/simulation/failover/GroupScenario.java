@@ -45,7 +45,7 @@ abstract class GroupScenario {
                 .toList();
     }
 
-    /** Leaves the dead master as the only member of the SyncStateSet. */
+    /** Leaves the dead master as the only replica of the SyncStateSet. */
     void killMasterAfterItsSlaves() {
         slaves().forEach(ModelBroker::kill);
         world.pass(5_000);

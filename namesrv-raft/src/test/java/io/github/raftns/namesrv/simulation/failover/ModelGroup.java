@@ -42,7 +42,7 @@ final class ModelGroup {
     Optional<String> routedMaster() {
         return Optional.ofNullable(world.view().group(name))
                 .map(GroupView::routedMaster)
-                .map(member -> member.address().value());
+                .map(replica -> replica.address().value());
     }
 
     /**
@@ -55,7 +55,7 @@ final class ModelGroup {
         }
     }
 
-    /** If two of three acknowledge, what only the failed master and members beyond their timeout have may be lost. */
+    /** If two of three acknowledge, what only the failed master and replicas beyond their timeout have may be lost. */
     void masterReplaced(FailoverGroup before) {
         if (settings.twoOfThreeAcknowledge()) {
             BitSet within = new BitSet();

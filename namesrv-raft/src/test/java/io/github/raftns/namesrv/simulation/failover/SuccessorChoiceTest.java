@@ -7,7 +7,7 @@ import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** Tests that a member of the SyncStateSet that may have more messages is elected, or awaited for its timeout. */
+/** Tests that a replica of the SyncStateSet that may have more messages is elected, or awaited for its timeout. */
 class SuccessorChoiceTest extends GroupScenario {
     private ModelBroker lagging;
 
@@ -78,7 +78,7 @@ class SuccessorChoiceTest extends GroupScenario {
     }
 
     @Test
-    void anUncleanElectionWaitsForAPausedMember() {
+    void anUncleanElectionWaitsForAPausedReplica() {
         world.allowUnclean();
         world.pass(20_000);
         assertThat(group.row().roles().inSync()).doesNotContain(lagging.id);

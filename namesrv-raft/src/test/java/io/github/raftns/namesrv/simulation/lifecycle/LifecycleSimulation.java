@@ -108,7 +108,7 @@ final class LifecycleSimulation {
 
     private void write() {
         operator.maintain();
-        cluster.any(cluster.replicas()).ifPresent(replica -> replica.write(nextWrite));
+        cluster.any(cluster.runtimes()).ifPresent(runtime -> runtime.write(nextWrite));
         nextWrite++;
         events.after(events.between(0, 500 * EventScheduler.MILLI), this::write);
     }

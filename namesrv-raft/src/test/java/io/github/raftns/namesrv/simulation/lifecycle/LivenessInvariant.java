@@ -66,11 +66,11 @@ final class LivenessInvariant {
 
     /** Returns what is still amiss, given the number of a write that was sent after the faults had stopped. */
     Optional<String> unsettled(int firstCalmWrite) {
-        List<SimulatedReplica> leaders = cluster.leaders();
+        List<SimulatedRuntime> leaders = cluster.leaders();
         if (leaders.size() != 1) {
             return Optional.of("there are " + leaders.size() + " leaders");
         }
-        SimulatedReplica leader = leaders.get(0);
+        SimulatedRuntime leader = leaders.get(0);
         if (!cluster.safety.current().equals(Optional.of(leader.history()))) {
             return Optional.of("the leader is not in the youngest history");
         }

@@ -77,7 +77,7 @@ final class Machine {
                 address,
                 ids.stream().map(addressesInFile::get).toList(),
                 cluster.bootstrap,
-                Duration.ofNanos(SimulatedReplica.ELECTION_TIMEOUT),
+                Duration.ofNanos(SimulatedRuntime.ELECTION_TIMEOUT),
                 "simulated",
                 Membership.NEWEST_FEATURE_LEVEL,
                 LifecycleSettings.LISTEN_BEFORE_FOUNDING);
@@ -97,7 +97,7 @@ final class Machine {
 
     void fillDisk(long nanos) {
         fullUntil = cluster.events.now() + nanos;
-        process.flatMap(SimulatedProcess::replica).ifPresent(SimulatedReplica::halt);
+        process.flatMap(SimulatedProcess::runtime).ifPresent(SimulatedRuntime::halt);
     }
 
     boolean isFull() {

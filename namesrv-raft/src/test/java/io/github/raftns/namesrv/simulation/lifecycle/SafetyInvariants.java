@@ -102,7 +102,7 @@ final class SafetyInvariants {
         return missing;
     }
 
-    void acknowledged(SimulatedReplica leader, int write) {
+    void acknowledged(SimulatedRuntime leader, int write) {
         cluster.count(Occurrence.WRITE);
         History history = leader.history();
         acknowledged.get(history).set(write);
@@ -125,7 +125,7 @@ final class SafetyInvariants {
     }
 
     /** A late reply may let a leader acknowledge a write after a newer leader has acknowledged later ones. */
-    private boolean isDeposed(SimulatedReplica leader) {
+    private boolean isDeposed(SimulatedRuntime leader) {
         return cluster.machines.stream()
                 .map(machine -> machine.disk)
                 .anyMatch(disk -> disk.holdsDataOf(leader.history())

@@ -65,14 +65,14 @@ final class SimulatedCluster {
         return machines.stream().flatMap(machine -> machine.process().stream()).toList();
     }
 
-    List<SimulatedReplica> replicas() {
+    List<SimulatedRuntime> runtimes() {
         return processes().stream()
-                .flatMap(process -> process.replica().stream())
+                .flatMap(process -> process.runtime().stream())
                 .toList();
     }
 
-    List<SimulatedReplica> leaders() {
-        return replicas().stream().filter(SimulatedReplica::leads).toList();
+    List<SimulatedRuntime> leaders() {
+        return runtimes().stream().filter(SimulatedRuntime::leads).toList();
     }
 
     /** Returns whether a majority of the disks of a format 1 cluster is whole. */

@@ -26,7 +26,7 @@ final class SimulatedLeadership {
     private record Change(RaftConfiguration target, long catchUpUntil, CompletableFuture<Void> done) {}
 
     private final SimulatedCluster cluster;
-    private final SimulatedReplica replica;
+    private final SimulatedRuntime runtime;
     private final SimulatedDisk disk;
     private final long term;
     private final long began;
@@ -39,10 +39,10 @@ final class SimulatedLeadership {
     private long configurationIndex;
     private boolean ended;
 
-    SimulatedLeadership(SimulatedCluster cluster, SimulatedReplica replica) {
+    SimulatedLeadership(SimulatedCluster cluster, SimulatedRuntime runtime) {
         this.cluster = cluster;
-        this.replica = replica;
-        this.disk = replica.disk();
+        this.runtime = runtime;
+        this.disk = runtime.disk();
         this.term = disk.term;
         this.began = cluster.events.now();
     }
@@ -60,8 +60,8 @@ final class SimulatedLeadership {
 
     void tick() {
         long now = cluster.events.now();
-        if (!isQuorum(peer -> now - heardAt.getOrDefault(peer, began) <= SimulatedReplica.ELECTION_TIMEOUT)) {
-            replica.stepDown();
+        if (!isQuorum(peer -> now - heardAt.getOrDefault(peer, began) <= SimulatedRuntime.ELECTION_TIMEOUT)) {
+            runtime.stepDown();
             return;
         }
         if (now > transferUntil) {
@@ -77,20 +77,20 @@ final class SimulatedLeadership {
         return disk.log
                 .configuration()
                 .isQuorum(disk.log.peers().stream()
-                        .filter(peer -> peer.equals(replica.peer()) || agrees.test(peer))
+                        .filter(peer -> peer.equals(runtime.peer()) || agrees.test(peer))
                         .toList());
     }
 
     void write(int number) {
-        if (replica.leads() && successor.isEmpty()) {
-            append(disk.log.thenWrite(term, number), () -> cluster.safety.acknowledged(replica, number), () -> {});
+        if (runtime.leads() && successor.isEmpty()) {
+            append(disk.log.thenWrite(term, number), () -> cluster.safety.acknowledged(runtime, number), () -> {});
         }
     }
 
     CompletionStage<Outcome> propose(Membership next) {
         CompletableFuture<Outcome> outcome = new CompletableFuture<>();
         LogEntry entry = disk.log.thenChange(term, next);
-        cluster.events.tell(() -> replica.peer().id() + " proposes revision " + next.revision()
+        cluster.events.tell(() -> runtime.peer().id() + " proposes revision " + next.revision()
                 + (next.established() ? " " : ", not established ")
                 + next.members().stream()
                         .map(row -> row.id() + " " + row.role() + (row.leaving() ? " leaving " : " ")
@@ -116,7 +116,7 @@ final class SimulatedLeadership {
             throw new IllegalArgumentException("JRaft cannot change the role of a peer: " + current + " to " + target);
         }
         CompletableFuture<Void> done = new CompletableFuture<>();
-        change = Optional.of(new Change(target, cluster.events.now() + SimulatedReplica.ELECTION_TIMEOUT, done));
+        change = Optional.of(new Change(target, cluster.events.now() + SimulatedRuntime.ELECTION_TIMEOUT, done));
         replicate();
         return done;
     }
@@ -126,7 +126,7 @@ final class SimulatedLeadership {
                 && successor.isEmpty()
                 && disk.log.configuration().voters().contains(peer)) {
             successor = Optional.of(peer);
-            transferUntil = cluster.events.now() + SimulatedReplica.ELECTION_TIMEOUT;
+            transferUntil = cluster.events.now() + SimulatedRuntime.ELECTION_TIMEOUT;
             replicate();
         }
     }
@@ -145,7 +145,7 @@ final class SimulatedLeadership {
     private void configure(RaftConfiguration next) {
         LogEntry entry = disk.log.thenConfigure(term, next);
         configurationIndex = entry.index();
-        cluster.events.tell(() -> replica.peer().id() + " configures at " + entry.index() + " " + describe(next));
+        cluster.events.tell(() -> runtime.peer().id() + " configures at " + entry.index() + " " + describe(next));
         append(entry, () -> configured(next), () -> {});
     }
 
@@ -156,8 +156,8 @@ final class SimulatedLeadership {
         }
         change.ifPresent(running -> running.done().complete(null));
         change = Optional.empty();
-        if (!committed.voters().contains(replica.peer())) {
-            replica.stepDown();
+        if (!committed.voters().contains(runtime.peer())) {
+            runtime.stepDown();
         }
     }
 
@@ -171,7 +171,7 @@ final class SimulatedLeadership {
         Set<Peer> followers = new LinkedHashSet<>(disk.log.peers());
         followers.addAll(disk.applied.peers());
         change.ifPresent(running -> followers.addAll(LogEntry.peersOf(running.target())));
-        followers.remove(replica.peer());
+        followers.remove(runtime.peer());
         followers.forEach(this::send);
         advance();
     }
@@ -182,11 +182,11 @@ final class SimulatedLeadership {
                 ? disk.log.upTo(disk.log.index() - cluster.events.between(1, 6))
                 : disk.log;
         long commitIndex = disk.applied.index();
-        replica.ask(follower, callee -> callee.append(replica, term, entry, commitIndex), () -> {
+        runtime.ask(follower, callee -> callee.append(runtime, term, entry, commitIndex), () -> {
             heardAt.put(follower, cluster.events.now());
             matched.merge(follower, entry.index(), Math::max);
             if (!ended && successor.equals(Optional.of(follower)) && entry.index() == disk.log.index()) {
-                replica.call(follower, callee -> {
+                runtime.call(follower, callee -> {
                     if (callee.disk().term == term) {
                         callee.standForElection();
                     }
@@ -202,7 +202,7 @@ final class SimulatedLeadership {
                 && isQuorum(peer ->
                         matched.getOrDefault(peer, 0L) >= proposals.element().index())) {
             Proposal proposal = proposals.remove();
-            replica.apply(disk.log.upTo(proposal.index()));
+            runtime.apply(disk.log.upTo(proposal.index()));
             proposal.committed().run();
         }
         if (!ended && isCatchingUp()) {

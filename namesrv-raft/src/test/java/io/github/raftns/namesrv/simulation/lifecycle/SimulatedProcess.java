@@ -8,7 +8,7 @@ import io.github.raftns.namesrv.replication.lifecycle.LifecycleSettings;
 import io.github.raftns.namesrv.replication.lifecycle.NodeHost;
 import io.github.raftns.namesrv.replication.lifecycle.NodeLifecycle;
 import io.github.raftns.namesrv.replication.lifecycle.PeerCalls;
-import io.github.raftns.namesrv.replication.lifecycle.Replica;
+import io.github.raftns.namesrv.replication.lifecycle.RaftRuntime;
 import io.github.raftns.namesrv.simulation.EventScheduler;
 import io.github.raftns.namesrv.simulation.NodeTime;
 import io.github.raftns.namesrv.simulation.Violation;
@@ -45,7 +45,7 @@ final class SimulatedProcess implements NodeHost, PeerCalls {
     private final NodeLifecycle lifecycle;
     private final List<Answer> answers = new ArrayList<>();
     private int callsInFlight;
-    private Optional<SimulatedReplica> replica = Optional.empty();
+    private Optional<SimulatedRuntime> runtime = Optional.empty();
 
     SimulatedProcess(SimulatedCluster cluster, Machine machine, LifecycleSettings settings) {
         this.cluster = cluster;
@@ -73,8 +73,8 @@ final class SimulatedProcess implements NodeHost, PeerCalls {
         return lifecycle;
     }
 
-    Optional<SimulatedReplica> replica() {
-        return replica;
+    Optional<SimulatedRuntime> runtime() {
+        return runtime;
     }
 
     /** Returns the answers to the hellos of the last round. */
@@ -92,18 +92,18 @@ final class SimulatedProcess implements NodeHost, PeerCalls {
         }
     }
 
-    void replicaStopped() {
-        replica = Optional.empty();
+    void runtimeStopped() {
+        runtime = Optional.empty();
         mayCrash();
     }
 
     @Override
-    public Replica start(DiskState disk) {
-        if (replica.isPresent() || disk.condition() != DiskState.Condition.INTACT) {
+    public RaftRuntime start(DiskState disk) {
+        if (runtime.isPresent() || disk.condition() != DiskState.Condition.INTACT) {
             throw new IllegalStateException("a second replica, or one on a directory that is " + disk.condition());
         }
-        replica = Optional.of(new SimulatedReplica(cluster, this));
-        return replica.get();
+        runtime = Optional.of(new SimulatedRuntime(cluster, this));
+        return runtime.get();
     }
 
     @Override
@@ -163,7 +163,7 @@ final class SimulatedProcess implements NodeHost, PeerCalls {
                         .flatMap(other -> machine.disk.history.map(other::replaces))
                         .orElse(false);
         if (fromSuccessor) {
-            replica.ifPresent(SimulatedReplica::reachedSuccessor);
+            runtime.ifPresent(SimulatedRuntime::reachedSuccessor);
         }
         return fromSuccessor && cluster.has(PlantedFault.SUCCESSOR_HIDDEN_FROM_OLD_MEMBERS)
                 ? Optional.empty()

@@ -38,7 +38,7 @@ final class SimulatedStorage implements NodeStorage, BackupSource {
 
     @Override
     public void inspect() {
-        if (process.replica().isPresent()) {
+        if (process.runtime().isPresent()) {
             throw new IllegalStateException("the directory is used while its replica runs");
         }
         boolean hidden =

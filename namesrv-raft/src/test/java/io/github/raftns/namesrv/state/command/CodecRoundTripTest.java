@@ -19,7 +19,7 @@ class CodecRoundTripTest {
     }
 
     @Provide
-    Arbitrary<ControllerRequest> requests() {
+    Arbitrary<LeaderRequest> requests() {
         return Vocabulary.requests();
     }
 
@@ -41,11 +41,11 @@ class CodecRoundTripTest {
     }
 
     @Property(tries = 300)
-    void aRequestIsReadBackEqual(@ForAll("requests") ControllerRequest request) {
-        byte[] bytes = ControllerRequestCodec.encode(request);
+    void aRequestIsReadBackEqual(@ForAll("requests") LeaderRequest request) {
+        byte[] bytes = LeaderRequestCodec.encode(request);
 
-        assertThat(ControllerRequestCodec.decode(amidOthers(bytes))).isEqualTo(request);
-        assertThat(ControllerRequestCodec.encode(ControllerRequestCodec.decode(ByteBuffer.wrap(bytes))))
+        assertThat(LeaderRequestCodec.decode(amidOthers(bytes))).isEqualTo(request);
+        assertThat(LeaderRequestCodec.encode(LeaderRequestCodec.decode(ByteBuffer.wrap(bytes))))
                 .isEqualTo(bytes);
     }
 
@@ -83,12 +83,12 @@ class CodecRoundTripTest {
     }
 
     @Example
-    void aMarkedTopicKeepsItsMarkAndNeedsLevelTwo() {
-        PutTopic marked = new PutTopic(new TopicName("t"), new TreeMap<>(), true);
+    void aPinnedTopicKeepsItsPinAndNeedsLevelTwo() {
+        PutTopic pinned = new PutTopic(new TopicName("t"), new TreeMap<>(), true);
 
-        assertThat(CommandCodec.decode(ByteBuffer.wrap(CommandCodec.encode(marked)))
+        assertThat(CommandCodec.decode(ByteBuffer.wrap(CommandCodec.encode(pinned)))
                         .command())
-                .isEqualTo(marked);
-        assertThat(marked.requiredLevel()).isEqualTo(2);
+                .isEqualTo(pinned);
+        assertThat(pinned.requiredLevel()).isEqualTo(2);
     }
 }

@@ -65,7 +65,7 @@ class DamagedBytesTest {
 
     @Provide
     Arbitrary<byte[]> requests() {
-        return goldenOrAny(Golden.requests().values(), Vocabulary.requests(), ControllerRequestCodec::encode);
+        return goldenOrAny(Golden.requests().values(), Vocabulary.requests(), LeaderRequestCodec::encode);
     }
 
     @Provide
@@ -91,7 +91,7 @@ class DamagedBytesTest {
     @Property(tries = 2000)
     void aDamagedRequestIsARequestOrRefused(
             @ForAll("requests") byte[] original, @ForAll @From("damages") List<Damage> damages) {
-        check(damaged(original, damages), ControllerRequestCodec::decode, ControllerRequestCodec::encode);
+        check(damaged(original, damages), LeaderRequestCodec::decode, LeaderRequestCodec::encode);
     }
 
     @Property(tries = 2000)
@@ -106,7 +106,7 @@ class DamagedBytesTest {
                 bytes,
                 CommandCodec::decode,
                 entry -> OriginCodec.append(CommandCodec.encode(entry.command()), entry.origin()));
-        check(bytes, ControllerRequestCodec::decode, ControllerRequestCodec::encode);
+        check(bytes, LeaderRequestCodec::decode, LeaderRequestCodec::encode);
         check(bytes, OutcomeCodec::decode, OutcomeCodec::encode);
     }
 

@@ -29,7 +29,7 @@ import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/** The commands, controller requests and outcomes whose bytes are kept in {@code golden}, by the name of their file. */
+/** The commands, leader requests and outcomes whose bytes are kept in {@code golden}, by the name of their file. */
 final class Golden {
     private static final BrokerIdentity BROKER = new BrokerIdentity(
             new ClusterName("DefaultCluster"),
@@ -181,40 +181,37 @@ final class Golden {
         return commands;
     }
 
-    static SortedMap<String, ControllerRequest> requests() {
-        SortedMap<String, ControllerRequest> requests = new TreeMap<>();
+    static SortedMap<String, LeaderRequest> requests() {
+        SortedMap<String, LeaderRequest> requests = new TreeMap<>();
         requests.put(
                 "intent-1-register",
-                new ControllerRequest.Register(fullRegistration().registration()));
+                new LeaderRequest.Register(fullRegistration().registration()));
         requests.put(
                 "intent-1-difference",
-                new ControllerRequest.Register(
+                new LeaderRequest.Register(
                         fullRegistration().registration(), new Base(new Epoch(7), new LogIndex(300))));
         requests.put(
-                "intent-1-update",
-                new ControllerRequest.Update(fullRegistration().registration(), new Epoch(300)));
-        requests.put("intent-1-direct", new ControllerRequest.Direct(new UnregisterBroker(BROKER, new Epoch(7))));
-        requests.put("intent-1-direct-put-kv", new ControllerRequest.Direct(new PutKv(ORDER, new KvValue(""))));
+                "intent-1-update", new LeaderRequest.Update(fullRegistration().registration(), new Epoch(300)));
+        requests.put("intent-1-direct", new LeaderRequest.Direct(new UnregisterBroker(BROKER, new Epoch(7))));
+        requests.put("intent-1-direct-put-kv", new LeaderRequest.Direct(new PutKv(ORDER, new KvValue(""))));
         requests.put(
                 "intent-2-register-arrival",
-                new ControllerRequest.Register(
+                new LeaderRequest.Register(
                         plainRegistration().registration(), null, new Arrival(true, false, new LogIndex(300))));
         requests.put(
                 "intent-2-register-sent-after",
-                new ControllerRequest.Register(
+                new LeaderRequest.Register(
                         plainRegistration().registration(),
                         null,
                         new Arrival(false, false, LogIndex.NONE, new SentAfter(new LogIndex(300), new LogIndex(7)))));
         requests.put(
                 "intent-2-unregister-timestamp",
-                new ControllerRequest.Direct(new UnregisterBroker(BROKER, Epoch.NONE, true, 1_700_000_000_000L)));
-        requests.put(
-                "intent-2-confirm-new-connection", new ControllerRequest.Confirm(BROKER.key(), new Epoch(7), true));
+                new LeaderRequest.Direct(new UnregisterBroker(BROKER, Epoch.NONE, true, 1_700_000_000_000L)));
+        requests.put("intent-2-confirm-new-connection", new LeaderRequest.Confirm(BROKER.key(), new Epoch(7), true));
         requests.put(
                 "intent-1-confirm",
-                new ControllerRequest.Confirm(
-                        new BrokerKey(new BrokerName("broker-a"), new BrokerId(-1)), new Epoch(300)));
-        requests.put("intent-2-offer", new ControllerRequest.Offer(BROKER.key(), -1, 7));
+                new LeaderRequest.Confirm(new BrokerKey(new BrokerName("broker-a"), new BrokerId(-1)), new Epoch(300)));
+        requests.put("intent-2-offer", new LeaderRequest.Offer(BROKER.key(), -1, 7));
         return requests;
     }
 

@@ -48,11 +48,11 @@ class GoldenBytesTest {
     @ParameterizedTest
     @MethodSource("requests")
     void aRequestIsWrittenAndReadAsEver(String file) throws IOException {
-        ControllerRequest request = Golden.requests().get(file);
-        String written = hex(ControllerRequestCodec.encode(request));
+        LeaderRequest request = Golden.requests().get(file);
+        String written = hex(LeaderRequestCodec.encode(request));
 
         assertThat(written).as("%s: %s", file, written).isEqualTo(golden(file));
-        assertThat(ControllerRequestCodec.decode(bytes(file))).isEqualTo(request);
+        assertThat(LeaderRequestCodec.decode(bytes(file))).isEqualTo(request);
         assertThat(request.requiredLevel()).isEqualTo(1);
     }
 

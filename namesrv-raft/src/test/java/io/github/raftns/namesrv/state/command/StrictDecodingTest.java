@@ -8,7 +8,7 @@ import com.google.protobuf.InvalidProtocolBufferException;
 import com.google.protobuf.Message;
 import com.google.protobuf.UnknownFieldSet;
 import io.github.raftns.namesrv.wire.CommandWire;
-import io.github.raftns.namesrv.wire.ControllerRequestWire;
+import io.github.raftns.namesrv.wire.LeaderRequestWire;
 import io.github.raftns.namesrv.wire.OutcomeWire;
 import io.github.raftns.namesrv.wire.ValueWire;
 import io.github.raftns.rpc.model.BrokerName;
@@ -293,19 +293,19 @@ class StrictDecodingTest {
 
     @Test
     void aConfirmationForARegistrationNamesItWhole() {
-        ControllerRequestWire.Confirm whole = ControllerRequestWire.Confirm.newBuilder()
+        LeaderRequestWire.Confirm whole = LeaderRequestWire.Confirm.newBuilder()
                 .setBrokerName("a")
                 .setBrokerId(0)
                 .setEpoch(1)
                 .build();
-        Map<String, ControllerRequestWire.Confirm.Builder> broken = Map.of(
+        Map<String, LeaderRequestWire.Confirm.Builder> broken = Map.of(
                 "broker_name", whole.toBuilder().clearBrokerName(),
                 "broker_id", whole.toBuilder().clearBrokerId(),
                 "epoch", whole.toBuilder().clearEpoch(),
                 "is missing or blank", whole.toBuilder().setBrokerName(" "),
                 "Epoch is negative", whole.toBuilder().setEpoch(-1));
-        broken.forEach((expected, confirm) -> assertThatThrownBy(() -> ControllerRequestCodec.decode(
-                        ByteBuffer.wrap(ControllerRequestWire.ControllerRequestEnvelope.newBuilder()
+        broken.forEach((expected, confirm) -> assertThatThrownBy(() ->
+                        LeaderRequestCodec.decode(ByteBuffer.wrap(LeaderRequestWire.LeaderRequestEnvelope.newBuilder()
                                 .setFormat(1)
                                 .setConfirm(confirm)
                                 .build()
@@ -317,13 +317,12 @@ class StrictDecodingTest {
 
     @Test
     void anUpdateHasChangesAndNamesWhatItUpdates() throws InvalidProtocolBufferException {
-        ControllerRequestWire.ControllerRequestEnvelope whole =
-                ControllerRequestWire.ControllerRequestEnvelope.parseFrom(
-                        ControllerRequestCodec.encode(Golden.requests().get("intent-1-update")));
-        Map<String, ControllerRequestWire.Update.Builder> broken = Map.of(
+        LeaderRequestWire.LeaderRequestEnvelope whole = LeaderRequestWire.LeaderRequestEnvelope.parseFrom(
+                LeaderRequestCodec.encode(Golden.requests().get("intent-1-update")));
+        Map<String, LeaderRequestWire.Update.Builder> broken = Map.of(
                 "Update.changes", whole.getUpdate().toBuilder().clearChanges(),
                 "Update.epoch", whole.getUpdate().toBuilder().clearEpoch());
-        broken.forEach((expected, update) -> assertThatThrownBy(() -> ControllerRequestCodec.decode(ByteBuffer.wrap(
+        broken.forEach((expected, update) -> assertThatThrownBy(() -> LeaderRequestCodec.decode(ByteBuffer.wrap(
                         whole.toBuilder().setUpdate(update).build().toByteArray())))
                 .as(expected)
                 .isInstanceOf(CommandFormatException.class)
@@ -332,14 +331,14 @@ class StrictDecodingTest {
 
     @Test
     void requestsAndOutcomesOfAnotherFormatAreRefused() {
-        byte[] request = ControllerRequestWire.ControllerRequestEnvelope.newBuilder()
+        byte[] request = LeaderRequestWire.LeaderRequestEnvelope.newBuilder()
                 .setFormat(3)
                 .build()
                 .toByteArray();
         byte[] outcome =
                 OutcomeWire.OutcomeEnvelope.newBuilder().setFormat(3).build().toByteArray();
 
-        assertThatThrownBy(() -> ControllerRequestCodec.decode(ByteBuffer.wrap(request)))
+        assertThatThrownBy(() -> LeaderRequestCodec.decode(ByteBuffer.wrap(request)))
                 .isInstanceOf(CommandFormatException.class)
                 .hasMessageContaining("format 3");
         assertThatThrownBy(() -> OutcomeCodec.decode(ByteBuffer.wrap(outcome)))

@@ -232,20 +232,20 @@ public final class Vocabulary {
                 .as((values, initial) -> new ChangeSettings(new TreeMap<>(values), initial));
     }
 
-    static Arbitrary<ControllerRequest> requests() {
-        Arbitrary<ControllerRequest> register = registrations().map(ControllerRequest.Register::new);
-        Arbitrary<ControllerRequest> update = Combinators.combine(registrations(), counts())
-                .as((changes, epoch) -> new ControllerRequest.Update(changes, new Epoch(epoch)));
-        Arbitrary<ControllerRequest> difference = Combinators.combine(registrations(), counts(), counts())
-                .as((registration, epoch, revision) -> new ControllerRequest.Register(
-                        registration, new Base(new Epoch(epoch), new LogIndex(revision))));
-        Arbitrary<ControllerRequest> direct = commands().map(ControllerRequest.Direct::new);
-        Arbitrary<ControllerRequest> confirm = Combinators.combine(names(), numbers(), counts())
-                .as((name, id, epoch) -> new ControllerRequest.Confirm(
+    static Arbitrary<LeaderRequest> requests() {
+        Arbitrary<LeaderRequest> register = registrations().map(LeaderRequest.Register::new);
+        Arbitrary<LeaderRequest> update = Combinators.combine(registrations(), counts())
+                .as((changes, epoch) -> new LeaderRequest.Update(changes, new Epoch(epoch)));
+        Arbitrary<LeaderRequest> difference = Combinators.combine(registrations(), counts(), counts())
+                .as((registration, epoch, revision) ->
+                        new LeaderRequest.Register(registration, new Base(new Epoch(epoch), new LogIndex(revision))));
+        Arbitrary<LeaderRequest> direct = commands().map(LeaderRequest.Direct::new);
+        Arbitrary<LeaderRequest> confirm = Combinators.combine(names(), numbers(), counts())
+                .as((name, id, epoch) -> new LeaderRequest.Confirm(
                         new BrokerKey(new BrokerName(name), new BrokerId(id)), new Epoch(epoch)));
-        Arbitrary<ControllerRequest> offer = Combinators.combine(names(), numbers(), numbers(), numbers())
+        Arbitrary<LeaderRequest> offer = Combinators.combine(names(), numbers(), numbers(), numbers())
                 .as((name, id, high, low) ->
-                        new ControllerRequest.Offer(new BrokerKey(new BrokerName(name), new BrokerId(id)), high, low));
+                        new LeaderRequest.Offer(new BrokerKey(new BrokerName(name), new BrokerId(id)), high, low));
         return Arbitraries.oneOf(register, difference, update, direct, confirm, offer);
     }
 

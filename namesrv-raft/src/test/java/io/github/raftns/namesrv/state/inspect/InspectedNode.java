@@ -11,8 +11,8 @@ import io.github.raftns.namesrv.state.command.CommandEntry;
 import io.github.raftns.namesrv.state.command.ExpireBroker;
 import io.github.raftns.namesrv.state.command.FenceBroker;
 import io.github.raftns.namesrv.state.command.FenceCause;
-import io.github.raftns.namesrv.state.command.MemberRecord;
 import io.github.raftns.namesrv.state.command.Origin;
+import io.github.raftns.namesrv.state.command.ReplicaRecord;
 import io.github.raftns.namesrv.testing.Brokers;
 import io.github.raftns.namesrv.testing.TestNode;
 import io.github.raftns.rpc.message.ChangePermissionRequest;
@@ -70,7 +70,7 @@ final class InspectedNode {
     void fence(Brokers broker) {
         decide(new FenceBroker(
                 broker.identity().key(),
-                member(broker).epoch(),
+                replica(broker).epoch(),
                 node.log.term(),
                 FenceCause.MERELY_SILENT,
                 LEADER.timeMillis(),
@@ -79,7 +79,7 @@ final class InspectedNode {
 
     void fenceAsGone(Brokers broker, String reason) {
         Command fence = new FenceBroker(
-                broker.identity().key(), member(broker).epoch(), node.log.term(), FenceCause.SEEMS_GONE, 1);
+                broker.identity().key(), replica(broker).epoch(), node.log.term(), FenceCause.SEEMS_GONE, 1);
         node.log.append(new CommandEntry(fence, new Origin(1, "node 1", reason)));
     }
 
@@ -88,7 +88,7 @@ final class InspectedNode {
     }
 
     void expire(Brokers broker) {
-        decide(new ExpireBroker(broker.identity().key(), member(broker).epoch(), node.log.term(), null));
+        decide(new ExpireBroker(broker.identity().key(), replica(broker).epoch(), node.log.term(), null));
     }
 
     private void decide(Command command) {
@@ -96,8 +96,8 @@ final class InspectedNode {
                 .isTrue();
     }
 
-    private MemberRecord member(Brokers broker) {
-        return node.log.window().view().member(broker.identity().key());
+    private ReplicaRecord replica(Brokers broker) {
+        return node.log.window().view().replica(broker.identity().key());
     }
 
     DrainReply drain(String name, boolean drain) {

@@ -80,7 +80,7 @@ class LostBrokersTest {
 
     private List<String> addresses() {
         return lost.of(view()).stream()
-                .map(left -> left.member().address().value())
+                .map(left -> left.replica().address().value())
                 .toList();
     }
 

@@ -262,7 +262,7 @@ class TopicExplainerTest {
     }
 
     @Test
-    void aTopicThatAFullTableKeepsOutIsToldFromATypo() {
+    void aTopicThatAFullRouteTableKeepsOutIsToldFromATypo() {
         cluster.register(A);
         Response refusal =
                 cluster.node.register(broker("broker-b").with(topics(2_000))).answer();

@@ -86,7 +86,7 @@ class CostTest {
                 true,
                 1));
 
-        assertThat(store.visited).as("rows visited by scans").isEqualTo(1); // its member
+        assertThat(store.visited).as("rows visited by scans").isEqualTo(1); // its replica
         assertThat(store.gets).as("rows got").isLessThanOrEqualTo(8);
     }
 
@@ -107,7 +107,7 @@ class CostTest {
     }
 
     @Test
-    void aRenewalInAFullTableReadsEachOfItsBucketsOnce() {
+    void aRenewalInAFullRouteTableReadsEachOfItsBucketsOnce() {
         apply(whole(registration(identity("c", "b7", 0, "h7"), version(1), topics(TOPICS))));
 
         assertThat(store.visited).isEqualTo(1);
@@ -166,7 +166,7 @@ class CostTest {
         assertThat(store.gets).isLessThanOrEqualTo(2 * TopicChunk.BUCKETS + 8);
         assertThat(StateRows.recount(store)).isEqualTo(machine.applied().digest());
         long[] topics = {0};
-        store.scan(RowKeys.rowsOf(Table.TOPICS, name("big")), (key, value) -> {
+        store.scan(RowKeys.rowsOf(RowKind.TOPICS, name("big")), (key, value) -> {
             topics[0] += RowValues.topics(key, value).size();
             return true;
         });

@@ -61,7 +61,7 @@ class DamagedRowsTest {
     }
 
     private static void check(byte[] key, byte[] value) {
-        if (key.length == 1 && key[0] == Table.APPLIED.letter()) {
+        if (key.length == 1 && key[0] == RowKind.APPLIED.letter()) {
             return; // the applied point is read by itself
         }
         MemoryStore store = new MemoryStore();

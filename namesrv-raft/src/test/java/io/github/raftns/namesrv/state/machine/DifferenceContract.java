@@ -43,8 +43,8 @@ import net.jqwik.api.sessions.JqwikSession;
 import org.junit.jupiter.api.Test;
 
 /**
- * A difference whose base moved is refused; computed anew, it ends in the state that the whole table would give. Held
- * against every interleaving of short scripts around one broker name, and against random long ones.
+ * A difference whose base moved is refused; computed anew, it ends in the state that the whole table would give.
+ * Checked against every interleaving of short scripts around one broker name, and against random long ones.
  */
 public interface DifferenceContract {
     RegistrationDiffer differ();

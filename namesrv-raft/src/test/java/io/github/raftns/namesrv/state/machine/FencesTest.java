@@ -15,11 +15,11 @@ import io.github.raftns.namesrv.state.command.DeleteTopic;
 import io.github.raftns.namesrv.state.command.ExpireBroker;
 import io.github.raftns.namesrv.state.command.FenceBroker;
 import io.github.raftns.namesrv.state.command.FenceCause;
-import io.github.raftns.namesrv.state.command.MemberRecord;
 import io.github.raftns.namesrv.state.command.Outcome;
 import io.github.raftns.namesrv.state.command.PutTopic;
 import io.github.raftns.namesrv.state.command.Refusal;
 import io.github.raftns.namesrv.state.command.RegisterBroker;
+import io.github.raftns.namesrv.state.command.ReplicaRecord;
 import io.github.raftns.namesrv.state.command.UnfenceBroker;
 import io.github.raftns.namesrv.state.command.UnregisterBroker;
 import io.github.raftns.rpc.model.ActingMaster;
@@ -51,14 +51,14 @@ class FencesTest {
     private final Node node = new Node(new MemoryStore());
 
     @Test
-    void aFenceIsStoredWithItsIndexTimeAndCauseAndNothingElseOfTheMemberMoves() {
+    void aFenceIsStoredWithItsIndexTimeAndCauseAndNothingElseOfTheReplicaMoves() {
         register(MASTER, 1);
-        MemberRecord before = member(0);
+        ReplicaRecord before = replica(0);
 
         assertApplied(fence(0), 1);
 
-        assertThat(member(0))
-                .isEqualTo(before.withFence(new MemberRecord.Fence(new LogIndex(2), TIME, FenceCause.MERELY_SILENT)));
+        assertThat(replica(0))
+                .isEqualTo(before.withFence(new ReplicaRecord.Fence(new LogIndex(2), TIME, FenceCause.MERELY_SILENT)));
         assertThat(node.topic(name("a"), T1)).isPresent();
         assertThat(node.base(key("a", 0)).revision()).isEqualTo(new LogIndex(2));
     }
@@ -71,7 +71,7 @@ class FencesTest {
 
         assertApplied(
                 node.append(
-                        new FenceBroker(key("a", 0), member(0).epoch(), node.term(), FenceCause.SEEMS_GONE, TIME + 1)),
+                        new FenceBroker(key("a", 0), replica(0).epoch(), node.term(), FenceCause.SEEMS_GONE, TIME + 1)),
                 0);
 
         assertThat(node.rows()).isEqualTo(rows);
@@ -80,12 +80,12 @@ class FencesTest {
     @Test
     void anUnfenceGivesEveryRowBackButTheRevision() {
         register(MASTER, 1);
-        MemberRecord before = member(0);
+        ReplicaRecord before = replica(0);
         fence(0);
 
         assertApplied(unfence(0), 1);
 
-        assertThat(member(0)).isEqualTo(before);
+        assertThat(replica(0)).isEqualTo(before);
         assertThat(node.base(key("a", 0)).revision()).isEqualTo(new LogIndex(3));
     }
 
@@ -102,7 +102,7 @@ class FencesTest {
     @Test
     void anEvictionOnAnOldEpochIsRefused() {
         register(MASTER, 1);
-        Epoch old = member(0).epoch();
+        Epoch old = replica(0).epoch();
         register(identity("c", "a", 0, "h2"), 1);
 
         refused(Refusal.STALE_EPOCH, term -> new FenceBroker(key("a", 0), old, term, FenceCause.MERELY_SILENT, TIME));
@@ -113,7 +113,7 @@ class FencesTest {
     @Test
     void anEvictionOfAnotherTermIsRefusedWhateverElseItSays() {
         register(MASTER, 1);
-        Epoch epoch = member(0).epoch();
+        Epoch epoch = replica(0).epoch();
         Term judged = node.term();
         node.nextTerm();
 
@@ -130,7 +130,7 @@ class FencesTest {
     @Test
     void anEvictionOnNobodyIsRefused() {
         register(MASTER, 1);
-        Epoch epoch = member(0).epoch();
+        Epoch epoch = replica(0).epoch();
 
         refused(
                 Refusal.UNKNOWN_BROKER,
@@ -141,12 +141,12 @@ class FencesTest {
     @Test
     void theSameRegistrationAgainLiftsTheFenceAndKeepsTheEpoch() {
         register(MASTER, 1);
-        MemberRecord before = member(0);
+        ReplicaRecord before = replica(0);
         fence(0);
 
         register(MASTER, 1);
 
-        assertThat(member(0)).isEqualTo(before);
+        assertThat(replica(0)).isEqualTo(before);
     }
 
     @Test
@@ -156,7 +156,7 @@ class FencesTest {
 
         assertApplied(node.append(new RegisterBroker(registration(MASTER, version(2)), null, false, TIME)), 0);
 
-        assertThat(member(0).isFenced()).isFalse();
+        assertThat(replica(0).isFenced()).isFalse();
     }
 
     @Test
@@ -167,7 +167,7 @@ class FencesTest {
         fence(0);
 
         refused(Refusal.BASE_MOVED, term -> judged);
-        assertThat(member(0).isFenced()).isTrue();
+        assertThat(replica(0).isFenced()).isTrue();
     }
 
     @Test
@@ -177,18 +177,18 @@ class FencesTest {
 
         register(identity("c", "a", 0, "h2"), 1);
 
-        assertThat(member(0).isFenced()).isFalse();
-        assertThat(member(0).epoch()).isEqualTo(new Epoch(3));
+        assertThat(replica(0).isFenced()).isFalse();
+        assertThat(replica(0).epoch()).isEqualTo(new Epoch(3));
     }
 
     @Test
-    void theRegistrationOfAnotherMemberLeavesTheFence() {
+    void theRegistrationOfAnotherReplicaLeavesTheFence() {
         register(MASTER, 1);
         fence(0);
 
         register(SLAVE, 1);
 
-        assertThat(member(0).isFenced()).isTrue();
+        assertThat(replica(0).isFenced()).isTrue();
     }
 
     @Test
@@ -196,7 +196,7 @@ class FencesTest {
         register(MASTER, 1);
         fence(0);
 
-        assertApplied(node.append(new UnregisterBroker(MASTER, member(0).epoch())), 0);
+        assertApplied(node.append(new UnregisterBroker(MASTER, replica(0).epoch())), 0);
 
         assertThat(node.rows()).isEmpty();
     }
@@ -207,10 +207,10 @@ class FencesTest {
         register(SLAVE, 1);
         fence(0);
 
-        assertApplied(node.append(new ExpireBroker(key("a", 0), member(0).epoch(), node.term())), 0);
+        assertApplied(node.append(new ExpireBroker(key("a", 0), replica(0).epoch(), node.term())), 0);
 
-        assertThat(node.member(key("a", 0))).isEmpty();
-        assertThat(node.member(key("a", 1))).isPresent();
+        assertThat(node.replica(key("a", 0))).isEmpty();
+        assertThat(node.replica(key("a", 1))).isPresent();
     }
 
     @Test
@@ -288,10 +288,10 @@ class FencesTest {
 
         assertThat(other.machine().applied()).isEqualTo(node.machine().applied());
         assertThat(StateRows.recount(copy)).isEqualTo(node.machine().applied().digest());
-        Command lifted = new UnfenceBroker(key("a", 0), member(0).epoch(), node.term());
+        Command lifted = new UnfenceBroker(key("a", 0), replica(0).epoch(), node.term());
         assertThat(other.append(lifted)).isEqualTo(node.append(lifted));
         assertThat(other.bytes()).isEqualTo(node.bytes());
-        assertThat(member(0).isFenced()).isFalse();
+        assertThat(replica(0).isFenced()).isFalse();
     }
 
     private static Registration actingSlave(long id) {
@@ -305,15 +305,15 @@ class FencesTest {
 
     private Outcome fence(long id) {
         return node.append(
-                new FenceBroker(key("a", id), member(id).epoch(), node.term(), FenceCause.MERELY_SILENT, TIME));
+                new FenceBroker(key("a", id), replica(id).epoch(), node.term(), FenceCause.MERELY_SILENT, TIME));
     }
 
     private Outcome unfence(long id) {
-        return node.append(new UnfenceBroker(key("a", id), member(id).epoch(), node.term()));
+        return node.append(new UnfenceBroker(key("a", id), replica(id).epoch(), node.term()));
     }
 
-    private MemberRecord member(long id) {
-        return node.member(key("a", id)).orElseThrow();
+    private ReplicaRecord replica(long id) {
+        return node.replica(key("a", id)).orElseThrow();
     }
 
     /** Refused for this reason, and no row changes. */

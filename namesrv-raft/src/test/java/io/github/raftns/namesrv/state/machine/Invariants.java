@@ -5,9 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.github.raftns.namesrv.state.command.AppliedPoint;
 import io.github.raftns.namesrv.state.command.Command;
 import io.github.raftns.namesrv.state.command.GroupRecord;
-import io.github.raftns.namesrv.state.command.MemberRecord;
 import io.github.raftns.namesrv.state.command.Outcome;
 import io.github.raftns.namesrv.state.command.Refusal;
+import io.github.raftns.namesrv.state.command.ReplicaRecord;
 import io.github.raftns.namesrv.state.command.RouteChange;
 import io.github.raftns.namesrv.state.command.SequencedWrite;
 import io.github.raftns.namesrv.state.command.SessionRecord;
@@ -106,7 +106,7 @@ final class Invariants {
 
     private static void rowsFitTogether(Node node) {
         Map<BrokerName, GroupRecord> groups = new HashMap<>();
-        Set<BrokerName> withMembers = new HashSet<>();
+        Set<BrokerName> withReplicas = new HashSet<>();
         Set<BrokerName> withTombstones = new HashSet<>();
         Map<BrokerName, Set<BrokerAddress>> addresses = new HashMap<>();
         Set<String> topics = new HashSet<>();
@@ -115,9 +115,9 @@ final class Invariants {
         for (RouteChange put : node.model().puts()) {
             if (put instanceof RouteChange.GroupPut group) {
                 groups.put(group.group().name(), group.group());
-            } else if (put instanceof RouteChange.MemberPut member) {
-                MemberRecord record = member.member();
-                withMembers.add(record.key().name());
+            } else if (put instanceof RouteChange.ReplicaPut replica) {
+                ReplicaRecord record = replica.replica();
+                withReplicas.add(record.key().name());
                 assertThat(addresses
                                 .computeIfAbsent(record.key().name(), any -> new HashSet<>())
                                 .add(record.address()))
@@ -129,7 +129,7 @@ final class Invariants {
                         .isLessThanOrEqualTo(node.index().value());
             } else if (put instanceof RouteChange.TopicsReplaced topic) {
                 topic.chunk().stream().forEach(one -> topics.add(topic.broker() + "/" + one.name()));
-                assertThat(withMembers).as("%s has topics", topic.broker()).contains(topic.broker());
+                assertThat(withReplicas).as("%s has topics", topic.broker()).contains(topic.broker());
             } else if (put instanceof RouteChange.TombstonePut tombstone) {
                 withTombstones.add(tombstone.tombstone().broker());
                 assertThat(topics)
@@ -142,9 +142,9 @@ final class Invariants {
             }
         }
         assertThat(namespaces).containsAll(withItems);
-        assertThat(groups.keySet()).containsAll(withMembers).containsAll(withTombstones);
+        assertThat(groups.keySet()).containsAll(withReplicas).containsAll(withTombstones);
         groups.forEach((name, group) -> assertThat(
-                        withMembers.contains(name) || withTombstones.contains(name) || group.mask() != null)
+                        withReplicas.contains(name) || withTombstones.contains(name) || group.mask() != null)
                 .as("%s has a reason to be", name)
                 .isTrue());
     }
@@ -170,12 +170,12 @@ final class Invariants {
         }
 
         @Override
-        public void on(RouteChange.MemberPut change) {
-            found = change.member().key().name();
+        public void on(RouteChange.ReplicaPut change) {
+            found = change.replica().key().name();
         }
 
         @Override
-        public void on(RouteChange.MemberRemoved change) {
+        public void on(RouteChange.ReplicaRemoved change) {
             found = change.key().name();
         }
 

@@ -12,7 +12,6 @@ import io.github.raftns.namesrv.state.command.ExpireBroker;
 import io.github.raftns.namesrv.state.command.FailoverGroup;
 import io.github.raftns.namesrv.state.command.FenceBroker;
 import io.github.raftns.namesrv.state.command.FenceCause;
-import io.github.raftns.namesrv.state.command.MemberRecord;
 import io.github.raftns.namesrv.state.command.OpenSession;
 import io.github.raftns.namesrv.state.command.Origin;
 import io.github.raftns.namesrv.state.command.OriginCodec;
@@ -21,6 +20,7 @@ import io.github.raftns.namesrv.state.command.OutcomeCodec;
 import io.github.raftns.namesrv.state.command.PutKv;
 import io.github.raftns.namesrv.state.command.PutTopic;
 import io.github.raftns.namesrv.state.command.RegisterBroker;
+import io.github.raftns.namesrv.state.command.ReplicaRecord;
 import io.github.raftns.namesrv.state.command.SentAfter;
 import io.github.raftns.namesrv.state.command.SessionRecord;
 import io.github.raftns.namesrv.state.command.StateDigest;
@@ -169,17 +169,17 @@ final class LogRecorder {
     }
 
     private DataVersion someVersion(BrokerKey broker) {
-        return node.member(broker)
-                .filter(member -> random.nextBoolean())
-                .map(MemberRecord::dataVersion)
+        return node.replica(broker)
+                .filter(replica -> random.nextBoolean())
+                .map(ReplicaRecord::dataVersion)
                 .orElse(SmallWorld.version(0));
     }
 
-    /** Fills the key-value table and the sessions until they refuse, since their limits are part of the format. */
+    /** Fills the key-value rows and the sessions until they refuse, since their limits are part of the format. */
     private void recordLimits() {
         node = new Node(new MemoryStore());
         KvValue longest = new KvValue("v".repeat(KvValue.LENGTH_MAX));
-        for (int item = 0; item <= KvTable.BYTES_MAX / KvValue.LENGTH_MAX; item++) {
+        for (int item = 0; item <= KvRows.BYTES_MAX / KvValue.LENGTH_MAX; item++) {
             append(new PutKv(new KvKey(new KvNamespace("n"), "k" + item), longest));
         }
         for (int session = 0; session <= SessionRecord.SESSIONS_MAX; session++) {

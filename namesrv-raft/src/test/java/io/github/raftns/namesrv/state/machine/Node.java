@@ -6,8 +6,8 @@ import io.github.raftns.namesrv.state.command.Base;
 import io.github.raftns.namesrv.state.command.ClusterSetting;
 import io.github.raftns.namesrv.state.command.Command;
 import io.github.raftns.namesrv.state.command.GroupRecord;
-import io.github.raftns.namesrv.state.command.MemberRecord;
 import io.github.raftns.namesrv.state.command.Outcome;
+import io.github.raftns.namesrv.state.command.ReplicaRecord;
 import io.github.raftns.namesrv.state.command.RouteChange;
 import io.github.raftns.namesrv.state.command.SessionRecord;
 import io.github.raftns.namesrv.state.command.Tombstone;
@@ -104,13 +104,13 @@ final class Node {
                         tombstone.covers(broker.id(), registration.table().version()));
     }
 
-    /** Whether there is a group without members. */
+    /** Whether there is a group without replicas. */
     boolean leavesSomethingBehind() {
         boolean[] found = {false};
-        store.scan(RowKeys.table(Table.GROUP), (key, value) -> {
+        store.scan(RowKeys.table(RowKind.GROUP), (key, value) -> {
             BrokerName name = RowKeys.groupName(key);
-            found[0] |=
-                    members().stream().noneMatch(member -> member.key().name().equals(name));
+            found[0] |= replicas().stream()
+                    .noneMatch(replica -> replica.key().name().equals(name));
             return true;
         });
         return found[0];
@@ -121,9 +121,9 @@ final class Node {
                 .map(value -> RowValues.group(RowKeys.group(name), value));
     }
 
-    Optional<MemberRecord> member(BrokerKey key) {
-        return Optional.ofNullable(store.get(RowKeys.member(key)))
-                .map(value -> RowValues.member(RowKeys.member(key), value));
+    Optional<ReplicaRecord> replica(BrokerKey key) {
+        return Optional.ofNullable(store.get(RowKeys.replica(key)))
+                .map(value -> RowValues.replica(RowKeys.replica(key), value));
     }
 
     Optional<ReportedTopic> topic(BrokerName broker, TopicName topic) {
@@ -146,25 +146,25 @@ final class Node {
     }
 
     boolean isOn(ClusterSetting setting) {
-        return SettingTable.isOn(store, setting);
+        return SettingRows.isOn(store, setting);
     }
 
-    List<MemberRecord> members() {
-        List<MemberRecord> members = new ArrayList<>();
-        store.scan(RowKeys.table(Table.MEMBER), (key, value) -> members.add(RowValues.member(key, value)));
-        return members;
+    List<ReplicaRecord> replicas() {
+        List<ReplicaRecord> replicas = new ArrayList<>();
+        store.scan(RowKeys.table(RowKind.REPLICA), (key, value) -> replicas.add(RowValues.replica(key, value)));
+        return replicas;
     }
 
     /** Open ones, the oldest first. */
     List<SessionRecord> sessions() {
         List<SessionRecord> sessions = new ArrayList<>();
-        store.scan(RowKeys.table(Table.SESSION), (key, value) -> sessions.add(SessionValues.session(key, value)));
+        store.scan(RowKeys.table(RowKind.SESSION), (key, value) -> sessions.add(SessionValues.session(key, value)));
         return sessions;
     }
 
     Base base(BrokerKey key) {
         return new Base(
-                member(key).map(MemberRecord::epoch).orElse(Epoch.NONE),
+                replica(key).map(ReplicaRecord::epoch).orElse(Epoch.NONE),
                 group(key.name()).map(GroupRecord::revision).orElse(LogIndex.NONE));
     }
 

@@ -8,11 +8,11 @@ import io.github.raftns.namesrv.state.command.Command;
 import io.github.raftns.namesrv.state.command.CommandCodec;
 import io.github.raftns.namesrv.state.command.ExpireBroker;
 import io.github.raftns.namesrv.state.command.FenceBroker;
-import io.github.raftns.namesrv.state.command.MemberRecord;
 import io.github.raftns.namesrv.state.command.OpenSession;
 import io.github.raftns.namesrv.state.command.Outcome;
 import io.github.raftns.namesrv.state.command.Refusal;
 import io.github.raftns.namesrv.state.command.RegisterBroker;
+import io.github.raftns.namesrv.state.command.ReplicaRecord;
 import io.github.raftns.namesrv.state.command.RouteChange;
 import io.github.raftns.namesrv.state.command.StateDigest;
 import io.github.raftns.rpc.model.Epoch;
@@ -123,18 +123,18 @@ class RandomGamesTest {
     void anEvictionOnAnOldEpochOrOfAnotherTermIsRefused(
             @ForAll("games") List<SmallWorld.Move> game, @ForAll Random random) {
         Node node = play(game, random);
-        for (MemberRecord member : node.members()) {
+        for (ReplicaRecord replica : node.replicas()) {
             assertThat(node.append(new ExpireBroker(
-                            member.key(), new Epoch(member.epoch().index() - 1), node.term())))
+                            replica.key(), new Epoch(replica.epoch().index() - 1), node.term())))
                     .isInstanceOfSatisfying(
                             Outcome.Refused.class,
                             refused -> assertThat(refused.reason()).isEqualTo(Refusal.STALE_EPOCH));
             assertThat(node.append(new ExpireBroker(
-                            member.key(), member.epoch(), new Term(node.term().number() - 1))))
+                            replica.key(), replica.epoch(), new Term(node.term().number() - 1))))
                     .isInstanceOfSatisfying(
                             Outcome.Refused.class,
                             refused -> assertThat(refused.reason()).isEqualTo(Refusal.WRONG_TERM));
-            assertThat(node.member(member.key())).contains(member);
+            assertThat(node.replica(replica.key())).contains(replica);
         }
     }
 
@@ -144,12 +144,12 @@ class RandomGamesTest {
         Node node = play(game, random);
         node.append(new ChangeSettings(
                 new TreeMap<>(Collections.singletonMap(ClusterSetting.STRICT_BROKER_NAMES, true)), false));
-        for (MemberRecord member : node.members()) {
+        for (ReplicaRecord replica : node.replicas()) {
             Outcome outcome =
-                    node.append(SmallWorld.whole(SmallWorld.registration(member.identity(), member.dataVersion())));
+                    node.append(SmallWorld.whole(SmallWorld.registration(replica.identity(), replica.dataVersion())));
 
-            assertThat(outcome).as("renewal of %s", member.identity()).isInstanceOf(Outcome.Applied.class);
-            assertThat(node.member(member.key()).orElseThrow().epoch()).isEqualTo(member.epoch());
+            assertThat(outcome).as("renewal of %s", replica.identity()).isInstanceOf(Outcome.Applied.class);
+            assertThat(node.replica(replica.key()).orElseThrow().epoch()).isEqualTo(replica.epoch());
         }
     }
 
@@ -177,7 +177,7 @@ class RandomGamesTest {
             }
         });
 
-        // what is too large, too new or offered never reaches the machine, and a small world fills no table;
+        // what is too large, too new or offered never reaches the machine, and a small world reaches no quota;
         // the simulation delays registrations and records unregistrations
         assertThat(refusals)
                 .isEqualTo(EnumSet.complementOf(EnumSet.of(
@@ -202,7 +202,7 @@ class RandomGamesTest {
     }
 
     private static long fenced(Node node) {
-        return node.members().stream().filter(MemberRecord::isFenced).count();
+        return node.replicas().stream().filter(ReplicaRecord::isFenced).count();
     }
 
     private static Node play(List<SmallWorld.Move> game, Random random) {

@@ -2,8 +2,8 @@ package io.github.raftns.namesrv.state.machine;
 
 import io.github.raftns.namesrv.state.command.Base;
 import io.github.raftns.namesrv.state.command.GroupRecord;
-import io.github.raftns.namesrv.state.command.MemberRecord;
 import io.github.raftns.namesrv.state.command.RegisterBroker;
+import io.github.raftns.namesrv.state.command.ReplicaRecord;
 import io.github.raftns.namesrv.state.command.RouteChange;
 import io.github.raftns.namesrv.state.command.Tombstone;
 import io.github.raftns.rpc.model.ActingMaster;
@@ -29,7 +29,7 @@ final class ReferenceDiffer implements RegistrationDiffer {
             List<RouteChange> rows, Registration registration, long leaderTimeMillis) {
         BrokerIdentity broker = registration.broker();
         NameRows state = new NameRows(broker.name(), rows);
-        MemberRecord holder = state.members.get(broker.id());
+        ReplicaRecord holder = state.replicas.get(broker.id());
 
         List<ReportedTopic> topics = new ArrayList<>();
         if (publishes(state, registration)) {
@@ -58,10 +58,10 @@ final class ReferenceDiffer implements RegistrationDiffer {
         BrokerIdentity broker = registration.broker();
         return broker.id().isMaster()
                 || (registration.actingMaster() != ActingMaster.UNSAID
-                        && state.members.values().stream()
-                                .filter(member -> !member.isFenced())
-                                .filter(member -> !member.address().equals(broker.address()))
-                                .allMatch(member -> member.key().id().compareTo(broker.id()) >= 0));
+                        && state.replicas.values().stream()
+                                .filter(replica -> !replica.isFenced())
+                                .filter(replica -> !replica.address().equals(broker.address()))
+                                .allMatch(replica -> replica.key().id().compareTo(broker.id()) >= 0));
     }
 
     /** Whether the row already says all that is said of the topic. */
@@ -71,8 +71,8 @@ final class ReferenceDiffer implements RegistrationDiffer {
                 && (topic.mapping() == null || topic.mapping().equals(row.mapping()));
     }
 
-    /** Whether the record already says all of it; then no other member is at the address either. */
-    private static boolean says(MemberRecord holder, Registration registration) {
+    /** Whether the record already says all of it; then no other replica is at the address either. */
+    private static boolean says(ReplicaRecord holder, Registration registration) {
         TopicTable table = registration.table();
         return holder != null
                 && !holder.isFenced()
@@ -89,7 +89,7 @@ final class ReferenceDiffer implements RegistrationDiffer {
     /** The rows of one broker name. */
     private static final class NameRows implements RouteChange.Visitor {
         private final BrokerName name;
-        private final Map<BrokerId, MemberRecord> members = new TreeMap<>();
+        private final Map<BrokerId, ReplicaRecord> replicas = new TreeMap<>();
         private final Map<TopicName, ReportedTopic> topics = new TreeMap<>();
         private final Map<TopicName, Tombstone> tombstones = new TreeMap<>();
         private GroupRecord group;
@@ -109,9 +109,9 @@ final class ReferenceDiffer implements RegistrationDiffer {
         }
 
         @Override
-        public void on(RouteChange.MemberPut change) {
-            if (change.member().key().name().equals(name)) {
-                members.put(change.member().key().id(), change.member());
+        public void on(RouteChange.ReplicaPut change) {
+            if (change.replica().key().name().equals(name)) {
+                replicas.put(change.replica().key().id(), change.replica());
             }
         }
 
@@ -135,7 +135,7 @@ final class ReferenceDiffer implements RegistrationDiffer {
         }
 
         @Override
-        public void on(RouteChange.MemberRemoved change) {
+        public void on(RouteChange.ReplicaRemoved change) {
             throw new AssertionError("a state has no " + change);
         }
 

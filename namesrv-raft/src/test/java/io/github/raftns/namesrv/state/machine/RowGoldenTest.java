@@ -7,9 +7,9 @@ import io.github.raftns.namesrv.state.command.AppliedPoint;
 import io.github.raftns.namesrv.state.command.ClusterSetting;
 import io.github.raftns.namesrv.state.command.FenceCause;
 import io.github.raftns.namesrv.state.command.GroupRecord;
-import io.github.raftns.namesrv.state.command.MemberRecord;
 import io.github.raftns.namesrv.state.command.Outcome;
 import io.github.raftns.namesrv.state.command.Refusal;
+import io.github.raftns.namesrv.state.command.ReplicaRecord;
 import io.github.raftns.namesrv.state.command.RouteChange;
 import io.github.raftns.namesrv.state.command.SessionRecord;
 import io.github.raftns.namesrv.state.command.StateDigest;
@@ -79,7 +79,7 @@ class RowGoldenTest {
                         new GroupRecord(BROKER, new ClusterName("c"), new LogIndex(300), null, true, true, false)));
         rows.put(
                 "row-1-member-full",
-                new RouteChange.MemberPut(new MemberRecord(
+                new RouteChange.ReplicaPut(new ReplicaRecord(
                         SmallWorld.key("broker-a", 0),
                         new ClusterName("c"),
                         new BrokerAddress("10.0.0.1:10911"),
@@ -93,7 +93,7 @@ class RowGoldenTest {
                         1_700_000_000_123L)));
         rows.put(
                 "row-1-member-plain",
-                new RouteChange.MemberPut(new MemberRecord(
+                new RouteChange.ReplicaPut(new ReplicaRecord(
                         SmallWorld.key("broker-a", -1),
                         new ClusterName("c"),
                         new BrokerAddress("10.0.0.1:10911"),
@@ -105,11 +105,11 @@ class RowGoldenTest {
                         null,
                         FilterServers.UNSAID,
                         0)));
-        MemberRecord plain = ((RouteChange.MemberPut) rows.get("row-1-member-plain")).member();
+        ReplicaRecord plain = ((RouteChange.ReplicaPut) rows.get("row-1-member-plain")).replica();
         rows.put(
                 "row-1-member-fenced",
-                new RouteChange.MemberPut(plain.withFence(
-                        new MemberRecord.Fence(new LogIndex(300), 1_700_000_000_123L, FenceCause.MERELY_SILENT))));
+                new RouteChange.ReplicaPut(plain.withFence(
+                        new ReplicaRecord.Fence(new LogIndex(300), 1_700_000_000_123L, FenceCause.MERELY_SILENT))));
         TopicChunk chunk = TopicSet.of(List.of(SmallWorld.topic("T", 8), SmallWorld.mapped("Uz", 8)))
                 .chunks()
                 .get(0);
@@ -190,7 +190,7 @@ class RowGoldenTest {
             List<ReportedTopic> topics = new ArrayList<>();
             for (int i = 0; i < 300; i++) {
                 String topic = broker + "-" + i;
-                byte[] key = KeyBytes.of(Table.FORMAT_ONE_TOPIC)
+                byte[] key = KeyBytes.of(RowKind.FORMAT_ONE_TOPIC)
                         .closed(broker)
                         .open(topic)
                         .toByteArray();
@@ -290,11 +290,11 @@ class RowGoldenTest {
     }
 
     private static byte[] sessionKey(long number) {
-        return KeyBytes.of(Table.SESSION).number(number).toByteArray();
+        return KeyBytes.of(RowKind.SESSION).number(number).toByteArray();
     }
 
     private static byte[] settingKey(long number) {
-        return KeyBytes.of(Table.SETTING).number(number).toByteArray();
+        return KeyBytes.of(RowKind.SETTING).number(number).toByteArray();
     }
 
     private static String golden(String file) throws IOException {

@@ -31,10 +31,10 @@ class RowKeysTest {
     @Property(tries = 500)
     void aKeyIsReadBack(@ForAll("names") String broker, @ForAll("names") String topic, @ForAll long id) {
         BrokerName name = new BrokerName(broker);
-        BrokerKey member = new BrokerKey(name, new BrokerId(id));
+        BrokerKey replica = new BrokerKey(name, new BrokerId(id));
 
         assertThat(RowKeys.groupName(RowKeys.group(name))).isEqualTo(name);
-        assertThat(RowKeys.memberKey(RowKeys.member(member))).isEqualTo(member);
+        assertThat(RowKeys.replicaKey(RowKeys.replica(replica))).isEqualTo(replica);
         RowKeys.BrokerTopic expected = new RowKeys.BrokerTopic(name, new TopicName(topic));
         int bucket = TopicChunk.bucketOf(expected.topic());
         assertThat(RowKeys.brokerBucket(RowKeys.topics(name, bucket)))
@@ -65,7 +65,7 @@ class RowKeysTest {
     void theRowsOfOneNameAreNeverMistakenForThoseOfAnother(
             @ForAll("names") String one, @ForAll("names") String other, @ForAll("names") String topic) {
         byte[] key = RowKeys.tombstone(new BrokerName(one), new TopicName(topic));
-        byte[] prefix = RowKeys.rowsOf(Table.TOMBSTONE, new BrokerName(other));
+        byte[] prefix = RowKeys.rowsOf(RowKind.TOMBSTONE, new BrokerName(other));
 
         boolean found = key.length >= prefix.length && Arrays.equals(Arrays.copyOf(key, prefix.length), prefix);
 
@@ -75,8 +75,8 @@ class RowKeysTest {
     @Property(tries = 1_000)
     void keysSortByNameAndThenById(
             @ForAll("names") String one, @ForAll("names") String other, @ForAll long oneId, @ForAll long otherId) {
-        byte[] left = RowKeys.member(new BrokerKey(new BrokerName(one), new BrokerId(oneId)));
-        byte[] right = RowKeys.member(new BrokerKey(new BrokerName(other), new BrokerId(otherId)));
+        byte[] left = RowKeys.replica(new BrokerKey(new BrokerName(one), new BrokerId(oneId)));
+        byte[] right = RowKeys.replica(new BrokerKey(new BrokerName(other), new BrokerId(otherId)));
         int byName =
                 Arrays.compareUnsigned(one.getBytes(StandardCharsets.UTF_8), other.getBytes(StandardCharsets.UTF_8));
         int expected = byName != 0 ? byName : Long.compare(oneId, otherId);
@@ -88,7 +88,7 @@ class RowKeysTest {
     void keysAreAlwaysWrittenTheSameWay() {
         assertThat(RowKeys.applied()).containsExactly('a');
         assertThat(RowKeys.group(new BrokerName("b\0"))).containsExactly('g', 'b', 0);
-        assertThat(RowKeys.member(new BrokerKey(new BrokerName("b\0"), new BrokerId(1))))
+        assertThat(RowKeys.replica(new BrokerKey(new BrokerName("b\0"), new BrokerId(1))))
                 .containsExactly('m', 'b', 0, 0xFF, 0, 1, 0x80, 0, 0, 0, 0, 0, 0, 1);
         assertThat(RowKeys.topics(new BrokerName("b"), 5)).containsExactly('p', 'b', 0, 1, 0x80, 0, 0, 0, 0, 0, 0, 5);
         assertThat(RowKeys.tombstone(new BrokerName("b"), new TopicName("t"))).containsExactly('x', 'b', 0, 1, 't');
@@ -102,7 +102,7 @@ class RowKeysTest {
     void keysReadAsTextForPeople() {
         assertThat(StateRows.keyText(RowKeys.topics(new BrokerName("broker-a"), 5)))
                 .isEqualTo("topics/broker-a/5");
-        assertThat(StateRows.keyText(RowKeys.member(new BrokerKey(new BrokerName("broker-a"), BrokerId.MASTER))))
+        assertThat(StateRows.keyText(RowKeys.replica(new BrokerKey(new BrokerName("broker-a"), BrokerId.MASTER))))
                 .isEqualTo("member/broker-a/0");
         assertThat(StateRows.keyText(RowKeys.group(new BrokerName("broker-a")))).isEqualTo("group/broker-a");
         assertThat(StateRows.keyText(RowKeys.tombstone(new BrokerName("broker-a"), new TopicName("T"))))
@@ -117,15 +117,15 @@ class RowKeysTest {
 
     @Example
     void aKeyThatIsNoneOfOursIsAFault() {
-        assertThatThrownBy(() -> RowKeys.tableOf(new byte[] {'z'})).isInstanceOf(StateFault.class);
-        assertThatThrownBy(() -> RowKeys.tableOf(new byte[0])).isInstanceOf(StateFault.class);
+        assertThatThrownBy(() -> RowKeys.kindOf(new byte[] {'z'})).isInstanceOf(StateFault.class);
+        assertThatThrownBy(() -> RowKeys.kindOf(new byte[0])).isInstanceOf(StateFault.class);
         assertThatThrownBy(() -> RowKeys.brokerTopic(new byte[] {'t', 'b'})).isInstanceOf(StateFault.class);
         assertThatThrownBy(() -> RowKeys.brokerTopic(new byte[] {'t', 'b', 0, 7}))
                 .isInstanceOf(StateFault.class);
         assertThatThrownBy(() -> RowKeys.groupName(new byte[] {'g', (byte) 0xC3}))
                 .isInstanceOf(StateFault.class);
-        byte[] tooLong = Arrays.copyOf(RowKeys.member(new BrokerKey(new BrokerName("b"), BrokerId.MASTER)), 20);
-        assertThatThrownBy(() -> RowKeys.memberKey(tooLong)).isInstanceOf(StateFault.class);
+        byte[] tooLong = Arrays.copyOf(RowKeys.replica(new BrokerKey(new BrokerName("b"), BrokerId.MASTER)), 20);
+        assertThatThrownBy(() -> RowKeys.replicaKey(tooLong)).isInstanceOf(StateFault.class);
         byte[] settingToo = Arrays.copyOf(RowKeys.setting(ClusterSetting.STRICT_BROKER_NAMES), 10);
         assertThatThrownBy(() -> RowKeys.setting(settingToo)).isInstanceOf(StateFault.class);
         assertThatThrownBy(() -> RowKeys.kvKey(new byte[] {'k', 'n', 0, 1})).isInstanceOf(StateFault.class);

@@ -9,12 +9,12 @@ import static io.github.raftns.namesrv.state.machine.SmallWorld.whole;
 
 import io.github.raftns.namesrv.state.command.Command;
 import io.github.raftns.namesrv.state.command.EvictSession;
-import io.github.raftns.namesrv.state.command.MemberRecord;
 import io.github.raftns.namesrv.state.command.OpenSession;
 import io.github.raftns.namesrv.state.command.Outcome;
 import io.github.raftns.namesrv.state.command.PutKv;
 import io.github.raftns.namesrv.state.command.PutTopic;
 import io.github.raftns.namesrv.state.command.Refusal;
+import io.github.raftns.namesrv.state.command.ReplicaRecord;
 import io.github.raftns.namesrv.state.command.RouteChange;
 import io.github.raftns.namesrv.state.command.SequencedWrite;
 import io.github.raftns.namesrv.state.command.SessionRecord;
@@ -36,13 +36,13 @@ import java.util.TreeMap;
 import java.util.function.Function;
 
 /**
- * Some writers, each with its session, and a network between them and the log. Every write sets a mark of its own on a
- * row that all fight for, so that each time it is applied shows as a change to that mark. For one thread.
+ * Some writers, each with its session, and a network between them and the log. Every write sets a value of its own on a
+ * row that all fight for, so that each time it is applied shows as a change to that value. For one thread.
  *
  * <pre>
- * a mark appears at most once
+ * a value appears at most once
  * all answers to one write are the same, until it has expired; after that it has for ever
- * a mark appears if a writer is told that its write was applied, and not if it is told that it was refused
+ * a value appears if a writer is told that its write was applied, and not if it is told that it was refused
  * </pre>
  */
 final class SessionGame {
@@ -218,13 +218,13 @@ final class SessionGame {
             case 0 -> node.nextTerm();
             case 1 -> append(new PutKv(ITEM, new KvValue("of somebody else")));
             default -> {
-                List<MemberRecord> members = node.members();
+                List<ReplicaRecord> replicas = node.replicas();
                 append(
-                        members.isEmpty()
+                        replicas.isEmpty()
                                 ? whole(registration(identity("c", "a", 0, "h"), version(1)))
                                 : new UnregisterBroker(
-                                        members.get(0).identity(),
-                                        members.get(0).epoch()));
+                                        replicas.get(0).identity(),
+                                        replicas.get(0).epoch()));
             }
         }
     }

@@ -12,10 +12,10 @@ import io.github.raftns.namesrv.state.command.ExpireBroker;
 import io.github.raftns.namesrv.state.command.FenceBroker;
 import io.github.raftns.namesrv.state.command.FenceCause;
 import io.github.raftns.namesrv.state.command.MarkState;
-import io.github.raftns.namesrv.state.command.MemberRecord;
 import io.github.raftns.namesrv.state.command.PutKv;
 import io.github.raftns.namesrv.state.command.PutTopic;
 import io.github.raftns.namesrv.state.command.RegisterBroker;
+import io.github.raftns.namesrv.state.command.ReplicaRecord;
 import io.github.raftns.namesrv.state.command.UnfenceBroker;
 import io.github.raftns.namesrv.state.command.UnregisterBroker;
 import io.github.raftns.rpc.model.ActingMaster;
@@ -150,16 +150,16 @@ final class SmallWorld {
                         registrations(), Arbitraries.of(Aim.class), Arbitraries.of(true, true, true, false))
                 .as((registration, aim, rightTerm) -> node -> new ExpireBroker(
                         registration.broker().key(),
-                        aim.at(node.member(registration.broker().key())
-                                .map(MemberRecord::epoch)
+                        aim.at(node.replica(registration.broker().key())
+                                .map(ReplicaRecord::epoch)
                                 .orElse(Epoch.NONE)),
                         rightTerm ? node.term() : new Term(node.term().number() + 1)));
         Arbitrary<Move> fence = Combinators.combine(
                         registrations(), Arbitraries.of(Aim.class), Arbitraries.of(true, true, true, false))
                 .as((registration, aim, rightTerm) -> node -> new FenceBroker(
                         registration.broker().key(),
-                        aim.at(node.member(registration.broker().key())
-                                .map(MemberRecord::epoch)
+                        aim.at(node.replica(registration.broker().key())
+                                .map(ReplicaRecord::epoch)
                                 .orElse(Epoch.NONE)),
                         rightTerm ? node.term() : new Term(node.term().number() + 1),
                         FenceCause.MERELY_SILENT,
@@ -168,8 +168,8 @@ final class SmallWorld {
                         registrations(), Arbitraries.of(Aim.class), Arbitraries.of(true, true, true, false))
                 .as((registration, aim, rightTerm) -> node -> new UnfenceBroker(
                         registration.broker().key(),
-                        aim.at(node.member(registration.broker().key())
-                                .map(MemberRecord::epoch)
+                        aim.at(node.replica(registration.broker().key())
+                                .map(ReplicaRecord::epoch)
                                 .orElse(Epoch.NONE)),
                         rightTerm ? node.term() : new Term(node.term().number() + 1)));
         Arbitrary<Move> delete = Combinators.combine(
@@ -269,11 +269,11 @@ final class SmallWorld {
     }
 
     private static Epoch epochAt(Node node, BrokerIdentity broker, Aim aim) {
-        return aim.at(node.members().stream()
-                .filter(member -> member.key().name().equals(broker.name())
-                        && member.address().equals(broker.address()))
+        return aim.at(node.replicas().stream()
+                .filter(replica -> replica.key().name().equals(broker.name())
+                        && replica.address().equals(broker.address()))
                 .findFirst()
-                .map(MemberRecord::epoch)
+                .map(ReplicaRecord::epoch)
                 .orElse(Epoch.NONE));
     }
 

@@ -25,12 +25,12 @@ import io.github.raftns.namesrv.state.command.FenceBroker;
 import io.github.raftns.namesrv.state.command.FenceCause;
 import io.github.raftns.namesrv.state.command.GroupRecord;
 import io.github.raftns.namesrv.state.command.MarkState;
-import io.github.raftns.namesrv.state.command.MemberRecord;
 import io.github.raftns.namesrv.state.command.Outcome;
 import io.github.raftns.namesrv.state.command.PutKv;
 import io.github.raftns.namesrv.state.command.PutTopic;
 import io.github.raftns.namesrv.state.command.Refusal;
 import io.github.raftns.namesrv.state.command.RegisterBroker;
+import io.github.raftns.namesrv.state.command.ReplicaRecord;
 import io.github.raftns.namesrv.state.command.RouteChange;
 import io.github.raftns.namesrv.state.command.UnregisterBroker;
 import io.github.raftns.namesrv.testing.Memberships;
@@ -91,8 +91,8 @@ class StateMachineTest {
                         refused -> assertThat(refused.reason()).isEqualTo(reason));
     }
 
-    private MemberRecord member(long id) {
-        return node.member(key("a", id)).orElseThrow();
+    private ReplicaRecord replica(long id) {
+        return node.replica(key("a", id)).orElseThrow();
     }
 
     private GroupRecord group() {
@@ -100,7 +100,7 @@ class StateMachineTest {
     }
 
     private Outcome expire(long id) {
-        return node.append(new ExpireBroker(key("a", id), member(id).epoch(), node.term()));
+        return node.append(new ExpireBroker(key("a", id), replica(id).epoch(), node.term()));
     }
 
     @Test
@@ -108,8 +108,8 @@ class StateMachineTest {
         node.append(new MarkState());
         register(MASTER, 1, topic("t1", 4), mapped("t2", 8));
 
-        assertThat(member(0))
-                .isEqualTo(new MemberRecord(
+        assertThat(replica(0))
+                .isEqualTo(new ReplicaRecord(
                         key("a", 0),
                         new ClusterName("c"),
                         new BrokerAddress("h0"),
@@ -150,8 +150,8 @@ class StateMachineTest {
         register(MASTER, 1, topic("t1", 4), topic("t2", 4));
         register(MASTER, 2, topic("t1", 8));
 
-        assertThat(member(0).epoch()).isEqualTo(new Epoch(1));
-        assertThat(member(0).registeredAtMillis()).isEqualTo(1_000);
+        assertThat(replica(0).epoch()).isEqualTo(new Epoch(1));
+        assertThat(replica(0).registeredAtMillis()).isEqualTo(1_000);
         assertThat(group().revision()).isEqualTo(new LogIndex(2));
         assertThat(node.topic(name("a"), T1)).contains(topic("t1", 8));
         assertThat(node.topic(name("a"), T2)).as("not reported, so it stays").isPresent();
@@ -162,7 +162,7 @@ class StateMachineTest {
         register(MASTER, 5, topic("t1", 4));
         register(MASTER, 2, topic("t1", 8));
 
-        assertThat(member(0).dataVersion()).isEqualTo(version(2));
+        assertThat(replica(0).dataVersion()).isEqualTo(version(2));
         assertThat(node.topic(name("a"), T1)).contains(topic("t1", 8));
     }
 
@@ -187,9 +187,9 @@ class StateMachineTest {
         node.append(whole(withFilters(registration(MASTER, version(3), topic("t1", 4)), "f0")));
         register(identity("c", "a", 0, "h9"), 1);
 
-        assertThat(member(0).address()).isEqualTo(new BrokerAddress("h9"));
-        assertThat(member(0).epoch()).isEqualTo(new Epoch(2));
-        assertThat(member(0).filterServers()).as("those of the other address").isEqualTo(FilterServers.UNSAID);
+        assertThat(replica(0).address()).isEqualTo(new BrokerAddress("h9"));
+        assertThat(replica(0).epoch()).isEqualTo(new Epoch(2));
+        assertThat(replica(0).filterServers()).as("those of the other address").isEqualTo(FilterServers.UNSAID);
         assertThat(node.topic(name("a"), T1)).as("belongs to the broker name").isPresent();
     }
 
@@ -198,8 +198,8 @@ class StateMachineTest {
         register(MASTER, 1);
         register(identity("other", "a", 0, "h0"), 1);
 
-        assertThat(member(0).epoch()).isEqualTo(new Epoch(2));
-        assertThat(member(0).cluster()).isEqualTo(new ClusterName("other"));
+        assertThat(replica(0).epoch()).isEqualTo(new Epoch(2));
+        assertThat(replica(0).cluster()).isEqualTo(new ClusterName("other"));
         assertThat(group().cluster()).isEqualTo(new ClusterName("c"));
     }
 
@@ -228,7 +228,7 @@ class StateMachineTest {
         node.append(whole(registration(MASTER, new DataVersion(4, 9, 9))));
         assertApplied(node.append(whole(registration(identity("c", "a", 0, "h9"), new DataVersion(4, 0, 0)))), 0);
 
-        assertThat(member(0).address()).isEqualTo(new BrokerAddress("h9"));
+        assertThat(replica(0).address()).isEqualTo(new BrokerAddress("h9"));
     }
 
     @Test
@@ -237,9 +237,9 @@ class StateMachineTest {
         register(SLAVE, 1);
         register(identity("c", "a", 0, "h1"), 2, topic("t1", 8));
 
-        assertThat(node.member(key("a", 1))).isEmpty();
-        assertThat(member(0).address()).isEqualTo(new BrokerAddress("h1"));
-        assertThat(node.lastChanges()).contains(new RouteChange.MemberRemoved(key("a", 1)));
+        assertThat(node.replica(key("a", 1))).isEmpty();
+        assertThat(replica(0).address()).isEqualTo(new BrokerAddress("h1"));
+        assertThat(node.lastChanges()).contains(new RouteChange.ReplicaRemoved(key("a", 1)));
     }
 
     @Test
@@ -247,7 +247,7 @@ class StateMachineTest {
         register(MASTER, 1);
         register(identity("c", "b", 1, "h0"), 1);
 
-        assertThat(node.members()).hasSize(2);
+        assertThat(node.replicas()).hasSize(2);
     }
 
     @Test
@@ -302,11 +302,11 @@ class StateMachineTest {
     void aPartOfARegistrationKeepsTheStoredVersionUntilTheLastPart() {
         register(MASTER, 1, topic("t1", 4));
         node.append(new RegisterBroker(registration(MASTER, version(2), topic("t1", 8)), null, false, 5));
-        assertThat(member(0).dataVersion()).isEqualTo(version(1));
+        assertThat(replica(0).dataVersion()).isEqualTo(version(1));
         assertThat(node.topic(name("a"), T1)).contains(topic("t1", 8));
 
         node.append(new RegisterBroker(registration(MASTER, version(2), topic("t2", 8)), null, true, 5));
-        assertThat(member(0).dataVersion()).isEqualTo(version(2));
+        assertThat(replica(0).dataVersion()).isEqualTo(version(2));
     }
 
     @Test
@@ -314,8 +314,8 @@ class StateMachineTest {
         register(MASTER, 1);
         node.append(new RegisterBroker(registration(identity("c", "a", 0, "h9"), version(9)), null, false, 5));
 
-        assertThat(member(0).dataVersion()).isEqualTo(DataVersion.INITIAL);
-        assertThat(member(0).registeredAtMillis()).isEqualTo(5);
+        assertThat(replica(0).dataVersion()).isEqualTo(DataVersion.INITIAL);
+        assertThat(replica(0).registeredAtMillis()).isEqualTo(5);
     }
 
     @Test
@@ -323,7 +323,7 @@ class StateMachineTest {
         register(MASTER, 1, topic("t1", 4));
         register(SLAVE, 1, topic("t2", 4));
 
-        assertThat(member(1)).isNotNull();
+        assertThat(replica(1)).isNotNull();
         assertThat(node.topic(name("a"), T2)).isEmpty();
     }
 
@@ -350,30 +350,30 @@ class StateMachineTest {
     void filterServersStayWhenUnsaidAndGoWhenNoneAreSaid() {
         node.append(whole(withFilters(registration(MASTER, version(1)), "f0", "f1")));
         register(MASTER, 2);
-        assertThat(member(0).filterServers()).isEqualTo(FilterServers.of(List.of("f0", "f1")));
+        assertThat(replica(0).filterServers()).isEqualTo(FilterServers.of(List.of("f0", "f1")));
 
         node.append(whole(withFilters(registration(MASTER, version(3)))));
-        assertThat(member(0).filterServers().addresses()).isEmpty();
+        assertThat(replica(0).filterServers().addresses()).isEmpty();
     }
 
     @Test
-    void anUnregisterOfTheRightEpochTakesTheMemberAndLeavesTheTopicsToTheOthers() {
+    void anUnregisterOfTheRightEpochTakesTheReplicaAndLeavesTheTopicsToTheOthers() {
         register(MASTER, 1, topic("t1", 4));
         register(SLAVE, 1);
 
         assertApplied(node.append(new UnregisterBroker(MASTER, new Epoch(1))), 0);
 
-        assertThat(node.member(key("a", 0))).isEmpty();
+        assertThat(node.replica(key("a", 0))).isEmpty();
         assertThat(node.topic(name("a"), T1)).isPresent();
         assertThat(group().revision()).isEqualTo(new LogIndex(3));
     }
 
     @Test
-    void anUnregisterFindsTheMemberByItsAddressWhateverIdItSays() {
+    void anUnregisterFindsTheReplicaByItsAddressWhateverIdItSays() {
         register(SLAVE, 1);
 
         assertApplied(node.append(new UnregisterBroker(identity("c", "a", 0, "h1"), new Epoch(1))), 0);
-        assertThat(node.members()).isEmpty();
+        assertThat(node.replicas()).isEmpty();
     }
 
     @Test
@@ -382,7 +382,7 @@ class StateMachineTest {
         register(identity("other", "a", 0, "h0"), 1);
 
         assertRefused(node.append(new UnregisterBroker(MASTER, new Epoch(1))), Refusal.STALE_EPOCH);
-        assertThat(node.members()).hasSize(1);
+        assertThat(node.replicas()).hasSize(1);
     }
 
     @Test
@@ -411,7 +411,7 @@ class StateMachineTest {
         register(identity("other", "a", 0, "h0"), 1);
 
         assertRefused(node.append(new ExpireBroker(key("a", 0), new Epoch(1), node.term())), Refusal.STALE_EPOCH);
-        assertThat(node.members()).hasSize(1);
+        assertThat(node.replicas()).hasSize(1);
     }
 
     @Test
@@ -426,7 +426,7 @@ class StateMachineTest {
     @Test
     void anEvictionOnABrokerThatHasRegisteredSinceIsRefused() {
         register(MASTER, 1);
-        MemberRecord judged = member(0);
+        ReplicaRecord judged = replica(0);
         register(MASTER, 2);
 
         assertRefused(
@@ -436,16 +436,16 @@ class StateMachineTest {
                 node.append(new FenceBroker(
                         judged.key(), judged.epoch(), node.term(), FenceCause.MERELY_SILENT, 1, judged.dataVersion())),
                 Refusal.BASE_MOVED);
-        assertThat(member(0).isFenced()).isFalse();
+        assertThat(replica(0).isFenced()).isFalse();
 
         assertThat(node.append(new ExpireBroker(
                                 judged.key(),
                                 judged.epoch(),
                                 node.term(),
-                                member(0).dataVersion()))
+                                replica(0).dataVersion()))
                         .isSuccess())
                 .isTrue();
-        assertThat(node.members()).isEmpty();
+        assertThat(node.replicas()).isEmpty();
     }
 
     @Test
@@ -510,7 +510,7 @@ class StateMachineTest {
     }
 
     @Test
-    void aPartOfARegistrationIsHeldAgainstTombstonesByItsOwnVersion() {
+    void aPartOfARegistrationIsComparedWithTombstonesByItsOwnVersion() {
         register(MASTER, 3, topic("t1", 4));
         node.append(new DeleteTopic(T1, null));
 
@@ -520,7 +520,7 @@ class StateMachineTest {
     }
 
     @Test
-    void aMemberThatWasNotJudgedBringsATopicBackAtOnce() {
+    void aReplicaThatWasNotJudgedBringsATopicBackAtOnce() {
         register(SLAVE, 9, topic("t1", 4));
         node.append(new DeleteTopic(T1, null));
 
@@ -627,7 +627,7 @@ class StateMachineTest {
     }
 
     @Test
-    void aDeletionJudgesEveryMemberOfTheName() {
+    void aDeletionJudgesEveryReplicaOfTheName() {
         register(MASTER, 3, topic("t1", 4));
         register(SLAVE, 5);
 
@@ -710,7 +710,7 @@ class StateMachineTest {
         while (put("n", "k" + items, value) instanceof Outcome.Applied) {
             items++;
         }
-        assertThat(items).isEqualTo(KvTable.BYTES_MAX / (KvValue.LENGTH_MAX + 10));
+        assertThat(items).isEqualTo(KvRows.BYTES_MAX / (KvValue.LENGTH_MAX + 10));
         SortedMap<String, String> rows = node.rows();
 
         // word for word: sessions keep it in the state
@@ -733,7 +733,7 @@ class StateMachineTest {
     void theBoundOfTheConfigurationHoldsAfterARestartAndAnAbandonedBatch() {
         MemoryStore store = new MemoryStore();
         String value = "v".repeat(KvValue.LENGTH_MAX);
-        long fits = KvTable.BYTES_MAX / (KvValue.LENGTH_MAX + 10);
+        long fits = KvRows.BYTES_MAX / (KvValue.LENGTH_MAX + 10);
         StateMachine machine = new StateMachine(store);
         for (long i = 1; i < fits; i++) {
             Batch batch = machine.begin();
@@ -760,16 +760,16 @@ class StateMachineTest {
     }
 
     @Test
-    void rowsAreReadTableByTableInTheOrderOfTheirLetters() {
+    void rowsAreReadKindByKindInTheOrderOfTheirLetters() {
         register(MASTER, 1, topic("t1", 4), topic("t2", 4));
         node.append(new DeleteTopic(T1, null));
         put("n", "k", "v");
         set(ClusterSetting.ORDER_MESSAGE_ENABLE, true, false);
 
-        List<String> tables = new ArrayList<>();
-        StateRows.forEach(node.store(), put -> tables.add(StateRows.keyText(put).replaceFirst("/.*", "")));
+        List<String> kinds = new ArrayList<>();
+        StateRows.forEach(node.store(), put -> kinds.add(StateRows.keyText(put).replaceFirst("/.*", "")));
 
-        assertThat(tables).containsExactly("group", "kv", "member", "namespace", "topics", "setting", "tombstone");
+        assertThat(kinds).containsExactly("group", "kv", "member", "namespace", "topics", "setting", "tombstone");
     }
 
     // topics beside registrations
@@ -1012,7 +1012,7 @@ class StateMachineTest {
     }
 
     @Test
-    void withStrictNamesANameIsFreeWhenItsMembersHaveGone() {
+    void withStrictNamesANameIsFreeWhenItsReplicasHaveGone() {
         register(MASTER, 1);
         node.append(new ChangePermission(name("a"), false, 5));
         set(ClusterSetting.STRICT_BROKER_NAMES, true, false);
@@ -1031,8 +1031,8 @@ class StateMachineTest {
         register(SLAVE, 2);
         register(identity("c", "a", 0, "h1"), 3);
 
-        assertThat(node.member(key("a", 1))).isEmpty();
-        assertThat(member(0).address()).isEqualTo(new BrokerAddress("h1"));
+        assertThat(node.replica(key("a", 1))).isEmpty();
+        assertThat(replica(0).address()).isEqualTo(new BrokerAddress("h1"));
     }
 
     @Test
@@ -1055,7 +1055,7 @@ class StateMachineTest {
 
         register(identity("other", "a", 1, "h1"), 2);
 
-        assertThat(member(1).dataVersion()).isEqualTo(version(2));
+        assertThat(replica(1).dataVersion()).isEqualTo(version(2));
     }
 
     @Test

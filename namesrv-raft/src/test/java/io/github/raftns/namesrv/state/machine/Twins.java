@@ -6,10 +6,10 @@ import io.github.raftns.namesrv.state.command.Base;
 import io.github.raftns.namesrv.state.command.Command;
 import io.github.raftns.namesrv.state.command.GroupRecord;
 import io.github.raftns.namesrv.state.command.MarkState;
-import io.github.raftns.namesrv.state.command.MemberRecord;
 import io.github.raftns.namesrv.state.command.Outcome;
 import io.github.raftns.namesrv.state.command.Refusal;
 import io.github.raftns.namesrv.state.command.RegisterBroker;
+import io.github.raftns.namesrv.state.command.ReplicaRecord;
 import io.github.raftns.namesrv.state.command.RouteChange;
 import io.github.raftns.rpc.model.BrokerKey;
 import io.github.raftns.rpc.model.Epoch;
@@ -110,15 +110,15 @@ final class Twins {
     }
 
     Epoch epochOf(BrokerKey key) {
-        byte[] row = byDifference.get(RowKeys.member(key));
+        byte[] row = byDifference.get(RowKeys.replica(key));
         return row == null
                 ? Epoch.NONE
-                : RowValues.member(RowKeys.member(key), row).epoch();
+                : RowValues.replica(RowKeys.replica(key), row).epoch();
     }
 
-    Optional<MemberRecord> member(BrokerKey key) {
-        return Optional.ofNullable(byDifference.get(RowKeys.member(key)))
-                .map(row -> RowValues.member(RowKeys.member(key), row));
+    Optional<ReplicaRecord> replica(BrokerKey key) {
+        return Optional.ofNullable(byDifference.get(RowKeys.replica(key)))
+                .map(row -> RowValues.replica(RowKeys.replica(key), row));
     }
 
     Base base(BrokerKey key) {

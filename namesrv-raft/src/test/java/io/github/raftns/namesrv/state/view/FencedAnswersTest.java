@@ -11,9 +11,9 @@ import io.github.raftns.namesrv.state.command.ExpireBroker;
 import io.github.raftns.namesrv.state.command.FenceBroker;
 import io.github.raftns.namesrv.state.command.FenceCause;
 import io.github.raftns.namesrv.state.command.MarkState;
-import io.github.raftns.namesrv.state.command.MemberRecord;
 import io.github.raftns.namesrv.state.command.PutTopic;
 import io.github.raftns.namesrv.state.command.RegisterBroker;
+import io.github.raftns.namesrv.state.command.ReplicaRecord;
 import io.github.raftns.namesrv.state.command.UnfenceBroker;
 import io.github.raftns.namesrv.state.command.UnregisterBroker;
 import io.github.raftns.namesrv.testing.Brokers;
@@ -58,34 +58,34 @@ class FencedAnswersTest {
     void aFencedBrokerIsMissingFromEveryAnswerAsARemovedOneAndComesBackToTheByte(@ForAll long seed) {
         Random random = new Random(seed);
         InMemoryLog fenced = history(random, 40);
-        members(fenced).forEach(member -> fenced.append(unfence(fenced, member)));
+        replicas(fenced).forEach(replica -> fenced.append(unfence(fenced, replica)));
         InMemoryLog removed = replayed(fenced);
         Map<String, Optional<EncodedBody>> before = answers(fenced, random);
-        List<MemberRecord> hanging = new ArrayList<>(members(fenced));
-        hanging.removeIf(member -> random.nextInt(3) == 0);
+        List<ReplicaRecord> hanging = new ArrayList<>(replicas(fenced));
+        hanging.removeIf(replica -> random.nextInt(3) == 0);
         Collections.shuffle(hanging, random);
 
-        for (MemberRecord member : hanging) {
-            fenced.append(fence(fenced, member));
-            removed.append(expire(removed, member));
+        for (ReplicaRecord replica : hanging) {
+            fenced.append(fence(fenced, replica));
+            removed.append(expire(removed, replica));
 
             Map<String, Optional<EncodedBody>> now = answers(fenced, random);
-            assertThat(now).as("seed %d, %s fenced", seed, member.key()).isEqualTo(answers(removed, random));
+            assertThat(now).as("seed %d, %s fenced", seed, replica.key()).isEqualTo(answers(removed, random));
             assertThat(now)
                     .as("seed %d, built anew", seed)
                     .isEqualTo(RouteHistory.answers(Rows.rebuilt(fenced.window().view()), random));
             note(before, now);
         }
         Collections.shuffle(hanging, random);
-        hanging.forEach(member -> fenced.append(unfence(fenced, member)));
+        hanging.forEach(replica -> fenced.append(unfence(fenced, replica)));
 
         assertThat(answers(fenced, random)).as("seed %d, unfenced", seed).isEqualTo(before);
-        assertThat(members(fenced)).noneMatch(MemberRecord::isFenced);
+        assertThat(replicas(fenced)).noneMatch(ReplicaRecord::isFenced);
     }
 
     /**
      * The world goes on around what is fenced. Two things are left out, in which a fence keeps more than a removal
-     * does, as it must: the last live member of a name neither leaves nor is fenced (topics, mask and tombstones stay
+     * does, as it must: the last live replica of a name neither leaves nor is fenced (topics, mask and tombstones stay
      * with those that are fenced), and no topic is deleted (its tombstone covers what a fenced broker will report
      * again).
      */
@@ -96,24 +96,26 @@ class FencedAnswersTest {
         InMemoryLog fenced = new InMemoryLog();
         InMemoryLog removed = new InMemoryLog();
         for (int step = 0; step < 60; step++) {
-            List<MemberRecord> members = members(fenced);
-            MemberRecord member = members.isEmpty() ? null : members.get(random.nextInt(members.size()));
+            List<ReplicaRecord> replicas = replicas(fenced);
+            ReplicaRecord replica = replicas.isEmpty() ? null : replicas.get(random.nextInt(replicas.size()));
             int chosen = random.nextInt(10);
-            if (chosen < 4 || member == null) {
+            if (chosen < 4 || replica == null) {
                 both(fenced, removed, register(broker(random)));
             } else if (chosen == 4) {
-                both(fenced, removed, new ChangePermission(member.key().name(), random.nextBoolean(), TIME));
+                both(fenced, removed, new ChangePermission(replica.key().name(), random.nextBoolean(), TIME));
             } else if (chosen == 5) {
                 both(fenced, removed, putTopic(random));
             } else if (chosen == 6) {
                 both(fenced, removed, setting(random));
-            } else if (member.isFenced()) {
+            } else if (replica.isFenced()) {
                 fenced.append(
-                        chosen == 7 ? expire(fenced, member) : new UnregisterBroker(member.identity(), member.epoch()));
+                        chosen == 7
+                                ? expire(fenced, replica)
+                                : new UnregisterBroker(replica.identity(), replica.epoch()));
                 removed.append(new MarkState());
-            } else if (liveOf(fenced, member.key().name()) > 1) {
-                fenced.append(chosen == 7 ? expire(fenced, member) : fence(fenced, member));
-                removed.append(expire(removed, member));
+            } else if (liveOf(fenced, replica.key().name()) > 1) {
+                fenced.append(chosen == 7 ? expire(fenced, replica) : fence(fenced, replica));
+                removed.append(expire(removed, replica));
             }
             assertThat(answers(fenced, random))
                     .as("seed %d, step %d", seed, step)
@@ -133,21 +135,21 @@ class FencedAnswersTest {
     }
 
     @Example
-    void aNameWhoseMembersAreAllFencedHasNoRouteAndKeepsItsTopicsAndItsMask() {
+    void aNameWhoseReplicasAreAllFencedHasNoRouteAndKeepsItsTopicsAndItsMask() {
         InMemoryLog log = new InMemoryLog();
         log.append(register(Brokers.broker("b1", 0).with("T")));
         log.append(new ChangePermission(new BrokerName("b1"), false, TIME));
         Optional<EncodedBody> before = log.window().view().route(new TopicName("T"), true, null);
 
-        log.append(fence(log, members(log).get(0)));
+        log.append(fence(log, replicas(log).get(0)));
 
         RouteView view = log.window().view();
         assertThat(view.route(new TopicName("T"), true, null)).isEmpty();
         assertThat(view.topic(new BrokerName("b1"), new TopicName("T"))).isNotNull();
         assertThat(view.group(new BrokerName("b1")).isMasked()).isTrue();
-        assertThat(view.group(new BrokerName("b1")).hasLiveMember()).isFalse();
+        assertThat(view.group(new BrokerName("b1")).hasLiveReplica()).isFalse();
         assertThat(view.brokerCount()).isEqualTo(1);
-        log.append(unfence(log, members(log).get(0)));
+        log.append(unfence(log, replicas(log).get(0)));
         assertThat(log.window().view().route(new TopicName("T"), true, null)).isEqualTo(before);
     }
 
@@ -158,7 +160,7 @@ class FencedAnswersTest {
         log.append(register(Brokers.broker("b1", 1).acting(ActingMaster.ENABLED).with("T")));
         assertThat(text(log)).contains("\"perm\":6", "b1-0:10911");
 
-        log.append(fence(log, members(log).get(0)));
+        log.append(fence(log, replicas(log).get(0)));
 
         assertThat(text(log)).contains("\"perm\":4", "b1-1:10911").doesNotContain("b1-0:10911");
     }
@@ -172,16 +174,16 @@ class FencedAnswersTest {
     private static InMemoryLog history(Random random, int length) {
         InMemoryLog log = new InMemoryLog();
         for (int step = 0; step < length; step++) {
-            List<MemberRecord> members = members(log);
-            MemberRecord member = members.isEmpty() ? null : members.get(random.nextInt(members.size()));
-            int chosen = member == null ? 0 : random.nextInt(14);
+            List<ReplicaRecord> replicas = replicas(log);
+            ReplicaRecord replica = replicas.isEmpty() ? null : replicas.get(random.nextInt(replicas.size()));
+            int chosen = replica == null ? 0 : random.nextInt(14);
             log.append(
                     switch (chosen) {
-                        case 6 -> expire(log, member);
-                        case 7 -> new UnregisterBroker(member.identity(), member.epoch());
-                        case 8 -> fence(log, member);
-                        case 9 -> unfence(log, member);
-                        case 10 -> new ChangePermission(member.key().name(), random.nextBoolean(), TIME);
+                        case 6 -> expire(log, replica);
+                        case 7 -> new UnregisterBroker(replica.identity(), replica.epoch());
+                        case 8 -> fence(log, replica);
+                        case 9 -> unfence(log, replica);
+                        case 10 -> new ChangePermission(replica.key().name(), random.nextBoolean(), TIME);
                         case 11 -> new DeleteTopic(new TopicName(pick(random, TOPICS)), null);
                         case 12 -> putTopic(random);
                         case 13 -> setting(random);
@@ -233,25 +235,25 @@ class FencedAnswersTest {
                 new TreeMap<>(Map.of(ClusterSetting.SUPPORT_ACTING_MASTER, random.nextBoolean())), false);
     }
 
-    private static Command fence(InMemoryLog log, MemberRecord member) {
-        MemberRecord now = now(log, member.key());
+    private static Command fence(InMemoryLog log, ReplicaRecord replica) {
+        ReplicaRecord now = now(log, replica.key());
         return new FenceBroker(now.key(), now.epoch(), log.term(), FenceCause.SEEMS_GONE, TIME);
     }
 
-    private static Command unfence(InMemoryLog log, MemberRecord member) {
-        MemberRecord now = now(log, member.key());
+    private static Command unfence(InMemoryLog log, ReplicaRecord replica) {
+        ReplicaRecord now = now(log, replica.key());
         return new UnfenceBroker(now.key(), now.epoch(), log.term());
     }
 
-    private static Command expire(InMemoryLog log, MemberRecord member) {
-        MemberRecord now = now(log, member.key());
+    private static Command expire(InMemoryLog log, ReplicaRecord replica) {
+        ReplicaRecord now = now(log, replica.key());
         return new ExpireBroker(now.key(), now.epoch(), log.term());
     }
 
-    private static MemberRecord now(InMemoryLog log, BrokerKey key) {
-        MemberRecord member = log.window().view().member(key);
-        assertThat(member).as("member %s", key).isNotNull();
-        return member;
+    private static ReplicaRecord now(InMemoryLog log, BrokerKey key) {
+        ReplicaRecord replica = log.window().view().replica(key);
+        assertThat(replica).as("member %s", key).isNotNull();
+        return replica;
     }
 
     private static void both(InMemoryLog one, InMemoryLog other, Command command) {
@@ -259,18 +261,18 @@ class FencedAnswersTest {
         other.append(command);
     }
 
-    private static List<MemberRecord> members(InMemoryLog log) {
-        List<MemberRecord> members = new ArrayList<>();
+    private static List<ReplicaRecord> replicas(InMemoryLog log) {
+        List<ReplicaRecord> replicas = new ArrayList<>();
         log.window()
                 .view()
                 .groups()
-                .forEach(group -> members.addAll(group.members().values()));
-        return members;
+                .forEach(group -> replicas.addAll(group.replicas().values()));
+        return replicas;
     }
 
     private static long liveOf(InMemoryLog log, BrokerName name) {
-        return log.window().view().group(name).members().values().stream()
-                .filter(member -> !member.isFenced())
+        return log.window().view().group(name).replicas().values().stream()
+                .filter(replica -> !replica.isFenced())
                 .count();
     }
 

@@ -3,8 +3,8 @@ package io.github.raftns.namesrv.state.view;
 import static io.github.raftns.namesrv.state.view.Rows.at;
 import static io.github.raftns.namesrv.state.view.Rows.flagged;
 import static io.github.raftns.namesrv.state.view.Rows.group;
-import static io.github.raftns.namesrv.state.view.Rows.member;
-import static io.github.raftns.namesrv.state.view.Rows.memberGone;
+import static io.github.raftns.namesrv.state.view.Rows.replica;
+import static io.github.raftns.namesrv.state.view.Rows.replicaGone;
 import static io.github.raftns.namesrv.state.view.Rows.topic;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -32,15 +32,15 @@ class ListingsTest {
     void topicsOfAClusterAreThoseOfItsBrokerNamesSorted() {
         publish(
                 group("b2", "A", 1, false),
-                member("b2", 0, "h2:1").cluster("A").put(),
+                replica("b2", 0, "h2:1").cluster("A").put(),
                 topic("b2", "Z"),
                 topic("b2", "T"),
                 group("b1", "A", 1, false),
-                member("b1", 0, "h1:1").cluster("A").put(),
+                replica("b1", 0, "h1:1").cluster("A").put(),
                 topic("b1", "T"),
                 topic("b1", "\u00fc/\""),
                 group("b3", "B", 1, false),
-                member("b3", 0, "h3:1").cluster("B").put(),
+                replica("b3", 0, "h3:1").cluster("B").put(),
                 topic("b3", "U"));
 
         assertThat(cluster("A")).isEqualTo("{\"topicList\":[\"T\",\"Z\",\"\u00fc/\\\"\"]}");
@@ -52,8 +52,8 @@ class ListingsTest {
     void aBrokerNameOfTwoClustersShowsItsTopicsInBoth() {
         publish(
                 group("b1", "A", 1, false),
-                member("b1", 0, "h:1").cluster("A").put(),
-                member("b1", 1, "h:2").cluster("B").put(),
+                replica("b1", 0, "h:1").cluster("A").put(),
+                replica("b1", 1, "h:2").cluster("B").put(),
                 topic("b1", "T"));
 
         assertThat(cluster("A")).isEqualTo("{\"topicList\":[\"T\"]}");
@@ -61,15 +61,15 @@ class ListingsTest {
     }
 
     @Test
-    void aBrokerNameLeavesItsFirstClusterWithItsLastMemberThere() {
+    void aBrokerNameLeavesItsFirstClusterWithItsLastReplicaThere() {
         publish(
                 group("b1", "A", 1, false),
-                member("b1", 0, "h:1").cluster("B").put(),
-                member("b1", 1, "h:2").cluster("A").put(),
+                replica("b1", 0, "h:1").cluster("B").put(),
+                replica("b1", 1, "h:2").cluster("A").put(),
                 topic("b1", "T"));
         assertThat(text(views.view().clusterInfo())).contains("\"cluster\":\"A\"");
 
-        publish(member("b1", 1, "h:2").cluster("B").put());
+        publish(replica("b1", 1, "h:2").cluster("B").put());
 
         assertThat(text(views.view().clusterInfo()))
                 .contains("\"cluster\":\"B\"")
@@ -79,11 +79,11 @@ class ListingsTest {
     }
 
     @Test
-    void topicsOfABrokerNameWithoutMembersAreListedNowhere() {
-        publish(group("b1"), member("b1", 0, "h:1").put(), flagged("b1", "T", 1));
+    void topicsOfABrokerNameWithoutReplicasAreListedNowhere() {
+        publish(group("b1"), replica("b1", 0, "h:1").put(), flagged("b1", "T", 1));
         assertThat(cluster("CL")).contains("\"T\"");
 
-        publish(memberGone("b1", 0));
+        publish(replicaGone("b1", 0));
 
         assertThat(cluster("CL")).isEqualTo("{\"topicList\":[]}");
         assertThat(unit(UnitTopicsRequest.Kind.UNIT_TOPICS)).isEqualTo("{\"topicList\":[]}");
@@ -94,7 +94,7 @@ class ListingsTest {
     void unitListsGoByTheTwoBitsOfTheSystemFlags() {
         publish(
                 group("b1"),
-                member("b1", 0, "h:1").put(),
+                replica("b1", 0, "h:1").put(),
                 flagged("b1", "none", 0),
                 flagged("b1", "unit", 1),
                 flagged("b1", "sub", 2),
@@ -107,17 +107,17 @@ class ListingsTest {
     }
 
     @Test
-    void theFirstBrokerNameWithAMemberSpeaksForTheFlagsOfItsTopic() {
+    void theFirstBrokerNameWithAReplicaSpeaksForTheFlagsOfItsTopic() {
         publish(
                 group("b1"),
-                member("b1", 0, "h1:1").put(),
+                replica("b1", 0, "h1:1").put(),
                 flagged("b1", "T", 1),
                 group("b2"),
-                member("b2", 0, "h2:1").put(),
+                replica("b2", 0, "h2:1").put(),
                 flagged("b2", "T", 0));
         assertThat(unit(UnitTopicsRequest.Kind.UNIT_TOPICS)).isEqualTo("{\"topicList\":[\"T\"]}");
 
-        publish(memberGone("b1", 0));
+        publish(replicaGone("b1", 0));
         assertThat(unit(UnitTopicsRequest.Kind.UNIT_TOPICS)).isEqualTo("{\"topicList\":[]}");
     }
 
@@ -125,11 +125,11 @@ class ListingsTest {
     void systemTopicsAreNamesOfClustersAndBrokersAndOneAddressToAsk() {
         publish(
                 group("b2", "b1", 1, false),
-                member("b2", 0, "h2:1").cluster("b1").put(),
+                replica("b2", 0, "h2:1").cluster("b1").put(),
                 topic("b2", "T"),
                 group("b1", "A", 1, false),
-                member("b1", 3, "h1:3").cluster("A").put(),
-                member("b1", 2, "h1:2").cluster("A").put());
+                replica("b1", 3, "h1:3").cluster("A").put(),
+                replica("b1", 2, "h1:2").cluster("A").put());
 
         assertThat(system())
                 .as("a name that is a cluster and a broker is written once")

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.github.raftns.namesrv.state.command.ClusterSetting;
 import io.github.raftns.namesrv.state.command.FenceCause;
 import io.github.raftns.namesrv.state.command.GroupRecord;
-import io.github.raftns.namesrv.state.command.MemberRecord;
+import io.github.raftns.namesrv.state.command.ReplicaRecord;
 import io.github.raftns.namesrv.state.command.RouteChange;
 import io.github.raftns.namesrv.state.command.SessionRecord;
 import io.github.raftns.namesrv.state.command.Tombstone;
@@ -53,7 +53,7 @@ final class RouteHistory {
 
     private final Random random;
     private final Map<BrokerName, GroupRecord> groups = new TreeMap<>();
-    private final Map<BrokerKey, MemberRecord> members = new TreeMap<>();
+    private final Map<BrokerKey, ReplicaRecord> replicas = new TreeMap<>();
     private final Map<List<String>, ReportedTopic> topics = new LinkedHashMap<>();
     private final Map<List<String>, Tombstone> tombstones = new LinkedHashMap<>();
     private final Set<KvNamespace> namespaces = new TreeSet<>();
@@ -80,7 +80,7 @@ final class RouteHistory {
         List<RouteChange> rows = new ArrayList<>();
         tombstones.values().forEach(tombstone -> rows.add(new RouteChange.TombstonePut(tombstone)));
         BROKERS.forEach(broker -> rows.addAll(Rows.topics(broker, topicsOf(broker))));
-        members.values().forEach(member -> rows.add(new RouteChange.MemberPut(member)));
+        replicas.values().forEach(replica -> rows.add(new RouteChange.ReplicaPut(replica)));
         groups.values().forEach(group -> rows.add(new RouteChange.GroupPut(group)));
         items.forEach((item, value) -> rows.add(new RouteChange.KvPut(item, value)));
         namespaces.forEach(namespace -> rows.add(new RouteChange.NamespacePut(namespace)));
@@ -137,8 +137,8 @@ final class RouteHistory {
 
     private void change(String broker, String topic, List<RouteChange> batch) {
         switch (random.nextInt(14)) {
-            case 0, 1, 2 -> putMember(broker, batch);
-            case 3 -> removeMember(broker, batch);
+            case 0, 1, 2 -> putReplica(broker, batch);
+            case 3 -> removeReplica(broker, batch);
             case 4, 5, 6 -> putTopic(broker, topic, batch);
             case 7 -> removeTopic(broker, topic, batch);
             case 8 -> touch(broker, random.nextBoolean(), batch);
@@ -151,28 +151,28 @@ final class RouteHistory {
         dropWhenBare(broker, batch);
     }
 
-    private void putMember(String broker, List<RouteChange> batch) {
+    private void putReplica(String broker, List<RouteChange> batch) {
         long id = random.nextInt(3);
-        Rows.MemberSketch sketch = Rows.member(broker, id, broker + "-" + random.nextInt(2) + ":" + id)
+        Rows.ReplicaSketch sketch = Rows.replica(broker, id, broker + "-" + random.nextInt(2) + ":" + id)
                 .cluster(random.nextInt(4) == 0 ? "OTHER" : "CL")
                 .acting(pick(List.of(ActingMaster.values())))
                 .zone(random.nextBoolean() ? null : pick(List.of("east", "EAST", "west")));
         if (random.nextInt(4) == 0) {
             sketch = sketch.filters("f:" + random.nextInt(2));
         }
-        RouteChange.MemberPut put = (RouteChange.MemberPut) sketch.put(random.nextInt(3));
+        RouteChange.ReplicaPut put = (RouteChange.ReplicaPut) sketch.put(random.nextInt(3));
         if (random.nextInt(4) == 0) {
-            put = new RouteChange.MemberPut(put.member()
-                    .withFence(new MemberRecord.Fence(new LogIndex(1), 7, pick(List.of(FenceCause.values())))));
+            put = new RouteChange.ReplicaPut(put.replica()
+                    .withFence(new ReplicaRecord.Fence(new LogIndex(1), 7, pick(List.of(FenceCause.values())))));
         }
-        members.put(put.member().key(), put.member());
+        replicas.put(put.replica().key(), put.replica());
         batch.add(put);
         touch(broker, random.nextInt(6) == 0, batch);
     }
 
-    private void removeMember(String broker, List<RouteChange> batch) {
-        RouteChange.MemberRemoved removed = (RouteChange.MemberRemoved) Rows.memberGone(broker, random.nextInt(3));
-        members.remove(removed.key());
+    private void removeReplica(String broker, List<RouteChange> batch) {
+        RouteChange.ReplicaRemoved removed = (RouteChange.ReplicaRemoved) Rows.replicaGone(broker, random.nextInt(3));
+        replicas.remove(removed.key());
         batch.add(removed);
         touchKnown(broker, batch);
     }
@@ -273,7 +273,7 @@ final class RouteHistory {
 
     private void dropWhenBare(String broker, List<RouteChange> batch) {
         BrokerName name = new BrokerName(broker);
-        boolean bare = members.keySet().stream().noneMatch(key -> key.name().equals(name))
+        boolean bare = replicas.keySet().stream().noneMatch(key -> key.name().equals(name))
                 && topics.keySet().stream().noneMatch(key -> key.get(0).equals(broker))
                 && tombstones.keySet().stream().noneMatch(key -> key.get(0).equals(broker))
                 && groups.containsKey(name)
@@ -303,7 +303,7 @@ final class RouteHistory {
     }
 
     void assertCounts(RouteView view) {
-        assertThat(view.brokerCount()).isEqualTo(members.size());
+        assertThat(view.brokerCount()).isEqualTo(replicas.size());
         assertThat(view.sessionCount()).isEqualTo(sessions.size());
         sessions.forEach((id, session) -> assertThat(view.session(id)).isEqualTo(session));
         assertThat(view.weightBytes())
@@ -339,8 +339,8 @@ final class RouteHistory {
     private static long weight(RouteChange row) {
         if (row instanceof RouteChange.GroupPut put) {
             return RowWeight.of(put.group());
-        } else if (row instanceof RouteChange.MemberPut put) {
-            return RowWeight.of(put.member());
+        } else if (row instanceof RouteChange.ReplicaPut put) {
+            return RowWeight.of(put.replica());
         } else if (row instanceof RouteChange.TopicsReplaced put) {
             return RowWeight.of(put.broker(), TopicSet.ofChunks(List.of(put.chunk())));
         } else if (row instanceof RouteChange.TombstonePut put) {

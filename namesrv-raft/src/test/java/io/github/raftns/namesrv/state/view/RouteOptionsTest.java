@@ -2,9 +2,9 @@ package io.github.raftns.namesrv.state.view;
 
 import static io.github.raftns.namesrv.state.view.Rows.at;
 import static io.github.raftns.namesrv.state.view.Rows.group;
-import static io.github.raftns.namesrv.state.view.Rows.member;
 import static io.github.raftns.namesrv.state.view.Rows.order;
 import static io.github.raftns.namesrv.state.view.Rows.orderGone;
+import static io.github.raftns.namesrv.state.view.Rows.replica;
 import static io.github.raftns.namesrv.state.view.Rows.setting;
 import static io.github.raftns.namesrv.state.view.Rows.topic;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -35,7 +35,7 @@ class RouteOptionsTest {
 
     @Test
     void orderConfigurationIsShownWhileItsSwitchIsOn() {
-        publish(group("b1"), member("b1", 0, "h:1").put(), topic("b1", "T"), order("T", "b1:4;b2:4"));
+        publish(group("b1"), replica("b1", 0, "h:1").put(), topic("b1", "T"), order("T", "b1:4;b2:4"));
         assertThat(route("T", false, null)).doesNotContain("orderTopicConf");
 
         publish(ORDERED);
@@ -57,7 +57,7 @@ class RouteOptionsTest {
         publish(
                 ORDERED,
                 group("b1"),
-                member("b1", 0, "h:1").put(),
+                replica("b1", 0, "h:1").put(),
                 topic("b1", "T"),
                 order("U", "b1:4"),
                 new RouteChange.KvPut(new KvKey(new KvNamespace("NS"), "T"), new KvValue("b1:4")));
@@ -66,7 +66,7 @@ class RouteOptionsTest {
 
     @Test
     void aChangedItemIsSeenAndOthersKeepTheirBodies() {
-        publish(ORDERED, group("b1"), member("b1", 0, "h:1").put(), topic("b1", "T"), topic("b1", "U"));
+        publish(ORDERED, group("b1"), replica("b1", 0, "h:1").put(), topic("b1", "T"), topic("b1", "U"));
         assertThat(route("T", true, null)).doesNotContain("orderTopicConf");
         EncodedBody other = body("U", true, null);
 
@@ -85,7 +85,7 @@ class RouteOptionsTest {
         publish(
                 ORDERED,
                 group("b1"),
-                member("b1", 0, "h:1").zone("east").put(),
+                replica("b1", 0, "h:1").zone("east").put(),
                 topic("b1", "T"),
                 order("T", "b\u4e2d/\"\\:4"));
 
@@ -107,7 +107,7 @@ class RouteOptionsTest {
                         + "\"writeQueueNums\":4}]}");
         assertThat(route("T", true, null)).contains("{\"0\":\"h:2\",\"2\":\"h:3\"}");
 
-        publish(member("b1", 0, "h:1").acting(ActingMaster.ENABLED).put());
+        publish(replica("b1", 0, "h:1").acting(ActingMaster.ENABLED).put());
         assertThat(route("T", false, null)).contains("{0:\"h:1\",1:\"h:2\",2:\"h:3\"}", "\"perm\":6");
     }
 
@@ -131,7 +131,7 @@ class RouteOptionsTest {
                 slave(1, "h:2"),
                 topic("b1", "T"),
                 group("b2"),
-                member("b2", 1, "h:4").acting(ActingMaster.DISABLED).put(),
+                replica("b2", 1, "h:4").acting(ActingMaster.DISABLED).put(),
                 topic("b2", "U"));
         assertThat(route("T", false, null)).contains("{1:\"h:2\"}");
         publish(ACTING);
@@ -145,7 +145,10 @@ class RouteOptionsTest {
     void aGroupWithAnActingMasterBelongsToItsZoneAlone() {
         publish(
                 group("b1"),
-                member("b1", 1, "h:2").acting(ActingMaster.ENABLED).zone("east").put(),
+                replica("b1", 1, "h:2")
+                        .acting(ActingMaster.ENABLED)
+                        .zone("east")
+                        .put(),
                 topic("b1", "T"));
         assertThat(route("T", false, "west")).contains("{1:\"h:2\"}");
 
@@ -156,7 +159,7 @@ class RouteOptionsTest {
     }
 
     private static RouteChange slave(long id, String address) {
-        return member("b1", id, address).acting(ActingMaster.ENABLED).put();
+        return replica("b1", id, address).acting(ActingMaster.ENABLED).put();
     }
 
     private void publish(RouteChange... changes) {

@@ -69,7 +69,7 @@ class RouteViewRaceTest {
         List<EncodedBody> bodies = new ArrayList<>();
         for (int i = 0; i < 4; i++) {
             viewHolder.publish(
-                    Rows.at(2 + i), List.of(Rows.member("b1", 0, "h:" + i).put()));
+                    Rows.at(2 + i), List.of(Rows.replica("b1", 0, "h:" + i).put()));
             views.add(viewHolder.view());
             bodies.add(Rows.rebuilt(viewHolder.view()).route(topic, false, null).orElseThrow());
         }

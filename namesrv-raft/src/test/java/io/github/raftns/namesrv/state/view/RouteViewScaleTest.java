@@ -2,7 +2,7 @@ package io.github.raftns.namesrv.state.view;
 
 import static io.github.raftns.namesrv.state.view.Rows.at;
 import static io.github.raftns.namesrv.state.view.Rows.group;
-import static io.github.raftns.namesrv.state.view.Rows.member;
+import static io.github.raftns.namesrv.state.view.Rows.replica;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.github.raftns.rpc.model.BrokerName;
@@ -34,7 +34,7 @@ class RouteViewScaleTest {
                 sink -> IntStream.range(0, BROKERS).forEach(number -> {
                     String name = "broker-" + number;
                     sink.accept(group(name));
-                    sink.accept(member(name, 0, "127.0.0.1:" + number).put());
+                    sink.accept(replica(name, 0, "127.0.0.1:" + number).put());
                     Rows.topics(name, copy(table(name))).forEach(sink);
                 }));
     }

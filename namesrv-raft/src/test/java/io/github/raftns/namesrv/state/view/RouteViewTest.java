@@ -2,8 +2,8 @@ package io.github.raftns.namesrv.state.view;
 
 import static io.github.raftns.namesrv.state.view.Rows.at;
 import static io.github.raftns.namesrv.state.view.Rows.group;
-import static io.github.raftns.namesrv.state.view.Rows.member;
-import static io.github.raftns.namesrv.state.view.Rows.memberGone;
+import static io.github.raftns.namesrv.state.view.Rows.replica;
+import static io.github.raftns.namesrv.state.view.Rows.replicaGone;
 import static io.github.raftns.namesrv.state.view.Rows.staticTopic;
 import static io.github.raftns.namesrv.state.view.Rows.tombstone;
 import static io.github.raftns.namesrv.state.view.Rows.topic;
@@ -33,7 +33,7 @@ class RouteViewTest {
     @Test
     void anUnknownTopicHasNoRoute() {
         assertThat(route("T")).isEmpty();
-        publish(group("b1"), member("b1", 0, "h:1").put());
+        publish(group("b1"), replica("b1", 0, "h:1").put());
         assertThat(route("T")).isEmpty();
     }
 
@@ -41,12 +41,12 @@ class RouteViewTest {
     void aRouteListsBrokerNamesInOrderWithTheirQueues() {
         publish(
                 group("b2"),
-                member("b2", 0, "h2:1").put(),
+                replica("b2", 0, "h2:1").put(),
                 topic("b2", "T", 8, 4),
                 group("b1"),
-                member("b1", 10, "h1:3").put(),
-                member("b1", 2, "h1:2").put(),
-                member("b1", 0, "h1:1").put(),
+                replica("b1", 10, "h1:3").put(),
+                replica("b1", 2, "h1:2").put(),
+                replica("b1", 0, "h1:1").put(),
                 topic("b1", "T", 4, 6));
 
         assertThat(route("T"))
@@ -62,30 +62,30 @@ class RouteViewTest {
     }
 
     @Test
-    void aBrokerNameWithoutMembersIsNotInRoutesNorItsTopicsInTheList() {
+    void aBrokerNameWithoutReplicasIsNotInRoutesNorItsTopicsInTheList() {
         publish(
                 group("b1"),
-                member("b1", 0, "h1:1").put(),
+                replica("b1", 0, "h1:1").put(),
                 topic("b1", "T"),
                 group("b2"),
-                member("b2", 0, "h2:1").put(),
+                replica("b2", 0, "h2:1").put(),
                 topic("b2", "T"),
                 topic("b2", "U"));
         assertThat(text(view().topicList())).isEqualTo("{\"topicList\":[\"T\",\"U\"]}");
 
-        publish(memberGone("b2", 0));
+        publish(replicaGone("b2", 0));
 
         assertThat(route("T").orElseThrow()).contains("b1").doesNotContain("b2");
         assertThat(route("U")).isEmpty();
         assertThat(text(view().topicList())).isEqualTo("{\"topicList\":[\"T\"]}");
         assertThat(text(view().clusterInfo())).contains("b1").doesNotContain("b2");
         assertThat(view().brokerCount()).isEqualTo(1);
-        assertThat(view().group(new BrokerName("b2")).members()).isEmpty();
+        assertThat(view().group(new BrokerName("b2")).replicas()).isEmpty();
     }
 
     @Test
     void aMaskTakesTheWriteBitAndGivesItBack() {
-        publish(group("b1"), member("b1", 0, "h:1").put(), topic("b1", "T", 4, 7));
+        publish(group("b1"), replica("b1", 0, "h:1").put(), topic("b1", "T", 4, 7));
         publish(group("b1", "CL", 2, true));
         assertThat(route("T").orElseThrow()).contains("\"perm\":5");
         assertThat(view().group(new BrokerName("b1")).isMasked()).isTrue();
@@ -102,12 +102,12 @@ class RouteViewTest {
 
     @Test
     void anActingMasterHasNoWriteBitUntilTheMasterIsBack() {
-        Rows.MemberSketch slave = member("b1", 1, "h:2").acting(ActingMaster.ENABLED);
+        Rows.ReplicaSketch slave = replica("b1", 1, "h:2").acting(ActingMaster.ENABLED);
         publish(group("b1"), slave.put(), topic("b1", "T", 4, 6));
         assertThat(route("T").orElseThrow()).contains("\"perm\":4").contains("\"enableActingMaster\":true");
         assertThat(view().group(new BrokerName("b1")).actingMaster()).isTrue();
 
-        publish(member("b1", 0, "h:1").acting(ActingMaster.ENABLED).put());
+        publish(replica("b1", 0, "h:1").acting(ActingMaster.ENABLED).put());
         assertThat(route("T").orElseThrow()).contains("\"perm\":6").contains("\"enableActingMaster\":true");
     }
 
@@ -115,23 +115,23 @@ class RouteViewTest {
     void slavesWithoutActingMasterKeepTheWriteBit() {
         publish(
                 group("b1"),
-                member("b1", 1, "h:2").acting(ActingMaster.DISABLED).put(),
+                replica("b1", 1, "h:2").acting(ActingMaster.DISABLED).put(),
                 topic("b1", "T", 4, 6));
         assertThat(route("T").orElseThrow()).contains("\"perm\":6").contains("\"enableActingMaster\":false");
     }
 
     @Test
-    void theLowestMemberSpeaksForItsGroup() {
+    void theLowestReplicaSpeaksForItsGroup() {
         publish(
                 group("b1"),
-                member("b1", 0, "h:1").acting(ActingMaster.ENABLED).zone("z0").put(),
-                member("b1", 1, "h:2").acting(ActingMaster.DISABLED).zone("z1").put(),
+                replica("b1", 0, "h:1").acting(ActingMaster.ENABLED).zone("z0").put(),
+                replica("b1", 1, "h:2").acting(ActingMaster.DISABLED).zone("z1").put(),
                 topic("b1", "T"));
         assertThat(route("T").orElseThrow())
                 .contains("\"enableActingMaster\":true")
                 .contains("\"zoneName\":\"z0\"");
 
-        publish(memberGone("b1", 0));
+        publish(replicaGone("b1", 0));
         assertThat(route("T").orElseThrow())
                 .contains("\"enableActingMaster\":false")
                 .contains("\"zoneName\":\"z1\"");
@@ -142,13 +142,13 @@ class RouteViewTest {
     void filterServersAreShownForAddressesOfTheRouteAlone() {
         publish(
                 group("b1"),
-                member("b1", 0, "h1:1").filters("f:1", "f:2").put(),
+                replica("b1", 0, "h1:1").filters("f:1", "f:2").put(),
                 topic("b1", "T"),
                 group("b2"),
-                member("b2", 0, "h2:1").filters("f:3").put());
+                replica("b2", 0, "h2:1").filters("f:3").put());
         assertThat(route("T").orElseThrow()).contains("\"filterServerTable\":{\"h1:1\":[\"f:1\",\"f:2\"]}");
 
-        publish(member("b1", 0, "h1:1").filters().put());
+        publish(replica("b1", 0, "h1:1").filters().put());
         assertThat(route("T").orElseThrow()).contains("\"filterServerTable\":{}");
     }
 
@@ -156,10 +156,10 @@ class RouteViewTest {
     void aMappingIsShownUnderTheBrokerItNamesAndTheHigherEpochWins() {
         publish(
                 group("b1"),
-                member("b1", 0, "h1:1").put(),
+                replica("b1", 0, "h1:1").put(),
                 staticTopic("b1", "T", "b1", 3),
                 group("b2"),
-                member("b2", 0, "h2:1").put(),
+                replica("b2", 0, "h2:1").put(),
                 staticTopic("b2", "T", "b1", 4));
         assertThat(route("T").orElseThrow())
                 .contains(
@@ -173,16 +173,16 @@ class RouteViewTest {
     void theZoneFilterKeepsGroupsOfTheZoneAndThoseWithoutAMaster() {
         publish(
                 group("b1"),
-                member("b1", 0, "h1:1").zone("East").put(),
+                replica("b1", 0, "h1:1").zone("East").put(),
                 topic("b1", "T"),
                 group("b2"),
-                member("b2", 0, "h2:1").zone("west").put(),
+                replica("b2", 0, "h2:1").zone("west").put(),
                 topic("b2", "T"),
                 group("b3"),
-                member("b3", 0, "h3:1").put(),
+                replica("b3", 0, "h3:1").put(),
                 topic("b3", "T"),
                 group("b4"),
-                member("b4", 1, "h4:1").zone("west").put(),
+                replica("b4", 1, "h4:1").zone("west").put(),
                 topic("b4", "T"));
 
         assertThat(zoned("T", "EAST"))
@@ -199,18 +199,18 @@ class RouteViewTest {
 
     @Test
     void aZoneFilterThatLeavesNothingStillAnswersWithEmptyLists() {
-        publish(group("b1"), member("b1", 0, "h1:1").zone("east").put(), topic("b1", "T"));
+        publish(group("b1"), replica("b1", 0, "h1:1").zone("east").put(), topic("b1", "T"));
 
         assertThat(zoned("T", "west")).isEqualTo("{\"brokerDatas\":[],\"filterServerTable\":{},\"queueDatas\":[]}");
         assertThat(view().route(new TopicName("U"), false, "west")).isEmpty();
     }
 
     @Test
-    void clusterInfoNamesAGroupUnderTheClustersOfItsMembers() {
+    void clusterInfoNamesAGroupUnderTheClustersOfItsReplicas() {
         publish(
                 group("b1", "A", 1, false),
-                member("b1", 0, "h:1").cluster("B").put(),
-                member("b1", 1, "h:2").cluster("C").put());
+                replica("b1", 0, "h:1").cluster("B").put(),
+                replica("b1", 1, "h:2").cluster("C").put());
 
         assertThat(text(view().clusterInfo()))
                 .isEqualTo("{\"brokerAddrTable\":{\"b1\":{\"brokerAddrs\":{0:\"h:1\",1:\"h:2\"},\"brokerName\":\"b1\","
@@ -220,7 +220,7 @@ class RouteViewTest {
 
     @Test
     void memberGroupEchoesTheClusterAskedFor() {
-        publish(group("b1"), member("b1", 0, "ip:1").put());
+        publish(group("b1"), replica("b1", 0, "ip:1").put());
 
         assertThat(text(MemberGroupBody.encode(
                         new ClusterName("other"), new BrokerName("b1"), view().memberGroup(new BrokerName("b1")))))
@@ -233,15 +233,20 @@ class RouteViewTest {
 
     @Test
     void rowsAreFoundByTheirKeys() {
-        publish(group("b1"), member("b1", 3, "h:1").put(), topic("b1", "T"), topic("b1", "U"), tombstone("b1", "V", 1));
+        publish(
+                group("b1"),
+                replica("b1", 3, "h:1").put(),
+                topic("b1", "T"),
+                topic("b1", "U"),
+                tombstone("b1", "V", 1));
         BrokerName b1 = new BrokerName("b1");
 
-        assertThat(view().member(new BrokerKey(b1, new BrokerId(3))).address()).isEqualTo(new BrokerAddress("h:1"));
-        assertThat(view().member(new BrokerKey(b1, new BrokerId(4)))).isNull();
-        assertThat(view().memberByAddress(b1, new BrokerAddress("h:1")).key().id())
+        assertThat(view().replica(new BrokerKey(b1, new BrokerId(3))).address()).isEqualTo(new BrokerAddress("h:1"));
+        assertThat(view().replica(new BrokerKey(b1, new BrokerId(4)))).isNull();
+        assertThat(view().replicaByAddress(b1, new BrokerAddress("h:1")).key().id())
                 .isEqualTo(new BrokerId(3));
-        assertThat(view().memberByAddress(b1, new BrokerAddress("h:2"))).isNull();
-        assertThat(view().memberByAddress(new BrokerName("b2"), new BrokerAddress("h:1")))
+        assertThat(view().replicaByAddress(b1, new BrokerAddress("h:2"))).isNull();
+        assertThat(view().replicaByAddress(new BrokerName("b2"), new BrokerAddress("h:1")))
                 .isNull();
         assertThat(view().topic(b1, new TopicName("T"))).isEqualTo(Rows.report("T", 4, 6, null));
         assertThat(view().topic(b1, new TopicName("V"))).isNull();
@@ -257,9 +262,9 @@ class RouteViewTest {
 
     @Test
     void aGroupGoesWithTheLastOfItsRows() {
-        publish(group("b1"), member("b1", 0, "h:1").put(), topic("b1", "T"), tombstone("b1", "V", 1));
+        publish(group("b1"), replica("b1", 0, "h:1").put(), topic("b1", "T"), tombstone("b1", "V", 1));
         publish(
-                memberGone("b1", 0),
+                replicaGone("b1", 0),
                 topicGone("b1", "T"),
                 new RouteChange.TombstoneRemoved(new BrokerName("b1"), new TopicName("V")),
                 new RouteChange.GroupRemoved(new BrokerName("b1")));
@@ -272,7 +277,7 @@ class RouteViewTest {
 
     @Test
     void rowsWithoutAGroupAreAFaultAndTheViewStays() {
-        publish(group("b1"), member("b1", 0, "h:1").put());
+        publish(group("b1"), replica("b1", 0, "h:1").put());
         RouteView before = view();
 
         assertThatThrownBy(() -> publish(new RouteChange.GroupRemoved(new BrokerName("b1"))))
@@ -294,12 +299,12 @@ class RouteViewTest {
 
     @Test
     void aRegistrationThatChangesNoSummaryKeepsEveryBody() {
-        publish(group("b1"), member("b1", 0, "h:1").put(1), topic("b1", "T"), topic("b1", "U"));
+        publish(group("b1"), replica("b1", 0, "h:1").put(1), topic("b1", "T"), topic("b1", "U"));
         EncodedBody body = view().route(new TopicName("T"), true, null).orElseThrow();
         EncodedBody clusters = view().clusterInfo();
         EncodedBody topics = view().topicList();
 
-        publish(group("b1", "CL", 2, false), member("b1", 0, "h:1").put(2), topic("b1", "U", 8, 6));
+        publish(group("b1", "CL", 2, false), replica("b1", 0, "h:1").put(2), topic("b1", "U", 8, 6));
 
         assertThat(view().route(new TopicName("T"), true, null).orElseThrow()).isSameAs(body);
         assertThat(view().clusterInfo()).isSameAs(clusters);
@@ -310,14 +315,14 @@ class RouteViewTest {
     void aChangedGroupKeepsTheBodiesOfTopicsItDoesNotHave() {
         publish(
                 group("b1"),
-                member("b1", 0, "h1:1").put(),
+                replica("b1", 0, "h1:1").put(),
                 topic("b1", "T"),
                 group("b2"),
-                member("b2", 0, "h2:1").put(),
+                replica("b2", 0, "h2:1").put(),
                 topic("b2", "U"));
         EncodedBody body = view().route(new TopicName("T"), false, null).orElseThrow();
 
-        publish(member("b2", 0, "h2:2").put());
+        publish(replica("b2", 0, "h2:2").put());
 
         assertThat(view().route(new TopicName("T"), false, null).orElseThrow()).isSameAs(body);
         assertThat(route("U").orElseThrow()).contains("h2:2");
@@ -325,9 +330,9 @@ class RouteViewTest {
 
     @Test
     void anOldViewStillAnswersAsItDidAfterTheNewOneWasAsked() {
-        publish(group("b1"), member("b1", 0, "h:1").put(), topic("b1", "T"));
+        publish(group("b1"), replica("b1", 0, "h:1").put(), topic("b1", "T"));
         RouteView old = view();
-        publish(member("b1", 0, "h:2").put());
+        publish(replica("b1", 0, "h:2").put());
 
         assertThat(route("T").orElseThrow()).contains("h:2");
         assertThat(text(old.route(new TopicName("T"), false, null).orElseThrow()))

@@ -3,7 +3,7 @@ package io.github.raftns.namesrv.state.view;
 import io.github.raftns.namesrv.state.command.AppliedPoint;
 import io.github.raftns.namesrv.state.command.ClusterSetting;
 import io.github.raftns.namesrv.state.command.GroupRecord;
-import io.github.raftns.namesrv.state.command.MemberRecord;
+import io.github.raftns.namesrv.state.command.ReplicaRecord;
 import io.github.raftns.namesrv.state.command.RouteChange;
 import io.github.raftns.namesrv.state.command.StateDigest;
 import io.github.raftns.namesrv.state.command.Tombstone;
@@ -53,12 +53,12 @@ final class Rows {
                 masked ? new GroupRecord.Mask(new LogIndex(revision), 7, false) : null));
     }
 
-    static MemberSketch member(String name, long id, String address) {
-        return new MemberSketch(name, id, address, "CL", ActingMaster.UNSAID, null, FilterServers.UNSAID);
+    static ReplicaSketch replica(String name, long id, String address) {
+        return new ReplicaSketch(name, id, address, "CL", ActingMaster.UNSAID, null, FilterServers.UNSAID);
     }
 
-    static RouteChange memberGone(String name, long id) {
-        return new RouteChange.MemberRemoved(new BrokerKey(new BrokerName(name), new BrokerId(id)));
+    static RouteChange replicaGone(String name, long id) {
+        return new RouteChange.ReplicaRemoved(new BrokerKey(new BrokerName(name), new BrokerId(id)));
     }
 
     static RouteChange topic(String broker, String topic) {
@@ -138,7 +138,7 @@ final class Rows {
         return views.view();
     }
 
-    record MemberSketch(
+    record ReplicaSketch(
             String name,
             long id,
             String address,
@@ -146,20 +146,21 @@ final class Rows {
             ActingMaster actingMaster,
             String zone,
             FilterServers filterServers) {
-        MemberSketch cluster(String other) {
-            return new MemberSketch(name, id, address, other, actingMaster, zone, filterServers);
+        ReplicaSketch cluster(String other) {
+            return new ReplicaSketch(name, id, address, other, actingMaster, zone, filterServers);
         }
 
-        MemberSketch acting(ActingMaster other) {
-            return new MemberSketch(name, id, address, cluster, other, zone, filterServers);
+        ReplicaSketch acting(ActingMaster other) {
+            return new ReplicaSketch(name, id, address, cluster, other, zone, filterServers);
         }
 
-        MemberSketch zone(String other) {
-            return new MemberSketch(name, id, address, cluster, actingMaster, other, filterServers);
+        ReplicaSketch zone(String other) {
+            return new ReplicaSketch(name, id, address, cluster, actingMaster, other, filterServers);
         }
 
-        MemberSketch filters(String... servers) {
-            return new MemberSketch(name, id, address, cluster, actingMaster, zone, FilterServers.of(List.of(servers)));
+        ReplicaSketch filters(String... servers) {
+            return new ReplicaSketch(
+                    name, id, address, cluster, actingMaster, zone, FilterServers.of(List.of(servers)));
         }
 
         RouteChange put() {
@@ -171,7 +172,7 @@ final class Rows {
         }
 
         RouteChange put(DataVersion version) {
-            return new RouteChange.MemberPut(new MemberRecord(
+            return new RouteChange.ReplicaPut(new ReplicaRecord(
                     new BrokerKey(new BrokerName(name), new BrokerId(id)),
                     new ClusterName(cluster),
                     new BrokerAddress(address),

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.github.raftns.namesrv.state.command.FailoverGroup;
 import io.github.raftns.namesrv.state.command.FenceCause;
-import io.github.raftns.namesrv.state.command.MemberRecord;
+import io.github.raftns.namesrv.state.command.ReplicaRecord;
 import io.github.raftns.namesrv.state.command.RouteChange;
 import io.github.raftns.rpc.codec.BodyDialect;
 import io.github.raftns.rpc.codec.RouteBody;
@@ -31,9 +31,9 @@ import org.junit.jupiter.params.provider.CsvSource;
 class SilentMasterTest {
     private static final TopicName ORDERS = new TopicName("orders");
     private static final BrokerName B = new BrokerName("b");
-    private static final Rows.MemberSketch MASTER = Rows.member("b", 0, "b:1").zone("east");
-    private static final Rows.MemberSketch SLAVE = Rows.member("b", 2, "b:2");
-    private static final Rows.MemberSketch OTHER = Rows.member("a", 0, "a:1").zone("west");
+    private static final Rows.ReplicaSketch MASTER = Rows.replica("b", 0, "b:1").zone("east");
+    private static final Rows.ReplicaSketch SLAVE = Rows.replica("b", 2, "b:2");
+    private static final Rows.ReplicaSketch OTHER = Rows.replica("a", 0, "a:1").zone("west");
 
     private final RouteViewHolder views = new RouteViewHolder();
 
@@ -101,7 +101,7 @@ class SilentMasterTest {
         assertThat(text(views.view().topicsOfCluster(new ClusterName("CL")))).contains("orders");
         assertThat(text(views.view().clusterInfo())).doesNotContain("b:1");
 
-        apply(Rows.memberGone("b", 0));
+        apply(Rows.replicaGone("b", 0));
         assertThat(text(views.view().topicList())).doesNotContain("orders");
     }
 
@@ -130,10 +130,10 @@ class SilentMasterTest {
         apply(Rows.group("a"), Rows.topic("a", "orders"), OTHER.put());
     }
 
-    private static RouteChange silent(Rows.MemberSketch member) {
-        MemberRecord.Fence fence = new MemberRecord.Fence(new LogIndex(1), 7, FenceCause.MERELY_SILENT);
-        return new RouteChange.MemberPut(
-                ((RouteChange.MemberPut) member.put()).member().withFence(fence));
+    private static RouteChange silent(Rows.ReplicaSketch replica) {
+        ReplicaRecord.Fence fence = new ReplicaRecord.Fence(new LogIndex(1), 7, FenceCause.MERELY_SILENT);
+        return new RouteChange.ReplicaPut(
+                ((RouteChange.ReplicaPut) replica.put()).replica().withFence(fence));
     }
 
     private static RouteChange election(long master, boolean held) {
@@ -161,7 +161,8 @@ class SilentMasterTest {
         assertThat(views.view().route(ORDERS, true, zone)).contains(RouteBody.encode(route, BodyDialect.STANDARD));
         return route.groups().stream()
                 .flatMap(group -> group.addresses().entrySet().stream())
-                .map(member -> member.getKey().value() + "=" + member.getValue().value())
+                .map(replica ->
+                        replica.getKey().value() + "=" + replica.getValue().value())
                 .toList();
     }
 

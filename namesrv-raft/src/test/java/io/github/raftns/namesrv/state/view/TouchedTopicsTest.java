@@ -64,21 +64,21 @@ class TouchedTopicsTest {
 
     @Example
     void aNewDataVersionOrRevisionTouchesNothing() {
-        publish(List.of(Rows.group("b"), Rows.member("b", 0, "a:1").put(1), Rows.topic("b", "T")));
+        publish(List.of(Rows.group("b"), Rows.replica("b", 0, "a:1").put(1), Rows.topic("b", "T")));
 
         assertThat(touched(
                         Rows.group("b", "CL", 2, false),
-                        Rows.member("b", 0, "a:1").put(2),
+                        Rows.replica("b", 0, "a:1").put(2),
                         Rows.topic("b", "T"),
                         Rows.tombstone("b", "U", 2)))
                 .isEmpty();
     }
 
     @Example
-    void anotherClusterOfAMemberTouchesTheTopicsOfItsGroup() {
-        publish(List.of(Rows.group("b"), Rows.member("b", 0, "a:1").put(), Rows.topic("b", "T")));
+    void anotherClusterOfAReplicaTouchesTheTopicsOfItsGroup() {
+        publish(List.of(Rows.group("b"), Rows.replica("b", 0, "a:1").put(), Rows.topic("b", "T")));
 
-        assertThat(touched(Rows.member("b", 0, "a:1").cluster("OTHER").put()))
+        assertThat(touched(Rows.replica("b", 0, "a:1").cluster("OTHER").put()))
                 .extracting(Object::toString)
                 .containsExactly("T");
     }
@@ -87,33 +87,33 @@ class TouchedTopicsTest {
     void anotherAddressTouchesAllTopicsOfTheGroupAndNoOther() {
         publish(List.of(
                 Rows.group("b"),
-                Rows.member("b", 0, "a:1").put(),
+                Rows.replica("b", 0, "a:1").put(),
                 Rows.topic("b", "T"),
                 Rows.topic("b", "U"),
                 Rows.group("c"),
-                Rows.member("c", 0, "a:2").put(),
+                Rows.replica("c", 0, "a:2").put(),
                 Rows.topic("c", "V")));
 
         assertThat(touched(
                         Rows.group("b", "CL", 2, false),
-                        Rows.member("b", 0, "a:3").put()))
+                        Rows.replica("b", 0, "a:3").put()))
                 .extracting(TopicName::value)
                 .containsExactlyInAnyOrder("T", "U");
     }
 
     @Example
     void whatChangedAndChangedBackIsTouched() {
-        publish(List.of(Rows.group("b"), Rows.member("b", 0, "a:1").put(), Rows.topic("b", "T")));
+        publish(List.of(Rows.group("b"), Rows.replica("b", 0, "a:1").put(), Rows.topic("b", "T")));
 
         assertThat(touched(Rows.topic("b", "T", 8, 6), Rows.topic("b", "T"))).hasSize(1);
-        assertThat(touched(Rows.memberGone("b", 0), Rows.member("b", 0, "a:1").put()))
+        assertThat(touched(Rows.replicaGone("b", 0), Rows.replica("b", 0, "a:1").put()))
                 .hasSize(1);
     }
 
     @Example
     void theOtherTopicsOfAChangedChunkAreNotTouched() {
         TopicSet topics = Rows.numbered("T", 1_000);
-        publish(List.of(Rows.group("b"), Rows.member("b", 0, "a:1").put()));
+        publish(List.of(Rows.group("b"), Rows.replica("b", 0, "a:1").put()));
         publish(Rows.topics("b", topics));
         TopicSet changed = TopicSet.of(Rows.report("T7", 8, 6, null)).over(topics);
 
@@ -125,10 +125,10 @@ class TouchedTopicsTest {
     void aBrokerLeavesWithAllItsTopics() {
         int topics = 60_000;
         List<RouteChange> rows = new ArrayList<>(
-                List.of(Rows.group("b"), Rows.member("b", 0, "a:1").put()));
+                List.of(Rows.group("b"), Rows.replica("b", 0, "a:1").put()));
         rows.addAll(Rows.topics("b", Rows.numbered("T", topics)));
         publish(rows);
-        List<RouteChange> leaving = new ArrayList<>(List.of(Rows.memberGone("b", 0)));
+        List<RouteChange> leaving = new ArrayList<>(List.of(Rows.replicaGone("b", 0)));
         IntStream.range(0, TopicChunk.BUCKETS)
                 .forEach(bucket ->
                         leaving.add(new RouteChange.TopicsReplaced(new BrokerName("b"), bucket, TopicChunk.EMPTY)));

@@ -1,0 +1,91 @@
+package io.github.raftns.namesrv.broker.registration;
+
+import io.github.raftns.namesrv.state.command.ReplicaRecord;
+import io.github.raftns.namesrv.state.command.RouteChange;
+import io.github.raftns.namesrv.state.view.GroupView;
+import io.github.raftns.namesrv.state.view.RouteView;
+import io.github.raftns.rpc.model.ActingMaster;
+import io.github.raftns.rpc.model.BrokerIdentity;
+import io.github.raftns.rpc.model.LogIndex;
+import io.github.raftns.rpc.model.Registration;
+import io.github.raftns.rpc.time.MonotonicClock;
+import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.List;
+
+/**
+ * Times the grace periods of topic deletions on this node. For {@link #PERIOD} after this node has applied a deletion,
+ * a report that arrives here may have been sent before it, and so does not bring the topic back. After that the broker
+ * is the authority again.
+ *
+ * <p>Only this node's monotonic clock is read. Deletions that were loaded from the disk or from a snapshot count as
+ * ended. Thread-safe.
+ */
+public final class DeletionGrace {
+    static final Duration PERIOD = Duration.ofSeconds(10);
+
+    private record Deletion(LogIndex index, long endNanos) {}
+
+    private final MonotonicClock clock;
+    private final Deque<Deletion> deletions = new ArrayDeque<>(); // guarded by this; the oldest first
+
+    public DeletionGrace(MonotonicClock clock) {
+        this.clock = clock;
+    }
+
+    /** Starts the grace period of the deletions in a batch. Call it before the batch is visible in the route view. */
+    public void applied(List<RouteChange> changes) {
+        for (RouteChange change : changes) {
+            if (change instanceof RouteChange.TombstonePut put) {
+                start(put.tombstone().since());
+                return;
+            }
+        }
+    }
+
+    private synchronized void start(LogIndex index) {
+        removeEnded();
+        deletions.add(new Deletion(index, clock.nanoTime() + PERIOD.toNanos()));
+    }
+
+    /**
+     * Returns the index up to which deletions have ended by now, or {@link LogIndex#NONE} if this broker's reports meet
+     * no tombstone that old.
+     */
+    LogIndex ended(RouteView view, BrokerIdentity broker, ActingMaster actingMaster) {
+        GroupView group = view.group(broker.name());
+        if (group == null || group.tombstoneCount() == 0 || !group.takesTopicsFrom(broker, actingMaster)) {
+            return LogIndex.NONE;
+        }
+        LogIndex ended = endedUpTo(view.at().index());
+        return group.hasTombstoneUpTo(ended) ? ended : LogIndex.NONE;
+    }
+
+    /**
+     * Returns whether a native broker's registration is an update of some topics. That must leave the tombstones of ended
+     * deletions, since only they make a node ask such a broker for its table. It sends an update under a new version,
+     * and its table under the version that is stored.
+     */
+    static boolean isNativeUpdate(RouteView view, Registration registration) {
+        ReplicaRecord replica = view.replica(registration.broker().key());
+        return replica != null
+                && !replica.dataVersion().equals(registration.table().version())
+                && !view.hasOnly(replica.key().name(), registration.table());
+    }
+
+    private synchronized LogIndex endedUpTo(LogIndex applied) {
+        removeEnded();
+        return deletions.isEmpty()
+                ? applied
+                : new LogIndex(
+                        Math.min(applied.value(), deletions.peek().index().value() - 1));
+    }
+
+    private void removeEnded() {
+        long now = clock.nanoTime();
+        while (!deletions.isEmpty() && now - deletions.peek().endNanos() >= 0) {
+            deletions.remove();
+        }
+    }
+}

@@ -1,0 +1,55 @@
+package io.github.raftns.namesrv.state.machine;
+
+import io.github.raftns.namesrv.state.command.DeleteKv;
+import io.github.raftns.namesrv.state.command.Outcome;
+import io.github.raftns.namesrv.state.command.PutKv;
+import io.github.raftns.namesrv.state.command.Refusal;
+import io.github.raftns.namesrv.state.command.RouteChange;
+import io.github.raftns.store.Reads;
+
+/**
+ * Applies the commands that put and delete items of the key-value configuration. Called by {@link CommandApplier};
+ * stateless.
+ */
+final class KvRows {
+    /**
+     * What the rows of all namespaces and items may take, keys and values: every node keeps them in memory, and one
+     * namespace must fit into one reply. This is enough for the order configuration of 20,000 topics on ten brokers.
+     * The limit is part of the log format: nodes of two releases that differ here would diverge.
+     */
+    static final int BYTES_MAX = 4 << 20;
+
+    private KvRows() {}
+
+    /** Puts an item. The outcome counts 1 if its value changed. */
+    static Outcome put(Entry entry, PutKv command) {
+        RouteChange namespace = new RouteChange.NamespacePut(command.item().namespace());
+        RouteChange item = new RouteChange.KvPut(command.item(), command.value());
+        long growth = growth(entry.rows(), namespace) + growth(entry.rows(), item);
+        long after = entry.rows().totals().kvBytes() + growth;
+        if (growth > 0 && after > BYTES_MAX) {
+            return Entry.refused(
+                    Refusal.TABLE_FULL,
+                    "with " + command.item() + " the key-value configuration would take " + after + " bytes, at most "
+                            + BYTES_MAX + " are kept");
+        }
+        entry.write(namespace);
+        return entry.applied(entry.write(item) ? 1 : 0);
+    }
+
+    /** Counts 1 when there was such an item. */
+    static Outcome delete(Entry entry, DeleteKv command) {
+        return entry.applied(entry.write(new RouteChange.KvRemoved(command.item())) ? 1 : 0);
+    }
+
+    private static long growth(Reads rows, RouteChange put) {
+        RowChange.Row row = RowChange.row(put);
+        byte[] before = rows.get(row.key());
+        return before == null ? row.key().length + row.value().length : row.value().length - before.length;
+    }
+
+    /** What a row takes of {@link #BYTES_MAX}; 0 for one that is neither namespace nor item. */
+    static long bytes(byte[] key, byte[] value) {
+        return key[0] == RowKind.NAMESPACE.letter() || key[0] == RowKind.KV.letter() ? key.length + value.length : 0;
+    }
+}

@@ -1,0 +1,58 @@
+package io.github.raftns.rpc.message;
+
+import io.github.raftns.rpc.model.Epoch;
+import java.util.Objects;
+
+/**
+ * Holds the values of the native ext-fields ({@link ExtensionFields}) of one request. Each means something to some
+ * requests only; others pass over it.
+ *
+ * @param freshness of a read
+ * @param tag of the route that the asker has; null when it has none
+ * @param epoch the registration that the sender speaks for; null when it names none
+ * @param cluster id of the one that the request is for; null when it names none
+ * @param topics how many topics the broker holds; null when it does not say
+ * @param timestamp of the data version of the registration that the broker closes; null when it does not say
+ * @param agent the version of the Java agent that sends the request; null for any other sender
+ * @param brokers what that agent reports; null when it reports nothing
+ * @param proxy the mode of RocketMQ's proxy in which that agent runs; null in any other program
+ */
+public record Extensions(
+        ReadFreshness freshness,
+        String tag,
+        Epoch epoch,
+        String cluster,
+        Long topics,
+        Long timestamp,
+        String agent,
+        BrokerUse brokers,
+        String proxy) {
+    /** The field {@code raftns} alone. */
+    public static final Extensions PLAIN = new Extensions(ReadFreshness.LOCAL, null, null, null);
+
+    public Extensions {
+        Objects.requireNonNull(freshness, "freshness");
+    }
+
+    /** Extensions of an application that reports no brokers. */
+    public Extensions(
+            ReadFreshness freshness,
+            String tag,
+            Epoch epoch,
+            String cluster,
+            Long topics,
+            Long timestamp,
+            String agent) {
+        this(freshness, tag, epoch, cluster, topics, timestamp, agent, null, null);
+    }
+
+    /** Extensions of a sender other than the Java agent. */
+    public Extensions(ReadFreshness freshness, String tag, Epoch epoch, String cluster, Long topics, Long timestamp) {
+        this(freshness, tag, epoch, cluster, topics, timestamp, null);
+    }
+
+    /** Extensions that say nothing about a broker's table. */
+    public Extensions(ReadFreshness freshness, String tag, Epoch epoch, String cluster) {
+        this(freshness, tag, epoch, cluster, null, null);
+    }
+}
