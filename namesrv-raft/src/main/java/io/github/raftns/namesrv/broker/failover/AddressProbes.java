@@ -38,7 +38,7 @@ final class AddressProbes {
         long askedNanos = ports.clock().nanoTime();
         inFlight++;
         return ports.prober()
-                .ask(address, TIMEOUT)
+                .askOnNewConnection(address, TIMEOUT)
                 .thenApplyAsync(result -> ended(address, result, askedNanos), ports::execute);
     }
 

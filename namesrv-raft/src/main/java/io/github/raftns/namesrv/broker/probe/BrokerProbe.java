@@ -57,6 +57,15 @@ public final class BrokerProbe implements Prober, AutoCloseable {
     }
 
     @Override
+    public CompletionStage<ProbeResult> askOnNewConnection(BrokerAddress address, Duration timeout) {
+        if (closed) {
+            return CompletableFuture.completedStage(ProbeResult.UNREACHABLE);
+        }
+        BrokerProbe once = new BrokerProbe(ports.client(), ports.clock(), ports.timers(), redialAfter);
+        return once.ask(address, timeout).whenComplete((result, fault) -> once.close());
+    }
+
+    @Override
     public void keepOnly(Set<BrokerAddress> addresses) {
         for (BrokerAddress address : connections.keySet()) {
             if (!addresses.contains(address)) {

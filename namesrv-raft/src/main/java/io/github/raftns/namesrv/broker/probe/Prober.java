@@ -15,6 +15,11 @@ public interface Prober {
      */
     CompletionStage<ProbeResult> ask(BrokerAddress address, Duration timeout);
 
+    /** Asks on a connection that no other probe uses, and closes it. Only a prober that keeps connections overrides it. */
+    default CompletionStage<ProbeResult> askOnNewConnection(BrokerAddress address, Duration timeout) {
+        return ask(address, timeout);
+    }
+
     /** Closes the connections to all other addresses. */
     void keepOnly(Set<BrokerAddress> addresses);
 }

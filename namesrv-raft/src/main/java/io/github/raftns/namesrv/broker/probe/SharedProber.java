@@ -12,7 +12,7 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.atomic.AtomicInteger;
 
 /**
- * Sends the probes of liveness and failover over the same connections, and closes those that neither uses. A timeout
+ * Sends the probes of liveness and failover, and closes the connections that are no longer used. A timeout
  * counts against a broker only if this node's event loops kept up. Any thread; never blocks.
  */
 public final class SharedProber {
@@ -35,11 +35,20 @@ public final class SharedProber {
         return CompletableFuture.completedStage(address)
                 .thenCompose(asked -> prober.ask(asked, timeout))
                 .whenComplete((result, fault) -> use.inFlight().decrementAndGet())
-                .thenApply(result -> switch (result) {
-                    case ANSWERED, REJECTED, CLOSED, REFUSED, INCONCLUSIVE -> result;
-                    case SILENT, UNREACHABLE ->
-                        lag.wasBehindSince(use.askedNanos()) ? ProbeResult.INCONCLUSIVE : result;
-                });
+                .thenApply(result -> unlessLagged(result, use.askedNanos()));
+    }
+
+    /** For a decision that rests on one probe. A kept connection may be silent only because a firewall has dropped it. */
+    public CompletionStage<ProbeResult> askOnNewConnection(BrokerAddress address, Duration timeout) {
+        long askedNanos = clock.nanoTime();
+        return prober.askOnNewConnection(address, timeout).thenApply(result -> unlessLagged(result, askedNanos));
+    }
+
+    private ProbeResult unlessLagged(ProbeResult result, long askedNanos) {
+        return switch (result) {
+            case ANSWERED, REJECTED, CLOSED, REFUSED, INCONCLUSIVE -> result;
+            case SILENT, UNREACHABLE -> lag.wasBehindSince(askedNanos) ? ProbeResult.INCONCLUSIVE : result;
+        };
     }
 
     /** Closes the connections without a probe in that time. Never one with a probe in flight, which would then fail. */

@@ -90,6 +90,18 @@ class BrokerProbeIT {
     }
 
     @Test
+    void aProbeOnANewConnectionNeitherUsesNorClosesTheKeptOne() {
+        broker.answering(true);
+        assertThat(result(ask())).isEqualTo(ProbeResult.ANSWERED);
+
+        var fresh = probe.askOnNewConnection(new BrokerAddress(broker.address()), TIMEOUT);
+
+        assertThat(result(fresh.toCompletableFuture())).isEqualTo(ProbeResult.ANSWERED);
+        assertThat(result(ask())).isEqualTo(ProbeResult.ANSWERED);
+        assertThat(broker.connections()).isEqualTo(2);
+    }
+
+    @Test
     void anAnswerIsAnAnswerThoughItSaysThatTheProbeIsUnknown() {
         broker.answering(true);
         for (int i = 0; i < 5; i++) {
