@@ -8,30 +8,41 @@ import java.time.Duration;
  *
  * @param atNanos when it came, or when the broker left
  * @param left whether the broker has unregistered or closed that connection
- * @param period the longest recent time between two requests, seen at {@code periodSeenNanos}; zero if unknown
  */
-public record LastRequest(long atNanos, long connection, boolean left, Duration period, long periodSeenNanos) {
-    /** Each change of a topic adds a registration, so shorter times replace the period only after this long. */
-    private static final Duration PERIOD_KEPT_FOR = StockTiming.LONGEST_PERIOD.multipliedBy(10);
+public record LastRequest(long atNanos, long connection, boolean left, LongestGaps gaps) {
+    /** Each change of a topic adds a registration, so only the longest gap of many periods shows the period. */
+    private static final Duration WINDOW = StockTiming.LONGEST_PERIOD.multipliedBy(5);
 
-    private static final Duration JITTER = Duration.ofSeconds(1);
+    /** Holds the longest time between two requests in the present window, and in the one before. */
+    public record LongestGaps(long windowBeganNanos, Duration present, Duration previous) {
+        LongestGaps with(Duration gap, long nowNanos) {
+            return nowNanos - windowBeganNanos > WINDOW.toNanos()
+                    ? new LongestGaps(nowNanos, gap, present)
+                    : new LongestGaps(windowBeganNanos, longer(present, gap), previous);
+        }
+    }
 
     static LastRequest first(long nowNanos, long connection) {
-        return new LastRequest(nowNanos, connection, false, Duration.ZERO, nowNanos);
+        return new LastRequest(nowNanos, connection, false, new LongestGaps(nowNanos, Duration.ZERO, Duration.ZERO));
+    }
+
+    /** Returns the longest recent time between two requests, or zero if there was none. */
+    public Duration period() {
+        return longer(gaps.present(), gaps.previous());
     }
 
     /** A time that spans two connections, or that no period explains, was an outage. */
     LastRequest next(long nowNanos, long on) {
         Duration gap = Duration.ofNanos(nowNanos - atNanos);
         boolean regular = on == connection && !left && gap.compareTo(StockTiming.LONGEST_GAP) <= 0;
-        boolean replaces =
-                gap.plus(JITTER).compareTo(period) >= 0 || nowNanos - periodSeenNanos > PERIOD_KEPT_FOR.toNanos();
-        return regular && replaces
-                ? new LastRequest(nowNanos, on, false, gap, nowNanos)
-                : new LastRequest(nowNanos, on, false, period, periodSeenNanos);
+        return new LastRequest(nowNanos, on, false, regular ? gaps.with(gap, nowNanos) : gaps);
     }
 
     LastRequest leftAt(long nowNanos) {
-        return new LastRequest(nowNanos, connection, true, period, periodSeenNanos);
+        return new LastRequest(nowNanos, connection, true, gaps);
+    }
+
+    private static Duration longer(Duration one, Duration other) {
+        return one.compareTo(other) > 0 ? one : other;
     }
 }

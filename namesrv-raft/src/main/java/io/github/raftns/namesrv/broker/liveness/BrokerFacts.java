@@ -61,13 +61,13 @@ record BrokerFacts(
             boolean missingFromRunning,
             boolean lagged) {}
 
-    BrokerState state() {
+    LivenessState state() {
         if (fence.isPresent()) {
-            return fence.get() == FenceCause.MERELY_SILENT ? BrokerState.FENCED_SILENT : BrokerState.FENCED_GONE;
+            return fence.get() == FenceCause.MERELY_SILENT ? LivenessState.FENCED_SILENT : LivenessState.FENCED_GONE;
         }
         return probes.count() > 0 || probes.refusing() || hasClosed() || address.taken() || isUnheardSinceRestart()
-                ? BrokerState.SUSPECT
-                : BrokerState.LIVE;
+                ? LivenessState.SUSPECT
+                : LivenessState.LIVE;
     }
 
     boolean hasClosed() {

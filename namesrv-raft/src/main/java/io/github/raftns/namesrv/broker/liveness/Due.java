@@ -12,5 +12,5 @@ sealed interface Due {
     record SecondLease() implements Due {}
 
     /** @param delay how long the proposal must still wait; zero or less if not at all */
-    record Eviction(EvictionCause cause, BrokerState next, Duration delay) implements Due {}
+    record Eviction(EvictionCause cause, LivenessState next, Duration delay) implements Due {}
 }

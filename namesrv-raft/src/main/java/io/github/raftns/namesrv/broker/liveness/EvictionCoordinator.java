@@ -213,13 +213,13 @@ final class EvictionCoordinator {
                 outcome -> decided(pending, outcome));
     }
 
-    private Command command(BrokerDirectory.Registered registered, BrokerState next) {
-        return next != BrokerState.REMOVED
+    private Command command(BrokerDirectory.Registered registered, LivenessState next) {
+        return next != LivenessState.REMOVED
                 ? new FenceBroker(
                         registered.broker(),
                         registered.epoch(),
                         term,
-                        next == BrokerState.FENCED_GONE ? FenceCause.SEEMS_GONE : FenceCause.MERELY_SILENT,
+                        next == LivenessState.FENCED_GONE ? FenceCause.SEEMS_GONE : FenceCause.MERELY_SILENT,
                         ports.wallClock().millis(),
                         registered.version())
                 : new ExpireBroker(registered.broker(), registered.epoch(), term, registered.version());

@@ -45,7 +45,7 @@ record LivenessRules(LivenessLimits limits) {
     }
 
     /** Those that need less come first: a removal after a close may wait for hours for a member that is down. */
-    private static List<EvictionCause> causesIn(BrokerState state) {
+    private static List<EvictionCause> causesIn(LivenessState state) {
         return switch (state) {
             case LIVE -> List.of(EXPIRED);
             case SUSPECT -> List.of(EXPIRED, ADDRESS_TAKEN, DISCONNECTED, UNHEARD, SILENT, HUNG_UP, REFUSED, REPLACED);
@@ -94,16 +94,16 @@ record LivenessRules(LivenessLimits limits) {
     }
 
     /** A fence tells a broker that is merely silent from one that stock would have removed or forgotten. */
-    private static BrokerState stateAfter(EvictionCause cause, BrokerFacts facts) {
+    private static LivenessState stateAfter(EvictionCause cause, BrokerFacts facts) {
         if (!cause.isFence()) {
-            return BrokerState.REMOVED;
+            return LivenessState.REMOVED;
         }
         boolean seemsGone = cause != SILENT
                 || facts.hasClosed()
                 || (facts.probes().refusing()
                         && facts.replies().filter(Replies::connected).isEmpty())
                 || (facts.isUnheardSinceRestart() && !facts.silence().confirmed());
-        return seemsGone ? BrokerState.FENCED_GONE : BrokerState.FENCED_SILENT;
+        return seemsGone ? LivenessState.FENCED_GONE : LivenessState.FENCED_SILENT;
     }
 
     private Duration delay(EvictionCause cause, BrokerFacts facts) {
@@ -118,7 +118,7 @@ record LivenessRules(LivenessLimits limits) {
     /** An answer at the address may be another process's, so it counts only if silence is all that was wrong. */
     private boolean isAliveAgain(BrokerFacts facts) {
         Silence silence = facts.silence();
-        boolean addressCounts = facts.state() == BrokerState.FENCED_SILENT && !facts.hasClosed();
+        boolean addressCounts = facts.state() == LivenessState.FENCED_SILENT && !facts.hasClosed();
         return facts.fence().isPresent()
                 && silence.confirmed()
                 && !facts.hasPassed(silenceMax(), addressCounts ? silence.beganNanos() : silence.heardNanos());

@@ -20,6 +20,8 @@ record LivenessSnapshot(Epoch epoch, long deadlineNanos, BrokerFacts facts, Opti
         eviction.ifPresent(cause -> notes.add("verdict " + cause.name().toLowerCase(Locale.ROOT)));
         if (facts.connection() == BrokerFacts.Connection.CLOSED) {
             notes.add("channel closed");
+        } else if (facts.hasClosed()) {
+            notes.add("channel closed, although its address answers");
         }
         if (facts.address().taken()) {
             notes.add("address taken by another broker");

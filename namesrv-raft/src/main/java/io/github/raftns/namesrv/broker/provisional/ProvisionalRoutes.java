@@ -21,6 +21,7 @@ import java.time.Duration;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
@@ -189,8 +190,6 @@ public final class ProvisionalRoutes {
             compared = committed;
             claims.clear();
         } else if (copy == null) {
-            // An old request means nothing now: a native broker talks to one node, and may have moved to another.
-            ports.contacts().forget(any -> true, StockTiming.LONGEST_GAP);
             withoutCopyNanos = ports.clock().nanoTime();
             return;
         }
@@ -311,12 +310,19 @@ public final class ProvisionalRoutes {
         return hasLeft(broker) || silence(broker).compareTo(lease) > 0;
     }
 
+    /** One from long before the copy means nothing: a native broker talks to one node, and may have moved to another. */
+    private Optional<LastRequest> lastRequest(BrokerSender broker) {
+        return ports.contacts()
+                .of(broker)
+                .filter(last -> withoutCopyNanos - last.atNanos() <= StockTiming.LONGEST_GAP.toNanos());
+    }
+
     private boolean hasLeft(BrokerSender broker) {
-        return ports.contacts().of(broker).filter(LastRequest::left).isPresent();
+        return lastRequest(broker).filter(LastRequest::left).isPresent();
     }
 
     private Duration silence(BrokerSender broker) {
-        long sinceNanos = ports.contacts().of(broker).map(LastRequest::atNanos).orElse(withoutCopyNanos);
+        long sinceNanos = lastRequest(broker).map(LastRequest::atNanos).orElse(withoutCopyNanos);
         return Duration.ofNanos(ports.clock().nanoTime() - sinceNanos);
     }
 

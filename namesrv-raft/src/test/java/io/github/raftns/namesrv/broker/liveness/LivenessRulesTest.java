@@ -22,7 +22,7 @@ class LivenessRulesTest {
     private static final Pattern EDGE = Pattern.compile("(\\w+) --> (\\w+): ([A-Z_, ]+)\n");
     private static final long NOW = Duration.ofSeconds(100).toNanos();
 
-    private record Edge(BrokerState from, BrokerState to, String rule) {}
+    private record Edge(LivenessState from, LivenessState to, String rule) {}
 
     private final Random random = new Random(1);
 
@@ -32,7 +32,7 @@ class LivenessRulesTest {
                 .results()
                 .flatMap(edge -> Stream.of(edge.group(3).split(", "))
                         .map(rule -> new Edge(
-                                BrokerState.valueOf(edge.group(1)), BrokerState.valueOf(edge.group(2)), rule)));
+                                LivenessState.valueOf(edge.group(1)), LivenessState.valueOf(edge.group(2)), rule)));
 
         assertThat(drawn).containsExactlyInAnyOrderElementsOf(decided());
     }
@@ -72,7 +72,7 @@ class LivenessRulesTest {
                 edges.add(new Edge(
                         facts.state(), eviction.next(), eviction.cause().name()));
             } else if (due instanceof Due.Unfence) {
-                edges.add(new Edge(facts.state(), BrokerState.LIVE, "UNFENCE"));
+                edges.add(new Edge(facts.state(), LivenessState.LIVE, "UNFENCE"));
             }
         }
         return edges;

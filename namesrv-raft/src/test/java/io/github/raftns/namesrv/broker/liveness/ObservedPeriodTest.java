@@ -28,6 +28,7 @@ class ObservedPeriodTest {
         "a longer period, 0 10 45, 55",
         "the longest period, 0 10 60, 70",
         "changes of topics, 0 60 20 1 1 38 30 30, 70",
+        "a change every minute, 0 60 5 55 5 55 5 55 5 55 5 55 5 55 5 55 5 55 5 55 5 55 5, 65",
         "an outage, 0 30 90 30, 40",
         "one long gap ten minutes ago, 0 60 45 45 45 45 45 45 45 45 45 45 45 45 45 45, 55"
     })

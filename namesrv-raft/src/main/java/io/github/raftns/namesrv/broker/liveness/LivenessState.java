@@ -1,7 +1,7 @@
 package io.github.raftns.namesrv.broker.liveness;
 
 /** Names the states of a registration on the leader. */
-enum BrokerState {
+enum LivenessState {
     /** It is routed, and nothing speaks against it. */
     LIVE,
     /** It is routed, but has failed a probe, closed its channels, lost its address, or is unheard since a restart. */
