@@ -150,9 +150,10 @@ class RaftReplicationIT {
     }
 
     @Test
-    void followersKeepTheirConnectionsToEachOther() {
+    void followersDialEachOtherWhileTheyHearNoLeader() {
         try (TestRaftGroup group = TestRaftGroup.started(directory)) {
             List<TestMember> followers = group.others(group.leader());
+            group.stopHeartbeats();
             // more than the late votes of an election account for
             int expected = group.linkUses(followers.get(0), followers.get(1)) + 6;
 

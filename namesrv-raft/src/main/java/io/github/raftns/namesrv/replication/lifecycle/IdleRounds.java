@@ -10,10 +10,11 @@ import java.time.Duration;
  */
 final class IdleRounds {
     /**
-     * The time between the rounds of an idle cluster. A member that has answered in one of them and is wiped at once
-     * must be greeted again within {@link LifecycleSettings#LISTEN_BEFORE_FOUNDING}.
+     * Rounds are skipped for this long after one has begun, which makes it two of three. A member that has answered and
+     * is wiped at once must be greeted again within {@link LifecycleSettings#LISTEN_BEFORE_FOUNDING}, although the
+     * next round may be due half a second after this time.
      */
-    static final Duration INTERVAL = Duration.ofSeconds(2);
+    static final Duration SKIP_FOR = Duration.ofMillis(1_250);
 
     private final MonotonicClock clock;
 
@@ -36,7 +37,7 @@ final class IdleRounds {
     }
 
     boolean maySkip(NodeReport own) {
-        return idle && clock.nanoTime() - begunNanos < INTERVAL.toNanos() && own.equals(last.self());
+        return idle && clock.nanoTime() - begunNanos < SKIP_FOR.toNanos() && own.equals(last.self());
     }
 
     /** Returns whether there is a leader, and exactly the members answered, all active and with the same log. */

@@ -27,7 +27,7 @@ public record LifecycleSettings(
     /**
      * Longer than the interval at which the members of an existing cluster greet each other. That is half a second, plus
      * a second by default while any host is silent, as this node's host may have been until now. An idle cluster
-     * pauses for longer, but only after a round in which this node still answered as a member.
+     * pauses for about as long ({@link IdleRounds}).
      */
     public static final Duration LISTEN_BEFORE_FOUNDING = Duration.ofSeconds(2);
 

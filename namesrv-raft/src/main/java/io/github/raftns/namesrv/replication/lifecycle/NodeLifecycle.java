@@ -41,7 +41,7 @@ import org.slf4j.LoggerFactory;
  */
 public final class NodeLifecycle implements PeerCallHandler, AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(NodeLifecycle.class);
-    private static final Duration INTERVAL = Duration.ofMillis(500);
+    static final Duration INTERVAL = Duration.ofMillis(500);
     /** The pause between rounds while something is changing. */
     private static final Duration SHORT_INTERVAL = Duration.ofMillis(30);
 

@@ -30,7 +30,7 @@ final class PeerLinks {
     /** A link counts as broken after this many rounds, and as many times the longest wait for an answer. */
     private static final int ROUNDS_MIN = 5;
 
-    private static final Duration GREETING_OVERDUE = IdleRounds.INTERVAL.plusSeconds(1);
+    private static final Duration GREETING_OVERDUE = IdleRounds.SKIP_FOR.multipliedBy(2);
 
     /** Counts rounds as well as time, so that a pause of this node proves nothing. */
     private record Streak(long sinceNanos, int rounds) {}

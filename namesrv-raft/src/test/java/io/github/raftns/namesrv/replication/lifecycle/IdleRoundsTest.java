@@ -21,9 +21,10 @@ import org.junit.jupiter.api.Test;
 
 /** Counts the rounds of the real lifecycle of node 1, which leads two scripted followers. */
 class IdleRoundsTest {
-    private static final Duration TEN_SECONDS = Duration.ofSeconds(10);
-    private static final int IDLE_ROUNDS = 5;
-    private static final int ALL_ROUNDS = 20;
+    private static final Duration NINE_SECONDS = Duration.ofSeconds(9);
+    private static final Duration IDLE_INTERVAL = Duration.ofMillis(1_500);
+    private static final int IDLE_ROUNDS = 6;
+    private static final int ALL_ROUNDS = 18;
 
     private final ManualTime time = new ManualTime();
     private final TestNode self = leader(1);
@@ -46,21 +47,21 @@ class IdleRoundsTest {
     @BeforeEach
     void runUntilAnIdleRoundHasJustEnded() {
         lifecycle.start();
-        time.every(IdleRounds.INTERVAL, () -> {
+        time.every(IDLE_INTERVAL, () -> {
             if (othersCanCall) {
                 others.values().forEach(this::greet);
             }
         });
-        time.advance(TEN_SECONDS);
+        time.advance(NINE_SECONDS);
         int before = rounds;
-        for (int millis = 0; rounds == before && millis < TEN_SECONDS.toMillis(); millis++) {
+        for (int millis = 0; rounds == before && millis < NINE_SECONDS.toMillis(); millis++) {
             time.advance(Duration.ofMillis(1));
         }
     }
 
     @Test
-    void anIdleClusterHasARoundEveryTwoSecondsAndNoAlarm() {
-        assertThat(roundsIn(TEN_SECONDS)).isEqualTo(IDLE_ROUNDS);
+    void anIdleClusterSkipsTwoRoundsOfThreeAndHasNoAlarm() {
+        assertThat(roundsIn(NINE_SECONDS)).isEqualTo(IDLE_ROUNDS);
         assertThat(lifecycle.status().alarms()).isEmpty();
     }
 
@@ -69,28 +70,32 @@ class IdleRoundsTest {
         othersCanCall = false;
         others.put(member(2).raft(), TestNode.empty(2));
 
-        assertThat(roundsIn(LifecycleSettings.LISTEN_BEFORE_FOUNDING)).isOne();
+        assertThat(roundsIn(LifecycleSettings.LISTEN_BEFORE_FOUNDING.minusMillis(250)))
+                .isOne();
+        assertThat(IdleRounds.SKIP_FOR.plus(NodeLifecycle.INTERVAL))
+                .as("the longest pause, after a slow round")
+                .isLessThan(LifecycleSettings.LISTEN_BEFORE_FOUNDING);
     }
 
     @Test
     void noRoundIsSkippedWhileAMemberIsSilent() {
         TestNode silent = others.remove(member(3).raft());
-        time.advance(IdleRounds.INTERVAL);
-        assertThat(roundsIn(TEN_SECONDS)).isEqualTo(ALL_ROUNDS);
+        time.advance(IDLE_INTERVAL);
+        assertThat(roundsIn(NINE_SECONDS)).isEqualTo(ALL_ROUNDS);
 
         others.put(member(3).raft(), silent);
-        time.advance(TEN_SECONDS);
-        assertThat(roundsIn(TEN_SECONDS)).isEqualTo(IDLE_ROUNDS);
+        time.advance(NINE_SECONDS);
+        assertThat(roundsIn(NINE_SECONDS)).isEqualTo(IDLE_ROUNDS);
     }
 
     @Test
     void noRoundIsSkippedFromANewEntryUntilAllHaveIt() {
         self.lastIndex(11);
-        assertThat(roundsIn(TEN_SECONDS)).isEqualTo(ALL_ROUNDS);
+        assertThat(roundsIn(NINE_SECONDS)).isEqualTo(ALL_ROUNDS);
 
         others.values().forEach(other -> other.lastIndex(11));
-        time.advance(TEN_SECONDS);
-        assertThat(roundsIn(TEN_SECONDS)).isEqualTo(IDLE_ROUNDS);
+        time.advance(NINE_SECONDS);
+        assertThat(roundsIn(NINE_SECONDS)).isEqualTo(IDLE_ROUNDS);
     }
 
     @Test

@@ -10,6 +10,7 @@ import com.alipay.remoting.DefaultConnectionManager;
 import com.alipay.remoting.InvokeCallback;
 import com.alipay.remoting.InvokeContext;
 import com.alipay.remoting.RandomSelectStrategy;
+import com.alipay.remoting.TimerHolder;
 import com.alipay.remoting.rpc.RpcClient;
 import com.alipay.remoting.util.RunStateRecordedFutureTask;
 import com.alipay.sofa.jraft.entity.RaftOutter.EntryMeta;
@@ -131,6 +132,12 @@ class PeerClientIT {
                 .hasMessageContaining("no connection to");
 
         await().atMost(TIMEOUT).until(() -> client.checkConnection(peer));
+    }
+
+    @Test
+    void aStartedClientHasLengthenedTheTickOfBoltsTimer() {
+        assertThat(TimerHolder.getTimer())
+                .hasFieldOrPropertyWithValue("tickDuration", BoltThreads.TIMER_TICK.toNanos());
     }
 
     @Test
