@@ -133,8 +133,18 @@ final class OfflineReader implements OfflineDirectory {
                     chosen.end().index(),
                     extended.end().index(),
                     log.map(readable -> readable.range().lastIndex()).orElse(0L));
+            // A node saves its state only if it has no digest mismatch.
+            boolean inDoubt = store.isEmpty()
+                    && Files.exists(layout.damageFile())
+                    && !verified.containsKey(StoreKind.SAVED_STATE);
             return new OfflineState(
-                    rowsOf(chosen), chosen.end(), coverage, isVerified(chosen), inspection.identity(), problems::add);
+                    rowsOf(chosen),
+                    chosen.end(),
+                    coverage,
+                    isVerified(chosen),
+                    inDoubt,
+                    inspection.identity(),
+                    problems::add);
         });
     }
 

@@ -32,12 +32,14 @@ import java.util.function.Predicate;
  * Lists the rows of a state for {@code ns inspect}, and writes them as a backup.
  *
  * @param position the last entry that the rows include
+ * @param inDoubt whether the node has given these rows up, and the operator has not asked for them by name
  */
 record OfflineState(
         Reads rows,
         LogPosition position,
         Coverage coverage,
         boolean verified,
+        boolean inDoubt,
         Optional<Identity> identity,
         Consumer<String> problems)
         implements OfflineDirectory.State {
@@ -74,6 +76,10 @@ record OfflineState(
         if (!verified) {
             throw new OfflineFailure("this state is damaged, so no backup was written;"
                     + " take another --store, or the directory of another node");
+        }
+        if (inDoubt) {
+            throw new OfflineFailure("the node has given this directory up, so its rows may differ from the cluster's;"
+                    + " take the directory of another node, or name a --store to save them all the same");
         }
         if (position.index() == 0) {
             throw new OfflineFailure("this state is empty, so no backup was written; "

@@ -15,6 +15,7 @@ import io.github.raftns.store.WriteBatch;
 import io.github.raftns.store.checkpoint.StateDirectory;
 import io.github.raftns.store.rocksdb.RocksStore;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -62,6 +63,19 @@ class OfflineReaderTest {
             assertThat(directory.problems())
                     .containsExactly(layout.state() + " is missing", layout.log() + " is missing");
         }
+    }
+
+    @Test
+    void rowsThatTheNodeHasGivenUpAreSavedOnlyIfTheirStoreIsNamed() throws Exception {
+        Files.writeString(layout.damageFile(), "the state digest differs");
+        Path backup = Files.createFile(path.resolve("backup"));
+
+        try (OfflineDirectory directory = open()) {
+            assertThatThrownBy(() -> directory.state(Optional.empty(), false).writeBackup(backup, Instant.EPOCH))
+                    .hasMessageContaining("name a --store");
+            directory.state(Optional.of(StoreKind.STATE), false).writeBackup(backup, Instant.EPOCH);
+        }
+        assertThat(backup).isNotEmptyFile();
     }
 
     @Test
