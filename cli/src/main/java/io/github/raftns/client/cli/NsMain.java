@@ -206,6 +206,12 @@ public final class NsMain {
         return addresses;
     }
 
+    /** Does the same, but looks the nodes up again. */
+    List<HostPort> addressesNow() throws CliFailure {
+        addresses = List.of();
+        return addresses();
+    }
+
     /**
      * What names the nodes, for a native client; empty when they are given themselves.
      *

@@ -65,6 +65,8 @@ final class ProxyCommand implements Callable<Integer> {
             announce(cluster, problem.isEmpty());
             problem.ifPresent(ns::note); // last, because standard error may be blocked
             new CountDownLatch(1).await(); // the process ends by a signal
+        } finally {
+            NonBlockingAppender.closeLog();
         }
         return 0;
     }

@@ -10,6 +10,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Polls the nodes until a condition holds or the time is up, for {@code ns status}. Main thread only. */
@@ -90,11 +91,15 @@ final class StatusWait {
             }
             Survey survey = ready.survey();
             List<HostPort> given = addresses();
-            boolean allAnswer = survey.absent().stream().noneMatch(node -> node.isAmong(given));
+            boolean allAnswer = Stream.concat(survey.absent().stream(), survey.nonMembers().stream())
+                    .noneMatch(node -> node.isAmong(given));
             // A node may have been ready without a leader, and now be catching up with one.
             Optional<String> unmet = allAnswer && survey.leader().isPresent()
                     ? firstNotReady(http)
-                    : Optional.of(unmet("the cluster is not ready", String.join("; ", survey.findings())));
+                    : Optional.of(unmet(
+                            "the cluster is not ready",
+                            Stream.concat(survey.findings().stream(), survey.nonMemberNotes().stream())
+                                    .collect(Collectors.joining("; "))));
             if (unmet.isEmpty() || !pauseIfTimeLeft()) {
                 return new Result(survey, unmet);
             }
@@ -141,11 +146,11 @@ final class StatusWait {
         return Survey.takeWithGroups(nodes, addresses());
     }
 
-    /** A DNS name or a page may list no node until the first one has started. */
+    /** A DNS name or a page may list no node until the first one has started, and others later. */
     private List<HostPort> addresses() throws CliFailure {
         while (true) {
             try {
-                return ns.addresses();
+                return ns.addressesNow();
             } catch (CliFailure noneFound) {
                 if (ns.discoveryAddress().isEmpty() || !pauseIfTimeLeft()) {
                     throw noneFound;
