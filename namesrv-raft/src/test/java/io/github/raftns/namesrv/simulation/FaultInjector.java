@@ -253,13 +253,8 @@ final class FaultInjector {
                 if (world.chance(0.9)) {
                     long cut = world.between(5_000, 25_000) * EventScheduler.MILLI;
                     cutFromAll(kind, cut, scene.truth().brokers());
-                    calm(
-                            0.2,
-                            cut
-                                    + 8
-                                            * EventScheduler
-                                                    .SECOND); // until the leader that postpones evictions sees them
-                                                              // again
+                    // until the leader that postpones evictions sees them again
+                    calm(0.2, cut + 8 * EventScheduler.SECOND);
                 }
             }
         }
