@@ -122,7 +122,7 @@ final class ToleratedDifferences {
                 "required-fields",
                 BOTH,
                 "A missing required field gets code 1 with its name. Stock goes on with null, often "
-                        + "reports success and corrupts its tables.",
+                        + "reports success and corrupts its route tables.",
                 settling((exchange, replies) -> refused(replies, "is missing"))));
         all.add(new ToleratedDifference(
                 "readable-numbers",
@@ -133,7 +133,7 @@ final class ToleratedDifferences {
         all.add(new ToleratedDifference(
                 "bounded-names",
                 BOTH,
-                "Blank names and names over 512 characters are refused, to keep the table bounded. Such a topic in a "
+                "Blank names and names over 512 characters are refused, to keep the route table bounded. Such a topic in a "
                         + "broker's table gets no route, and the other topics are routed.",
                 ToleratedDifferences::withoutInvalidNames));
         all.add(new ToleratedDifference(
@@ -273,7 +273,7 @@ final class ToleratedDifferences {
                 "former-topics-go",
                 BOTH,
                 "A topic goes once three tables of its master in a row have omitted it. Stock keeps it as long as "
-                        + "the name has a member.",
+                        + "the name has a replica.",
                 (exchange, replies) -> withoutTopics(exchange, replies, GroupHistory::isDropped, Side.STOCK)));
         all.add(new ToleratedDifference(
                 "queries-ask-for-a-table",
@@ -367,7 +367,7 @@ final class ToleratedDifferences {
         all.add(new ToleratedDifference(
                 "names-in-two-clusters",
                 BOTH,
-                "A broker name is listed in the clusters of its live members. Stock keeps it in a cluster after its "
+                "A broker name is listed in the clusters of its live replicas. Stock keeps it in a cluster after its "
                         + "brokers there have gone, and 4.9 names a master in another cluster.",
                 (exchange, replies) ->
                         exchange.history().inTwoClusters() ? withoutDisputedClusters(exchange, replies) : replies));
@@ -382,7 +382,7 @@ final class ToleratedDifferences {
         all.add(new ToleratedDifference(
                 "wipes-hold",
                 BOTH,
-                "A wipe holds until addWritePerm or a new master process. Stock forgets it at the next changed "
+                "A wipe lasts until addWritePerm or a new master process. Stock forgets it at the next changed "
                         + "registration.",
                 (exchange, replies) -> new Pair(
                         withPermissions(

@@ -77,7 +77,7 @@ record InspectSummary(
                         .map(log -> InspectPrinter.entries(log.firstIndex(), log.lastIndex()))
                         .orElse(UNREADABLE));
         table.row("rows", coverage.isPresent() ? InspectPrinter.pairs(rows) : "no store is intact");
-        parts.setAside().forEach(folder -> table.row("set aside", folder));
+        parts.formerContent().forEach(folder -> table.row("set aside", folder));
         return table;
     }
 
@@ -130,7 +130,7 @@ record InspectSummary(
         writeOrNull(json, "store", coverage.flatMap(Coverage::store).map(Object::toString));
         json.writeFieldName("rows");
         InspectPrinter.write(json, rows);
-        Json.texts(json, "setAside", texts(parts.setAside()));
+        Json.texts(json, "setAside", texts(parts.formerContent()));
         Json.texts(json, "problems", problems);
         json.writeEndObject();
     }

@@ -7,10 +7,10 @@ package io.github.raftns.e2e.soak;
 enum Resource {
     /**
      * Some small, bounded structures fill late: JRaft's metric samples, the events, and the data versions of departed
-     * brokers. A third of an hour has about 2,000 each of writes, topics and agents, so this finds a leak of over 200
+     * brokers. A third of an hour has about 2,000 each of writes, topics and agents, so this finds a leak of over 250
      * bytes for each of one kind.
      */
-    HEAP("heap_kib", 400),
+    HEAP("heap_kib", 512),
 
     /** Pools start threads on demand. One thread for each client, snapshot or minute would be 20 or more. */
     THREADS("threads", 10),

@@ -5,7 +5,9 @@ import java.time.Duration;
 /** Holds the timing of RocketMQ's own brokers and NameServer, and the waits that follow from it. */
 public final class StockTiming {
     /** How long a broker of 5.0 or later waits for the reply to a registration. No broker waits longer. */
-    public static final Duration REPLY_TIMEOUT = Duration.ofSeconds(24);
+    public static final long REPLY_TIMEOUT_MILLIS = 24_000;
+
+    public static final Duration REPLY_TIMEOUT = Duration.ofMillis(REPLY_TIMEOUT_MILLIS);
 
     /** The default of {@code registerNameServerPeriod}. A broker reconnects only when it next registers. */
     public static final Duration USUAL_PERIOD = Duration.ofSeconds(30);

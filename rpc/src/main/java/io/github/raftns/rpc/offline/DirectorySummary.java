@@ -9,14 +9,14 @@ import java.util.UUID;
 /**
  * Describes the parts of a data directory. A part that cannot be read is empty.
  *
- * @param setAside the folders of former content, oldest first
+ * @param formerContent the folders that were set aside, oldest first
  */
 public record DirectorySummary(
         Optional<Identity> identity,
         Optional<Vote> vote,
         Optional<LogRange> log,
         List<Store> stores,
-        List<Path> setAside) {
+        List<Path> formerContent) {
 
     /** @param incarnation empty in format 1 */
     public record Identity(

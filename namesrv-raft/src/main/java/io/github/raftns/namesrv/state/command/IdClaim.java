@@ -32,7 +32,7 @@ import java.util.stream.Stream;
  */
 public record IdClaim(Registration registration, ClusterName cluster, SortedMap<BrokerId, ReplicaRecord> replicas) {
     /** Less than the usual period. The state machine applies it, so another value needs a new feature level. */
-    private static final long PROTECTED_MILLIS = StockTiming.REPLY_TIMEOUT.toMillis();
+    private static final long PROTECTED_MILLIS = StockTiming.REPLY_TIMEOUT_MILLIS;
 
     /** Returns why the state refuses the claim. */
     public Optional<Outcome.Refused> refusal(BooleanSupplier strictNames) {
