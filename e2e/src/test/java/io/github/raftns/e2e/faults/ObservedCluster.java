@@ -201,6 +201,7 @@ final class ObservedCluster implements AutoCloseable {
                 .map(RaftnsNode::process)
                 .filter(process -> !process.isRunning())
                 .forEach(RestartableProcess::restart);
+        awaitAll("an open HTTP port", node -> !node.readiness().equals("does not answer"));
         writes.awaitMore(5);
         long applied = cluster.awaitLeader(PATIENCE).meters().appliedIndex();
         awaitAll(
