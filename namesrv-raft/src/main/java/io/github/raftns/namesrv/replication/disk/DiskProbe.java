@@ -24,7 +24,7 @@ public final class DiskProbe {
 
     /** Java and RocksDB pass on only the operating system's text for an error. The first match counts. */
     private static final List<Map.Entry<String, String>> REASONS = List.of(
-            Map.entry(NO_SPACE, FULL),
+            Map.entry(NO_SPACE, "the file system had no inodes or no free bytes for a moment; check df and df -i"),
             Map.entry("quota exceeded", "the disk quota is used up; raise it"),
             Map.entry("Read-only file system", "the file system is read-only; repair it, or mount it for writing"),
             Map.entry("Too many open files in system", "the host has too many open files; raise fs.file-max"),
@@ -66,8 +66,11 @@ public final class DiskProbe {
             return Optional.empty();
         } catch (IOException failed) {
             String failure = failed.toString();
-            if (failure.contains(NO_SPACE) && freeBytes() >= FREE_BYTES_MIN) {
-                return Optional.of("the file system has free bytes but no inodes; delete files of other programs");
+            if (failure.contains(NO_SPACE)) {
+                return Optional.of(
+                        freeBytes() < FREE_BYTES_MIN
+                                ? FULL
+                                : "the file system has free bytes but no inodes; delete files of other programs");
             }
             return reasonIn(failure).or(() -> Optional.of(failure + "; check the disk"));
         }

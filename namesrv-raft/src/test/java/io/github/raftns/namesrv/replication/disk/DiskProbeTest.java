@@ -16,7 +16,7 @@ class DiskProbeTest {
 
     @ParameterizedTest
     @CsvSource({
-        "No space left on device, the disk is full",
+        "No space left on device, had no inodes or no free bytes",
         "Disk quota exceeded, the disk quota",
         "Read-only file system, read-only",
         "Too many open files, ulimit -n",
