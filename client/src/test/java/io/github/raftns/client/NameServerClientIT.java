@@ -259,7 +259,7 @@ class NameServerClientIT {
         NameServerClient client = NameServerClient.start(options());
         client.close();
         BrokerProfile broker = BrokerProfile.of(new BrokerIdentity(
-                new ClusterName("C"), new BrokerName("b"), BrokerId.MASTER, new BrokerAddress("10.0.0.1:10911")));
+                new ClusterName("C"), new BrokerName("b"), BrokerId.MASTER, new BrokerAddress("127.0.0.1:10911")));
         InetSocketAddress anyPort = new InetSocketAddress(InetAddress.getLoopbackAddress(), 0);
         List<ThrowingCallable> beginnings = List.of(
                 () -> client.register(broker, List.of(), status -> {}),

@@ -25,7 +25,7 @@ import org.junit.jupiter.api.Test;
 /** As a broker uses it, over real sockets. */
 class RegisteredByTheClientIT {
     private static final BrokerProfile BROKER = BrokerProfile.of(new BrokerIdentity(
-            new ClusterName("C"), new BrokerName("b"), BrokerId.MASTER, new BrokerAddress("10.0.0.1:10911")));
+            new ClusterName("C"), new BrokerName("b"), BrokerId.MASTER, new BrokerAddress("127.0.0.1:10911")));
 
     @Test
     void closingTheClientUnregistersItsBrokers() {

@@ -20,7 +20,7 @@ class TrackedBrokerTest {
             new BrokerDirectory.Registered(
                     new BrokerKey(new BrokerName("a"), BrokerId.MASTER),
                     new Epoch(1),
-                    new BrokerAddress("10.0.0.1:10911"),
+                    new BrokerAddress("127.0.0.1:10911"),
                     new ClusterName("c"),
                     DataVersion.INITIAL,
                     0,
