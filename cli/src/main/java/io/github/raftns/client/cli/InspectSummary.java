@@ -23,7 +23,7 @@ import java.util.UUID;
  * Prints what {@code ns inspect} shows without options.
  *
  * @param coverage of the state that {@code --rows} would print, if a store is verified
- * @param rows the number of rows in each table of that state
+ * @param rows the number of rows of each kind in that state
  */
 record InspectSummary(
         Path path, DirectorySummary parts, Optional<Coverage> coverage, Map<String, Long> rows, List<String> problems) {

@@ -63,7 +63,7 @@ final class LongPeriodE2E {
         proxy = await().ignoreException(BindException.class)
                 .until(() -> new TcpRelay(port, follower.address()), Objects::nonNull);
 
-        assertThat(awaitRegistration(broker)).isGreaterThan(StockTiming.USUAL_RECONNECT.plusSeconds(5));
+        assertThat(awaitRegistration(broker)).isGreaterThan(StockTiming.DEFAULT_RECONNECT.plusSeconds(5));
         assertThat(evictionsSince(cluster, restarted)).isEmpty();
         Routes.awaitWritable(cluster, "Slow", broker);
 

@@ -10,7 +10,7 @@ public final class StockTiming {
     public static final Duration REPLY_TIMEOUT = Duration.ofMillis(REPLY_TIMEOUT_MILLIS);
 
     /** The default of {@code registerNameServerPeriod}. A broker reconnects only when it next registers. */
-    public static final Duration USUAL_PERIOD = Duration.ofSeconds(30);
+    public static final Duration DEFAULT_PERIOD = Duration.ofSeconds(30);
 
     /** A broker cuts any longer {@code registerNameServerPeriod} to this. */
     public static final Duration LONGEST_PERIOD = Duration.ofSeconds(60);
@@ -25,7 +25,7 @@ public final class StockTiming {
     public static final Duration LONGEST_GAP = LONGEST_PERIOD.plus(STEP);
 
     /** By then a broker with the usual period has registered on a new connection. */
-    public static final Duration USUAL_RECONNECT = reconnectTime(USUAL_PERIOD);
+    public static final Duration DEFAULT_RECONNECT = reconnectTime(DEFAULT_PERIOD);
 
     /** By then every live broker has registered on a new connection. */
     public static final Duration LONGEST_RECONNECT = reconnectTime(LONGEST_PERIOD);
@@ -41,7 +41,7 @@ public final class StockTiming {
      * @param observedPeriod zero if unknown. It counts as at least the usual period, and at most the longest
      */
     public static Duration reconnectTime(Duration observedPeriod) {
-        Duration period = observedPeriod.compareTo(USUAL_PERIOD) < 0 ? USUAL_PERIOD : observedPeriod;
+        Duration period = observedPeriod.compareTo(DEFAULT_PERIOD) < 0 ? DEFAULT_PERIOD : observedPeriod;
         return (period.compareTo(LONGEST_PERIOD) > 0 ? LONGEST_PERIOD : period).plus(STEP.multipliedBy(2));
     }
 }

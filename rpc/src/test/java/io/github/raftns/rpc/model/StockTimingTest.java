@@ -13,8 +13,8 @@ class StockTimingTest {
     void eachWaitOutlastsTheOneBeforeItAndAllEndWithinTheLease() {
         assertThat(List.of(
                         StockTiming.REPLY_TIMEOUT,
-                        StockTiming.USUAL_PERIOD,
-                        StockTiming.USUAL_RECONNECT,
+                        StockTiming.DEFAULT_PERIOD,
+                        StockTiming.DEFAULT_RECONNECT,
                         StockTiming.LONGEST_PERIOD,
                         StockTiming.LONGEST_GAP,
                         StockTiming.LONGEST_RECONNECT,
@@ -27,7 +27,7 @@ class StockTimingTest {
 
     @Test
     void aUsualBrokerThatClosesJustBeforeItsNextRegistrationIsFencedWithinItsLease() {
-        assertThat(StockTiming.USUAL_PERIOD.plus(StockTiming.USUAL_RECONNECT)).isLessThan(StockTiming.LEASE);
+        assertThat(StockTiming.DEFAULT_PERIOD.plus(StockTiming.DEFAULT_RECONNECT)).isLessThan(StockTiming.LEASE);
     }
 
     @ParameterizedTest

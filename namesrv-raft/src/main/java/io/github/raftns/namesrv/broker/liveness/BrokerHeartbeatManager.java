@@ -146,7 +146,7 @@ final class BrokerHeartbeatManager implements EvictionCoordinator.Listener {
         TrackedBroker state = brokers.get(disconnect.broker(), disconnect.epoch());
         if (state != null) {
             drainContacts();
-            state.onClose(brokers.termTime(disconnect.atNanos()), disconnect.period(), brokers.now());
+            state.onClose(brokers.sinceElection(disconnect.atNanos()), disconnect.period(), brokers.now());
             if (state.connection() == Connection.CLOSED) {
                 suspect(state.registered());
                 probes.probeNow(state, brokers.now());
@@ -236,14 +236,14 @@ final class BrokerHeartbeatManager implements EvictionCoordinator.Listener {
             if (state != null) {
                 reportGone(state, "replaced");
             }
-            brokers.put(new TrackedBroker(each, limits.timeout(), brokers.termTime(nowNanos)));
+            brokers.put(new TrackedBroker(each, limits.timeout(), brokers.sinceElection(nowNanos)));
             if (initialized) {
                 transitions.registered(each, state != null);
             }
         }
         brokers.keepOnly(present, gone -> reportGone(gone, "goodbye"));
         SharedAddresses shared = new SharedAddresses(snapshot.brokers());
-        long now = brokers.termTime(nowNanos);
+        long now = brokers.sinceElection(nowNanos);
         brokers.all()
                 .forEach(each -> each.onAddressShared(
                         shared.latestEpoch(each.registered().address()), now));
@@ -281,7 +281,7 @@ final class BrokerHeartbeatManager implements EvictionCoordinator.Listener {
             TrackedBroker state = brokers.get(contact.broker(), contact.epoch());
             if (state != null) {
                 reachability.onContact(contact, state.probes().areRepeated(), nowNanos);
-                state.onHeartbeat(brokers.termTime(contact.atNanos()), brokers.termTime(contact.earliestNanos()));
+                state.onHeartbeat(brokers.sinceElection(contact.atNanos()), brokers.sinceElection(contact.earliestNanos()));
                 unfenceIfDue(state);
             }
         }
@@ -394,10 +394,10 @@ final class BrokerHeartbeatManager implements EvictionCoordinator.Listener {
             TrackedBroker state = brokers.get(each.broker(), each.epoch());
             if (state != null) {
                 if (each.answers()) {
-                    state.onAnswer(brokers.termTime(askedNanos), brokers.now(), false);
+                    state.onAnswer(brokers.sinceElection(askedNanos), brokers.now(), false);
                 }
                 if (each.channels() > 0) {
-                    state.onChannelReported(brokers.termTime(askedNanos));
+                    state.onChannelReported(brokers.sinceElection(askedNanos));
                 }
             }
         }

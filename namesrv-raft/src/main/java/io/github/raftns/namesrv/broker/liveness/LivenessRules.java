@@ -177,7 +177,7 @@ record LivenessRules(LivenessLimits limits) {
 
     private Duration timeToShowLife(Replies replies) {
         if (!replies.heard()) {
-            return StockTiming.USUAL_RECONNECT; // the nodes have restarted, so even a live broker has no channel
+            return StockTiming.DEFAULT_RECONNECT; // the nodes have restarted, so even a live broker has no channel
         }
         // An open channel gets several probes, and a member that may have one gets several queries.
         return limits.disconnectGrace()

@@ -50,7 +50,7 @@ final class ReachabilityTracker {
     private static final Duration RECENT_CONTACT = Duration.ofSeconds(2);
 
     /** How long a lost path suggests that paths to other brokers are lost too: two registration intervals. */
-    private static final Duration RECENT_LOSS = StockTiming.USUAL_PERIOD.multipliedBy(2);
+    private static final Duration RECENT_LOSS = StockTiming.DEFAULT_PERIOD.multipliedBy(2);
 
     /** Bounds concurrent probes, since a restarted node has all brokers to probe. */
     private static final int DIALS_MAX = 32;

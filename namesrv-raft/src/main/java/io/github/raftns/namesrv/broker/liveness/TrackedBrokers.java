@@ -10,14 +10,14 @@ import java.util.Set;
 import java.util.function.Consumer;
 
 /**
- * Holds the leader's {@link TrackedBroker} of each registered broker, and the time base of those states. "Term
- * time" is nanoseconds since this node began to lead; unlike readings of the monotonic clock, which may overflow, such
+ * Holds the leader's {@link TrackedBroker} of each registered broker, and the time base of those states. Their
+ * times are nanoseconds since this node began to lead; unlike readings of the monotonic clock, which may overflow, such
  * times compare as plain numbers.
  *
  * <p>Liveness thread only.
  */
 final class TrackedBrokers {
-    /** A term time before all others, from which differences do not overflow. */
+    /** A time before all others, from which differences do not overflow. */
     static final long NEVER = Long.MIN_VALUE / 2;
 
     private final MonotonicClock clock;
@@ -29,17 +29,17 @@ final class TrackedBrokers {
         this.originNanos = originNanos;
     }
 
-    /** The current term time. */
+    /** Returns the nanoseconds since the election. */
     long now() {
-        return termTime(clock.nanoTime());
+        return sinceElection(clock.nanoTime());
     }
 
-    long termTime(long clockNanos) {
+    long sinceElection(long clockNanos) {
         return clockNanos - originNanos;
     }
 
-    long clockTime(long termNanos) {
-        return termNanos + originNanos;
+    long clockTime(long sinceElectionNanos) {
+        return sinceElectionNanos + originNanos;
     }
 
     /** A live view, in the order in which the brokers were first tracked. */

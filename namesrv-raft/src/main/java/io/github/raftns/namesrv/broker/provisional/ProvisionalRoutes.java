@@ -298,7 +298,7 @@ public final class ProvisionalRoutes {
 
     /** For one usual period, a broker that has left stays out while the new leader finds that out. */
     private boolean hidesBrokersOf(RouteView committed) {
-        return timeWithLeader.compareTo(StockTiming.USUAL_PERIOD) < 0
+        return timeWithLeader.compareTo(StockTiming.DEFAULT_PERIOD) < 0
                 && brokersOf(committed).stream().anyMatch(registered -> !registered.isFenced() && isAbsent(registered));
     }
 

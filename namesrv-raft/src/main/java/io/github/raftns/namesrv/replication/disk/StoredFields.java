@@ -47,9 +47,9 @@ final class StoredFields {
 
     /** Returns one row, or one for each topic of a chunk. */
     static List<Row> rows(String key, byte[] value) throws InvalidProtocolBufferException {
-        String table = key.split("/", 2)[0];
-        if (!table.equals("topics")) {
-            return List.of(new Row(key, fieldsOf(parse(table, value))));
+        String kind = key.split("/", 2)[0];
+        if (!kind.equals("topics")) {
+            return List.of(new Row(key, fieldsOf(parse(kind, value))));
         }
         return topicsOf(List.of(ByteString.copyFrom(value))).entrySet().stream()
                 .map(topic -> new Row(key + "/" + topic.getKey(), topic.getValue()))
@@ -60,8 +60,8 @@ final class StoredFields {
         return Map.of("hex", HexFormat.of().formatHex(bytes));
     }
 
-    private static Message parse(String table, byte[] value) throws InvalidProtocolBufferException {
-        return switch (table) {
+    private static Message parse(String kind, byte[] value) throws InvalidProtocolBufferException {
+        return switch (kind) {
             case "membership" -> ValueWire.Membership.parseFrom(value);
             case "event" -> RowWire.EventRow.parseFrom(value);
             case "event-range" -> RowWire.EventRangeRow.parseFrom(value);
@@ -75,7 +75,7 @@ final class StoredFields {
             case "setting" -> RowWire.SettingRow.parseFrom(value);
             case "unregister" -> RowWire.UnregisterRow.parseFrom(value);
             case "session" -> RowWire.SessionRow.parseFrom(value);
-            default -> throw new IllegalArgumentException("no schema is known for the table " + table);
+            default -> throw new IllegalArgumentException("no schema is known for rows of the kind " + kind);
         };
     }
 
@@ -124,7 +124,7 @@ final class StoredFields {
         TopicSet topics = TopicSet.ofChunks(chunks.stream()
                 .map(chunk -> TopicChunk.parse(chunk.toByteArray()))
                 .toList());
-        TopicSet unmarked = topics.withoutPinned();
+        TopicSet unpinned = topics.withoutPinned();
         Map<String, Map<String, Object>> byName = new TreeMap<>();
         for (ReportedTopic topic : topics) {
             Map<String, Object> fields = new LinkedHashMap<>();
@@ -135,7 +135,7 @@ final class StoredFields {
             if (topic.mapping() != null) {
                 fields.put("mapping", fieldsOf(messageOf(topic.mapping())));
             }
-            if (!unmarked.contains(topic.name())) {
+            if (!unpinned.contains(topic.name())) {
                 fields.put("marked", true);
             }
             byName.put(topic.name().value(), fields);

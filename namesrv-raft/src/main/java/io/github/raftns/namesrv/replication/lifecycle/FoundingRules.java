@@ -131,7 +131,7 @@ final class FoundingRules {
         return Optional.empty();
     }
 
-    /** The listed nodes may be the wiped first nodes of a cluster that has grown since, whose other members greet them. */
+    /** The listed nodes may be the wiped first nodes of a cluster that has grown since, whose other members call them. */
     private boolean isStillListening() {
         return clock.nanoTime() - listeningSinceNanos.orElseThrow()
                 < settings.listenBeforeFounding().toNanos();

@@ -11,7 +11,7 @@ import java.time.Duration;
 final class IdleRounds {
     /**
      * Rounds are skipped for this long after one has begun, which makes it two of three. A member that has answered and
-     * is wiped at once must be greeted again within {@link LifecycleSettings#LISTEN_BEFORE_FOUNDING}, although the
+     * is wiped at once must be called again within {@link LifecycleSettings#LISTEN_BEFORE_FOUNDING}, although the
      * next round may be due half a second after this time.
      */
     static final Duration SKIP_FOR = Duration.ofMillis(1_250);
@@ -32,7 +32,7 @@ final class IdleRounds {
 
     /** @param troubled whether this node knows of a fault that the survey does not show */
     void ended(Survey survey, boolean troubled) {
-        idle = !troubled && survey.equals(last) && isWhole(survey);
+        idle = !troubled && survey.equals(last) && isHealthy(survey);
         last = survey;
     }
 
@@ -41,7 +41,7 @@ final class IdleRounds {
     }
 
     /** Returns whether there is a leader, and exactly the members answered, all active and with the same log. */
-    private static boolean isWhole(Survey survey) {
+    private static boolean isHealthy(Survey survey) {
         NodeReport self = survey.self();
         return survey.ownLeader().isPresent()
                 && !self.configuration().isChanging()

@@ -25,7 +25,7 @@ public record LifecycleSettings(
         Duration listenBeforeFounding) {
 
     /**
-     * Longer than the interval at which the members of an existing cluster greet each other. That is half a second, plus
+     * Longer than the interval at which the members of an existing cluster call each other. That is half a second, plus
      * a second by default while any host is silent, as this node's host may have been until now. An idle cluster
      * pauses for about as long ({@link IdleRounds}).
      */

@@ -162,8 +162,8 @@ public final class NodeLifecycle implements PeerCallHandler, AutoCloseable {
     @Override
     public Optional<HelloReply> hello(Hello hello) {
         return report.map(own -> {
-            links.greeted(hello.sender().id());
-            if (surveyor.greeted(own, hello.sender())) {
+            links.onHello(hello.sender().id());
+            if (surveyor.onHello(own, hello.sender())) {
                 wake();
             }
             // A runtime that started after this report was made must not answer for the history that the report names.
@@ -265,7 +265,7 @@ public final class NodeLifecycle implements PeerCallHandler, AutoCloseable {
         if (Surveyor.differ(hello.sender(), now)) {
             wake();
         }
-        idle.ended(survey, !status.alarms().isEmpty() || links.isGreetingOverdue());
+        idle.ended(survey, !status.alarms().isEmpty() || links.isHelloOverdue());
         rounds.ended();
     }
 

@@ -17,10 +17,10 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Watches both directions of the links to the other members. A member that does not answer gets one log line a minute.
- * One that answers but never calls cannot reach this node, since every node greets every other in each round. A leader
+ * One that answers but never calls cannot reach this node, since every node calls every other in each round. A leader
  * would not notice that by itself: Raft needs only its own calls, while forwarded writes and reads need the others'.
  *
- * <p>{@link #greeted} may be called on any thread, the rest only on the lifecycle's.
+ * <p>{@link #onHello} may be called on any thread, the rest only on the lifecycle's.
  */
 final class PeerLinks {
     private static final Logger LOG = LoggerFactory.getLogger(PeerLinks.class);
@@ -30,7 +30,7 @@ final class PeerLinks {
     /** A link counts as broken after this many rounds, and as many times the longest wait for an answer. */
     private static final int ROUNDS_MIN = 5;
 
-    private static final Duration GREETING_OVERDUE = IdleRounds.SKIP_FOR.multipliedBy(2);
+    private static final Duration HELLO_OVERDUE = IdleRounds.SKIP_FOR.multipliedBy(2);
 
     /** Counts rounds as well as time, so that a pause of this node proves nothing. */
     private record Streak(long sinceNanos, int rounds) {}
@@ -47,7 +47,7 @@ final class PeerLinks {
                 Collections.max(List.of(Duration.ofSeconds(1), electionTimeout)).multipliedBy(ROUNDS_MIN);
     }
 
-    void greeted(NodeId sender) {
+    void onHello(NodeId sender) {
         notCalling.remove(sender);
     }
 
@@ -74,9 +74,9 @@ final class PeerLinks {
     }
 
     /** Returns whether a member has not called for longer than the rounds of an idle cluster explain. */
-    boolean isGreetingOverdue() {
+    boolean isHelloOverdue() {
         return notCalling.values().stream()
-                .anyMatch(streak -> clock.nanoTime() - streak.sinceNanos() > GREETING_OVERDUE.toNanos());
+                .anyMatch(streak -> clock.nanoTime() - streak.sinceNanos() > HELLO_OVERDUE.toNanos());
     }
 
     /** Returns the line for {@code ns status} if some members cannot call this node. */

@@ -20,18 +20,18 @@ import java.util.stream.Stream;
 
 /**
  * Sends one {@link Hello} to every address at which a node of the cluster may be, and collects the answers. The
- * addresses come from {@code raft.peers}, from the newest membership heard of, and from the nodes that have greeted
+ * addresses come from {@code raft.peers}, from the newest membership heard of, and from the nodes that have called
  * this one or answered it lately. So a node that has moved is found as long as it can reach one other.
  *
- * <p>{@link #greeted}, {@link #last} and {@link #whyCopy} may be called on any thread, the rest on the lifecycle's.
+ * <p>{@link #onHello}, {@link #last} and {@link #whyCopy} may be called on any thread, the rest on the lifecycle's.
  */
 final class Surveyor {
-    /** More than any cluster has nodes; it bounds the memory that misdirected greetings take. */
-    private static final int GREETINGS_MAX = 64;
+    /** More than any cluster has nodes; it bounds the memory that misdirected calls take. */
+    private static final int CALLERS_MAX = 64;
 
     private final LifecycleSettings settings;
     private final PeerCalls calls;
-    private final Set<HostPort> greetings = ConcurrentHashMap.newKeySet();
+    private final Set<HostPort> callers = ConcurrentHashMap.newKeySet();
     private volatile Optional<String> whyCopy = Optional.empty();
     private volatile Survey last; // null before the first round has ended
 
@@ -40,12 +40,12 @@ final class Surveyor {
         this.calls = calls;
     }
 
-    /** Notes a greeting, and returns whether it tells something that the last survey did not. */
-    boolean greeted(NodeReport self, NodeReport sender) {
-        if (!isSameCluster(self, sender) || greetings.size() >= GREETINGS_MAX) {
+    /** Notes a {@link Hello}, and returns whether it tells something that the last survey did not. */
+    boolean onHello(NodeReport self, NodeReport sender) {
+        if (!isSameCluster(self, sender) || callers.size() >= CALLERS_MAX) {
             return false;
         }
-        boolean first = greetings.add(sender.node().raft());
+        boolean first = callers.add(sender.node().raft());
         Survey survey = last;
         if (survey == null) {
             return true;
@@ -88,9 +88,9 @@ final class Surveyor {
                 .orElseThrow()
                 .members()
                 .forEach(member -> addresses.add(member.addresses().raft()));
-        for (HostPort greeting : List.copyOf(greetings)) {
-            addresses.add(greeting);
-            greetings.remove(greeting);
+        for (HostPort caller : List.copyOf(callers)) {
+            addresses.add(caller);
+            callers.remove(caller);
         }
         addresses.remove(self.node().raft());
         return addresses;

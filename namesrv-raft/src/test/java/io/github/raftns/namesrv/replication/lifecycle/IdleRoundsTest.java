@@ -49,7 +49,7 @@ class IdleRoundsTest {
         lifecycle.start();
         time.every(IDLE_INTERVAL, () -> {
             if (othersCanCall) {
-                others.values().forEach(this::greet);
+                others.values().forEach(this::sendHello);
             }
         });
         time.advance(NINE_SECONDS);
@@ -66,7 +66,7 @@ class IdleRoundsTest {
     }
 
     @Test
-    void aMemberThatIsWipedAfterARoundIsGreetedBeforeItMayFoundACluster() {
+    void aMemberThatIsWipedAfterARoundIsCalledBeforeItMayFoundACluster() {
         othersCanCall = false;
         others.put(member(2).raft(), TestNode.empty(2));
 
@@ -99,15 +99,15 @@ class IdleRoundsTest {
     }
 
     @Test
-    void aGreetingFromAMemberThatHasChangedStartsARoundAtOnce() {
-        greet(TestNode.damaged(3));
+    void aHelloFromAMemberThatHasChangedStartsARoundAtOnce() {
+        sendHello(TestNode.damaged(3));
 
         assertThat(roundsIn(Duration.ofMillis(50))).isOne();
     }
 
     @Test
     void anIdleLeaderThatNobodyCanCallHandsOverWithinSevenSeconds() {
-        others.values().forEach(this::greet);
+        others.values().forEach(this::sendHello);
         othersCanCall = false;
 
         time.advance(Duration.ofSeconds(7));
@@ -133,7 +133,7 @@ class IdleRoundsTest {
         return rounds - before;
     }
 
-    private void greet(TestNode sender) {
+    private void sendHello(TestNode sender) {
         lifecycle.hello(new Hello(sender.report(), 0));
     }
 

@@ -176,7 +176,7 @@ class LifecycleRulesTest {
         LifecycleRules rules = rules(empty(1));
 
         assertThat(rules.next(agreed)).isInstanceOf(Step.Wait.class);
-        time.advance(Duration.ofMillis(1_500)); // the gap between two greetings while a host is silent
+        time.advance(Duration.ofMillis(1_500)); // the gap between two Hello requests while a host is silent
         assertThat(rules.next(agreed)).isInstanceOf(Step.Wait.class);
         time.advance(Duration.ofMillis(500));
         assertThat(rules.next(agreed)).isInstanceOf(Step.Found.class);

@@ -54,7 +54,7 @@ class PeerLinksTest {
 
     private void rounds(int count, int... callers) {
         for (int round = 0; round < count; round++) {
-            IntStream.of(callers).mapToObj(TestNode::id).forEach(links::greeted);
+            IntStream.of(callers).mapToObj(TestNode::id).forEach(links::onHello);
             links.update(survey);
             time.advance(Duration.ofSeconds(1));
         }
