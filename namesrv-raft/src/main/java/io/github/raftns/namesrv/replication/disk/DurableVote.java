@@ -2,12 +2,14 @@ package io.github.raftns.namesrv.replication.disk;
 
 import com.alipay.sofa.jraft.core.NodeImpl;
 import com.alipay.sofa.jraft.entity.EnumOutter.ErrorType;
+import com.alipay.sofa.jraft.entity.LocalStorageOutter.StablePBMeta;
 import com.alipay.sofa.jraft.entity.PeerId;
 import com.alipay.sofa.jraft.error.RaftError;
 import com.alipay.sofa.jraft.error.RaftException;
 import com.alipay.sofa.jraft.option.RaftMetaStorageOptions;
 import com.alipay.sofa.jraft.storage.RaftMetaStorage;
 import com.alipay.sofa.jraft.util.Utils;
+import io.github.raftns.rpc.offline.DirectorySummary.Vote;
 import io.github.raftns.store.StoreFault;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -42,8 +44,20 @@ class DurableVote implements RaftMetaStorage {
         ChecksummedFile.write(path(directory), "term=" + term, "votedFor=" + text(votedFor));
     }
 
-    static long readTerm(Path directory) throws Damage {
-        return Long.parseLong(ChecksummedFile.read(path(directory)).get("term"));
+    static Path formatOnePath(Path directory) {
+        return directory.resolve("raft_meta");
+    }
+
+    static Vote read(Path directory) throws Damage {
+        Map<String, String> values = ChecksummedFile.read(path(directory));
+        return new Vote(Long.parseLong(values.get("term")), values.get("votedFor"));
+    }
+
+    /** Reads JRaft's own file, which format 1 used. */
+    static Vote readFormatOne(Path directory) throws Damage {
+        StablePBMeta meta = JRaftFile.read(formatOnePath(directory), "jraft.StablePBMeta", StablePBMeta.parser());
+        boolean voted = !meta.getVotedfor().equals(PeerId.emptyPeer().toString());
+        return new Vote(meta.getTerm(), voted ? meta.getVotedfor() : "");
     }
 
     @Override
@@ -54,9 +68,9 @@ class DurableVote implements RaftMetaStorage {
                 Files.createDirectories(directory);
                 write(directory, 0, PeerId.emptyPeer());
             }
-            Map<String, String> values = ChecksummedFile.read(path(directory));
-            term = Long.parseLong(values.get("term"));
-            String vote = values.get("votedFor");
+            Vote stored = read(directory);
+            term = stored.term();
+            String vote = stored.votedFor();
             if (!vote.isEmpty() && !votedFor.parse(vote)) {
                 throw new Damage(path(directory), "has no readable votedFor: '" + vote + "'");
             }
@@ -70,8 +84,7 @@ class DurableVote implements RaftMetaStorage {
 
     /** Returns whether the file has the term and the vote that were saved last. No save may be in progress. */
     boolean matchesFile() throws Damage {
-        Map<String, String> values = ChecksummedFile.read(path(directory));
-        return Long.toString(term).equals(values.get("term")) && text(votedFor).equals(values.get("votedFor"));
+        return read(directory).equals(new Vote(term, text(votedFor)));
     }
 
     private static String text(PeerId vote) {

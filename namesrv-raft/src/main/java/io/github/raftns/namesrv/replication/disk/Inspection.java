@@ -1,6 +1,5 @@
 package io.github.raftns.namesrv.replication.disk;
 
-import com.alipay.sofa.jraft.entity.LocalStorageOutter.StablePBMeta;
 import io.github.raftns.namesrv.replication.lifecycle.DiskState;
 import io.github.raftns.namesrv.replication.lifecycle.DiskState.Condition;
 import io.github.raftns.namesrv.replication.lifecycle.Promise;
@@ -221,15 +220,11 @@ final class Inspection implements AutoCloseable {
     private void requireCurrentTerm() throws Damage {
         long used = Math.max(
                 lastLog.term(), state.map(rows -> rows.position().term()).orElse(0L));
-        Path file =
-                isFormatTwo() ? DurableVote.path(layout.meta()) : layout.meta().resolve("raft_meta");
+        Path file = isFormatTwo() ? DurableVote.path(layout.meta()) : DurableVote.formatOnePath(layout.meta());
         if (isFormatOne() && used == 0 && Files.isDirectory(layout.meta()) && !Files.exists(file)) {
             return; // JRaft wrote its file at the first election
         }
-        long term = isFormatTwo()
-                ? DurableVote.readTerm(layout.meta())
-                : JRaftFile.read(file, "jraft.StablePBMeta", StablePBMeta.parser())
-                        .getTerm();
+        long term = (isFormatTwo() ? DurableVote.read(layout.meta()) : DurableVote.readFormatOne(layout.meta())).term();
         if (term < used) {
             throw new Damage(file, "has term " + term + ", but the log or the state has reached term " + used);
         }

@@ -1,7 +1,5 @@
 package io.github.raftns.namesrv.replication.disk;
 
-import com.alipay.sofa.jraft.entity.LocalStorageOutter.StablePBMeta;
-import com.alipay.sofa.jraft.entity.PeerId;
 import io.github.raftns.namesrv.state.cluster.LogPosition;
 import io.github.raftns.namesrv.state.machine.FirstState;
 import io.github.raftns.namesrv.state.machine.StateFault;
@@ -215,16 +213,12 @@ final class OfflineReader implements OfflineDirectory {
     }
 
     private Optional<Vote> readVote() {
-        Path ofFormatOne = layout.meta().resolve("raft_meta");
         try {
             if (Files.exists(DurableVote.path(layout.meta()))) {
-                Map<String, String> values = ChecksummedFile.read(DurableVote.path(layout.meta()));
-                return Optional.of(new Vote(Long.parseLong(values.get("term")), values.get("votedFor")));
+                return Optional.of(DurableVote.read(layout.meta()));
             }
-            if (Files.exists(ofFormatOne)) {
-                StablePBMeta meta = JRaftFile.read(ofFormatOne, "jraft.StablePBMeta", StablePBMeta.parser());
-                boolean voted = !meta.getVotedfor().equals(PeerId.emptyPeer().toString());
-                return Optional.of(new Vote(meta.getTerm(), voted ? meta.getVotedfor() : ""));
+            if (Files.exists(DurableVote.formatOnePath(layout.meta()))) {
+                return Optional.of(DurableVote.readFormatOne(layout.meta()));
             }
         } catch (Damage damage) {
             problems.add(damage.getMessage());
