@@ -206,10 +206,12 @@ public final class NsMain {
         return addresses;
     }
 
-    /** Does the same, but looks the nodes up again. */
-    List<HostPort> addressesNow() throws CliFailure {
-        addresses = List.of();
-        return addresses();
+    /** Asks the DNS name or the page again. If that fails, {@link #addresses} stays as it was. */
+    void lookUpAgain() throws CliFailure {
+        Optional<String> discoveryAddress = discoveryAddress();
+        if (discoveryAddress.isPresent()) {
+            addresses = lookUp(discoveryAddress.get());
+        }
     }
 
     /**

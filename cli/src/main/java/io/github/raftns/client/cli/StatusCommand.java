@@ -81,6 +81,7 @@ final class StatusCommand implements Callable<Integer> {
                 return report(Survey.takeWithGroups(nodes, ns.addresses())) ? 0 : 1;
             }
             StatusWait waiting = new StatusWait(ns, nodes, wait.orElse(Duration.ZERO));
+            waiting.awaitAddresses();
             result = switch (condition) {
                 case HEALTHY -> waiting.untilHealthy(nodesOnly);
                 case READY -> waiting.untilReady(http);

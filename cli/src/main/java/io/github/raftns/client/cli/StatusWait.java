@@ -50,6 +50,8 @@ final class StatusWait {
     /** The lowest applied index that a leader has reported. A node of a busy cluster may never show the newest. */
     private long indexToReach = Long.MAX_VALUE;
 
+    private String lookupProblem = "";
+
     StatusWait(NsMain ns, Nodes nodes, Duration limit) {
         this.ns = ns;
         this.nodes = nodes;
@@ -69,7 +71,7 @@ final class StatusWait {
                 problems.addAll(nodesOnly ? List.of() : leader.getGroupProblemsList());
             });
             Optional<String> unmet = problems.stream().findFirst().map(why -> unmet("the cluster is not healthy", why));
-            if (unmet.isEmpty() || !pauseIfTimeLeft()) {
+            if (unmet.isEmpty() || !nextPoll()) {
                 return new Result(survey, unmet);
             }
         }
@@ -77,7 +79,7 @@ final class StatusWait {
 
     Result untilReady(HttpFallback http) throws CliFailure {
         Optional<String> unmet = firstNotReady(http);
-        while (unmet.isPresent() && pauseIfTimeLeft()) {
+        while (unmet.isPresent() && nextPoll()) {
             unmet = firstNotReady(http);
         }
         return new Result(survey(), unmet);
@@ -90,7 +92,7 @@ final class StatusWait {
                 return ready;
             }
             Survey survey = ready.survey();
-            List<HostPort> given = addresses();
+            List<HostPort> given = ns.addresses();
             boolean allAnswer = Stream.concat(survey.absent().stream(), survey.nonMembers().stream())
                     .noneMatch(node -> node.isAmong(given));
             // A node may have been ready without a leader, and now be catching up with one.
@@ -100,7 +102,7 @@ final class StatusWait {
                             "the cluster is not ready",
                             Stream.concat(survey.findings().stream(), survey.nonMemberNotes().stream())
                                     .collect(Collectors.joining("; "))));
-            if (unmet.isEmpty() || !pauseIfTimeLeft()) {
+            if (unmet.isEmpty() || !nextPoll()) {
                 return new Result(survey, unmet);
             }
         }
@@ -116,7 +118,7 @@ final class StatusWait {
     }
 
     private Optional<String> firstNotReady(HttpFallback http) throws CliFailure {
-        for (HostPort address : http.ofEveryNode(addresses())) {
+        for (HostPort address : http.ofEveryNode(ns.addresses())) {
             Optional<String> why = whyNotReady(address);
             if (why.isPresent()) {
                 return Optional.of(unmet(address + " is not ready", why.get()));
@@ -143,20 +145,35 @@ final class StatusWait {
     }
 
     private Survey survey() throws CliFailure {
-        return Survey.takeWithGroups(nodes, addresses());
+        return Survey.takeWithGroups(nodes, ns.addresses());
     }
 
-    /** A DNS name or a page may list no node until the first one has started, and others later. */
-    private List<HostPort> addresses() throws CliFailure {
+    /** A DNS name or a page may list no node until the first one has started. */
+    void awaitAddresses() throws CliFailure {
         while (true) {
             try {
-                return ns.addressesNow();
+                ns.lookUpAgain();
+                return;
             } catch (CliFailure noneFound) {
                 if (ns.discoveryAddress().isEmpty() || !pauseIfTimeLeft()) {
                     throw noneFound;
                 }
             }
         }
+    }
+
+    /** Prepares the next poll, and returns whether there is time for one. */
+    private boolean nextPoll() {
+        if (!pauseIfTimeLeft()) {
+            return false;
+        }
+        try {
+            ns.lookUpAgain();
+            lookupProblem = "";
+        } catch (CliFailure failed) {
+            lookupProblem = "; the last known addresses were used, because " + failed.getMessage();
+        }
+        return true;
     }
 
     private boolean pauseIfTimeLeft() {
@@ -169,6 +186,6 @@ final class StatusWait {
 
     private String unmet(String what, String why) {
         String time = limit.toMillisPart() == 0 ? limit.toSeconds() + " s" : limit.toMillis() + " ms";
-        return what + " after " + time + ": " + why;
+        return what + " after " + time + ": " + why + lookupProblem;
     }
 }

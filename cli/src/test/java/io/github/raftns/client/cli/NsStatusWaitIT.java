@@ -2,7 +2,10 @@ package io.github.raftns.client.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.sun.net.httpserver.HttpExchange;
+import com.sun.net.httpserver.HttpHandler;
 import com.sun.net.httpserver.HttpServer;
+import io.github.raftns.rpc.wire.NodeStatus;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -89,6 +92,31 @@ class NsStatusWaitIT {
     }
 
     @Test
+    void theWaitKeepsTheLastAddressesWhenTheirPageFails() throws IOException {
+        FakeNode late = cluster.node(3);
+        NodeStatus caughtUp = late.status;
+        late.status = caughtUp.toBuilder().setAppliedIndex(9).build();
+        AtomicInteger requests = new AtomicInteger();
+        HttpServer page = serve("/nodes", exchange -> {
+            boolean first = requests.incrementAndGet() == 1;
+            if (!first) {
+                late.status = caughtUp;
+            }
+            reply(exchange, first ? 200 : 503, cluster.node(1).address());
+        });
+        try {
+            String url = "http://127.0.0.1:" + page.getAddress().getPort() + "/nodes";
+
+            Ns ns = Ns.run("status", "--wait", "--timeout", "3s", "--address", url);
+
+            assertThat(ns.err()).isEmpty();
+            assertThat(ns.code()).isZero();
+        } finally {
+            page.stop(0);
+        }
+    }
+
+    @Test
     void anUnknownConditionIsWrongUsage() {
         Ns ns = Ns.run("status", "--until", "up");
 
@@ -98,18 +126,30 @@ class NsStatusWaitIT {
 
     private Ns awaitNodeTwo(String condition, String time, int unreadyReplies) throws IOException {
         AtomicInteger replies = new AtomicInteger();
-        HttpServer http = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
-        http.createContext("/readyz", exchange -> {
-            exchange.sendResponseHeaders(replies.incrementAndGet() > unreadyReplies ? 200 : 503, 0);
-            exchange.getResponseBody().write("{\"why\":\"loading the state\"}".getBytes(StandardCharsets.UTF_8));
-            exchange.close();
-        });
-        http.start();
+        HttpServer http = serve(
+                "/readyz",
+                exchange -> reply(
+                        exchange,
+                        replies.incrementAndGet() > unreadyReplies ? 200 : 503,
+                        "{\"why\":\"loading the state\"}"));
         try {
             String address = "127.0.0.1:" + http.getAddress().getPort();
             return Ns.ask(List.of(cluster.node(2)), "status", "--wait", time, "--until", condition, "--http", address);
         } finally {
             http.stop(0);
         }
+    }
+
+    private static HttpServer serve(String path, HttpHandler handler) throws IOException {
+        HttpServer http = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
+        http.createContext(path, handler);
+        http.start();
+        return http;
+    }
+
+    private static void reply(HttpExchange exchange, int status, String body) throws IOException {
+        exchange.sendResponseHeaders(status, 0);
+        exchange.getResponseBody().write(body.getBytes(StandardCharsets.UTF_8));
+        exchange.close();
     }
 }
