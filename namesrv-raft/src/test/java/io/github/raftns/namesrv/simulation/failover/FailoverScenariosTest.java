@@ -82,6 +82,14 @@ class FailoverScenariosTest extends GroupScenario {
     }
 
     @Test
+    void aFirewallThatDropsOldProbeConnectionsDoesNotHastenAnElection() {
+        world.keptConnectionsAreSilent = true;
+        master.cutFrom.addAll(List.of(0, 1, 2));
+
+        assertReplacedBetween(18_900, 22_000);
+    }
+
+    @Test
     void neitherAnAnswerToAProbeNorANameServerRequestIsAControllerHeartbeat() {
         BrokerSender sender = new BrokerSender(group.name, new BrokerAddress(master.address));
         master.cutFrom.addAll(List.of(0, 1, 2));

@@ -86,6 +86,8 @@ final class FailoverWorld {
     /** How long ago the followers were last known to be up to date. */
     long followerAgeMillis;
 
+    boolean keptConnectionsAreSilent;
+
     /** Lets a test plant a fault in what brokers are told. */
     BiFunction<FailoverRequest, FailoverReply, FailoverReply> replies = (request, reply) -> reply;
 
@@ -153,6 +155,11 @@ final class FailoverWorld {
         Prober prober = new Prober() {
             @Override
             public CompletionStage<ProbeResult> ask(BrokerAddress address, Duration timeout) {
+                return keptConnectionsAreSilent ? soon(() -> ProbeResult.SILENT) : askOnNewConnection(address, timeout);
+            }
+
+            @Override
+            public CompletionStage<ProbeResult> askOnNewConnection(BrokerAddress address, Duration timeout) {
                 return soon(() ->
                         listeningAt(address.value()).map(ModelBroker::probed).orElse(ProbeResult.REFUSED));
             }
