@@ -12,7 +12,17 @@ public final class ManualTimers implements Timers, MonotonicClock {
     private final List<Task> tasks = new ArrayList<>();
     private long now;
 
-    private record Task(long due, Duration period, Runnable work) {}
+    private static final class Task {
+        private long due;
+        private final Duration period;
+        private final Runnable work;
+
+        Task(long due, Duration period, Runnable work) {
+            this.due = due;
+            this.period = period;
+            this.work = work;
+        }
+    }
 
     @Override
     public long nanoTime() {
@@ -42,18 +52,19 @@ public final class ManualTimers implements Timers, MonotonicClock {
         long end = now + step.toNanos();
         while (true) {
             Task next = tasks.stream()
-                    .filter(task -> task.due() <= end)
-                    .min(Comparator.comparingLong(Task::due))
+                    .filter(task -> task.due <= end)
+                    .min(Comparator.comparingLong(task -> task.due))
                     .orElse(null);
             if (next == null) {
                 break;
             }
             tasks.remove(next);
-            now = next.due();
-            if (next.period() != null) {
-                tasks.add(new Task(now + next.period().toNanos(), next.period(), next.work()));
+            now = next.due;
+            if (next.period != null) {
+                next.due += next.period.toNanos();
+                tasks.add(next);
             }
-            next.work().run();
+            next.work.run();
         }
         now = end;
     }
