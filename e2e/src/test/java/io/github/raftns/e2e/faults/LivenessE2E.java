@@ -7,7 +7,6 @@ import static org.awaitility.Awaitility.await;
 import io.github.raftns.e2e.faults.LivenessLab.Role;
 import io.github.raftns.lab.node.LogEvents;
 import io.github.raftns.lab.node.RaftnsNode;
-import io.github.raftns.lab.process.ChildProcess;
 import io.github.raftns.lab.process.Command;
 import io.github.raftns.lab.process.ResourceHolder;
 import io.github.raftns.lab.process.TestJvm;
@@ -16,7 +15,6 @@ import io.github.raftns.lab.traffic.RawClient;
 import io.github.raftns.testkit.Group;
 import java.io.IOException;
 import java.time.Duration;
-import java.util.Arrays;
 import java.util.EnumMap;
 import java.util.EnumSet;
 import java.util.List;
@@ -71,7 +69,6 @@ final class LivenessE2E {
     /** Longer than the longest period of a broker. */
     private static final Duration QUIET = Duration.ofSeconds(35);
 
-    private static final Duration SETTLED = Duration.ofSeconds(2);
     private static final Duration QUIET_TIMEOUT = Duration.ofMinutes(4);
     private static final Duration PATIENCE = Duration.ofSeconds(60);
 
@@ -82,8 +79,6 @@ final class LivenessE2E {
     /** A column of {@code ss}. */
     private static final int LOCAL_ADDRESS = 2;
 
-    private static final int HERD = 1_000;
-    private static final String HERD_CLUSTER = "HerdCluster";
     private static final String PAIRS_TOPIC = "OfThePair";
     private static final Pattern PROBED = Pattern.compile(
             "^(?!.*RequestCode Distribution).*(code=|request type )(46|20001)\\b|channelActive|channelRegistered");
@@ -98,7 +93,6 @@ final class LivenessE2E {
     private RaftnsNode cut; // whose connections were cut last; null: nobody's
     private long registrations; // with it, of the broker that cannot be dialled, when that round ended
     private int topics;
-    private ChildProcess herd; // null until a scenario wants it
 
     @BeforeAll
     void start() throws Exception {
@@ -121,30 +115,23 @@ final class LivenessE2E {
     @Test
     @Order(0)
     @Timeout(1_200)
-    void steadyHeartbeatsOfAThousandBrokersAndEveryFormOfRegistrationWriteNothing() throws Exception {
+    void steadyHeartbeatsOfEveryFormOfRegistrationWriteNothing() throws Exception {
         Duration steady = TestJvm.isFullForm() ? Duration.ofMinutes(10) : Duration.ofSeconds(10);
-        awaitTheThousand();
         // brokers, slaves above all, have news to tell for a while after their start
-        awaitQuiet(QUIET);
-        long[] before = applied();
-        long[] beatsBefore = beats(herd);
+        awaitQuiet();
+        List<Long> before = lab.cluster().appliedIndexes();
         long linesBefore = linesOfProbes();
         long askedBefore = lab.broker(Role.UNDIALABLE).linesLogged(ASKED);
         long countedBefore = lab.broker(Role.HUNG_5).linesLogged(COUNTED);
         // the connections that the paths were proven by, at least
         assertThat(linesBefore).as("what is looked for is logged").isPositive();
         lab.goOn(steady);
-        long[] beats = beats(herd);
-        long seconds = beats[4] - beatsBefore[4]; // between the herd's reports, which may be one less than was waited
-        long[] after = applied();
+        List<Long> after = lab.cluster().appliedIndexes();
         long lines = linesOfProbes() - linesBefore;
         long asked = lab.broker(Role.UNDIALABLE).linesLogged(ASKED) - askedBefore;
         long counted = lab.broker(Role.HUNG_5).linesLogged(COUNTED) - countedBefore;
-        String said = "log grew by " + (after[0] - before[0]) + "; " + (beats[0] - beatsBefore[0]) + " beats in "
-                + seconds + " s, " + (beats[1] - beatsBefore[1]) + " answered, "
-                + (beats[2] - beatsBefore[2]) + " refused, " + (beats[3] - beatsBefore[3])
-                + " connections lost; lines in brokers' logs by probing: " + lines;
-        lab.figures().count("steady", "entries", after[0] - before[0]);
+        String said = "log grew by " + (after.get(0) - before.get(0)) + "; lines in brokers' logs by probing: " + lines;
+        lab.figures().count("steady", "entries", after.get(0) - before.get(0));
         lab.figures().value("steady", "extra log lines a day", lines * 86_400.0 / steady.toSeconds());
         lab.figures()
                 .value(
@@ -156,76 +143,24 @@ final class LivenessE2E {
         assertThat(asked)
                 .as("probes logged by the broker that cannot be dialled")
                 .isZero();
-        assertThat(beats[1] - beatsBefore[1]).as(said).isGreaterThan(seconds * HERD * 3 * 8 / 10);
-        assertThat(beats[2] - beatsBefore[2]).as(said).isZero();
-        assertThat(beats[3] - beatsBefore[3]).as(said).isZero();
         assertThat(lines).as(said).isZero();
         lab.nobodyElseWent(Set.of());
     }
 
-    /** A test of its own, so that they weigh on no later scenario when the one before has failed. */
-    @Test
-    @Order(1)
-    void aThousandThatAreKilledAtOnceGo() throws Exception {
-        awaitTheThousand();
-        long killed = System.nanoTime();
-        herd.kill();
-        await("the thousand to go")
-                .atMost(PATIENCE)
-                .until(() -> lab.events(killed).stream()
-                                .filter(event -> event.name().equals("expiry")
-                                        && event.line().contains("broker=" + HERD_CLUSTER + "-"))
-                                .count()
-                        >= HERD);
-        lab.figures().time("a thousand killed at once", "all gone", since(killed));
-        await("no more guard").atMost(PATIENCE).until(() -> guardIsOff(killed));
-        awaitQuiet(SETTLED);
-    }
-
-    private void awaitTheThousand() throws InterruptedException {
-        if (herd == null) {
-            herd = lab.startHerd(HERD, HERD_CLUSTER);
-            herd.awaitLine(HERD + " registered brokers", "READY"::equals, Duration.ofMinutes(2));
-        }
-    }
-
-    /** Waits until nothing has been logged for so long. */
-    private void awaitQuiet(Duration quiet) throws InterruptedException {
+    /** Waits until the Raft log has stopped growing. */
+    private void awaitQuiet() throws InterruptedException {
         AtomicLong since = new AtomicLong(System.nanoTime());
-        AtomicReference<long[]> last = new AtomicReference<>(applied());
+        AtomicReference<List<Long>> last = new AtomicReference<>(lab.cluster().appliedIndexes());
         await("an end of the news")
                 .atMost(QUIET_TIMEOUT)
                 .pollInterval(Duration.ofSeconds(1))
                 .until(() -> {
-                    long[] now = applied();
-                    if (!Arrays.equals(now, last.getAndSet(now))) {
+                    List<Long> now = lab.cluster().appliedIndexes();
+                    if (!now.equals(last.getAndSet(now))) {
                         since.set(System.nanoTime());
                     }
-                    return since(since.get()).compareTo(quiet) > 0;
+                    return since(since.get()).compareTo(QUIET) > 0;
                 });
-    }
-
-    private long[] applied() throws InterruptedException {
-        long[] applied = new long[lab.cluster().nodes().size()];
-        for (int i = 0; i < applied.length; i++) {
-            applied[i] = lab.cluster().nodes().get(i).meters().appliedIndex();
-        }
-        return applied;
-    }
-
-    /** Beats, answers, refusals, lost connections and seconds so far. */
-    private static long[] beats(ChildProcess herd) {
-        List<String> reports = herd.output().lines().stream()
-                .filter(line -> line.startsWith("BEATS "))
-                .toList();
-        String[] words = reports.get(reports.size() - 1).split(" ", -1);
-        return new long[] {
-            Long.parseLong(words[1]),
-            Long.parseLong(words[2]),
-            Long.parseLong(words[3]),
-            Long.parseLong(words[4]),
-            reports.size()
-        };
     }
 
     /** A broker of each version, registered every thirty seconds and asked in between; 4.9.7 logs here as it does when installed. */

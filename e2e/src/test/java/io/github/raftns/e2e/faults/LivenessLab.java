@@ -13,12 +13,9 @@ import io.github.raftns.lab.node.RaftnsCluster;
 import io.github.raftns.lab.node.RaftnsNode;
 import io.github.raftns.lab.node.ReadyzLeaderLookup;
 import io.github.raftns.lab.node.RoutePoller;
-import io.github.raftns.lab.process.ChildProcess;
 import io.github.raftns.lab.process.Command;
 import io.github.raftns.lab.process.DueTime;
-import io.github.raftns.lab.process.JavaProgram;
 import io.github.raftns.lab.process.Lab;
-import io.github.raftns.lab.process.TestJvm;
 import io.github.raftns.lab.rocketmq.BrokerSpec;
 import io.github.raftns.lab.rocketmq.MatrixBroker;
 import io.github.raftns.lab.rocketmq.MatrixBroker.Registration;
@@ -139,7 +136,8 @@ final class LivenessLab implements AutoCloseable {
 
     private void start() throws Exception {
         cluster.awaitReady(READY_TIMEOUT);
-        startHerd(WELL, CLUSTER + "-well").awaitLine("simulated brokers", "READY"::equals, REGISTRATION_TIMEOUT);
+        SimulatedBrokers.start(lab, cluster.nameServers(), WELL, CLUSTER + "-well")
+                .awaitLine("simulated brokers", "READY"::equals, REGISTRATION_TIMEOUT);
         String loggingHome =
                 StockHome.loggingBroker(lab.directory("logging-home")).toString();
         brokers.put(
@@ -220,17 +218,6 @@ final class LivenessLab implements AutoCloseable {
     private StockBroker startOn(LabNetwork.Host host, BrokerSpec spec) throws InterruptedException {
         String nameServers = cluster.nameServersAt(network.ownAddress());
         return soonReady(StockBroker.startOn(lab, host, spec.with("namesrvAddr", nameServers)));
-    }
-
-    /** Simulated brokers in a process of their own. */
-    ChildProcess startHerd(int brokers, String clusterName) {
-        int port = lab.freePort();
-        JavaProgram program = new JavaProgram(
-                TestJvm.classPath(),
-                List.of("-Xmx256m"),
-                SimulatedBrokers.class.getName(),
-                List.of(cluster.nameServers(), Integer.toString(brokers), Integer.toString(port), clusterName));
-        return lab.start("herd-" + brokers, lab.directory("herd"), program, Map.of());
     }
 
     Lab lab() {
@@ -318,9 +305,7 @@ final class LivenessLab implements AutoCloseable {
 
     /** What all nodes have logged as events since then. */
     List<LogEvents.Event> events(long sinceNanos) {
-        return cluster.nodes().stream()
-                .flatMap(node -> node.events().since(sinceNanos).stream())
-                .toList();
+        return cluster.events(sinceNanos);
     }
 
     /**

@@ -104,6 +104,21 @@ public final class RaftnsCluster {
         return nodes.stream().map(node -> node.address().toString()).collect(Collectors.joining(";"));
     }
 
+    public List<Long> appliedIndexes() throws InterruptedException {
+        List<Long> applied = new ArrayList<>();
+        for (RaftnsNode node : nodes) {
+            applied.add(node.meters().appliedIndex());
+        }
+        return applied;
+    }
+
+    /** Returns the events that all nodes have logged since then. */
+    public List<LogEvents.Event> events(long sinceNanos) {
+        return nodes.stream()
+                .flatMap(node -> node.events().since(sinceNanos).stream())
+                .toList();
+    }
+
     public List<HostPort> controllers() {
         return nodes.stream().map(RaftnsNode::controllerAddress).toList();
     }

@@ -1,5 +1,9 @@
 package io.github.raftns.lab.traffic;
 
+import io.github.raftns.lab.process.ChildProcess;
+import io.github.raftns.lab.process.JavaProgram;
+import io.github.raftns.lab.process.Lab;
+import io.github.raftns.lab.process.TestJvm;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.StandardSocketOptions;
@@ -49,6 +53,16 @@ public final class SimulatedBrokers {
     private long lost;
 
     private SimulatedBrokers() throws IOException {}
+
+    /** Starts them on loopback; does not wait. */
+    public static ChildProcess start(Lab lab, String nameServers, int brokers, String cluster) {
+        JavaProgram program = new JavaProgram(
+                TestJvm.classPath(),
+                List.of("-Xmx256m"),
+                SimulatedBrokers.class.getName(),
+                List.of(nameServers, Integer.toString(brokers), Integer.toString(lab.freePort()), cluster));
+        return lab.start("brokers-" + brokers, lab.directory("simulated-brokers"), program, Map.of());
+    }
 
     /**
      * Arguments: NameServers joined by semicolons, how many brokers, their port, their cluster, and where they are not on
