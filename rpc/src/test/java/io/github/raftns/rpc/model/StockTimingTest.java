@@ -27,7 +27,8 @@ class StockTimingTest {
 
     @Test
     void aUsualBrokerThatClosesJustBeforeItsNextRegistrationIsFencedWithinItsLease() {
-        assertThat(StockTiming.DEFAULT_PERIOD.plus(StockTiming.DEFAULT_RECONNECT)).isLessThan(StockTiming.LEASE);
+        assertThat(StockTiming.DEFAULT_PERIOD.plus(StockTiming.DEFAULT_RECONNECT))
+                .isLessThan(StockTiming.LEASE);
     }
 
     @ParameterizedTest

@@ -281,7 +281,8 @@ final class BrokerHeartbeatManager implements EvictionCoordinator.Listener {
             TrackedBroker state = brokers.get(contact.broker(), contact.epoch());
             if (state != null) {
                 reachability.onContact(contact, state.probes().areRepeated(), nowNanos);
-                state.onHeartbeat(brokers.sinceElection(contact.atNanos()), brokers.sinceElection(contact.earliestNanos()));
+                state.onHeartbeat(
+                        brokers.sinceElection(contact.atNanos()), brokers.sinceElection(contact.earliestNanos()));
                 unfenceIfDue(state);
             }
         }

@@ -78,8 +78,9 @@ record OfflineState(
                     + " take another --store, or the directory of another node");
         }
         if (inDoubt) {
-            throw new OfflineFailure("the node has marked this directory as damaged, so its rows may differ from the cluster's;"
-                    + " take the directory of another node, or name a --store to save them all the same");
+            throw new OfflineFailure(
+                    "the node has marked this directory as damaged, so its rows may differ from the cluster's;"
+                            + " take the directory of another node, or name a --store to save them all the same");
         }
         if (position.index() == 0) {
             throw new OfflineFailure("this state is empty, so no backup was written; "
