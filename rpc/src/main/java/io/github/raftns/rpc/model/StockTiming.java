@@ -24,7 +24,7 @@ public final class StockTiming {
     /** The longest time between two registrations of a live broker on one connection. */
     public static final Duration LONGEST_GAP = LONGEST_PERIOD.plus(STEP);
 
-    /** By then a broker with the usual period has registered on a new connection. */
+    /** By then a broker with the default period has registered on a new connection. */
     public static final Duration DEFAULT_RECONNECT = reconnectTime(DEFAULT_PERIOD);
 
     /** By then every live broker has registered on a new connection. */
@@ -38,7 +38,7 @@ public final class StockTiming {
     /**
      * Returns how long a live broker may need to register again after it has lost its connection.
      *
-     * @param observedPeriod zero if unknown. It counts as at least the usual period, and at most the longest
+     * @param observedPeriod zero if unknown. It counts as at least the default period, and at most the longest
      */
     public static Duration reconnectTime(Duration observedPeriod) {
         Duration period = observedPeriod.compareTo(DEFAULT_PERIOD) < 0 ? DEFAULT_PERIOD : observedPeriod;

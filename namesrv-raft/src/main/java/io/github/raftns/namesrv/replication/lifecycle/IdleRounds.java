@@ -4,7 +4,7 @@ import io.github.raftns.rpc.time.MonotonicClock;
 import java.time.Duration;
 
 /**
- * Decides whether a round can be skipped, because the cluster is whole and nothing changes. Each log entry changes this
+ * Decides whether a round can be skipped, because the cluster is healthy and nothing changes. Each log entry changes this
  * node's report, so the members learn of each other's entries and digests as early as without it. The lifecycle's
  * thread owns the state.
  */

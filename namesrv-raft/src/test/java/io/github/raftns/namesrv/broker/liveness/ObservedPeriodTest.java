@@ -24,7 +24,9 @@ class ObservedPeriodTest {
     @ParameterizedTest(name = "{0}")
     @CsvSource({
         "one registration, 0, 40",
-        "the usual period, 0 10 30 30, 40",
+        "the default period, 0 10 30 30, 40",
+        "a pause of a broker with the default period, 0 30 58 2 30 30 30, 40",
+        "a change in the middle of the longest period, 0 60 30 30, 70",
         "a longer period, 0 10 45, 55",
         "the longest period, 0 10 60, 70",
         "changes of topics, 0 60 20 1 1 38 30 30, 70",
