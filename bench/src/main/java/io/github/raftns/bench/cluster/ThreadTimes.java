@@ -6,6 +6,7 @@ import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Collections;
 import java.util.EnumMap;
 import java.util.HashMap;
 import java.util.List;
@@ -92,13 +93,14 @@ public final class ThreadTimes {
         return used;
     }
 
-    /** Returns how often all threads were woken since an earlier reading, without threads that have ended. */
+    /** Returns the wake-ups since an earlier reading of the JVM that had most, without threads that have ended. */
     public long wakeUpsSince(ThreadTimes earlier) {
-        long wakeUps = 0;
+        Map<Path, Long> byProcess = new HashMap<>();
         for (Map.Entry<Path, Reading> now : byThread.entrySet()) {
             Reading before = earlier.byThread.get(now.getKey());
-            wakeUps += now.getValue().wakeUps() - (before == null ? 0 : before.wakeUps());
+            long wakeUps = now.getValue().wakeUps() - (before == null ? 0 : before.wakeUps());
+            byProcess.merge(now.getKey().getParent(), wakeUps, Long::sum);
         }
-        return wakeUps;
+        return Collections.max(byProcess.values());
     }
 }

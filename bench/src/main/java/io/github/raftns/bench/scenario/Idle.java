@@ -31,10 +31,10 @@ public final class Idle extends RequestScenario {
             DueTime.after(time.multipliedBy(TIMES_LONGER));
             CpuMeter.Usage usage = cpu.finish();
             long wakeUps = server.threadTimes().wakeUpsSince(before);
-            double serverNanos = (double) (System.nanoTime() - begun) * servers;
+            long nanos = System.nanoTime() - begun;
             return usage.shares()
-                    .with(Figure.IDLE_CPU, 100.0 * usage.time().toNanos() / serverNanos)
-                    .with(Figure.WAKE_UPS, 1e9 * wakeUps / serverNanos)
+                    .with(Figure.IDLE_CPU, 100.0 * usage.time().toNanos() / nanos / servers)
+                    .with(Figure.WAKE_UPS, 1e9 * wakeUps / nanos)
                     .with(Figure.RESIDENT_MEMORY, server.residentBytes() / MEBIBYTE / servers);
         };
     }
