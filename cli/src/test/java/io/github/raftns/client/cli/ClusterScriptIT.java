@@ -220,7 +220,7 @@ class ClusterScriptIT {
 
         assertThat(result.code()).isEqualTo(1);
         assertThat(result.err())
-                .startsWith("cluster: node 3 is not ready after 15 s: has not caught up; ")
+                .startsWith("cluster: node 3 is not ready after 15 s: has not caught up; its log says: ")
                 .contains("--wait")
                 .hasLineCount(1);
         assertThat(cluster.run("stop").out()).contains("no node of " + directory + " runs");
