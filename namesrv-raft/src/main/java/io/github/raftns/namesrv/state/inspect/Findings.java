@@ -166,7 +166,8 @@ final class Findings {
                 fenceOrigin(replica),
                 fence(replica) + " No other broker of that name is live, so the name is left out of the route.",
                 replica.isFencedForSilence()
-                        ? "Check whether the broker hangs or is cut off. It returns to the route as soon as it answers."
+                        ? "Check whether the broker hangs or is cut off. It returns to the route as soon as it answers,"
+                                + " or with its next registration if its connections to the nodes have closed since."
                         : "Check that the broker runs and reaches the nodes. It returns to the route with its next"
                                 + " registration or heartbeat, and an answer at its address is not enough.");
     }
