@@ -74,6 +74,7 @@
                   <artifact>io.github.raftns:raftns-rpc</artifact>
                   <excludes>
                     <exclude>io/github/raftns/rpc/log/**</exclude>
+                    <exclude>io/github/raftns/rpc/offline/**</exclude>
                   </excludes>
                 </filter>
                 <!-- These describe the libraries under their own names, and would mislead the application's copies. -->
