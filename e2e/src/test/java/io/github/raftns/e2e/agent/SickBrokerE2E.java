@@ -129,6 +129,10 @@ final class SickBrokerE2E {
                 assertThat(sends)
                         .as("%s", mode)
                         .filteredOn(send -> send.startMillis() > paused + 1_000 && send.startMillis() < resumed)
+                        .noneMatch(Send::failed)
+                        // A send that starts just before the broker resumes may choose its queue only after that.
+                        .filteredOn(send -> send.startMillis() < resumed - 250)
+                        .isNotEmpty()
                         .allMatch(send -> send.broker().equals("broker-a"));
                 assertThat(sends)
                         .as("%s", mode)
