@@ -12,6 +12,7 @@ import io.github.raftns.lab.process.ResourceHolder;
 import io.github.raftns.lab.process.TestJvm;
 import io.github.raftns.lab.rocketmq.StockBroker;
 import io.github.raftns.lab.traffic.RawClient;
+import io.github.raftns.rpc.model.StockTiming;
 import io.github.raftns.testkit.Group;
 import java.io.IOException;
 import java.time.Duration;
@@ -293,7 +294,7 @@ final class LivenessE2E {
                         .isLessThanOrEqualTo(FENCED_WITHIN);
                 assertThat(lab.routes().latest(address, true, until.get(role)))
                         .as("%s back in all routes", role)
-                        .isLessThanOrEqualTo(BACK_WITHIN);
+                        .isLessThanOrEqualTo(role == Role.FAR_5 ? StockTiming.DEFAULT_RECONNECT : BACK_WITHIN);
                 assertThat(lab.events(begun).stream()
                                 .filter(event -> event.isAbout(address))
                                 .map(LogEvents.Event::name)

@@ -67,7 +67,9 @@ final class LivenessLab implements AutoCloseable {
         HUNG_5,
         /** At an address that nobody can dial. */
         UNDIALABLE,
+        /** Keeps its connections while it is cut off, so an answer at its address lifts its fence. */
         FAR_4,
+        /** Closes connections whose requests time out. It may then return only by registering, as under stock. */
         FAR_5,
         COLLECTING_4,
         COLLECTING_5,
@@ -165,7 +167,12 @@ final class LivenessLab implements AutoCloseable {
         brokers.put(Role.MASTER, start(pair));
         far = network.host();
         guarded = network.host();
-        brokers.put(Role.FAR_4, startOn(far, kind(RocketmqVersion.V4_9_7, false, Registration.UNFORCED)));
+        brokers.put(
+                Role.FAR_4,
+                startOn(
+                        far,
+                        kind(RocketmqVersion.V4_9_7, false, Registration.UNFORCED)
+                                .withFlag("-Dcom.rocketmq.remoting.client.closeSocketIfTimeout=false")));
         brokers.put(Role.FAR_5, startOn(far, kind(RocketmqVersion.V5_5_0, false, Registration.SINGLE_TOPIC)));
         brokers.put(
                 Role.GUARDED_A,
