@@ -7,6 +7,7 @@ import io.github.raftns.rpc.tls.TlsOptions;
 import io.netty.handler.ssl.JdkSslContext;
 import io.netty.handler.ssl.SslContextBuilder;
 import io.netty.handler.ssl.SslProvider;
+import io.netty.handler.ssl.util.InsecureTrustManagerFactory;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -108,9 +109,11 @@ final class SecurityFiles {
 
     /** Returns a factory of sockets that behave as a client with these options, apart from checking host names. */
     static SSLSocketFactory sockets(TlsOptions options) throws IOException {
-        SslContextBuilder builder = SslContextBuilder.forClient()
-                .sslProvider(SslProvider.JDK)
-                .trustManager(options.authorities().orElseThrow().toFile());
+        SslContextBuilder builder = SslContextBuilder.forClient().sslProvider(SslProvider.JDK);
+        options.authorities()
+                .ifPresentOrElse(
+                        file -> builder.trustManager(file.toFile()),
+                        () -> builder.trustManager(InsecureTrustManagerFactory.INSTANCE));
         options.certificate()
                 .ifPresent(chain -> builder.keyManager(
                         chain.toFile(), options.key().orElseThrow().toFile()));
