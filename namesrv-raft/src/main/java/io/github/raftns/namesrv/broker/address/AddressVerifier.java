@@ -121,16 +121,32 @@ public final class AddressVerifier {
                         .isPresent();
     }
 
-    /** Another replica of the same name can be told from an elected master by its lasting id. */
+    /** Returns whether the broker at the address is another one than routes say. Replicas differ by their lasting ids. */
     private boolean isTaken(RouteView view, BrokerName name, BrokerAddress address) {
-        Optional<FailoverGroup.Master> elected = view.failoverGroup(name)
-                .routedMaster()
-                .filter(master -> master.address().equals(address));
+        FailoverGroup group = view.failoverGroup(name);
         return ports.contacts()
                 .at(address)
-                .filter(sender -> elected.map(master -> sender.isOtherThan(name, master.id()))
-                        .orElse(!sender.name().equals(name)))
+                .filter(sender -> mustBeElectedMaster(view, group, address, sender)
+                        ? sender.isOtherThan(name, group.roles().master())
+                        : !sender.name().equals(name))
                 .isPresent();
+    }
+
+    /**
+     * While the elected master is missing, routes show any broker that registers as id 0. One that uses this controller
+     * is then deposed or has no role yet, and a slave that copied from it would delete acknowledged messages.
+     */
+    private static boolean mustBeElectedMaster(
+            RouteView view, FailoverGroup group, BrokerAddress address, Sender sender) {
+        boolean routedByElection = group.routedMaster()
+                .filter(master -> master.address().equals(address))
+                .isPresent();
+        boolean routedAsMaster = Optional.ofNullable(view.group(group.name()))
+                .map(GroupView::routedMaster)
+                .filter(master -> master.address().equals(address))
+                .isPresent();
+        boolean electionCounts = group.masterAddress().isPresent() && !group.isHeld();
+        return routedByElection || (routedAsMaster && electionCounts && sender.usesController());
     }
 
     /**

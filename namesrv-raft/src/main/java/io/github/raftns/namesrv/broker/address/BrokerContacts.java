@@ -4,6 +4,7 @@ import io.github.raftns.namesrv.request.BrokerSender;
 import io.github.raftns.namesrv.state.view.RouteView;
 import io.github.raftns.rpc.model.BrokerAddress;
 import io.github.raftns.rpc.model.BrokerName;
+import io.github.raftns.rpc.model.StockTiming;
 import io.github.raftns.rpc.time.MonotonicClock;
 import io.github.raftns.rpc.wire.FailoverAnswer;
 import java.time.Duration;
@@ -32,6 +33,11 @@ public final class BrokerContacts {
             }
             Seen withId = isBefore(other.controllerNanos, controllerNanos) ? this : other;
             return new Seen(name, later(remotingNanos, other.remotingNanos), withId.id, withId.controllerNanos);
+        }
+
+        boolean usesController() {
+            return controllerNanos.isPresent()
+                    && lastNanos().getAsLong() - controllerNanos.getAsLong() < StockTiming.ROLE_REQUEST_GAP.toNanos();
         }
 
         private OptionalLong lastNanos() {
@@ -94,7 +100,8 @@ public final class BrokerContacts {
 
     public synchronized Optional<Sender> at(BrokerAddress address) {
         return Optional.ofNullable(addresses.get(address))
-                .map(seen -> new Sender(seen.name(), seen.id(), ageMillis(seen.remotingNanos())));
+                .map(seen ->
+                        new Sender(seen.name(), seen.id(), ageMillis(seen.remotingNanos()), seen.usesController()));
     }
 
     /** Returns what is known of these addresses, for another member. */

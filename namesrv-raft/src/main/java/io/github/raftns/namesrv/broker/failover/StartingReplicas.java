@@ -3,6 +3,7 @@ package io.github.raftns.namesrv.broker.failover;
 import io.github.raftns.namesrv.broker.address.BoundedMap;
 import io.github.raftns.namesrv.request.BrokerSender;
 import io.github.raftns.namesrv.state.view.RouteView;
+import io.github.raftns.rpc.model.StockTiming;
 import io.github.raftns.rpc.time.MonotonicClock;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
@@ -14,9 +15,6 @@ import java.util.function.Supplier;
  * Thread-safe.
  */
 final class StartingReplicas {
-    /** A broker waits 3 s for a reply and asks again after 5 s. No setting changes that. */
-    private static final long ASKS_WITHIN_MILLIS = 10_000;
-
     /**
      * Describes the requests of one starting broker.
      *
@@ -55,7 +53,7 @@ final class StartingReplicas {
     }
 
     private boolean isRecent(Asked asked) {
-        return ageMillis(asked.lastNanos()) < ASKS_WITHIN_MILLIS;
+        return ageMillis(asked.lastNanos()) < StockTiming.ROLE_REQUEST_GAP.toMillis();
     }
 
     private long ageMillis(long atNanos) {

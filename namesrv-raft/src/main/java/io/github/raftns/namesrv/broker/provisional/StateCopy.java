@@ -63,9 +63,9 @@ final class StateCopy {
     /** No deletion is still protected by now, and an election may have been missed, so the broker is the authority. */
     Outcome register(Registration registration, long nowMillis) {
         FailoverGroup group = view().failoverGroup(registration.broker().name());
-        if (group.routedMaster().isPresent()) {
+        if (group.masterAddress().isPresent() && !group.isHeld()) {
             apply(new ChangeFailoverGroup(
-                    group.followingRegistrations().nextRevision(),
+                    group.held("this node has no leader", nowMillis).nextRevision(),
                     EventKind.REPLICAS_CHANGED,
                     machine.applied().term()));
         }

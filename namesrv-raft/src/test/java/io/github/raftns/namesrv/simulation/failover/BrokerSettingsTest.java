@@ -6,9 +6,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.github.raftns.namesrv.simulation.failover.BrokerSettings.StateVersion;
 import io.github.raftns.namesrv.simulation.failover.ModelBroker.State;
 import io.github.raftns.namesrv.state.command.FailoverGroup;
+import io.github.raftns.namesrv.testing.Brokers;
 import io.github.raftns.rpc.wire.FailoverRequest.Kind;
 import io.github.raftns.rpc.wire.FailoverStatus;
 import java.util.List;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -71,6 +73,44 @@ class BrokerSettingsTest extends GroupScenario {
         world.pass(6_000);
 
         assertServes(master);
+    }
+
+    @Test
+    void noSlaveIsPointedAtAReplicaThatRegistersAsTheMasterWithoutARole() {
+        start(BrokerSettings.defaults(3).skippingPreOnline());
+        ModelBroker behind = slaves().get(0);
+        behind.kill();
+        world.pass(10_000);
+        slave.state = State.PAUSED;
+        world.pass(11_000);
+        master.kill();
+        behind.state = State.RUNNING;
+        world.pass(20_000);
+        assertThat(group.routedMaster()).contains(behind.address);
+
+        var inReply = world.register(
+                slave,
+                Brokers.broker(group.name.value(), slave.id).at(slave.address).registration());
+        var inMemberGroup = world.masterInMemberGroup(slave);
+        world.pass(500);
+
+        assertThat(inReply).isCompletedWithValue(Optional.empty());
+        assertThat(inMemberGroup).isCompletedWithValue(Optional.empty());
+        slave.state = State.RUNNING;
+        world.pass(30_000);
+        assertServes(slave);
+    }
+
+    @Test
+    void aSlaveIsPointedAtAReplicaThatHasBecomeTheMasterByFixedRoles() {
+        start(PAIR);
+        killMasterAfterItsSlaves();
+        world.pass(6_000);
+
+        register(0, slave.address, 1);
+        world.pass(500);
+
+        assertThat(world.masterInMemberGroup(master)).isCompletedWithValue(Optional.of(slave.address));
     }
 
     @Test
