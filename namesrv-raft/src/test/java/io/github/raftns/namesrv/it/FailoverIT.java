@@ -107,6 +107,7 @@ class FailoverIT {
                 cluster.others(1).forEach(cluster::kill);
                 Cluster.await(Cluster.PATIENCE).until(() -> cluster.counter(1, "raftns_routes_provisional") == 1);
 
+                ask(controller, RequestCode.HEARTBEAT, 2, second.address());
                 cluster.broker("a").at(second.address()).withTopics("orders").register(1);
 
                 assertThat(former.withId(1).register(1).extFields()).containsEntry("masterAddr", second.address());

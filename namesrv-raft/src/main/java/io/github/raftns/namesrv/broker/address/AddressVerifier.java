@@ -59,15 +59,16 @@ public final class AddressVerifier {
     }
 
     /**
-     * Returns the master that a slave may copy from: it is routed, of the same cluster, and verified. A slave cuts its
-     * log back to what it shares with any broker that it finds at the address.
+     * Returns the master that a slave may copy from: it is routed, of the same cluster, and verified. If the slave uses
+     * this controller, it is also elected. A slave cuts its log back to what it shares with any broker at the address.
      */
     public CompletionStage<Optional<ReplicaRecord>> masterOf(RouteView view, BrokerIdentity slave) {
         GroupView group = slave.id().isMaster() ? null : view.group(slave.name());
         ReplicaRecord master = group == null ? null : group.routedMaster();
         if (master == null
                 || master.address().equals(slave.address())
-                || !master.cluster().equals(slave.cluster())) {
+                || !master.cluster().equals(slave.cluster())
+                || mustFollowOtherMaster(view, slave, master.address())) {
             return CompletableFuture.completedStage(Optional.empty());
         }
         return verify(view, slave.name(), List.of(master.address()))
@@ -121,12 +122,15 @@ public final class AddressVerifier {
                         .isPresent();
     }
 
-    /** Returns whether the broker at the address is another one than routes say. Replicas differ by their lasting ids. */
+    /** Another replica of the same name can be told from an elected master by its lasting id. */
     private boolean isTaken(RouteView view, BrokerName name, BrokerAddress address) {
         FailoverGroup group = view.failoverGroup(name);
+        boolean ofElected = group.routedMaster()
+                .filter(master -> master.address().equals(address))
+                .isPresent();
         return ports.contacts()
                 .at(address)
-                .filter(sender -> mustBeElectedMaster(view, group, address, sender)
+                .filter(sender -> ofElected || (sender.usesController() && claimsElectedRole(view, name, address))
                         ? sender.isOtherThan(name, group.roles().master())
                         : !sender.name().equals(name))
                 .isPresent();
@@ -134,19 +138,30 @@ public final class AddressVerifier {
 
     /**
      * While the elected master is missing, routes show any broker that registers as id 0. One that uses this controller
-     * is then deposed or has no role yet, and a slave that copied from it would delete acknowledged messages.
+     * may be deposed or have no role yet, and a slave that copied from it would delete acknowledged messages.
      */
-    private static boolean mustBeElectedMaster(
-            RouteView view, FailoverGroup group, BrokerAddress address, Sender sender) {
-        boolean routedByElection = group.routedMaster()
-                .filter(master -> master.address().equals(address))
-                .isPresent();
-        boolean routedAsMaster = Optional.ofNullable(view.group(group.name()))
-                .map(GroupView::routedMaster)
-                .filter(master -> master.address().equals(address))
-                .isPresent();
-        boolean electionCounts = group.masterAddress().isPresent() && !group.isHeld();
-        return routedByElection || (routedAsMaster && electionCounts && sender.usesController());
+    private static boolean claimsElectedRole(RouteView view, BrokerName name, BrokerAddress address) {
+        return electedAddress(view, name).isPresent()
+                && Optional.ofNullable(view.group(name))
+                        .map(GroupView::routedMaster)
+                        .filter(master -> master.address().equals(address))
+                        .isPresent();
+    }
+
+    private boolean mustFollowOtherMaster(RouteView view, BrokerIdentity slave, BrokerAddress routed) {
+        return electedAddress(view, slave.name())
+                        .filter(elected -> !elected.equals(routed))
+                        .isPresent()
+                && ports.contacts()
+                        .at(slave.address())
+                        .filter(Sender::usesController)
+                        .isPresent();
+    }
+
+    /** The election of a held group may be out of date. */
+    private static Optional<BrokerAddress> electedAddress(RouteView view, BrokerName name) {
+        FailoverGroup group = view.failoverGroup(name);
+        return group.isHeld() ? Optional.empty() : group.masterAddress();
     }
 
     /**

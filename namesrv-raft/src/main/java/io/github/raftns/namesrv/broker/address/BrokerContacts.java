@@ -25,18 +25,36 @@ import java.util.function.Supplier;
  * <p>It is empty when the node starts. Thread-safe; the lock is held only for work in memory.
  */
 public final class BrokerContacts {
-    /** Holds the times of one name's last requests at the remoting port and at the controller port. It has at least one. */
-    private record Seen(BrokerName name, OptionalLong remotingNanos, long id, OptionalLong controllerNanos) {
+    /**
+     * Holds the times of one name's last requests at the remoting port and at the controller port. It has at least one.
+     *
+     * @param closedNanos when it last closed a connection to this node's controller port
+     */
+    private record Seen(
+            BrokerName name,
+            OptionalLong remotingNanos,
+            long id,
+            OptionalLong controllerNanos,
+            OptionalLong closedNanos) {
+        Seen(BrokerName name, OptionalLong remotingNanos, long id, OptionalLong controllerNanos) {
+            this(name, remotingNanos, id, controllerNanos, OptionalLong.empty());
+        }
+
         Seen merge(Seen other) {
             if (!name.equals(other.name)) {
                 return isBefore(other.lastNanos(), lastNanos()) ? this : other;
             }
             Seen withId = isBefore(other.controllerNanos, controllerNanos) ? this : other;
-            return new Seen(name, later(remotingNanos, other.remotingNanos), withId.id, withId.controllerNanos);
+            return new Seen(
+                    name,
+                    later(remotingNanos, other.remotingNanos),
+                    withId.id,
+                    withId.controllerNanos,
+                    later(closedNanos, other.closedNanos));
         }
 
         boolean usesController() {
-            return controllerNanos.isPresent()
+            return isBefore(closedNanos, controllerNanos)
                     && lastNanos().getAsLong() - controllerNanos.getAsLong() < StockTiming.ROLE_REQUEST_GAP.toNanos();
         }
 
@@ -81,6 +99,21 @@ public final class BrokerContacts {
         put(
                 broker.address(),
                 new Seen(broker.name(), OptionalLong.empty(), replicaId, OptionalLong.of(clock.nanoTime())));
+    }
+
+    /** Records that a replica has closed the connection of its controller heartbeats. */
+    public synchronized void disconnectedFromController(BrokerAddress address) {
+        Seen seen = addresses.get(address);
+        if (seen != null) {
+            addresses.put(
+                    address,
+                    new Seen(
+                            seen.name(),
+                            seen.remotingNanos(),
+                            seen.id(),
+                            seen.controllerNanos(),
+                            OptionalLong.of(clock.nanoTime())));
+        }
     }
 
     /** Records that stock brokers have closed a connection to the remoting port. */

@@ -9,7 +9,8 @@ import java.util.OptionalLong;
  * @param replicaId the lasting id that a broker of this name last gave with the address, or {@link #NO_ID}
  * @param ageMillis of its last request at the remoting port. Only that port is told a broker's replication address, so
  *     only such a request shows that a row is of the present process
- * @param usesController whether it also used the controller port at about the time of that request, or later
+ * @param usesController whether it also used the controller port at about the time of that request or later, and
+ *     has not closed that connection
  */
 public record Sender(BrokerName name, long replicaId, OptionalLong ageMillis, boolean usesController) {
     /** Only requests at the controller port have a lasting id. */

@@ -2,6 +2,7 @@ package io.github.raftns.namesrv.broker.failover;
 
 import io.github.raftns.namesrv.broker.address.BoundedMap;
 import io.github.raftns.namesrv.state.cluster.NodeId;
+import io.github.raftns.rpc.model.BrokerAddress;
 import io.github.raftns.rpc.model.BrokerName;
 import io.github.raftns.rpc.time.MonotonicClock;
 import io.github.raftns.rpc.wire.FailoverAnswer;
@@ -66,11 +67,15 @@ final class ControllerHeartbeats {
         put(self, new Seen(heartbeat, clock.nanoTime(), steadyMillis, connection, OptionalLong.empty()));
     }
 
-    synchronized void disconnected(long connection) {
+    /** Returns the addresses of the replicas whose last heartbeats came on that connection. */
+    synchronized List<BrokerAddress> disconnected(long connection) {
         OptionalLong now = OptionalLong.of(clock.nanoTime());
-        latest.replaceIf(
-                seen -> seen.connection() == connection,
-                seen -> new Seen(seen.heartbeat(), seen.atNanos(), seen.steadyMillis(), connection, now));
+        List<BrokerAddress> addresses = new ArrayList<>();
+        latest.replaceIf(seen -> seen.connection() == connection, seen -> {
+            addresses.add(new BrokerAddress(seen.heartbeat().getAddress()));
+            return new Seen(seen.heartbeat(), seen.atNanos(), seen.steadyMillis(), connection, now);
+        });
+        return addresses;
     }
 
     /** Returns what this node itself has heard of these names. */

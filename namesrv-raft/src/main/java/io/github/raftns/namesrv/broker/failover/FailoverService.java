@@ -192,7 +192,7 @@ public final class FailoverService implements FailoverRequests, FailoverPeers.Ha
 
     /** A broker has closed a connection on which it sent heartbeats. */
     public void disconnected(long connection) {
-        heartbeats.disconnected(connection);
+        heartbeats.disconnected(connection).forEach(ports.addresses().contacts()::disconnectedFromController);
         if (checkScheduled.compareAndSet(false, true)) {
             ports.execute(() -> {
                 checkScheduled.set(false);

@@ -88,13 +88,8 @@ class BrokerSettingsTest extends GroupScenario {
         world.pass(20_000);
         assertThat(group.routedMaster()).contains(behind.address);
 
-        var inReply = world.register(
-                slave,
-                Brokers.broker(group.name.value(), slave.id).at(slave.address).registration());
         var inMemberGroup = world.masterInMemberGroup(slave);
-        world.pass(500);
-
-        assertThat(inReply).isCompletedWithValue(Optional.empty());
+        assertThat(masterInReplyTo(slave)).isEmpty();
         assertThat(inMemberGroup).isCompletedWithValue(Optional.empty());
         slave.state = State.RUNNING;
         world.pass(30_000);
@@ -104,13 +99,38 @@ class BrokerSettingsTest extends GroupScenario {
     @Test
     void aSlaveIsPointedAtAReplicaThatHasBecomeTheMasterByFixedRoles() {
         start(PAIR);
-        killMasterAfterItsSlaves();
-        world.pass(6_000);
+        slave.kill();
+        master.kill();
+        world.pass(3_000);
 
         register(0, slave.address, 1);
         world.pass(500);
 
+        assertThat(masterInReplyTo(master)).contains(slave.address);
         assertThat(world.masterInMemberGroup(master)).isCompletedWithValue(Optional.of(slave.address));
+    }
+
+    @Test
+    void aSlaveInControllerModeIsPointedAtNoMasterThatTheControllerHasNotHeard() {
+        start(PAIR);
+        slave.copiesNothing = true; // so that it leaves the SyncStateSet, and nothing is elected
+        world.pass(20_000);
+        master.kill();
+
+        register(0, "a-3:10911", 1);
+        world.pass(500);
+
+        assertThat(group.routedMaster()).contains("a-3:10911");
+        assertThat(masterInReplyTo(slave)).isEmpty();
+    }
+
+    private Optional<String> masterInReplyTo(ModelBroker broker) {
+        var reply = world.register(
+                broker,
+                Brokers.broker(group.name.value(), broker.id).at(broker.address).registration());
+        world.pass(500);
+        assertThat(reply).isCompleted();
+        return reply.toCompletableFuture().join();
     }
 
     @Test
