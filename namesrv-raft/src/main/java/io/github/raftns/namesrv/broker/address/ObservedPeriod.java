@@ -4,38 +4,22 @@ import io.github.raftns.rpc.model.StockTiming;
 import java.time.Duration;
 
 /**
- * Estimates a broker's registration period from the gaps between its requests. Each change of a topic adds a
- * registration, so only the longest gap of many periods shows the period.
+ * Estimates a broker's registration period as the longest recent gap between its requests, because each change of a
+ * topic adds a registration.
  *
- * @param present the longest gap in the present window
- * @param previous the longest gap in the window before
- * @param defaultGaps how many of the last gaps in a row were as long as the default period
+ * @param endedNanos when that gap ended
  */
-public record ObservedPeriod(long windowBeganNanos, Duration present, Duration previous, int defaultGaps) {
-    private static final Duration WINDOW = StockTiming.LONGEST_PERIOD.multipliedBy(5);
-
-    /** These show that a longer gap was a pause. Two may be the longest period with a change in its middle. */
-    private static final int DEFAULT_GAPS_IN_A_ROW = 3;
+public record ObservedPeriod(Duration value, long endedNanos) {
+    /** The gap may have been a pause, which delays the fence of a dead broker for as long as it counts. */
+    private static final Duration COUNTS_FOR = StockTiming.LONGEST_GAP.multipliedBy(2);
 
     static ObservedPeriod unknown(long nowNanos) {
-        return new ObservedPeriod(nowNanos, Duration.ZERO, Duration.ZERO, 0);
-    }
-
-    Duration value() {
-        return longer(present, previous);
+        return new ObservedPeriod(Duration.ZERO, nowNanos);
     }
 
     ObservedPeriod with(Duration gap, long nowNanos) {
-        int inARow = gap.minus(StockTiming.DEFAULT_PERIOD).abs().toSeconds() == 0 ? defaultGaps + 1 : 0;
-        if (inARow == DEFAULT_GAPS_IN_A_ROW) {
-            return new ObservedPeriod(nowNanos, gap, gap, 0);
-        }
-        return nowNanos - windowBeganNanos > WINDOW.toNanos()
-                ? new ObservedPeriod(nowNanos, gap, present, inARow)
-                : new ObservedPeriod(windowBeganNanos, longer(present, gap), previous, inARow);
-    }
-
-    private static Duration longer(Duration one, Duration other) {
-        return one.compareTo(other) > 0 ? one : other;
+        return gap.compareTo(value) >= 0 || nowNanos - endedNanos > COUNTS_FOR.toNanos()
+                ? new ObservedPeriod(gap, nowNanos)
+                : this;
     }
 }

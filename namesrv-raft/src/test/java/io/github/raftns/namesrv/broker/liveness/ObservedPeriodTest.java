@@ -25,7 +25,9 @@ class ObservedPeriodTest {
     @CsvSource({
         "one registration, 0, 40",
         "the default period, 0 10 30 30, 40",
-        "a pause of a broker with the default period, 0 30 58 2 30 30 30, 40",
+        "a pause of a broker with the default period, 0 30 58 2 30 30 30 30 30, 40",
+        "a pause of a broker that registers in two parts, 0 58 0 30 0 30 0 30 0 30 0 30 0, 40",
+        "the longest period in two parts, 0 61 0 60 0 60 0 60 0, 70",
         "a change in the middle of the longest period, 0 60 30 30, 70",
         "a longer period, 0 10 45, 55",
         "the longest period, 0 10 60, 70",
