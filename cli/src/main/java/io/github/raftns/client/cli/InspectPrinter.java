@@ -96,7 +96,7 @@ final class InspectPrinter {
         if (coverage.lastLogIndex() <= coverage.index()) {
             return text + "; no readable log entry follows";
         }
-        return text + "; they do not include log " + entries(coverage.index() + 1, coverage.lastLogIndex())
+        return text + "; they lack the writes of log " + entries(coverage.index() + 1, coverage.lastLogIndex())
                 + (coverage.applicableIndex() > coverage.index()
                         ? "; --apply-log goes on to entry " + coverage.applicableIndex()
                         : ", which cannot be applied");

@@ -82,7 +82,7 @@ class InspectIT {
                 .contains(
                         "\"nodeId\":null", "\"lastLogIndex\":38", "identity.properties is missing", "state is missing");
         assertThat(inspect(0, "--backup", backup.toString()))
-                .contains("do not include log entries 31 to 38; --apply-log goes on to entry 38");
+                .contains("lack the writes of log entries 31 to 38; --apply-log goes on to entry 38");
         assertThat(inspect(1, "--backup", backup.toString())).contains("exists; name another file");
         assertThat(inspect(0, "--backup", backup.toString(), "--force", "--apply-log"))
                 .contains("with log entries 31 to 38 applied, committed or not");
