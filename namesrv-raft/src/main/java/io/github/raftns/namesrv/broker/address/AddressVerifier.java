@@ -130,7 +130,7 @@ public final class AddressVerifier {
                 .isPresent();
         return ports.contacts()
                 .at(address)
-                .filter(sender -> ofElected || (sender.usesController() && claimsElectedRole(view, name, address))
+                .filter(sender -> (ofElected || (sender.usesController() && claimsElectedRole(view, name, address)))
                         ? sender.isOtherThan(name, group.roles().master())
                         : !sender.name().equals(name))
                 .isPresent();
