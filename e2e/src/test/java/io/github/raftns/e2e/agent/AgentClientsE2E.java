@@ -38,7 +38,9 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Supplier;
 import java.util.stream.IntStream;
+import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
@@ -177,6 +179,7 @@ final class AgentClientsE2E {
                         .sending(SendMode.ORDERED, excluded, PER_SECOND)
                         .sending(SendMode.SYNC, included, PER_SECOND));
         awaitSendsTo(application, excluded, "broker-a");
+        awaitEarlierSends(application); // each of the first ones looks the route up by itself
 
         createTopic(servers.b(), excluded);
         createTopic(servers.b(), included);
@@ -184,6 +187,17 @@ final class AgentClientsE2E {
         String failed = "";
         awaitSendsTo(application, included, "broker-a", "broker-b", failed);
         awaitSendsTo(application, excluded, "broker-a");
+    }
+
+    /** Waits for the sends that later ones have overtaken. Their ids end in a number that counts from 1. */
+    private static void awaitEarlierSends(StockApplication application) {
+        Supplier<LongStream> ended = () -> application.sends().stream()
+                .mapToLong(send -> Long.parseLong(send.id().replaceFirst(".*-", "")));
+        long latest = ended.get().max().orElseThrow();
+        awaitState(
+                application,
+                "the earlier sends",
+                () -> ended.get().filter(number -> number <= latest).count() == latest);
     }
 
     @Test
