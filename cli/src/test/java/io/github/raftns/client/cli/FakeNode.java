@@ -44,6 +44,7 @@ import io.github.raftns.rpc.wire.NodeStatus;
 import io.github.raftns.rpc.wire.RecountReply;
 import io.github.raftns.rpc.wire.RecountRequest;
 import io.github.raftns.rpc.wire.RowDigest;
+import io.github.raftns.rpc.wire.StatusRequest;
 import io.github.raftns.rpc.wire.TopicExplanation;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -84,7 +85,7 @@ final class FakeNode implements RequestHandler, AutoCloseable {
     /** How often a route was asked for. */
     final AtomicInteger lookups = new AtomicInteger();
 
-    /** Each is given once, before {@link #status} is. */
+    /** Each is given once to {@code ns status}, before {@link #status} is. */
     final Queue<NodeStatus> firstStatuses = new ConcurrentLinkedQueue<>();
 
     volatile NodeStatus status;
@@ -225,7 +226,11 @@ final class FakeNode implements RequestHandler, AutoCloseable {
     private Response answer(Call call) {
         try {
             return switch (call.header().code()) {
-                case RequestCode.NODE_STATUS -> ok(Objects.requireNonNullElse(firstStatuses.poll(), status));
+                case RequestCode.NODE_STATUS ->
+                    ok(
+                            StatusRequest.parseFrom(body(call)).getWithGroups()
+                                    ? Objects.requireNonNullElse(firstStatuses.poll(), status)
+                                    : status);
                 case RequestCode.ADMINISTER_CLUSTER -> administer(AdminRequest.parseFrom(body(call)));
                 case RequestCode.DIGEST_AT ->
                     ok(digestAt(DigestRequest.parseFrom(body(call)).getIndex()));

@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpHandler;
 import com.sun.net.httpserver.HttpServer;
-import io.github.raftns.rpc.wire.NodeStatus;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -94,16 +93,13 @@ class NsStatusWaitIT {
     @Test
     void theWaitKeepsTheLastAddressesWhenTheirPageFails() throws IOException {
         FakeNode late = cluster.node(3);
-        NodeStatus caughtUp = late.status;
-        late.status = caughtUp.toBuilder().setAppliedIndex(9).build();
-        AtomicInteger requests = new AtomicInteger();
-        HttpServer page = serve("/nodes", exchange -> {
-            boolean first = requests.incrementAndGet() == 1;
-            if (!first) {
-                late.status = caughtUp;
-            }
-            reply(exchange, first ? 200 : 503, cluster.node(1).address());
-        });
+        late.firstStatuses.add(late.status.toBuilder().setAppliedIndex(9).build());
+        HttpServer page = serve(
+                "/nodes",
+                exchange -> reply(
+                        exchange,
+                        late.firstStatuses.isEmpty() ? 503 : 200,
+                        cluster.node(1).address()));
         try {
             String url = "http://127.0.0.1:" + page.getAddress().getPort() + "/nodes";
 
