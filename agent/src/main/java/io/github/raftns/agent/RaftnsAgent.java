@@ -19,8 +19,7 @@ import java.util.Optional;
  */
 public final class RaftnsAgent {
     static final String OPTIONS_PROPERTY = "raftns.agent.options";
-    static final AgentLog LOG = new AgentLog(
-            line -> System.err.println(Instant.now().truncatedTo(ChronoUnit.MILLIS) + " " + line), System::nanoTime);
+    static final AgentLog LOG = new AgentLog(RaftnsAgent::printLine, System::nanoTime);
 
     private static Agent agent; // null before the first start; guarded by the class
     private static ClientDetector detector; // null without the flag; guarded by the class
@@ -79,6 +78,11 @@ public final class RaftnsAgent {
 
     private static synchronized Map<String, Object> ownStatus() {
         return agent == null ? Collections.emptyMap() : agent.describe();
+    }
+
+    /** Writes once. Java 8's {@code println} writes the line's end apart, so standard output can come between. */
+    private static void printLine(String line) {
+        System.err.print(Instant.now().truncatedTo(ChronoUnit.MILLIS) + " " + line + System.lineSeparator());
     }
 
     /** Other copies call this. */

@@ -2,9 +2,14 @@ package io.github.raftns.agent;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.io.ByteArrayOutputStream;
+import java.io.OutputStream;
+import java.io.PrintStream;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Test;
 
@@ -34,6 +39,26 @@ final class AgentLogTest {
                 .singleElement()
                 .asString()
                 .contains("could not start: java.lang.NoClassDefFoundError: first second at ");
+    }
+
+    @Test
+    void aLineAndItsEndReachStandardErrorInOneWrite() {
+        List<String> writes = new CopyOnWriteArrayList<>();
+        OutputStream recorder = new ByteArrayOutputStream() {
+            @Override
+            public synchronized void write(byte[] bytes, int offset, int length) {
+                writes.add(new String(bytes, offset, length, StandardCharsets.UTF_8));
+            }
+        };
+        PrintStream original = System.err;
+        System.setErr(new PrintStream(recorder, true, StandardCharsets.UTF_8) {}); // a subclass writes as in Java 8
+        try {
+            RaftnsAgent.LOG.info("moved");
+        } finally {
+            System.setErr(original);
+        }
+
+        assertThat(writes).anyMatch(text -> text.endsWith("Z raftns-agent moved" + System.lineSeparator()));
     }
 
     @Test

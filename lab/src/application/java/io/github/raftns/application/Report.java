@@ -75,8 +75,9 @@ public final class Report {
         }
     }
 
+    /** Writes a line together with its end, so that no line of standard error can come between them. */
     public static void print(Object... words) {
-        System.out.println(Arrays.stream(words).map(String::valueOf).collect(Collectors.joining(" ")));
+        System.out.print(Arrays.stream(words).map(String::valueOf).collect(Collectors.joining(" ", "", "\n")));
     }
 
     /** Halts this JVM when its standard input closes, which happens however the test ends. */
