@@ -210,10 +210,11 @@ final class AgentServersE2E {
             ApplicationSpec secured = ApplicationSpec.of(client, cluster.nameServers())
                     .onJava(Jdks.java8())
                     .withoutTimers()
-                    .withFlags("-Dtls.enable=true", KEEP_CONNECTION)
+                    .withFlags("-Dtls.enable=true")
                     .signingWith(reader)
                     .inNamespace(namespace);
-            StockApplication producer = startReady(lab, secured.sending(SendMode.SYNC, TOPIC, PER_SECOND));
+            StockApplication producer =
+                    startReady(lab, secured.withFlags(KEEP_CONNECTION).sending(SendMode.SYNC, TOPIC, PER_SECOND));
             StockApplication consumer =
                     startReady(lab, secured.withAgent("poll=30s").consuming(ConsumeMode.PUSH, TOPIC, "lab-group"));
 

@@ -56,7 +56,7 @@ final class ReleaseArchiveE2E {
             "(---- node |load config properties file OK|The Name Server boot success|\\S+ \\S+ (INFO|WARN) ).*");
 
     /** JRaft's error when the leader starts a snapshot's transfer again, because a busy node has answered late. */
-    private static final String REPEATED_TRANSFER = "Fail to copy data, readerId=";
+    private static final String REPEATED_TRANSFER = "Fail to find reader=";
 
     @TempDir
     private Path scratch;
