@@ -210,7 +210,12 @@ final class LivenessLab implements AutoCloseable {
     }
 
     private StockBroker start(BrokerSpec spec) throws InterruptedException {
-        return soonReady(StockBroker.start(lab, spec));
+        return soonReady(StockBroker.start(lab, withEarlyTransactionCheck(spec)));
+    }
+
+    /** 4.9.7 creates a topic at that check, by default after a minute, when the tests expect no more changes. */
+    private static BrokerSpec withEarlyTransactionCheck(BrokerSpec spec) {
+        return spec.with("transactionCheckInterval", "5000");
     }
 
     /** So many start at a time: more would keep the nodes from their turn on few cores. */
@@ -224,7 +229,8 @@ final class LivenessLab implements AutoCloseable {
 
     private StockBroker startOn(LabNetwork.Host host, BrokerSpec spec) throws InterruptedException {
         String nameServers = cluster.nameServersAt(network.ownAddress());
-        return soonReady(StockBroker.startOn(lab, host, spec.with("namesrvAddr", nameServers)));
+        return soonReady(
+                StockBroker.startOn(lab, host, withEarlyTransactionCheck(spec).with("namesrvAddr", nameServers)));
     }
 
     Lab lab() {
