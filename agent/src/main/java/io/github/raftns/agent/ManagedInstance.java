@@ -36,6 +36,7 @@ final class ManagedInstance {
     private final ServerSelector selector;
     private final RouteWatch watch;
     private final RouteRefresher refresher;
+    private final ClosedConnections closedConnections;
     private final Optional<ProducersAndConsumers> producersAndConsumers;
     private final Deadline nextScan;
     private final Deadline nextRoutePoll;
@@ -62,6 +63,8 @@ final class ManagedInstance {
                 () -> agent.status.count(Metric.NAMESERVER_MOVES));
         refresher = new RouteRefresher(instance, task("look up a route"), agent.nanoClock);
         watch = new RouteWatch(this::routePushed, task("watch routes"), log, agent.nanoClock);
+        closedConnections =
+                new ClosedConnections(instance.senders(remoting), task("fail the requests on a closed connection"));
         producersAndConsumers = instance instanceof ClientInstance
                 ? Optional.of(new ProducersAndConsumers(agent, (ClientInstance) instance, remoting, this::task))
                 : Optional.empty();
@@ -83,6 +86,9 @@ final class ManagedInstance {
     /** Does the rest of the poll. */
     void act() {
         avoidance.ifPresent(present -> present.act(this::isServed));
+        if (agent.options().avoids()) {
+            closedConnections.poll();
+        }
         selector.poll();
         connectionToNode = Optional.empty();
         isPushed = false;

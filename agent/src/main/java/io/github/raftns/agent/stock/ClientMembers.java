@@ -69,6 +69,8 @@ final class ClientMembers {
     final Method isActive;
     final Method writeAndFlush;
     final Method close;
+    final Method pipeline;
+    final Method firstHandler;
 
     // RemotingCommand, its headers and ResponseFuture
     final Method createRequestCommand;
@@ -156,6 +158,8 @@ final class ClientMembers {
         isActive = channel.getMethod("isActive");
         writeAndFlush = channel.getMethod("writeAndFlush", Object.class);
         close = channel.getMethod("close");
+        pipeline = channel.getMethod("pipeline");
+        firstHandler = pipeline.getReturnType().getMethod("first");
 
         createRequestCommand =
                 method(command, "createRequestCommand", int.class, classes.type("remoting.CommandCustomHeader"));

@@ -16,6 +16,7 @@ import java.util.concurrent.atomic.AtomicReference;
 import java.util.concurrent.locks.Lock;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
+import java.util.stream.Collectors;
 
 /** Wraps the {@code NettyRemotingClient} of an instance: its choice of NameServer, its connections and its hooks. */
 public final class RemotingClient {
@@ -171,9 +172,22 @@ public final class RemotingClient {
         Reflection.set(members.responseTable, client, table);
     }
 
-    /** Ends a request as one that could not be written. */
-    void failRequest(int opaque) {
+    /** Ends a request as one that could not be written. Its callback may run on this thread. */
+    public void failRequest(int opaque) {
         call(members.sends.requestFail, client, opaque);
+    }
+
+    /** Returns the opaques of the requests that wait for a response which can no longer come. */
+    public List<Integer> requestsOnClosedConnections() {
+        return pendingResponses().entrySet().stream()
+                .filter(request -> !canReceive(get(members.sends.channelOfFuture, request.getValue())))
+                .map(Map.Entry::getKey)
+                .collect(Collectors.toList());
+    }
+
+    /** Netty removes the handlers of a closed channel only after they have processed the responses that it had read. */
+    private boolean canReceive(Object channel) {
+        return call(members.firstHandler, call(members.pipeline, channel)) != null;
     }
 
     private List<?> hooks() {

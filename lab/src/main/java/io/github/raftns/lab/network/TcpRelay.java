@@ -50,6 +50,15 @@ public final class TcpRelay implements AutoCloseable {
         isSilent = socket -> true;
     }
 
+    /** As a process does that dies after it has read all requests: its peers see the end of the stream, and no reset. */
+    public void endPresentConnections() throws IOException {
+        for (Socket socket : Set.copyOf(sockets)) {
+            if (!socket.isOutputShutdown()) {
+                socket.shutdownOutput();
+            }
+        }
+    }
+
     private void connect(Socket front, HostPort server) throws IOException {
         try {
             Socket back = new Socket(server.host(), server.port());

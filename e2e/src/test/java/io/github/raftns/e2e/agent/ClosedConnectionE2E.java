@@ -1,0 +1,107 @@
+package io.github.raftns.e2e.agent;
+
+import static io.github.raftns.it.AgentScenario.assertStartedOnce;
+import static io.github.raftns.it.AgentScenario.awaitAllConsumed;
+import static io.github.raftns.it.AgentScenario.awaitSendsTo;
+import static io.github.raftns.it.AgentScenario.sendsSince;
+import static io.github.raftns.it.AgentScenario.startReady;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.github.raftns.it.BrokerScenario;
+import io.github.raftns.lab.network.TcpRelay;
+import io.github.raftns.lab.node.RaftnsCluster;
+import io.github.raftns.lab.process.Lab;
+import io.github.raftns.lab.rocketmq.ApplicationSpec;
+import io.github.raftns.lab.rocketmq.BrokerSpec;
+import io.github.raftns.lab.rocketmq.ConsumeMode;
+import io.github.raftns.lab.rocketmq.RocketmqVersion;
+import io.github.raftns.lab.rocketmq.Send;
+import io.github.raftns.lab.rocketmq.SendMode;
+import io.github.raftns.lab.rocketmq.StockApplication;
+import io.github.raftns.lab.rocketmq.StockBroker;
+import io.github.raftns.rpc.model.HostPort;
+import io.github.raftns.testkit.Group;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.List;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/**
+ * Ends the connections to a real broker while sends and pulls wait on them. A 4.x client by itself lets those time out,
+ * and does not retry the sends.
+ */
+@Tag(Group.FAULTS)
+@Timeout(300)
+final class ClosedConnectionE2E {
+    private static final String TOPIC = "orders";
+    private static final String RELAY_HOST = "127.0.0.2";
+    private static final int PER_SECOND = 40;
+
+    private static Lab serversLab;
+    private static RaftnsCluster cluster;
+    private static TcpRelay toBrokerB;
+
+    @BeforeAll
+    static void startServers() throws IOException, InterruptedException {
+        serversLab = Lab.open("closed-connections", Duration.ofMinutes(30));
+        cluster = TwoBrokers.startCluster(serversLab, 1);
+        StockBroker a = startBroker("broker-a", "127.0.0.1");
+        StockBroker b = startBroker("broker-b", RELAY_HOST);
+        int port = b.address().port();
+        toBrokerB = new TcpRelay(RELAY_HOST, port, new HostPort("127.0.0.1", port));
+        BrokerScenario.awaitRegistered(a, cluster);
+        BrokerScenario.awaitRegistered(b, cluster);
+    }
+
+    private static StockBroker startBroker(String name, String registeredHost) throws InterruptedException {
+        BrokerSpec spec = BrokerSpec.master(RocketmqVersion.V5_5_0, name, cluster.nameServers())
+                .with("bindAddress", "127.0.0.1");
+        return StockBroker.startWithTopics(serversLab, spec, List.of(TOPIC), registeredHost, List.of());
+    }
+
+    @AfterAll
+    static void stopServers() throws IOException {
+        serversLab.close();
+        toBrokerB.close();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"4.7.1", "4.9.7", "5.5.1"})
+    void requestsThatWaitOnAClosedConnectionAreRetried(String client) throws Exception {
+        try (Lab lab = Lab.open("closed-connection")) {
+            StockApplication application = startReady(
+                    lab,
+                    ApplicationSpec.of(client, cluster.nameServers())
+                            .withAgent()
+                            .sending(SendMode.SYNC, TOPIC, PER_SECOND)
+                            .sending(SendMode.ASYNC, TOPIC, PER_SECOND)
+                            .consuming(ConsumeMode.PUSH, TOPIC, "group-" + client.replace('.', '-')));
+            awaitSendsTo(application, TOPIC, "broker-a", "broker-b");
+            awaitAllConsumed(application, application);
+            awaitSendsTo(application, TOPIC, "broker-a", "broker-b");
+
+            long silenced = System.currentTimeMillis();
+            toBrokerB.silencePresentConnections();
+            awaitSendsTo(application, TOPIC, "broker-a");
+            long ended = System.currentTimeMillis();
+            toBrokerB.endPresentConnections();
+
+            long afterAnyTimeout = ended + 5_000;
+            awaitSendsTo(application, TOPIC, afterAnyTimeout, "broker-a", "broker-b");
+            assertThat(sendsSince(application, TOPIC, silenced))
+                    .anyMatch(send -> send.startMillis() < ended - 100 && send.endMillis() >= ended)
+                    .filteredOn(Send::failed)
+                    .isEmpty();
+            awaitAllConsumed(application, application);
+            assertThat(System.currentTimeMillis() - silenced)
+                    .as("milliseconds, fewer than a pull's timeout")
+                    .isLessThan(25_000);
+            assertStartedOnce(application);
+        }
+    }
+}
