@@ -22,7 +22,7 @@ public record BrokerLiveness(
                 ? ""
                 : switch (path) {
                     case ADDRESS, CHANNEL -> "";
-                    case NONE -> "its address does not answer probes";
+                    case NONE -> "its address has not answered a probe yet";
                     case LOGGED -> "it would log every probe (ACL or enforced TLS)";
                     case SHARED -> "another broker has the same address";
                 };

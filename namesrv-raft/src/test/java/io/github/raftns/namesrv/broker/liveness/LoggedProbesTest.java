@@ -64,7 +64,7 @@ class LoggedProbesTest {
 
         assertThat(channel.probes).isZero();
         assertThat(world.livenessCommands()).isEmpty();
-        assertThat(described().noFenceReason()).isEqualTo("its address does not answer probes");
+        assertThat(described().noFenceReason()).isEqualTo("its address has not answered a probe yet");
     }
 
     @Test

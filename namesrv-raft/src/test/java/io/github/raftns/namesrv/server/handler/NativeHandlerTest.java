@@ -134,7 +134,7 @@ class NativeHandlerTest {
                         .setHeardAgeMillis(2_000)
                         .setHeardBy("n1")
                         .setMaskSinceMillis(777)
-                        .setNoFenceReason("its address does not answer probes")
+                        .setNoFenceReason("its address has not answered a probe yet")
                         .build());
         assertThat(table.getMasksList())
                 .containsExactly(WriteMask.newBuilder()
