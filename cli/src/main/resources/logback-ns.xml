@@ -10,6 +10,8 @@
   <!-- A command reports what matters of these logs in its own words. -->
   <logger name="io.github.raftns.client.NameServerClient" level="ERROR"/>
   <logger name="io.github.raftns.rpc.client.ClientChannel" level="ERROR"/>
+  <!-- Netty warns on a host that has only loopback, though it needs a MAC address only to name channels. -->
+  <logger name="io.netty.util.internal.MacAddressUtil" level="ERROR"/>
   <root level="WARN">
     <appender-ref ref="STDERR"/>
   </root>

@@ -12,6 +12,8 @@
   </appender>
   <logger name="io.github.raftns.client.NameServerClient" level="INFO"/>
   <logger name="io.github.raftns.client.proxy" level="INFO"/>
+  <!-- Netty warns on a host that has only loopback, though it needs a MAC address only to name channels. -->
+  <logger name="io.netty.util.internal.MacAddressUtil" level="ERROR"/>
   <root level="WARN">
     <appender-ref ref="QUEUE"/>
   </root>
