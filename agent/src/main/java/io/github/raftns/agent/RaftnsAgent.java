@@ -80,7 +80,7 @@ public final class RaftnsAgent {
         return agent == null ? Collections.emptyMap() : agent.describe();
     }
 
-    /** Writes once. Java 8's {@code println} writes the line's end apart, so standard output can come between. */
+    /** Writes once. Java 8's {@code println} writes the newline separately, so standard output can come between. */
     private static void printLine(String line) {
         System.err.print(Instant.now().truncatedTo(ChronoUnit.MILLIS) + " " + line + System.lineSeparator());
     }

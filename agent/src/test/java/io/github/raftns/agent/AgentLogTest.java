@@ -42,7 +42,7 @@ final class AgentLogTest {
     }
 
     @Test
-    void aLineAndItsEndReachStandardErrorInOneWrite() {
+    void aLineAndItsNewlineReachStandardErrorInOneWrite() {
         List<String> writes = new CopyOnWriteArrayList<>();
         OutputStream recorder = new ByteArrayOutputStream() {
             @Override

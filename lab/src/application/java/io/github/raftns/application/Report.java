@@ -75,7 +75,7 @@ public final class Report {
         }
     }
 
-    /** Writes a line together with its end, so that no line of standard error can come between them. */
+    /** Writes a line together with its newline, so that no line of standard error can come between them. */
     public static void print(Object... words) {
         System.out.print(Arrays.stream(words).map(String::valueOf).collect(Collectors.joining(" ", "", "\n")));
     }
