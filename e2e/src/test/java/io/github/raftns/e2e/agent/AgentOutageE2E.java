@@ -49,7 +49,7 @@ final class AgentOutageE2E {
                     lab,
                     3,
                     (name, nodes) -> BrokerSpec.master(RocketmqVersion.V5_5_0, name, nodes)
-                            .with("transactionCheckInterval", "5000"));
+                            .withFirstTransactionCheckAfter(Duration.ofSeconds(5)));
             RaftnsNode hung = servers.cluster().awaitLeader(AgentScenario.TIMEOUT);
             RaftnsNode healthy = servers.cluster().without(hung).nodes().get(0);
             String shared = servers.newTopic(servers.a(), servers.b());

@@ -27,6 +27,7 @@ import io.github.raftns.lab.rocketmq.SendMode;
 import io.github.raftns.lab.rocketmq.StockApplication;
 import io.github.raftns.lab.rocketmq.StockBroker;
 import io.github.raftns.lab.rocketmq.StockCredentials;
+import io.github.raftns.lab.rocketmq.StockHome;
 import io.github.raftns.lab.rocketmq.StockNameServer;
 import io.github.raftns.rpc.auth.Credentials;
 import io.github.raftns.rpc.model.HostPort;
@@ -50,9 +51,6 @@ import org.junit.jupiter.params.provider.ValueSource;
 final class AgentServersE2E {
     private static final String TOPIC = "orders";
     private static final int PER_SECOND = 40;
-
-    /** Stock reconnects after each timeout. With TLS on a busy machine, the next requests then fail too. */
-    private static final String KEEP_CONNECTION = "-Dcom.rocketmq.remoting.client.closeSocketIfTimeout=false";
 
     private final Lab lab = Lab.open("agent-servers");
 
@@ -213,8 +211,11 @@ final class AgentServersE2E {
                     .withFlags("-Dtls.enable=true")
                     .signingWith(reader)
                     .inNamespace(namespace);
-            StockApplication producer =
-                    startReady(lab, secured.withFlags(KEEP_CONNECTION).sending(SendMode.SYNC, TOPIC, PER_SECOND));
+            // Stock reconnects after each timeout. With TLS on a busy machine, the next requests then fail too.
+            StockApplication producer = startReady(
+                    lab,
+                    secured.withFlags(StockHome.KEEP_CONNECTION_AFTER_TIMEOUT)
+                            .sending(SendMode.SYNC, TOPIC, PER_SECOND));
             StockApplication consumer =
                     startReady(lab, secured.withAgent("poll=30s").consuming(ConsumeMode.PUSH, TOPIC, "lab-group"));
 

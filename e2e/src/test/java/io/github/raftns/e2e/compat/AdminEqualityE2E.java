@@ -133,13 +133,10 @@ final class AdminEqualityE2E {
         }
     }
 
-    /**
-     * Without the topic that a broker makes for itself when it looks for transactions for the first time, and with the
-     * timer that 5.5.0 needs to delete a topic.
-     */
+    /** A broker of 5.5.0 needs its timer to delete a topic. */
     private static BrokerSpec broker(RocketmqVersion version, String nameServers) {
         return BrokerSpec.master(version, "broker-a", nameServers)
-                .with("transactionCheckInterval", "3600000")
+                .withFirstTransactionCheckAfter(Duration.ofHours(1))
                 .with("timerWheelEnable", "true");
     }
 

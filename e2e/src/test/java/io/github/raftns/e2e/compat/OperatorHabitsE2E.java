@@ -164,10 +164,10 @@ final class OperatorHabitsE2E {
         assertThat(Ns.run(lab, cluster, "brokers").output()).containsPattern("SKIPPED TOPIC.*\\nold +0 +\"\"");
     }
 
-    /** A broker's first check of transactions creates a topic, and that new data version would heal routes by itself. */
+    /** A new topic of the broker's own would change its data version, and so heal its routes. */
     private BrokerSpec master(StockRelease release, String name) {
         return BrokerLogs.loggingMaster(lab, release, name, cluster.nameServers())
-                .with("transactionCheckInterval", "3600000");
+                .withFirstTransactionCheckAfter(Duration.ofHours(1));
     }
 
     private void wipeWritePermissions() throws IOException {

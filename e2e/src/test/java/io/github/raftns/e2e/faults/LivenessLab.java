@@ -172,7 +172,7 @@ final class LivenessLab implements AutoCloseable {
                 startOn(
                         far,
                         kind(RocketmqVersion.V4_9_7, false, Registration.UNFORCED)
-                                .withFlag("-Dcom.rocketmq.remoting.client.closeSocketIfTimeout=false")));
+                                .withFlag(StockHome.KEEP_CONNECTION_AFTER_TIMEOUT)));
         brokers.put(Role.FAR_5, startOn(far, kind(RocketmqVersion.V5_5_0, false, Registration.SINGLE_TOPIC)));
         brokers.put(
                 Role.GUARDED_A,
@@ -213,9 +213,8 @@ final class LivenessLab implements AutoCloseable {
         return soonReady(StockBroker.start(lab, withEarlyTransactionCheck(spec)));
     }
 
-    /** 4.9.7 creates a topic at that check, by default after a minute, when the tests expect no more changes. */
     private static BrokerSpec withEarlyTransactionCheck(BrokerSpec spec) {
-        return spec.with("transactionCheckInterval", "5000");
+        return spec.withFirstTransactionCheckAfter(Duration.ofSeconds(5));
     }
 
     /** So many start at a time: more would keep the nodes from their turn on few cores. */

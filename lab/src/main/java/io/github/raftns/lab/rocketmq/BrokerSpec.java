@@ -1,5 +1,6 @@
 package io.github.raftns.lab.rocketmq;
 
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -68,6 +69,14 @@ public record BrokerSpec(
     /** A 5.x broker refuses pop requests without its timer, and those are how gRPC consumers read. */
     public BrokerSpec forPopConsumers() {
         return with("timerWheelEnable", "true").with("defaultMessageRequestMode", "POP");
+    }
+
+    /**
+     * A broker creates a topic when it first checks for transactions, by default after 30 or 60 s. A test that expects no
+     * change of topics makes that happen before its steps or after them.
+     */
+    public BrokerSpec withFirstTransactionCheckAfter(Duration delay) {
+        return with("transactionCheckInterval", Long.toString(delay.toMillis()));
     }
 
     /** It then frames what it sends with RocketMQ's binary headers, and not with JSON. */

@@ -13,6 +13,10 @@ import java.util.Map;
  * stay apart.
  */
 public final class StockHome {
+    /** With this JVM flag, a client or broker does not close a connection on which a request has timed out. */
+    public static final String KEEP_CONNECTION_AFTER_TIMEOUT =
+            "-Dcom.rocketmq.remoting.client.closeSocketIfTimeout=false";
+
     private static final String EMPTY_LOGBACK = "<configuration/>\n";
 
     private static final String LOGBACK_INTO_A_FILE = "<configuration>"
