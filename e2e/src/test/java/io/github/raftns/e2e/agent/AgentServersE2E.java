@@ -77,8 +77,7 @@ final class AgentServersE2E {
         assertThat(application.nameServers()).containsExactly(hung.address().toString());
 
         hung.process().pause();
-        await().atMost(Duration.ofSeconds(3))
-                .until(() -> application.nameServers().contains(other.address().toString()));
+        awaitLeft(application, hung.address().toString());
         createTopic(b, TOPIC);
 
         awaitSendsTo(application, TOPIC, "broker-a", "broker-b");
