@@ -2,8 +2,10 @@ package io.github.raftns.agent;
 
 import io.github.raftns.agent.stock.BusyRetry;
 import io.github.raftns.agent.stock.ClientInstance;
+import io.github.raftns.agent.stock.FirstOffset;
 import io.github.raftns.agent.stock.RemotingClient;
 import java.util.Collections;
+import java.util.List;
 import java.util.Set;
 import java.util.function.Function;
 
@@ -13,6 +15,7 @@ final class ProducersAndConsumers {
     private final ClientInstance instance;
     private final BusyRetry busyRetry;
     private final Rebalancer rebalancer;
+    private final BackgroundTask offsetTask;
 
     private Set<String> subscribedTopics = Collections.emptySet();
 
@@ -22,6 +25,7 @@ final class ProducersAndConsumers {
         this.agent = agent;
         this.instance = instance;
         this.busyRetry = instance.newBusyRetry(remoting);
+        this.offsetTask = tasks.apply("store a queue's first offset");
         this.rebalancer = new Rebalancer(
                 instance,
                 tasks.apply("send a heartbeat"),
@@ -37,8 +41,17 @@ final class ProducersAndConsumers {
             busyRetry.disable();
         }
         instance.keepBroadcastOffsets();
+        storeFirstOffsets();
         subscribedTopics = instance.subscribedTopics();
         subscribedTopics.removeIf(agent.options()::excludes);
+    }
+
+    private void storeFirstOffsets() {
+        List<FirstOffset> missing = instance.missingFirstOffsets();
+        if (!missing.isEmpty() && offsetTask.isIdle()) {
+            offsetTask.start(
+                    () -> missing.stream().map(FirstOffset::fetchAndStore).reduce(true, Boolean::logicalAnd));
+        }
     }
 
     /** Returns those of the last scan that are not excluded. */

@@ -13,6 +13,11 @@ import java.util.Map;
 final class BroadcastOffsets {
     private BroadcastOffsets() {}
 
+    /** Returns whether the store is a {@code LocalFileOffsetStore}, with or without the wrapper. */
+    static boolean isLocalFile(ClientMembers members, Object store) {
+        return store.getClass() == members.offsetTable.getDeclaringClass() || Reflection.isImplementedHere(store);
+    }
+
     /** Wraps the consumer's offset store if that is a {@code LocalFileOffsetStore}, which the wrapper is not. */
     static void keep(ClientMembers members, Object consumer) {
         members.offsetStore(consumer).ifPresent(field -> {

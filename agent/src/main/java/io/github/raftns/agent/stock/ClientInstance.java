@@ -16,6 +16,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.locks.Lock;
+import java.util.stream.Collectors;
 
 /**
  * Wraps an {@code MQClientInstance}, which holds the routes and connections of some producers and consumers. Two wrappers
@@ -160,6 +161,12 @@ public final class ClientInstance extends Client {
         if (version.isBefore(5, 2)) {
             values(members.consumerTable).forEach(consumer -> BroadcastOffsets.keep(members, consumer));
         }
+    }
+
+    public List<FirstOffset> missingFirstOffsets() {
+        return values(members.consumerTable).stream()
+                .flatMap(consumer -> FirstOffset.missingIn(members, consumer))
+                .collect(Collectors.toList());
     }
 
     /** Returns a new list of the present assignments of its pop consumers. */

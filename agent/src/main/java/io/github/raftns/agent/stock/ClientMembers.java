@@ -95,6 +95,7 @@ final class ClientMembers {
     final Method waitResponse;
 
     final SendMembers sends;
+    final OffsetMembers offsets;
     final Optional<PopMembers> pops;
 
     ClientMembers(ClientClasses classes) throws ReflectiveOperationException {
@@ -196,6 +197,7 @@ final class ClientMembers {
         waitResponse = method(future, "waitResponse", long.class);
 
         sends = new SendMembers(classes);
+        offsets = new OffsetMembers(classes);
         pops = PopMembers.find(classes);
     }
 

@@ -138,12 +138,7 @@ final class AgentClientsE2E {
     void aBroadcastingConsumerSkipsNothingInQueuesThatLeftItsRouteForAWhile(String client) throws Exception {
         String topic = servers.newTopic(servers.a(), servers.b());
         Path offsets = lab.directory("offsets");
-        StockApplication consumer = startReady(
-                lab,
-                servers.application(client)
-                        .withAgent()
-                        .withFlags("-Drocketmq.client.localOffsetStoreDir=" + offsets)
-                        .consuming(ConsumeMode.BROADCASTING, topic, topic));
+        StockApplication consumer = startBroadcasting(client, topic, offsets);
         StockApplication producer =
                 startReady(lab, servers.application(client).sending(SendMode.SYNC, topic, PER_SECOND));
         awaitOffsetsWritten(offsets);
@@ -153,6 +148,34 @@ final class AgentClientsE2E {
         BrokerScenario.updateTopic(servers.b(), topic, true);
 
         awaitAllConsumed(producer, consumer);
+    }
+
+    /** The client first writes its offsets after 10 s, and a broker holds the first pull of an empty queue for 15 s. */
+    @ParameterizedTest
+    @MethodSource("clients")
+    void aBroadcastingConsumerSkipsNothingInQueuesThatLeftBeforeTheirFirstPullEnded(String client) throws Exception {
+        String topic = servers.newTopic(servers.a(), servers.b());
+        Path offsets = lab.directory("offsets");
+        StockApplication consumer = startBroadcasting(client, topic, offsets);
+        awaitOffsetsWritten(offsets);
+
+        BrokerScenario.updateTopic(servers.b(), topic, false);
+        StockApplication producer =
+                startReady(lab, servers.application(client).sending(SendMode.SYNC, topic, PER_SECOND));
+        awaitSendsTo(producer, topic, "broker-a", "broker-b");
+        BrokerScenario.updateTopic(servers.b(), topic, true);
+
+        awaitAllConsumed(producer, consumer);
+        assertStartedOnce(consumer);
+    }
+
+    private StockApplication startBroadcasting(String client, String topic, Path offsets) throws InterruptedException {
+        return startReady(
+                lab,
+                servers.application(client)
+                        .withAgent()
+                        .withFlags("-Drocketmq.client.localOffsetStoreDir=" + offsets)
+                        .consuming(ConsumeMode.BROADCASTING, topic, topic));
     }
 
     private static void awaitOffsetsWritten(Path directory) {
