@@ -15,7 +15,8 @@ public enum FormerRelease {
     /** The last release that wrote data directories of format 1. */
     V0_1_0("0.1.0-SNAPSHOT", "3d828f69686d548b3731ebca03b3e1d7d2ed5353"),
     V0_2_0("0.2.0", "f6944b29fc7c64b3bdc31032a5b7219c6223f3e7"),
-    V0_3_0("0.3.0", "0a4c84c78d84b7a35f60453ab254ee72245ee3f6");
+    V0_3_0("0.3.0", "0a4c84c78d84b7a35f60453ab254ee72245ee3f6"),
+    V0_4_0("0.4.0", "1fe3d5ec5b2f219d12705347572db77a14431dea");
 
     private static final Duration BUILD_TIMEOUT = Duration.ofMinutes(10);
 
@@ -41,8 +42,17 @@ public enum FormerRelease {
         return classPath("client", "raftns-client");
     }
 
+    /** Returns the jar of its agent, which releases have from 0.3.0 on. */
+    public Path agentJar() throws InterruptedException {
+        return target("agent").resolve("raftns-agent-" + version + ".jar");
+    }
+
+    private Path target(String module) throws InterruptedException {
+        return BuildCache.alone(this::built).resolve(module).resolve("target");
+    }
+
     private String classPath(String module, String artifact) throws InterruptedException {
-        Path target = BuildCache.alone(this::built).resolve(module).resolve("target");
+        Path target = target(module);
         return target.resolve(artifact + "-" + version + ".jar") + File.pathSeparator + target.resolve("lib/*");
     }
 
@@ -75,7 +85,8 @@ public enum FormerRelease {
         TestJvm.mavenRepository().ifPresent(repository -> words.add("-Dmaven.repo.local=" + repository));
         words.addAll(List.of("-DskipTests", "-Dtests.uncompiled=true"));
         words.addAll(List.of("-Dcheckstyle.skip", "-Dspotless.check.skip", "-Dmdep.analyze.skip"));
-        words.addAll(List.of("-pl", "client,namesrv-raft", "-am", "package"));
+        String agent = Files.isDirectory(tree.resolve("agent")) ? ",agent" : "";
+        words.addAll(List.of("-pl", "client,namesrv-raft" + agent, "-am", "package"));
         ChildProcess maven = ChildProcess.start(new ChildSpec(
                 "mvn for commit " + commit,
                 words,
