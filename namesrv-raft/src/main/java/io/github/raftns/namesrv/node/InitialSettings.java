@@ -85,7 +85,7 @@ final class InitialSettings {
         }
         ClusterSettings settings = ports.views().view().configuration().settings();
         pending.entrySet().removeIf(entry -> isSettled(entry, settings));
-        int level = ports.views().view().configuration().membership().featureLevelOrFirst();
+        int level = ports.views().view().featureLevel();
         SortedMap<ClusterSetting, Boolean> storable = new TreeMap<>(pending);
         storable.keySet().removeIf(setting -> setting.level() > level);
         if (leads && !storable.isEmpty() && !proposing) {

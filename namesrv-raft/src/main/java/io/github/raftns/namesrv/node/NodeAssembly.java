@@ -196,7 +196,7 @@ final class NodeAssembly {
 
         replication = new RaftReplication(
                 ConfiguredLimits.replication(config, disk, context.options().supportedLevel()),
-                new FeatureGate(() -> views.view().configuration().membership().featureLevelOrFirst()),
+                new FeatureGate(() -> views.view().featureLevel()),
                 context.options().stores(),
                 leadership,
                 time,

@@ -16,7 +16,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Timeout(120)
 class SilentMasterIT {
     @Test
-    void aTopicOnAHungBrokerAloneKeepsItsRouteAndTheOperatorIsTold(@TempDir Path directory) throws IOException {
+    void theOperatorIsToldWhichTopicsOfAHungMasterKeepTheirWritePermission(@TempDir Path directory) throws IOException {
         try (Cluster cluster =
                         Cluster.start(directory, 1, Map.of("raft.probeAfter", "1s", "raft.fenceAfter", "3100ms"));
                 ListeningBroker port = new ListeningBroker().answeringWith(ResponseCode.SUCCESS)) {
@@ -39,11 +39,21 @@ class SilentMasterIT {
 
             Operator operator = new Operator(cluster);
             assertThat(cluster.route("alone")).isEqualTo(before);
-            assertThat(operator.run("route", "orders")).contains("healthy").doesNotContain("hung");
+            assertThat(operator.run("route", "orders"))
+                    .containsPattern("healthy .* rw ")
+                    .containsPattern("hung .* r- ")
+                    .doesNotContain("ordered");
             assertThat(operator.run("route", "alone")).contains("the route leads to the fenced master of hung");
             assertThat(operator.run("route", "alone", "--all")).contains("the fenced master of hung");
             assertThat(operator.fail("explain", "alone")).contains(port.address() + " (fenced)");
             assertThat(cluster.page(1, "/api/explain?topic=alone")).contains("\"masterFenced\":true");
+
+            operator.run("kv", "put", "ORDER_TOPIC_CONFIG", "orders", "healthy:4;hung:4");
+            assertThat(operator.run("route", "orders"))
+                    .containsPattern("hung .* rw ")
+                    .contains("The topic is ordered (ORDER_TOPIC_CONFIG)");
+            assertThat(operator.run("explain", "orders"))
+                    .contains("keeps its write permission, because the topic is ordered");
         }
     }
 }

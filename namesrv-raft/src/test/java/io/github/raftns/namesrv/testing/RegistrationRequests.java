@@ -45,7 +45,9 @@ public final class RegistrationRequests {
     }
 
     private static String topic(ReportedTopic topic) {
-        return "\"" + topic.name() + "\":{\"attributes\":{},\"order\":false,\"perm\":6,\"readQueueNums\":"
+        String attributes = topic.fifo() ? "\"message.type\":\"FIFO\"" : "";
+        return "\"" + topic.name() + "\":{\"attributes\":{" + attributes
+                + "},\"order\":false,\"perm\":6,\"readQueueNums\":"
                 + topic.config().readQueues() + ",\"topicFilterType\":\"SINGLE_TAG\",\"topicName\":\"" + topic.name()
                 + "\",\"topicSysFlag\":0,\"writeQueueNums\":" + topic.config().writeQueues() + "}";
     }

@@ -25,6 +25,8 @@ final class PlainRegistration {
     private static final byte[] WRITE_QUEUES = PlainJson.ascii("writeQueueNums");
     private static final byte[] PERMISSION = PlainJson.ascii("perm");
     private static final byte[] SYSTEM_FLAGS = PlainJson.ascii("topicSysFlag");
+    private static final byte[] ATTRIBUTES = PlainJson.ascii(TopicAttributes.FIELD);
+    private static final byte[] MESSAGE_TYPE = PlainJson.ascii(TopicAttributes.MESSAGE_TYPE);
 
     private static final int PATTERNS_MAX = 8;
 
@@ -39,6 +41,7 @@ final class PlainRegistration {
     private final PlainJson json;
     private final TableCollector table;
     private boolean saysFilterServers;
+    private boolean fifo; // of the topic that is being read
 
     /** Reads the value of the field whose name was read last; false when it is not plain. */
     @FunctionalInterface
@@ -205,6 +208,7 @@ final class PlainRegistration {
         long writeQueues = TopicNumbers.QUEUES_WHEN_ABSENT;
         long permission = TopicNumbers.PERMISSION_WHEN_ABSENT;
         long systemFlags = TopicNumbers.SYSTEM_FLAGS_WHEN_ABSENT;
+        fifo = false;
         if (!json.skip('{')) {
             return false;
         }
@@ -229,7 +233,7 @@ final class PlainRegistration {
                 systemFlags = json.integer();
                 plain = systemFlags != PlainJson.NONE;
             } else {
-                plain = json.skipValue();
+                plain = json.isNamed(ATTRIBUTES) ? object(this::attribute) : json.skipValue();
             }
             if (!plain) {
                 return false;
@@ -239,12 +243,21 @@ final class PlainRegistration {
             return false;
         }
         TopicNumbers numbers =
-                new TopicNumbers((int) readQueues, (int) writeQueues, (int) permission, (int) systemFlags);
+                new TopicNumbers((int) readQueues, (int) writeQueues, (int) permission, (int) systemFlags, fifo);
         add(nameFrom, nameEnd, numbers);
         if (patterns.size() == PATTERNS_MAX) {
             patterns.remove(PATTERNS_MAX - 1);
         }
         patterns.add(0, new Pattern(from, nameFrom, nameEnd, json.position(), numbers));
         return true;
+    }
+
+    private boolean attribute() {
+        if (!json.isNamed(MESSAGE_TYPE)) {
+            return json.skipValue();
+        }
+        String type = json.string();
+        fifo |= TopicAttributes.FIFO.equals(type);
+        return type != null;
     }
 }

@@ -36,7 +36,7 @@ public final class RegistrationBodyEncoder {
             }
             first = false;
             json.key(topic.name().value());
-            writeConfig(json, topic.config());
+            writeConfig(json, topic.config(), topic.fifo());
         }
         json.structure("},\"topicQueueMappingDetailMap\":{},\"topicQueueMappingInfoMap\":{");
         first = true;
@@ -54,8 +54,10 @@ public final class RegistrationBodyEncoder {
     }
 
     /** With the fields that no NameServer reads, as they are by default. */
-    private static void writeConfig(BodyText json, TopicConfig config) {
-        json.structure("{\"attributes\":{},\"order\":false,\"perm\":")
+    private static void writeConfig(BodyText json, TopicConfig config, boolean fifo) {
+        json.structure("{\"attributes\":{")
+                .structure(fifo ? TopicAttributes.FIFO_ENTRY : "")
+                .structure("},\"order\":false,\"perm\":")
                 .number(config.permission().bits())
                 .structure(",\"readQueueNums\":")
                 .number(config.readQueues())

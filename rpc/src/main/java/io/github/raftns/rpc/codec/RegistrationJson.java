@@ -115,6 +115,7 @@ final class RegistrationJson {
         int writeQueues = TopicNumbers.QUEUES_WHEN_ABSENT;
         int permission = TopicNumbers.PERMISSION_WHEN_ABSENT;
         int systemFlags = TopicNumbers.SYSTEM_FLAGS_WHEN_ABSENT;
+        boolean fifo = false;
         for (String name = parser.nextFieldName(); name != null; name = parser.nextFieldName()) {
             parser.nextToken();
             switch (name) {
@@ -123,14 +124,29 @@ final class RegistrationJson {
                 case "writeQueueNums" -> writeQueues = JsonValues.integer(parser, name, writeQueues);
                 case "perm" -> permission = JsonValues.integer(parser, name, permission);
                 case "topicSysFlag" -> systemFlags = JsonValues.integer(parser, name, systemFlags);
+                case TopicAttributes.FIELD -> fifo |= attributesSayFifo();
                 default -> parser.skipChildren();
             }
         }
         if (topic == null) {
             table.skip(key, "its entry has no topicName");
         } else {
-            table.topic(topic, new TopicNumbers(readQueues, writeQueues, permission, systemFlags));
+            table.topic(topic, new TopicNumbers(readQueues, writeQueues, permission, systemFlags, fifo));
         }
+    }
+
+    private boolean attributesSayFifo() throws IOException {
+        if (parser.currentToken() != JsonToken.START_OBJECT) {
+            parser.skipChildren();
+            return false;
+        }
+        boolean fifo = false;
+        for (String name = parser.nextFieldName(); name != null; name = parser.nextFieldName()) {
+            parser.nextToken();
+            fifo |= name.equals(TopicAttributes.MESSAGE_TYPE) && TopicAttributes.FIFO.equals(parser.getText());
+            parser.skipChildren();
+        }
+        return fifo;
     }
 
     private void mappings() throws IOException {

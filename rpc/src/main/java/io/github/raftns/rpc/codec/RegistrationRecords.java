@@ -67,7 +67,8 @@ final class RegistrationRecords {
                         number(fields.group(1), "readQueues"),
                         number(fields.group(2), "writeQueues"),
                         number(fields.group(3), "perm"),
-                        TopicNumbers.SYSTEM_FLAGS_WHEN_ABSENT));
+                        TopicNumbers.SYSTEM_FLAGS_WHEN_ABSENT,
+                        record.indexOf(TopicAttributes.FIFO_ENTRY, fields.end()) >= 0));
     }
 
     private static int number(String text, String what) throws BodyException {

@@ -63,12 +63,13 @@ final class TableCollector {
             return;
         }
         reserve(HeapBytes.ofTopic(name.length()));
-        topics.add(ReportedTopic.of(new TopicConfig(
+        TopicConfig config = new TopicConfig(
                 topic,
                 numbers.readQueues(),
                 numbers.writeQueues(),
                 Permission.of(numbers.permission()),
-                numbers.systemFlags())));
+                numbers.systemFlags());
+        topics.add(new ReportedTopic(config, null, numbers.fifo()));
         checkCount("topics", ++topicEntries, limits.topicsMax());
     }
 
@@ -120,7 +121,7 @@ final class TableCollector {
             if (topic == null) {
                 strays.add(mapping);
             } else {
-                mapped.add(new ReportedTopic(topic.config(), mapping));
+                mapped.add(topic.withMapping(mapping));
             }
         }
         TopicTable table = new TopicTable(version, TopicSet.of(mapped).over(plain), filterServers);

@@ -11,7 +11,7 @@ import java.util.TreeMap;
 
 /**
  * Describes the brokers and queues of one topic ({@code TopicRouteData} on the wire). Lists stay in the order given;
- * whoever builds a route sorts them by broker name, so that equal states give equal bytes.
+ * a node orders them by the broker names alone, so that equal states give equal bytes.
  *
  * @param groups unmodifiable
  * @param queues unmodifiable

@@ -189,9 +189,22 @@ public final class TopicChunk {
     }
 
     TopicChunk pinned() {
+        return withFlag(TopicRecord.PINNED, true);
+    }
+
+    boolean hasFifoType() {
+        return IntStream.range(0, size())
+                .anyMatch(index -> TopicRecord.hasFlag(records, start(index), TopicRecord.FIFO));
+    }
+
+    TopicChunk withFifoTypeCleared() {
+        return withFlag(TopicRecord.FIFO, false);
+    }
+
+    private TopicChunk withFlag(int flag, boolean on) {
         byte[] copy = records.clone();
         for (int index = 0; index < size(); index++) {
-            TopicRecord.pin(copy, start(index));
+            TopicRecord.setFlag(copy, start(index), flag, on);
         }
         return new TopicChunk(copy, hashes, ends);
     }
@@ -201,7 +214,7 @@ public final class TopicChunk {
     }
 
     private boolean isPinned(int index) {
-        return TopicRecord.isPinned(records, start(index));
+        return TopicRecord.hasFlag(records, start(index), TopicRecord.PINNED);
     }
 
     private TopicChunk filter(IntPredicate keep) {

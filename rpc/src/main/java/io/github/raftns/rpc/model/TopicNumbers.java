@@ -1,7 +1,7 @@
 package io.github.raftns.rpc.model;
 
-/** Holds the numbers of one topic as a body says them, before they get their meaning. */
-public record TopicNumbers(int readQueues, int writeQueues, int permission, int systemFlags) {
+/** Holds the numbers of one topic as a body says them, and whether its message type is FIFO. */
+public record TopicNumbers(int readQueues, int writeQueues, int permission, int systemFlags, boolean fifo) {
     /** What stock assumes where a body says nothing. */
     public static final int QUEUES_WHEN_ABSENT = 16;
 

@@ -17,7 +17,8 @@ final class TopicRecord {
 
     // The bits of the byte behind the numbers.
     private static final int HAS_MAPPING = 1;
-    private static final int PINNED = 2;
+    static final int PINNED = 2;
+    static final int FIFO = 4;
 
     private TopicRecord() {}
 
@@ -43,7 +44,7 @@ final class TopicRecord {
         out.writeSInt32NoTag(numbers.writeQueues());
         out.writeSInt32NoTag(numbers.permission());
         out.writeSInt32NoTag(numbers.systemFlags());
-        out.writeBoolNoTag(false);
+        out.writeRawByte(numbers.fifo() ? FIFO : 0);
     }
 
     /**
@@ -61,7 +62,7 @@ final class TopicRecord {
                 return -1;
             }
         }
-        return bytes[numbers + NUMBERS] == 0 ? numbers + NUMBERS + 1 : -1;
+        return (bytes[numbers + NUMBERS] & ~FIFO) == 0 ? numbers + NUMBERS + 1 : -1;
     }
 
     static void write(ReportedTopic topic, CodedOutputStream out) throws IOException {
@@ -71,7 +72,7 @@ final class TopicRecord {
         out.writeSInt32NoTag(config.writeQueues());
         out.writeSInt32NoTag(config.permission().bits());
         out.writeSInt32NoTag(config.systemFlags());
-        out.writeBoolNoTag(topic.mapping() != null);
+        out.writeRawByte((topic.mapping() != null ? HAS_MAPPING : 0) | (topic.fifo() ? FIFO : 0));
         if (topic.mapping() != null) {
             write(topic.mapping(), out);
         }
@@ -103,18 +104,19 @@ final class TopicRecord {
                 Permission.of(in.readSInt32()),
                 in.readSInt32());
         int flags = in.readRawByte();
-        if ((flags & ~(HAS_MAPPING | PINNED)) != 0) {
+        if ((flags & ~(HAS_MAPPING | PINNED | FIFO)) != 0) {
             throw new IllegalArgumentException("topic " + config.topic() + " has the unknown flags " + flags);
         }
-        return new ReportedTopic(config, (flags & HAS_MAPPING) != 0 ? readMapping(in) : null);
+        return new ReportedTopic(config, (flags & HAS_MAPPING) != 0 ? readMapping(in) : null, (flags & FIFO) != 0);
     }
 
-    static boolean isPinned(byte[] bytes, int start) {
-        return (bytes[flagsOffset(bytes, start)] & PINNED) != 0;
+    static boolean hasFlag(byte[] bytes, int start, int flag) {
+        return (bytes[flagsOffset(bytes, start)] & flag) != 0;
     }
 
-    static void pin(byte[] bytes, int start) {
-        bytes[flagsOffset(bytes, start)] |= PINNED;
+    static void setFlag(byte[] bytes, int start, int flag, boolean on) {
+        int at = flagsOffset(bytes, start);
+        bytes[at] = (byte) (on ? bytes[at] | flag : bytes[at] & ~flag);
     }
 
     private static int flagsOffset(byte[] bytes, int start) {

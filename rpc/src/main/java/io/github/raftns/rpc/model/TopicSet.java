@@ -176,6 +176,16 @@ public final class TopicSet implements Iterable<ReportedTopic> {
         return map(TopicChunk::withoutPinned);
     }
 
+    /** Returns whether any topic has the message type FIFO. */
+    public boolean hasFifoType() {
+        return chunks.stream().anyMatch(TopicChunk::hasFifoType);
+    }
+
+    /** Returns the same topics, none of which has the message type FIFO. */
+    public TopicSet withFifoTypeCleared() {
+        return map(TopicChunk::withFifoTypeCleared);
+    }
+
     private TopicSet map(UnaryOperator<TopicChunk> operation) {
         List<TopicChunk> results = new ArrayList<>(chunks);
         results.replaceAll(operation);

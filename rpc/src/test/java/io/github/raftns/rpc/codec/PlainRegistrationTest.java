@@ -60,14 +60,17 @@ class PlainRegistrationTest {
         int[] permissions = random.ints(variety, 0, 16).toArray();
         int[] systemFlags = random.ints(variety, 0, 4).toArray();
         List<ReportedTopic> topics = IntStream.range(0, random.nextInt(random.nextInt(10) == 0 ? 40 : 4))
-                .mapToObj(i -> ReportedTopic.of(new TopicConfig(
-                        new TopicName(List.of("%RETRY%group-", "two words ", "n".repeat(126))
-                                        .get(random.nextInt(3))
-                                + i),
-                        readQueues[random.nextInt(variety)],
-                        writeQueues[random.nextInt(variety)],
-                        new Permission(permissions[random.nextInt(variety)]),
-                        systemFlags[random.nextInt(variety)])))
+                .mapToObj(i -> new ReportedTopic(
+                        new TopicConfig(
+                                new TopicName(List.of("%RETRY%group-", "two words ", "n".repeat(126))
+                                                .get(random.nextInt(3))
+                                        + i),
+                                readQueues[random.nextInt(variety)],
+                                writeQueues[random.nextInt(variety)],
+                                new Permission(permissions[random.nextInt(variety)]),
+                                systemFlags[random.nextInt(variety)]),
+                        null,
+                        random.nextInt(3) == 0))
                 .toList();
         FilterServers filters = random.nextBoolean()
                 ? FilterServers.UNSAID

@@ -78,9 +78,8 @@ public final class AddressVerifier {
     /** Returns those of a name's addresses that are verified. It is complete at once if this node can verify all. */
     public CompletionStage<Set<BrokerAddress>> verify(
             RouteView view, BrokerName name, Collection<BrokerAddress> addresses) {
-        AtomicBoolean membersCannotTell =
-                new AtomicBoolean(view.configuration().membership().featureLevelOrFirst() < FailoverGroup.FEATURE_LEVEL
-                        && !ports.otherMembers().get().isEmpty());
+        AtomicBoolean membersCannotTell = new AtomicBoolean(view.featureLevel() < FailoverGroup.FEATURE_LEVEL
+                && !ports.otherMembers().get().isEmpty());
         Supplier<Set<BrokerAddress>> verified = () -> addresses.stream()
                 .filter(address ->
                         membersCannotTell.get() ? !isTaken(view, name, address) : isVerified(view, name, address))

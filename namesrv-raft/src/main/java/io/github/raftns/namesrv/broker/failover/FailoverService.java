@@ -139,7 +139,7 @@ public final class FailoverService implements FailoverRequests, FailoverPeers.Ha
     }
 
     public boolean isLevelReached() {
-        return ports.views().view().configuration().membership().featureLevelOrFirst() >= FailoverGroup.FEATURE_LEVEL;
+        return ports.views().view().featureLevel() >= FailoverGroup.FEATURE_LEVEL;
     }
 
     /** Returns whether brokers should send their requests to this node. */

@@ -37,7 +37,8 @@ final class NoOpDetector {
                     .noneMatch(group -> delete.cluster() == null || group.isOf(delete.cluster()));
         }
         if (command instanceof PutTopic put) {
-            return put.queues().keySet().stream().allMatch(name -> has(view.group(name), put.on(name)));
+            return put.queues().keySet().stream()
+                    .allMatch(name -> has(view.group(name), put.on(name, view.topic(name, put.topic()))));
         }
         return command instanceof ChangeSettings change
                 && has(view.configuration().settings(), change);

@@ -73,9 +73,7 @@ public final class RowPurger {
             oldEnough = samples.remove().applied();
         }
         Leadership current = leadership.current();
-        if (current.isLeader()
-                && inFlight.get() == 0
-                && view.configuration().membership().featureLevel() >= Membership.THIRD_FEATURE_LEVEL) {
+        if (current.isLeader() && inFlight.get() == 0 && view.featureLevel() >= Membership.THIRD_FEATURE_LEVEL) {
             due(view).limit(IN_FLIGHT_MAX).forEach(command -> propose(command, current.term()));
         }
     }

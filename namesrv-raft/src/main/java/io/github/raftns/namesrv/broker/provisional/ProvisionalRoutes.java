@@ -299,7 +299,8 @@ public final class ProvisionalRoutes {
     /** For one usual period, a broker that has left stays out while the new leader finds that out. */
     private boolean hidesBrokersOf(RouteView committed) {
         return timeWithLeader.compareTo(StockTiming.DEFAULT_PERIOD) < 0
-                && brokersOf(committed).stream().anyMatch(registered -> !registered.isFenced() && isAbsent(registered));
+                && brokersOf(committed).stream()
+                        .anyMatch(registered -> !registered.isFencedAsGone() && isAbsent(registered));
     }
 
     private boolean isAbsent(ReplicaRecord registered) {

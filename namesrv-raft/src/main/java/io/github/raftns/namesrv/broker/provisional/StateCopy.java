@@ -81,13 +81,9 @@ final class StateCopy {
         ReplicaRecord.Fence fence =
                 new ReplicaRecord.Fence(machine.applied().index(), nowMillis, FenceCause.SEEMS_GONE);
         ReplicaRecord shown = silent ? registered.withFence(fence) : registered;
-        if (isHidden(shown) != isHidden(heard.view().replica(registered.key()))) {
+        if (shown.isFencedAsGone() != heard.view().replica(registered.key()).isFencedAsGone()) {
             heard.publish(copiedAt, List.of(new RouteChange.ReplicaPut(shown)));
         }
-    }
-
-    private static boolean isHidden(ReplicaRecord registered) {
-        return registered.isFenced() && !registered.isFencedForSilence();
     }
 
     private Outcome apply(Command command) {

@@ -27,7 +27,7 @@ final class ChunkMappings {
         for (TopicMapping mapping : body.strays()) {
             ReportedTopic known = view.topic(broker, mapping.topic());
             if (known != null) {
-                topics.add(new ReportedTopic(known.config(), mapping));
+                topics.add(known.withMapping(mapping));
             }
         }
         return new TopicTable(

@@ -18,6 +18,7 @@ import java.util.concurrent.atomic.AtomicReference;
  * @param request the decoded header; its body buffer is no longer valid
  * @param body a heap copy of the body, until {@link #takeBody}
  * @param number its place among the reports that the reconciler has seen arrive
+ * @param featureLevel that of the cluster when it arrived
  * @param needsConfirmation whether the leader must confirm it even if it changes nothing
  * @param arrival what the leader must know of its arrival
  * @param permit accounts for its memory
@@ -30,6 +31,7 @@ record PendingRegistration(
         RegistrationFingerprint fingerprint,
         TopicReconciler reconciler,
         long number,
+        int featureLevel,
         boolean needsConfirmation,
         Arrival arrival,
         GrowingPermit permit,

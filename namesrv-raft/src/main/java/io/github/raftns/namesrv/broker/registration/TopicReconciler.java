@@ -47,6 +47,8 @@ final class TopicReconciler {
      * Describes a report that the state contains.
      *
      * @param revision that of the broker name when it was compared
+     * @param featureLevel the level when the report arrived. A higher one may store more of it, such as message types,
+     *     so the report must then be sent and parsed again
      * @param deletesOmitted whether {@code deleteTopicWithBrokerRegistration} was on then
      * @param equalTopics the view's topics if they equalled the report, and otherwise null
      * @param counting whether a repeat must be parsed, because it counts towards a removal
@@ -55,9 +57,15 @@ final class TopicReconciler {
             RegistrationFingerprint fingerprint,
             DataVersion version,
             LogIndex revision,
+            int featureLevel,
             boolean deletesOmitted,
             TopicSet equalTopics,
-            boolean counting) {}
+            boolean counting) {
+
+        boolean needsRepeat(RouteView view) {
+            return counting || featureLevel != view.featureLevel();
+        }
+    }
 
     /** Says what the tables have in common that are counted together. */
     private record Count(Epoch epoch, TopicName ownTopic) {}
@@ -121,9 +129,11 @@ final class TopicReconciler {
                 && last.revision().equals(RegistrationDifference.revision(view, name));
     }
 
-    /** Returns whether a report {@linkplain #isStored is stored}, and parsing it could not lead to a removal either. */
+    /** Returns whether a report {@linkplain #isStored is stored}, and parsing it could change nothing either. */
     boolean isRecognised(RouteView view, BrokerName name, RegistrationFingerprint fingerprint) {
-        return isStored(view, name, fingerprint) && !last.counting() && last.deletesOmitted() == deletesOmitted(view);
+        return isStored(view, name, fingerprint)
+                && !last.needsRepeat(view)
+                && last.deletesOmitted() == deletesOmitted(view);
     }
 
     /** Returns whether the stored topics, apart from the pinned ones, equal the last report. */
@@ -135,7 +145,7 @@ final class TopicReconciler {
     boolean equalsTable(RouteView view, BrokerName name, DataVersion version) {
         return !lastMayBeUpdate
                 && equalsLastReport(view, name)
-                && !last.counting()
+                && !last.needsRepeat(view)
                 && last.version().equals(version);
     }
 
@@ -254,6 +264,7 @@ final class TopicReconciler {
                 report.fingerprint(),
                 version,
                 group.row().revision(),
+                report.featureLevel(),
                 deletesOmitted(view),
                 equal ? group.topics() : null,
                 counting);

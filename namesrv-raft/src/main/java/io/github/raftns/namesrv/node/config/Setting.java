@@ -47,7 +47,7 @@ record Setting<T>(
     static Setting<Boolean> of(ClusterSetting setting) {
         return new Setting<>(
                 setting.key(),
-                Boolean.toString(setting.defaultValue()),
+                Boolean.toString(setting.initialValue()),
                 Values.FLAG,
                 Scope.CLUSTER,
                 "",

@@ -135,6 +135,9 @@ final class StoredFields {
             if (topic.mapping() != null) {
                 fields.put("mapping", fieldsOf(messageOf(topic.mapping())));
             }
+            if (topic.fifo()) {
+                fields.put("fifo", true);
+            }
             if (!unpinned.contains(topic.name())) {
                 fields.put("marked", true);
             }

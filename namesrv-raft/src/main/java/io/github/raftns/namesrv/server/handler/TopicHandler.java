@@ -41,8 +41,8 @@ final class TopicHandler {
         }
         SortedMap<BrokerName, TopicConfig> queues = new TreeMap<>();
         request.queues().forEach(entry -> queues.put(entry.broker(), config(request.topic(), entry)));
-        boolean pinned = !reports.record(context, request)
-                && context.view().configuration().membership().featureLevel() >= Membership.SECOND_FEATURE_LEVEL;
+        boolean pinned =
+                !reports.record(context, request) && context.view().featureLevel() >= Membership.SECOND_FEATURE_LEVEL;
         writes.write(context, new PutTopic(request.topic(), queues, pinned), (view, outcome) -> Response.ok());
     }
 

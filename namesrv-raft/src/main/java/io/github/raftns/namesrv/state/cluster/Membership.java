@@ -24,8 +24,14 @@ public record Membership(long revision, int featureLevel, boolean established, L
     /** From this level on, the leader purges the rows that departed brokers and cleaned failover groups have left. */
     public static final int THIRD_FEATURE_LEVEL = 3;
 
+    /**
+     * From this level on, the state holds which topics have the message type FIFO, and the order of queues. It also
+     * ignores the topics of a plain slave whose master is merely silent.
+     */
+    public static final int FOURTH_FEATURE_LEVEL = 4;
+
     /** The newest feature level that this release can run. */
-    public static final int NEWEST_FEATURE_LEVEL = THIRD_FEATURE_LEVEL;
+    public static final int NEWEST_FEATURE_LEVEL = FOURTH_FEATURE_LEVEL;
 
     /** Stands for the membership of a node that has not received any state yet. */
     public static final Membership NONE = new Membership(0, 0, false, List.of());

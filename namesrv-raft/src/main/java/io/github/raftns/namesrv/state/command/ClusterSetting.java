@@ -28,7 +28,12 @@ public enum ClusterSetting {
     /** A replica that is not in sync may be elected if no other is alive. */
     ELECT_UNCLEAN_MASTER(9, "enableElectUncleanMaster", false),
     /** Brokers get {@code NOTIFY_BROKER_ROLE_CHANGED} (code 1008) after an election. */
-    NOTIFY_BROKER_ROLE_CHANGED(10, "notifyBrokerRoleChanged", true);
+    NOTIFY_BROKER_ROLE_CHANGED(10, "notifyBrokerRoleChanged", true),
+    /**
+     * Ours: routes list their queues in stock's order, and not by broker name. A new cluster stores it as on. Any other
+     * keeps its order, because a running Go producer ignores a change of the order alone and would disagree with new ones.
+     */
+    STOCK_QUEUE_ORDER(11, "raft.stockQueueOrder", false);
 
     private final int number;
     private final String key;
@@ -50,12 +55,21 @@ public enum ClusterSetting {
 
     /** Returns the lowest feature level at which it can be stored. */
     public int level() {
-        return number > STRICT_BROKER_NAMES.number ? FailoverGroup.FEATURE_LEVEL : Membership.FIRST_FEATURE_LEVEL;
+        return switch (this) {
+            case STOCK_QUEUE_ORDER -> Membership.FOURTH_FEATURE_LEVEL;
+            case ELECT_UNCLEAN_MASTER, NOTIFY_BROKER_ROLE_CHANGED -> FailoverGroup.FEATURE_LEVEL;
+            default -> Membership.FIRST_FEATURE_LEVEL;
+        };
     }
 
     /** The value until it is set. */
     public boolean defaultValue() {
         return defaultValue;
+    }
+
+    /** Returns the value that a new cluster gets unless its configuration file has another. */
+    public boolean initialValue() {
+        return defaultValue || this == STOCK_QUEUE_ORDER;
     }
 
     /** @throws IllegalArgumentException for a number that no release has used */

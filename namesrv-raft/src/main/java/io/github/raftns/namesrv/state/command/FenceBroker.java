@@ -8,7 +8,7 @@ import io.github.raftns.rpc.model.Term;
 import java.util.Objects;
 
 /**
- * Fences a hung broker: it stays registered, but traffic moves to other brokers until it shows that it is alive. Of a
+ * Fences a hung broker: it stays registered, but sends move to other brokers until it shows that it is alive. Of a
  * broker that is fenced already nothing changes: the first fence keeps its time and cause. Counts 1 when the fence is
  * new, 0 otherwise.
  *

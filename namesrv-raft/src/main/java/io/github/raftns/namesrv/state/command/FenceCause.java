@@ -7,7 +7,7 @@ package io.github.raftns.namesrv.state.command;
 public enum FenceCause {
     /**
      * It stopped answering probes, at its address or on a native client's connections, and nothing else speaks against
-     * it. A master stays in the routes that have no other writable master.
+     * it. A master stays in its routes, and loses at most its write permission.
      */
     MERELY_SILENT(1, "address-silent"),
     /**

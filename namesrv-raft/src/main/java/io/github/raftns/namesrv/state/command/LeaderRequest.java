@@ -42,7 +42,7 @@ public sealed interface LeaderRequest extends FeatureGated
 
         @Override
         public int requiredLevel() {
-            return Membership.FIRST_FEATURE_LEVEL;
+            return RegisterBroker.levelOf(registration);
         }
     }
 
@@ -66,7 +66,7 @@ public sealed interface LeaderRequest extends FeatureGated
 
         @Override
         public int requiredLevel() {
-            return Membership.FIRST_FEATURE_LEVEL;
+            return RegisterBroker.levelOf(changes);
         }
     }
 

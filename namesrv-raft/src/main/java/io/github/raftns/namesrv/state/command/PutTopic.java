@@ -13,8 +13,8 @@ import java.util.TreeMap;
 
 /**
  * Puts a topic on broker names that have replicas, without a registration ({@code REGISTER_TOPIC_IN_NAMESRV}, code
- * 217): on all of them or, when one is not registered, on none. A mapping that a broker name reports of the topic
- * stays; a tombstone goes.
+ * 217): on all of them or, when one is not registered, on none. The mapping and the message type that a broker name
+ * reports of the topic stay, since this request has neither. A tombstone goes.
  *
  * @param queues what each broker name holds of the topic, each of them under the topic's own name; sorted, unmodifiable
  * @param pinned whether the topic is an operator's, which stays although the master's tables omit it
@@ -37,9 +37,13 @@ public record PutTopic(TopicName topic, SortedMap<BrokerName, TopicConfig> queue
         this(topic, queues, false);
     }
 
-    /** Returns the topic as it is to be stored for one of the broker names. */
-    public TopicSet on(BrokerName broker) {
-        TopicSet one = TopicSet.of(ReportedTopic.of(queues.get(broker)));
+    /**
+     * Returns the topic as it is to be stored for one of the broker names.
+     *
+     * @param known what that name has of the topic now, or null
+     */
+    public TopicSet on(BrokerName broker, ReportedTopic known) {
+        TopicSet one = TopicSet.of(new ReportedTopic(queues.get(broker), null, known != null && known.fifo()));
         return pinned ? one.pinned() : one;
     }
 

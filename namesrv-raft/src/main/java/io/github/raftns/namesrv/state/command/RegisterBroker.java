@@ -56,6 +56,12 @@ public record RegisterBroker(
 
     @Override
     public int requiredLevel() {
-        return Membership.FIRST_FEATURE_LEVEL;
+        return levelOf(registration);
+    }
+
+    static int levelOf(Registration registration) {
+        return registration.table().topics().hasFifoType()
+                ? Membership.FOURTH_FEATURE_LEVEL
+                : Membership.FIRST_FEATURE_LEVEL;
     }
 }

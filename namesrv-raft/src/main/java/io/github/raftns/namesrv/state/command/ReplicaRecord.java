@@ -83,6 +83,19 @@ public record ReplicaRecord(
         return fence != null && fence.cause() == FenceCause.MERELY_SILENT;
     }
 
+    /** Returns whether it is fenced because it seems to be gone, so that no route shows it. */
+    public boolean isFencedAsGone() {
+        return fence != null && fence.cause() == FenceCause.SEEMS_GONE;
+    }
+
+    /**
+     * Returns whether it is a merely silent master whose topics a slave with this flag must not change. Stock would still
+     * route to the master by its own table, and the slave's may be out of date or read-only.
+     */
+    public boolean keepsTopicsWhileSilent(ActingMaster ofSlave) {
+        return key.id().isMaster() && isFencedForSilence() && ofSlave != ActingMaster.ENABLED;
+    }
+
     /** @param changed null to lift it */
     public ReplicaRecord withFence(Fence changed) {
         return with(dataVersion, changed);

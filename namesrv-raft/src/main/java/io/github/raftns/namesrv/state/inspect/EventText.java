@@ -58,7 +58,7 @@ public final class EventText {
             case BROKER_EXPIRED -> replica(change) + " was removed" + because + "." + lostTopics(change);
             case BROKER_FENCED -> replica(change) + " was fenced" + because + ".";
             case BROKER_UNFENCED ->
-                replica(change) + " is in the routes again" + (reason.isEmpty() ? " because it registered" : because)
+                replica(change) + " is no longer fenced" + (reason.isEmpty() ? " because it registered" : because)
                         + ".";
             case TOPICS_CHANGED -> "Added or changed " + topics(change) + " on " + brokers + ".";
             case TOPICS_DROPPED -> "Dropped " + topics(change) + ", which " + brokers + " no longer reports.";

@@ -22,6 +22,10 @@ import java.util.Optional;
 
 /** Words each cause that {@link TopicExplainer} finds for one topic, and says what to do about it. A command stands last, without a full stop, so that it can be copied. */
 final class Findings {
+    private static final String SILENT_BROKER_ADVICE =
+            "Check whether the broker hangs or is cut off. The fence ends as soon as it answers, or with its next"
+                    + " registration if its connections to the nodes have closed since.";
+
     private final TopicFacts facts;
     private final TopicName topic;
     private final Optional<OrderConfiguration> order;
@@ -171,26 +175,39 @@ final class Findings {
                 "If that was a mistake, run: " + createTopic());
     }
 
-    Finding fenced(ReplicaRecord replica) {
+    /** Words a broker name that has no live replica, and no master in the route. */
+    Finding fenced(ReplicaRecord replica, boolean routed) {
         return finding(
                 "fenced",
                 List.of(replica.key().name()),
                 fenceOrigin(replica),
-                fence(replica) + " No other broker of that name is live, so the name is left out of the route.",
+                fence(replica) + " No other broker of that name is live, and "
+                        + (routed ? "the route shows only its silent slaves." : "the name is left out of the route."),
                 replica.isFencedForSilence()
-                        ? "Check whether the broker hangs or is cut off. It returns to the route as soon as it answers,"
-                                + " or with its next registration if its connections to the nodes have closed since."
+                        ? SILENT_BROKER_ADVICE
                         : "Check that the broker runs and reaches the nodes. It returns to the route with its next"
                                 + " registration or heartbeat, and an answer at its address is not enough.");
     }
 
-    Finding fencedInRoute(ReplicaRecord master) {
+    Finding fencedInRoute(ReplicaRecord master, boolean hasWritePermission) {
         return finding(
                 "fenced",
                 List.of(master.key().name()),
                 fenceOrigin(master),
-                fence(master) + " The route still leads to it, because no other writable master is left.",
-                "Check whether the broker hangs or is cut off. Clients can use it as soon as it answers.");
+                fence(master) + " " + effectOfFence(master.key().name(), hasWritePermission),
+                SILENT_BROKER_ADVICE);
+    }
+
+    private String effectOfFence(BrokerName name, boolean hasWritePermission) {
+        if (facts.view.topic(name, topic).mapping() != null) {
+            return "Clients still use its queues, because the topic is static.";
+        }
+        if (!hasWritePermission) {
+            return "It stays in the route for consumers, without its write permission.";
+        }
+        return facts.view.orderMark(topic).isPresent()
+                ? "It keeps its write permission, because the topic is ordered and its keys must not move."
+                : "It keeps its write permission, because no other writable master is left.";
     }
 
     /** @param master null unless it is fenced */

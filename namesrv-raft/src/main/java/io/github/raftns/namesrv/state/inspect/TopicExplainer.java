@@ -4,6 +4,7 @@ import io.github.raftns.namesrv.state.command.Event;
 import io.github.raftns.namesrv.state.command.ReplicaRecord;
 import io.github.raftns.namesrv.state.command.Tombstone;
 import io.github.raftns.namesrv.state.view.GroupView;
+import io.github.raftns.namesrv.state.view.OrderMark;
 import io.github.raftns.namesrv.state.view.RouteView;
 import io.github.raftns.rpc.inspect.GroupFinding;
 import io.github.raftns.rpc.message.RouteGroup;
@@ -104,6 +105,7 @@ public final class TopicExplainer {
                 .setHasRoute(!route.isEmpty())
                 .setWritable(writable > 0)
                 .setReadable(readable > 0)
+                .setOrderMark(view.orderMark(topic).map(OrderMark::name).orElse(""))
                 .setSummary(words.summary(route.size(), writable, readable))
                 .addAllRoute(route)
                 .addAllFindings(findings);
@@ -132,6 +134,7 @@ public final class TopicExplainer {
                     .setPermission(queues.permission().bits())
                     .build());
         }
+        entries.sort(Comparator.comparing(RouteEntry::getBroker));
         return entries;
     }
 
@@ -141,6 +144,12 @@ public final class TopicExplainer {
                 && !entry.getMasterFenced()
                 && order.map(configuration -> configuration.names(entry.getBroker()))
                         .orElse(Permission.of(entry.getPermission()).isWritable() && entry.getWriteQueues() > 0);
+    }
+
+    private boolean hasWritePermission(BrokerName name) {
+        return route.stream()
+                .anyMatch(entry -> entry.getBroker().equals(name.value())
+                        && Permission.of(entry.getPermission()).isWritable());
     }
 
     private boolean isReadable(RouteEntry entry) {
@@ -153,9 +162,9 @@ public final class TopicExplainer {
     private void examineHolder(GroupView group, boolean routed) {
         ReplicaRecord master = group.replicas().get(BrokerId.MASTER);
         if (fencedMasters.containsKey(group.name())) {
-            findings.add(words.fencedInRoute(fencedMasters.get(group.name())));
+            findings.add(words.fencedInRoute(fencedMasters.get(group.name()), hasWritePermission(group.name())));
         } else if (!group.hasLiveReplica()) {
-            findings.add(words.fenced(group.replicas().get(group.replicas().firstKey())));
+            findings.add(words.fenced(group.replicas().get(group.replicas().firstKey()), routed));
         } else if (group.lacksMaster()) {
             findings.add(words.noMaster(group.name(), master != null && master.isFenced() ? master : null));
         }
@@ -163,7 +172,7 @@ public final class TopicExplainer {
                 .problemOf(group.name())
                 .filter(problem -> !group.lacksMaster() || problem.kind() != GroupFinding.Kind.NO_MASTER)
                 .ifPresent(problem -> findings.add(words.ofGroup(group.name(), problem)));
-        if (group.hasLiveReplica() && !routed) {
+        if (!routed && view.lists(group.name(), topic)) {
             findings.add(words.zoneFiltered(group));
         }
         if (group.isMasked()) {

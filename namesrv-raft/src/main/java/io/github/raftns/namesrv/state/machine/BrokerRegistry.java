@@ -68,7 +68,7 @@ final class BrokerRegistry {
                 group.setHasFormerTopics(command.process() == BrokerProcess.NEW_LACKING_TOPICS);
             }
         }
-        TopicReports.store(group, registration, command.endedDeletions());
+        TopicReports.store(entry, group, registration, command.endedDeletions());
         entry.close(group);
         return entry.applied(0);
     }

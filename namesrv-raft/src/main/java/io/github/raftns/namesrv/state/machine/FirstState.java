@@ -69,8 +69,14 @@ public final class FirstState {
         }
     }
 
-    public void putSettings(SortedMap<ClusterSetting, Boolean> settings) {
-        settings.forEach((setting, on) -> put(RowKeys.setting(setting), RowValues.ofSetting(on)));
+    /** Stores the settings of a new cluster: the configured ones, and the initial values that are not the defaults. */
+    public void putSettings(SortedMap<ClusterSetting, Boolean> configured) {
+        for (ClusterSetting setting : ClusterSetting.values()) {
+            boolean on = configured.getOrDefault(setting, setting.initialValue());
+            if (configured.containsKey(setting) || on != setting.defaultValue()) {
+                put(RowKeys.setting(setting), RowValues.ofSetting(on));
+            }
+        }
     }
 
     /** Adds all rows of another state, its applied point included. */
@@ -107,7 +113,7 @@ public final class FirstState {
         FailoverRows.holdAll(store, batch);
         for (ClusterSetting setting : ClusterSetting.values()) {
             if (setting.level() > level) {
-                batch.delete(RowKeys.setting(setting)); // a leader stores it after the finalize
+                batch.delete(RowKeys.setting(setting)); // a leader stores a configured one after the finalize
             }
         }
         for (RowKind kind : List.of(RowKind.SESSION, RowKind.UNREGISTER)) {

@@ -35,7 +35,7 @@ import java.util.Objects;
  *                    not complete                                 data version stays (INITIAL in a new registration)
  *                    filter servers unsaid                        those known stay (none in a new registration)
  *                    replica does not publish (neither id 0 nor   no topic is stored
- *                    a 5.x slave with the smallest live id)
+ *                    a 5.x slave, as TopicReports decides)
  *                    tombstones up to the ended deletions         they go, if the replica publishes
  *                    topic with a tombstone that covers the id    ignored
  *                    at the reported version

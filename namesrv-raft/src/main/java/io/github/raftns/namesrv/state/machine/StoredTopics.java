@@ -2,6 +2,7 @@ package io.github.raftns.namesrv.state.machine;
 
 import io.github.raftns.namesrv.state.command.RouteChange;
 import io.github.raftns.rpc.model.BrokerName;
+import io.github.raftns.rpc.model.ReportedTopic;
 import io.github.raftns.rpc.model.TopicChunk;
 import io.github.raftns.rpc.model.TopicName;
 import io.github.raftns.rpc.model.TopicSet;
@@ -36,6 +37,11 @@ final class StoredTopics {
 
     static boolean has(Reads rows, BrokerName name, TopicName topic) {
         return read(rows, name, TopicChunk.bucketOf(topic)).get(topic) != null;
+    }
+
+    /** Returns null if there is no such topic. */
+    ReportedTopic get(TopicName topic) {
+        return read(rows, name, TopicChunk.bucketOf(topic)).get(topic);
     }
 
     TopicSet all() {

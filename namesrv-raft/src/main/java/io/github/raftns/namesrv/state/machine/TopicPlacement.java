@@ -33,7 +33,7 @@ final class TopicPlacement {
         int next = 0;
         for (BrokerName name : command.queues().keySet()) {
             GroupEdit group = groups.get(next++);
-            group.topics().put(command.on(name));
+            group.topics().put(command.on(name, group.topics().get(command.topic())));
             group.removeTombstone(command.topic());
             entry.close(group);
         }

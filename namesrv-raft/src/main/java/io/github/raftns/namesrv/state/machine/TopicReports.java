@@ -1,5 +1,6 @@
 package io.github.raftns.namesrv.state.machine;
 
+import io.github.raftns.namesrv.state.cluster.Membership;
 import io.github.raftns.namesrv.state.command.Tombstone;
 import io.github.raftns.rpc.model.ActingMaster;
 import io.github.raftns.rpc.model.BrokerId;
@@ -19,9 +20,10 @@ final class TopicReports {
     private TopicReports() {}
 
     /** Stores the topics of a replica that has just been put into its group. */
-    static void store(GroupEdit group, Registration registration, LogIndex endedDeletions) {
+    static void store(Entry entry, GroupEdit group, Registration registration, LogIndex endedDeletions) {
         BrokerId replica = registration.broker().id();
-        if (!publishes(group, replica, registration.actingMaster())) {
+        if (!publishes(group, replica, registration.actingMaster())
+                || silentMasterKeepsTopics(entry, group, registration.actingMaster())) {
             return;
         }
         if (!endedDeletions.equals(LogIndex.NONE)) {
@@ -47,5 +49,13 @@ final class TopicReports {
      */
     private static boolean publishes(GroupEdit group, BrokerId replica, ActingMaster actingMaster) {
         return replica.isMaster() || (actingMaster != ActingMaster.UNSAID && group.isSmallestLive(replica));
+    }
+
+    /** Below feature level 4 only the leader follows this rule, by leaving the slave's topics out of the entry. */
+    private static boolean silentMasterKeepsTopics(Entry entry, GroupEdit group, ActingMaster ofSlave) {
+        return group.replica(BrokerId.MASTER)
+                        .filter(master -> master.keepsTopicsWhileSilent(ofSlave))
+                        .isPresent()
+                && MembershipRows.read(entry.rows()).featureLevel() >= Membership.FOURTH_FEATURE_LEVEL;
     }
 }

@@ -22,12 +22,14 @@ import java.util.TreeSet;
  *
  * @param group with at least one replica
  * @param masked write permission is wiped
+ * @param masterSilent the replica under the master's id is fenced as merely silent
  * @param clusters those that these replicas registered for; sorted, unmodifiable
  * @param filterServers of the replicas that have some; sorted, unmodifiable
  */
 record BrokerGroupSummary(
         RouteGroup group,
         boolean masked,
+        boolean masterSilent,
         SortedSet<ClusterName> clusters,
         SortedMap<BrokerAddress, List<String>> filterServers) {
 
@@ -54,6 +56,7 @@ record BrokerGroupSummary(
         return new BrokerGroupSummary(
                 group,
                 row.mask() != null,
+                group.hasMaster() && replicas.get(BrokerId.MASTER).isFenced(),
                 Collections.unmodifiableSortedSet(clusters),
                 Collections.unmodifiableSortedMap(filterServers));
     }
@@ -64,7 +67,11 @@ record BrokerGroupSummary(
 
     /** Whether producers can send to its master, for a topic with these settings. */
     boolean isWritable(TopicConfig topic) {
-        return group.hasMaster() && !masked && topic.permission().isWritable() && topic.writeQueues() > 0;
+        return group.hasMaster()
+                && !masterSilent
+                && !masked
+                && topic.permission().isWritable()
+                && topic.writeQueues() > 0;
     }
 
     /** Masked by an operator, or led by a slave that stands in for its master and takes no messages. */

@@ -77,13 +77,13 @@ public final class Configuration {
     }
 
     RouteOptions routeOptions(TopicName topic) {
-        KvValue order = null;
-        if (settings.isOn(ClusterSetting.ORDER_MESSAGE_ENABLE)) {
-            SortedMap<String, KvValue> items = items(KvNamespace.ORDER_TOPIC_CONFIG);
-            order = items == null ? null : items.get(topic.value());
-        }
-        boolean actingMaster = settings.isOn(ClusterSetting.SUPPORT_ACTING_MASTER) && !isMemberGroupTopic(topic);
-        return new RouteOptions(order, actingMaster);
+        SortedMap<String, KvValue> items = items(KvNamespace.ORDER_TOPIC_CONFIG);
+        KvValue order = items == null ? null : items.get(topic.value());
+        return new RouteOptions(
+                settings.isOn(ClusterSetting.ORDER_MESSAGE_ENABLE) ? order : null,
+                order != null,
+                settings.isOn(ClusterSetting.SUPPORT_ACTING_MASTER) && !isMemberGroupTopic(topic),
+                settings.isOn(ClusterSetting.STOCK_QUEUE_ORDER));
     }
 
     /** Returns whether brokers look this topic up to find their own group. They must see its real ids, as in stock. */
@@ -91,15 +91,10 @@ public final class Configuration {
         return topic.value().startsWith(MEMBER_GROUP_TOPIC_PREFIX);
     }
 
-    /** Whether every topic has the same {@link #routeOptions} there. */
+    /** Returns true only if every topic has the same {@link #routeOptions} there. */
     boolean sameRouteOptions(Configuration other) {
-        boolean ordered = settings.isOn(ClusterSetting.ORDER_MESSAGE_ENABLE);
-        return ordered == other.settings.isOn(ClusterSetting.ORDER_MESSAGE_ENABLE)
-                && settings.isOn(ClusterSetting.SUPPORT_ACTING_MASTER)
-                        == other.settings.isOn(ClusterSetting.SUPPORT_ACTING_MASTER)
-                && (!ordered
-                        || Objects.equals(
-                                items(KvNamespace.ORDER_TOPIC_CONFIG), other.items(KvNamespace.ORDER_TOPIC_CONFIG)));
+        return settings.equals(other.settings)
+                && Objects.equals(items(KvNamespace.ORDER_TOPIC_CONFIG), other.items(KvNamespace.ORDER_TOPIC_CONFIG));
     }
 
     /** Of all items and namespaces, see {@link RowWeight}. */

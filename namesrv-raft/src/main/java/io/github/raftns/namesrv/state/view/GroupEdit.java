@@ -131,13 +131,26 @@ final class GroupEdit {
         SortedMap<BrokerId, ReplicaRecord> frozen = Collections.unmodifiableSortedMap(replicas);
         SortedMap<BrokerId, ReplicaRecord> shown = liveReplicas(failover.routedMaster());
         BrokerGroupSummary summary = summarize(shown, before == null ? null : before.summary());
-        BrokerGroupSummary fallback = summary;
-        Optional<ReplicaRecord> silent = latestMaster(failover).filter(ReplicaRecord::isFencedForSilence);
-        if (silent.isPresent() && (summary == null || !summary.hasMasterOrActingMaster())) {
-            shown.put(BrokerId.MASTER, silent.get());
-            fallback = summarize(shown, before == null ? null : before.fallback());
+        if (summary == null || !summary.hasMasterOrActingMaster()) {
+            addSilentReplicas(shown, failover);
         }
-        return new GroupView(row, frozen, topics, tombstones, oldestTombstone, summary, fallback);
+        BrokerGroupSummary listed = summarize(shown, before == null ? null : before.listed());
+        return new GroupView(row, frozen, topics, tombstones, oldestTombstone, summary, listed);
+    }
+
+    /** Adds a merely silent master to the live replicas, and the merely silent slaves if none is live. */
+    private void addSilentReplicas(SortedMap<BrokerId, ReplicaRecord> shown, FailoverGroup failover) {
+        if (shown.isEmpty()) {
+            replicas.forEach((id, replica) -> {
+                if (!id.isMaster() && replica.isFencedForSilence()) {
+                    shown.put(id, replica);
+                }
+            });
+        }
+        latestMaster(failover).filter(ReplicaRecord::isFencedForSilence).ifPresent(master -> {
+            shown.values().remove(master); // an elected master may still be registered under a slave's id
+            shown.put(BrokerId.MASTER, master);
+        });
     }
 
     /** Returns the replicas that are not fenced, by the ids that replies show. */

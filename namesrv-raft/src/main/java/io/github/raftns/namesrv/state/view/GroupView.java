@@ -26,7 +26,7 @@ public final class GroupView {
     private final PSortedMap<TopicName, Tombstone> tombstones;
     private final LogIndex oldestTombstone; // null when there is none
     private final BrokerGroupSummary summary;
-    private final BrokerGroupSummary fallback;
+    private final BrokerGroupSummary listed;
 
     GroupView(
             GroupRecord row,
@@ -35,14 +35,14 @@ public final class GroupView {
             PSortedMap<TopicName, Tombstone> tombstones,
             LogIndex oldestTombstone,
             BrokerGroupSummary summary,
-            BrokerGroupSummary fallback) {
+            BrokerGroupSummary listed) {
         this.row = row;
         this.replicas = replicas;
         this.topics = topics;
         this.tombstones = tombstones;
         this.oldestTombstone = oldestTombstone;
         this.summary = summary;
-        this.fallback = fallback;
+        this.listed = listed;
     }
 
     public BrokerName name() {
@@ -90,7 +90,8 @@ public final class GroupView {
 
     /**
      * Whether this broker's topics would count for the name once it has registered. The master's do. So do those of the
-     * slave with the smallest live id, unless its release predates acting masters.
+     * slave with the smallest live id, unless its release predates acting masters, or a silent master
+     * {@linkplain ReplicaRecord#keepsTopicsWhileSilent keeps them}.
      */
     public boolean takesTopicsFrom(BrokerIdentity broker, ActingMaster actingMaster) {
         if (broker.id().isMaster()) {
@@ -98,8 +99,8 @@ public final class GroupView {
         }
         return actingMaster != ActingMaster.UNSAID
                 && replicas.values().stream()
-                        .filter(replica ->
-                                !replica.isFenced() && !replica.address().equals(broker.address()))
+                        .filter(replica -> !replica.isFenced() || replica.keepsTopicsWhileSilent(actingMaster))
+                        .filter(replica -> !replica.address().equals(broker.address()))
                         .noneMatch(replica -> replica.key().id().compareTo(broker.id()) < 0);
     }
 
@@ -148,9 +149,9 @@ public final class GroupView {
         return summary != null && summary.group().actingMaster();
     }
 
-    /** The zone of the live replica with the lowest id; null when it sent none or there is no such replica. */
+    /** The zone by which routes filter the name; null when it has none or is in no route. */
     public String zone() {
-        return summary == null ? null : summary.group().zone();
+        return listed == null ? null : listed.group().zone();
     }
 
     /** Of the group's own row and those of its replicas and topics. */
@@ -162,17 +163,18 @@ public final class GroupView {
         return weight;
     }
 
-    /** Null when there is no live replica. */
+    /** Returns the live replicas, which are all that the brokers of the group are told of; null if there are none. */
     BrokerGroupSummary summary() {
         return summary;
     }
 
     /**
-     * Returns what a route without a live writable master shows: the {@link #summary}, and with it the master if that
-     * is merely silent and has not been replaced. Null when there is neither.
+     * Returns what routes and cluster information show, or null if they omit the name. That is the {@link #summary}
+     * with a merely silent master that nothing has replaced. If no replica is live, it also has the merely silent
+     * slaves. A queue must not vanish from a route, because consumers then lose their offsets in it.
      */
-    BrokerGroupSummary fallback() {
-        return fallback;
+    BrokerGroupSummary listed() {
+        return listed;
     }
 
     PSortedMap<TopicName, Tombstone> tombstones() {

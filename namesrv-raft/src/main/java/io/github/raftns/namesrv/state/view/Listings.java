@@ -7,11 +7,11 @@ import io.github.raftns.rpc.message.ClusterInfo;
 import io.github.raftns.rpc.message.RouteGroup;
 import io.github.raftns.rpc.message.UnitTopicsRequest;
 import io.github.raftns.rpc.model.BrokerAddress;
-import io.github.raftns.rpc.model.BrokerId;
 import io.github.raftns.rpc.model.BrokerName;
 import io.github.raftns.rpc.model.ClusterName;
 import io.github.raftns.rpc.model.EncodedBody;
 import io.github.raftns.rpc.model.ReportedTopic;
+import java.util.List;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
@@ -26,12 +26,12 @@ import java.util.stream.Stream;
 final class Listings {
     private Listings() {}
 
-    /** Answers {@code CLUSTER_INFO} (code 106): every broker name that has a live replica. */
+    /** Answers {@code CLUSTER_INFO} (code 106): the broker names as routes list them. */
     static EncodedBody clusterInfo(RouteView view) {
         SortedMap<BrokerName, RouteGroup> shown = new TreeMap<>();
         SortedMap<ClusterName, SortedSet<BrokerName>> clusters = new TreeMap<>();
         view.groupMap().forEach((name, group) -> {
-            BrokerGroupSummary summary = group.summary();
+            BrokerGroupSummary summary = group.listed();
             if (summary != null) {
                 shown.put(name, summary.group());
                 summary.clusters()
@@ -48,7 +48,7 @@ final class Listings {
     }
 
     /**
-     * Answers {@code CLUSTER_TOPICS} (code 224): topics of the broker names that have a live replica or a silent master
+     * Answers {@code CLUSTER_TOPICS} (code 224): topics of the broker names that have a live or merely silent replica
      * of this cluster; a name that two clusters share shows in both.
      */
     static EncodedBody topicsOfCluster(RouteView view, ClusterName cluster) {
@@ -66,23 +66,23 @@ final class Listings {
 
     /**
      * Answers {@code SYSTEM_TOPICS} (code 304): despite its name, all cluster names and broker names, and one broker
-     * that the client may ask for its own system topics: the first by name, at the address of its lowest live id. A
-     * name that occurs twice is written once.
+     * that the client may ask for its own system topics: the first by name that has a live replica, or else a silent
+     * one, at the address of its lowest id. A name that occurs twice is written once.
      */
     static EncodedBody systemTopics(RouteView view) {
         SortedSet<String> names = new TreeSet<>();
-        BrokerAddress asked = null;
-        for (GroupView group : view.groups()) {
-            BrokerGroupSummary summary = group.summary();
-            if (summary != null) {
-                names.add(group.name().value());
-                summary.clusters().forEach(cluster -> names.add(cluster.value()));
-                if (asked == null) {
-                    SortedMap<BrokerId, BrokerAddress> live = summary.group().addresses();
-                    asked = live.get(live.firstKey());
-                }
-            }
+        List<GroupView> groups =
+                view.groups().stream().filter(group -> group.listed() != null).toList();
+        for (GroupView group : groups) {
+            names.add(group.name().value());
+            group.listed().clusters().forEach(cluster -> names.add(cluster.value()));
         }
+        BrokerAddress asked = Stream.concat(
+                        groups.stream().filter(GroupView::hasLiveReplica).map(GroupView::summary),
+                        groups.stream().map(GroupView::listed))
+                .flatMap(summary -> summary.group().addresses().values().stream())
+                .findFirst()
+                .orElse(null);
         return SystemTopicsBody.encode(names, asked);
     }
 

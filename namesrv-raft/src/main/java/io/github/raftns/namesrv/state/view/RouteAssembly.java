@@ -7,9 +7,11 @@ import io.github.raftns.rpc.model.BrokerAddress;
 import io.github.raftns.rpc.model.BrokerName;
 import io.github.raftns.rpc.model.Permission;
 import io.github.raftns.rpc.model.ReportedTopic;
+import io.github.raftns.rpc.model.StockQueueOrder;
 import io.github.raftns.rpc.model.TopicConfig;
 import io.github.raftns.rpc.model.TopicMapping;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -20,10 +22,10 @@ import java.util.stream.IntStream;
  * Builds the route of a topic from what its brokers reported, by these rules:
  *
  * <ul>
- *   <li>A broker name counts when it has the topic and at least one live replica; one whose replicas are all fenced is
- *       as one without any.
- *   <li>A fence only moves traffic. If the route, or its part in the client's zone, has no live writable master, it
- *       keeps the masters that are merely silent ({@link GroupView#fallback}).
+ *   <li>A broker name counts when it has the topic and a replica that is {@linkplain GroupView#listed listed}.
+ *   <li>A merely silent master loses only its write permission. It keeps that too if the topic has an {@link OrderMark},
+ *       or if the route, or its part in the client's zone, has no live writable master.
+ *   <li>Broker names come sorted, or in the {@link StockQueueOrder} where the {@link RouteOptions} say so.
  *   <li>Permission is as reported, without write when the group's summary clears it: wiped by an operator, or acting
  *       master without a master.
  *   <li>An acting master stands under the master's number, and the topic's order configuration is shown, where the
@@ -35,29 +37,15 @@ import java.util.stream.IntStream;
 final class RouteAssembly {
     private RouteAssembly() {}
 
-    static TopicRoute whole(List<TopicReport> reports, BrokerGroupSummary[] summaries, RouteOptions options) {
-        return route(reports, summaries, options, summary -> true);
-    }
-
-    static TopicRoute inZone(
+    /**
+     * @param summaries one for each report; null where the broker name is not listed
+     * @param zone null for the whole route
+     */
+    static TopicRoute route(
             List<TopicReport> reports, BrokerGroupSummary[] summaries, RouteOptions options, String zone) {
-        return route(reports, summaries, options, summary -> summary.servesZone(zone, options));
-    }
-
-    /** @param zone null for the whole route */
-    static boolean hasWritableMaster(
-            List<TopicReport> reports, BrokerGroupSummary[] summaries, RouteOptions options, String zone) {
-        return IntStream.range(0, summaries.length)
-                .anyMatch(i -> summaries[i] != null
-                        && summaries[i].isWritable(reports.get(i).topic().config())
-                        && (zone == null || summaries[i].servesZone(zone, options)));
-    }
-
-    private static TopicRoute route(
-            List<TopicReport> reports,
-            BrokerGroupSummary[] summaries,
-            RouteOptions options,
-            Predicate<BrokerGroupSummary> shown) {
+        Predicate<BrokerGroupSummary> shown = summary -> zone == null || summary.servesZone(zone, options);
+        boolean fenceTakesWrite =
+                OrderMark.of(reports, options).isEmpty() && hasWritableMaster(reports, summaries, shown);
         List<RouteGroup> groups = new ArrayList<>(summaries.length);
         List<RouteQueues> queues = new ArrayList<>(summaries.length);
         SortedMap<BrokerAddress, List<String>> filterServers = new TreeMap<>();
@@ -76,16 +64,30 @@ final class RouteAssembly {
             }
             if (shown.test(summary)) {
                 groups.add(summary.shown(options));
-                queues.add(queues(reports.get(i).broker(), reported.config(), summary));
+                boolean clearsWrite = summary.clearsWrite() || (fenceTakesWrite && summary.masterSilent());
+                queues.add(queues(reports.get(i).broker(), reported.config(), clearsWrite));
                 filterServers.putAll(summary.filterServers());
             }
+        }
+        if (options.stockQueueOrder()) {
+            Comparator<String> names = StockQueueOrder.among(reports.size());
+            groups.sort(Comparator.comparing(group -> group.name().value(), names));
+            queues.sort(Comparator.comparing(entry -> entry.broker().value(), names));
         }
         String order = options.order() == null ? null : options.order().text();
         return new TopicRoute(groups, queues, filterServers, mappings, order);
     }
 
-    private static RouteQueues queues(BrokerName broker, TopicConfig settings, BrokerGroupSummary summary) {
-        Permission permission = summary.clearsWrite() ? settings.permission().withoutWrite() : settings.permission();
+    private static boolean hasWritableMaster(
+            List<TopicReport> reports, BrokerGroupSummary[] summaries, Predicate<BrokerGroupSummary> shown) {
+        return IntStream.range(0, summaries.length)
+                .anyMatch(i -> summaries[i] != null
+                        && summaries[i].isWritable(reports.get(i).topic().config())
+                        && shown.test(summaries[i]));
+    }
+
+    private static RouteQueues queues(BrokerName broker, TopicConfig settings, boolean clearsWrite) {
+        Permission permission = clearsWrite ? settings.permission().withoutWrite() : settings.permission();
         return new RouteQueues(
                 broker, settings.readQueues(), settings.writeQueues(), permission, settings.systemFlags());
     }

@@ -3,10 +3,8 @@ package io.github.raftns.namesrv.state.view;
 import io.github.raftns.rpc.codec.BodyDialect;
 import io.github.raftns.rpc.codec.RouteBody;
 import io.github.raftns.rpc.message.TopicRoute;
-import io.github.raftns.rpc.model.BrokerName;
 import io.github.raftns.rpc.model.EncodedBody;
 import io.github.raftns.rpc.model.TopicName;
-import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
@@ -28,7 +26,6 @@ final class RouteBodies {
 
     private final List<TopicReport> reports;
     private final BrokerGroupSummary[] summaries;
-    private final BrokerGroupSummary[] fallbacks; // the same array unless a master is silent
     private final RouteOptions options;
     /**
      * Last basis that was seen to give these summaries and options. Readers of different views may set it in turn; each
@@ -44,12 +41,9 @@ final class RouteBodies {
 
     RouteBodies(TopicName topic, List<TopicReport> reports, RouteView view) {
         this.reports = reports;
-        this.summaries =
-                reports.stream().map(report -> view.summary(report.broker())).toArray(BrokerGroupSummary[]::new);
-        BrokerGroupSummary[] withSilent = reports.stream()
-                .map(report -> view.fallback(report.broker(), topic))
+        this.summaries = reports.stream()
+                .map(report -> view.listed(report.broker(), topic))
                 .toArray(BrokerGroupSummary[]::new);
-        this.fallbacks = Arrays.equals(summaries, withSilent) ? summaries : withSilent;
         this.options = view.configuration().routeOptions(topic);
         this.basis = view.routeBasis();
     }
@@ -70,8 +64,7 @@ final class RouteBodies {
             return true;
         }
         for (int i = 0; i < summaries.length; i++) {
-            BrokerName broker = reports.get(i).broker();
-            if (summaries[i] != view.summary(broker) || fallbacks[i] != view.fallback(broker, topic)) {
+            if (summaries[i] != view.listed(reports.get(i).broker(), topic)) {
                 return false;
             }
         }
@@ -84,15 +77,7 @@ final class RouteBodies {
 
     /** @param zone null for the whole route */
     TopicRoute describe(String zone) {
-        return zone == null
-                ? RouteAssembly.whole(reports, shownIn(null), options)
-                : RouteAssembly.inZone(reports, shownIn(zone), options, zone);
-    }
-
-    private BrokerGroupSummary[] shownIn(String zone) {
-        return fallbacks == summaries || RouteAssembly.hasWritableMaster(reports, summaries, options, zone)
-                ? summaries
-                : fallbacks;
+        return RouteAssembly.route(reports, summaries, options, zone);
     }
 
     /** Empty when none of the topic's broker names has a replica. */
@@ -125,7 +110,7 @@ final class RouteBodies {
     Optional<EncodedBody> body(BodyDialect dialect, String zone) {
         String seen = FOREIGN_ZONE;
         boolean anyLeftOut = false;
-        for (BrokerGroupSummary summary : shownIn(zone)) {
+        for (BrokerGroupSummary summary : summaries) {
             if (summary == null) {
                 continue;
             }
@@ -163,7 +148,7 @@ final class RouteBodies {
     }
 
     private boolean anySummary() {
-        for (BrokerGroupSummary summary : fallbacks) {
+        for (BrokerGroupSummary summary : summaries) {
             if (summary != null) {
                 return true;
             }

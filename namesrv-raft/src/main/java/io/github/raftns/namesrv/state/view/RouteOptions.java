@@ -6,6 +6,8 @@ import io.github.raftns.rpc.model.KvValue;
  * Holds the parts of the cluster's configuration that affect the route of one topic.
  *
  * @param order the topic's item of the order configuration, null when there is none or it is not shown
+ * @param hasOrderItem the topic has such an item, shown or not
  * @param actingMaster the slave that stands in for a missing master is shown under the master's number
+ * @param stockQueueOrder broker names come in stock's order, and not sorted
  */
-record RouteOptions(KvValue order, boolean actingMaster) {}
+record RouteOptions(KvValue order, boolean hasOrderItem, boolean actingMaster, boolean stockQueueOrder) {}

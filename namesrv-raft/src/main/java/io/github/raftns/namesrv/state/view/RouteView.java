@@ -118,7 +118,7 @@ public final class RouteView {
      *
      * @param zone null for a client that did not ask for its zone only; the filtered body follows the client's dialect,
      *     where stock falls back to the legacy one
-     * @return empty when the topic is unknown or none of its broker names has a live replica or a silent master
+     * @return empty when the topic is unknown or none of its broker names has a live or merely silent replica
      */
     public Optional<EncodedBody> route(TopicName topic, boolean standardJson, String zone) {
         RouteBodies bodies = topics.bucketOf(topic).route(topic, this);
@@ -150,7 +150,7 @@ public final class RouteView {
         return bodies == null ? "" : bodies.tag();
     }
 
-    /** The body of a reply to {@code CLUSTER_INFO} (code 106): every broker name that has a live replica. */
+    /** The body of a reply to {@code CLUSTER_INFO} (code 106): the broker names as routes list them. */
     public EncodedBody clusterInfo() {
         return clusterInfo.get(() -> Listings.clusterInfo(this));
     }
@@ -203,9 +203,19 @@ public final class RouteView {
         return summary == null ? Collections.emptySortedMap() : summary.group().addresses();
     }
 
+    /** Returns what marks the topic as ordered, so that no fence takes a write permission from its route. */
+    public Optional<OrderMark> orderMark(TopicName topic) {
+        return OrderMark.of(topics.bucketOf(topic).reports(topic), configuration.routeOptions(topic));
+    }
+
     /** Whether {@link #route} finds one. */
     public boolean hasRoute(TopicName topic) {
-        return topics.bucketOf(topic).has(topic, name -> fallback(name, topic) != null);
+        return topics.bucketOf(topic).has(topic, name -> lists(name, topic));
+    }
+
+    /** Whether the whole route of a topic lists this broker name, provided that the name has the topic. */
+    public boolean lists(BrokerName name, TopicName topic) {
+        return listed(name, topic) != null;
     }
 
     /** All topics that have a route, in no particular order. Walks over all topics. */
@@ -216,7 +226,7 @@ public final class RouteView {
     /** Returns the topics of the selected groups that have a route. That of a member group needs a live replica. */
     Stream<ReportedTopic> routedTopics(Predicate<BrokerGroupSummary> selected) {
         Set<BrokerName> names = groups.values().stream()
-                .filter(group -> group.fallback() != null && selected.test(group.fallback()))
+                .filter(group -> group.listed() != null && selected.test(group.listed()))
                 .map(GroupView::name)
                 .collect(Collectors.toSet());
         return topics.topics(names::contains)
@@ -377,6 +387,11 @@ public final class RouteView {
         return record == null ? LogIndex.NONE : record.last();
     }
 
+    /** Returns the feature level at which the cluster runs. */
+    public int featureLevel() {
+        return configuration.membership().featureLevelOrFirst();
+    }
+
     /** Key-value items and cluster-wide settings. */
     public Configuration configuration() {
         return configuration;
@@ -401,22 +416,22 @@ public final class RouteView {
         configuration.forEachRow(sink);
     }
 
-    /** What routes show of the group; null when it has no live replica. */
-    BrokerGroupSummary summary(BrokerName name) {
+    /** Null when the group has no live replica. */
+    private BrokerGroupSummary summary(BrokerName name) {
         GroupView group = groups.get(name);
         return group == null ? null : group.summary();
     }
 
     /**
-     * Returns the group's {@link GroupView#fallback} for this topic, or null. A slave that looks up its own group must
+     * Returns the group's {@link GroupView#listed} for this topic, or null. A slave that looks up its own group must
      * not find a silent master there, or it would never act for it.
      */
-    BrokerGroupSummary fallback(BrokerName name, TopicName topic) {
+    BrokerGroupSummary listed(BrokerName name, TopicName topic) {
         GroupView group = groups.get(name);
         if (group == null) {
             return null;
         }
-        return Configuration.isMemberGroupTopic(topic) ? group.summary() : group.fallback();
+        return Configuration.isMemberGroupTopic(topic) ? group.summary() : group.listed();
     }
 
     RouteBasis routeBasis() {

@@ -90,7 +90,7 @@ public final class TouchedTopics implements RouteChange.Visitor {
         }
     }
 
-    /** Any change of such a group's replicas or roles may decide whether its silent master is shown. */
+    /** Any change of such a group's replicas or roles may decide which silent replicas are shown. */
     private boolean hadSilentReplica(BrokerName name) {
         GroupView group = before.group(name);
         return group != null && group.replicas().values().stream().anyMatch(ReplicaRecord::isFencedForSilence);
@@ -161,12 +161,14 @@ public final class TouchedTopics implements RouteChange.Visitor {
             configuration.items(KvNamespace.ORDER_TOPIC_CONFIG).keySet().forEach(key -> topics.add(new TopicName(key)));
         } else if (change.setting() == ClusterSetting.SUPPORT_ACTING_MASTER) {
             before.groupMap().forEach((name, group) -> {
-                if (group.summary() != null
-                        && group.summary().group().actingMaster()
-                        && !group.summary().group().hasMaster()) {
+                if (group.listed() != null
+                        && group.listed().group().actingMaster()
+                        && !group.listed().group().hasMaster()) {
                     groups.add(name);
                 }
             });
+        } else if (change.setting() == ClusterSetting.STOCK_QUEUE_ORDER) {
+            groups.addAll(before.groupMap().keySet());
         }
     }
 

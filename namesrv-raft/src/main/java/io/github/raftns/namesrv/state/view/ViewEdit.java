@@ -184,12 +184,11 @@ final class ViewEdit implements RouteChange.Visitor {
             nextGroups = fresh == null ? nextGroups.minus(edit.name()) : nextGroups.plus(edit.name(), fresh);
             BrokerGroupSummary oldSummary = old == null ? null : old.summary();
             BrokerGroupSummary freshSummary = fresh == null ? null : fresh.summary();
-            BrokerGroupSummary oldFallback = old == null ? null : old.fallback();
-            BrokerGroupSummary freshFallback = fresh == null ? null : fresh.fallback();
-            summariesChanged |=
-                    !Objects.equals(oldSummary, freshSummary) || !Objects.equals(oldFallback, freshFallback);
+            BrokerGroupSummary oldListed = old == null ? null : old.listed();
+            BrokerGroupSummary freshListed = fresh == null ? null : fresh.listed();
+            summariesChanged |= !Objects.equals(oldSummary, freshSummary) || !Objects.equals(oldListed, freshListed);
             presenceChanged |=
-                    (oldSummary == null) != (freshSummary == null) || (oldFallback == null) != (freshFallback == null);
+                    (oldSummary == null) != (freshSummary == null) || (oldListed == null) != (freshListed == null);
             brokerCount += (fresh == null ? 0 : fresh.replicas().size())
                     - (old == null ? 0 : old.replicas().size());
             weight += (fresh == null ? 0 : fresh.weightBytes()) - (old == null ? 0 : old.weightBytes());

@@ -29,7 +29,7 @@ import {
 const STATES = {
   live: "In the routes, and not suspected",
   suspect: "Still in the routes, but the leader doubts that it is alive",
-  fenced: "Registered, but its traffic goes to other brokers until it is heard again",
+  fenced: "Registered, but unordered sends go to other brokers until it is heard again",
   "no-master": "A slave whose master is not in the routes",
   drained: "Not writable until it is undrained",
   wiped: "Not writable until the permission is restored or the master restarts",

@@ -66,8 +66,8 @@ export const TEXTS = {
   // brokers.js
   "In the routes, and not suspected": "在路由中，且没有故障迹象",
   "Still in the routes, but the leader doubts that it is alive": "仍在路由中，但 Leader 怀疑它已发生故障",
-  "Registered, but its traffic goes to other brokers until it is heard again":
-    "仍处于注册状态，但在恢复联系之前，流量会转到其他 Broker",
+  "Registered, but unordered sends go to other brokers until it is heard again":
+    "仍处于注册状态，但在恢复联系之前，非顺序消息会发往其他 Broker",
   "A slave whose master is not in the routes": "该 Slave 的 Master 不在路由中",
   "Not writable until it is undrained": "取消禁写之前不可写",
   "Not writable until the permission is restored or the master restarts": "恢复写权限或 Master 重启之前不可写",
@@ -92,6 +92,7 @@ export const TEXTS = {
   "Write permission wiped {0}": "{0}清除了写权限",
   "it is silent": "没有响应",
   "it seems to be gone": "疑似已停止运行",
+  "ordered ({0})": "顺序 Topic（{0}）",
   "Fenced {0}: ": "{0}被隔离：",
   "Skipped {0}: {1}": "已跳过 {0}：{1}",
   "zone {0}": "可用区 {0}",
@@ -368,7 +369,7 @@ export const MEANINGS = {
   "broker-unregistered": "Broker 主动注销。",
   "broker-expired": "故障检测移除了该 Broker。",
   "broker-fenced": "Broker 因失去联系而被隔离。",
-  "broker-unfenced": "Broker 已回到路由中。",
+  "broker-unfenced": "Broker 已恢复联系，隔离已解除。",
   "topics-changed": "新增或修改了 Topic。",
   "topics-dropped": "移除了该 Broker 不再上报的 Topic。",
   "topic-deleted": "管理员删除了 Topic。",

@@ -188,6 +188,7 @@ export interface ExplainReply extends Source {
     route: RouteEntry[];
     findings: Finding[];
     nearNames: string[];
+    orderMark: string;
   };
 }
 

@@ -116,7 +116,8 @@ function topicLinks({ matches, rows }) {
 
 /** @param {ExplainReply} reply */
 export function explanation(reply) {
-  const { topic, zone, hasRoute, readable, writable, summary, route, findings, nearNames } = reply.explanation;
+  const { topic, zone, hasRoute, readable, writable, summary, route, findings, nearNames, orderMark } =
+    reply.explanation;
   const near = nearNames.map((each) => name(each, linkWith({ topic: each })));
   return [
     html("h2", {}, name(topic), html("a", { href: withQuery("#events", { topic }) }, t("Its events"))),
@@ -128,6 +129,7 @@ export function explanation(reply) {
         "div",
         {},
         hasRoute ? abilities(writable, readable) : badge("bad", t("no route")),
+        orderMark !== "" && badge("good", t("ordered ({0})", orderMark)),
         zone !== "" && html("span.muted", {}, phrase("for a client in zone {0}", name(zone))),
       ),
       html("div", {}, explained(hasRoute ? routeCode(writable, readable) : "no-route", summary)),

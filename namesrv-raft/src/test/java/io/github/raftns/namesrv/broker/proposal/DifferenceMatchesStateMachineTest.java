@@ -4,7 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.github.raftns.namesrv.metrics.NodeMetrics;
 import io.github.raftns.namesrv.replication.leadership.LeadershipWatch;
+import io.github.raftns.namesrv.state.cluster.Membership;
 import io.github.raftns.namesrv.state.command.Arrival;
+import io.github.raftns.namesrv.state.command.ChangeMembership;
 import io.github.raftns.namesrv.state.command.ChangePermission;
 import io.github.raftns.namesrv.state.command.ChangeSettings;
 import io.github.raftns.namesrv.state.command.ClusterSetting;
@@ -70,6 +72,9 @@ class DifferenceMatchesStateMachineTest {
     void start() {
         byDifferences = new InMemoryLog();
         byTables = new InMemoryLog();
+        Command newestLevel = new ChangeMembership(Membership.NONE.withFeatureLevel(Membership.NEWEST_FEATURE_LEVEL));
+        byDifferences.append(newestLevel);
+        byTables.append(newestLevel);
         proposals = newProposalManager(byDifferences);
     }
 

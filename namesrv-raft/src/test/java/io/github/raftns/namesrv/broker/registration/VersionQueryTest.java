@@ -10,9 +10,11 @@ import io.github.raftns.namesrv.state.command.UnfenceBroker;
 import io.github.raftns.namesrv.testing.Brokers;
 import io.github.raftns.namesrv.testing.TestNode;
 import io.github.raftns.namesrv.testing.TestPeer;
+import io.github.raftns.rpc.model.ActingMaster;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests that a broker which only queries its data version is asked for its table until the routes equal it. */
@@ -54,9 +56,10 @@ class VersionQueryTest {
         assertThat(server.asksForTable(NEW)).isTrue();
     }
 
-    @Test
-    void aSlaveMattersOnlyIfItHasChangedTheTopicsWhileTheMasterWasFenced() {
-        Brokers slave = broker("b", 1).with(List.of(Brokers.topic("kept", 1)));
+    @ParameterizedTest
+    @CsvSource({"ENABLED, true", "DISABLED, false"})
+    void onlyASlaveThatActsForASilentMasterChangesItsTopics(ActingMaster acting, boolean changes) {
+        Brokers slave = broker("b", 1).acting(acting).with(List.of(Brokers.topic("kept", 1)));
         server.register(OLD, slave);
         assertThat(server.asksForTable(OLD)).isFalse();
         assertThat(server.asksForTable(slave)).isFalse();
@@ -65,7 +68,9 @@ class VersionQueryTest {
         node.log.append(new FenceBroker(master.key(), master.epoch(), node.log.term(), FenceCause.MERELY_SILENT, 0));
         server.register(slave);
         node.log.append(new UnfenceBroker(master.key(), master.epoch(), node.log.term()));
-        assertThat(server.asksForTable(OLD)).isTrue();
+        assertThat(server.view().topicsOf(RegisteringNode.B).toList().contains(Brokers.topic("kept", 1)))
+                .isEqualTo(changes);
+        assertThat(server.asksForTable(OLD)).isEqualTo(changes);
     }
 
     @Test

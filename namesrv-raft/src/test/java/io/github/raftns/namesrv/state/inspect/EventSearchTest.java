@@ -52,7 +52,7 @@ class EventSearchTest {
                                 + " acting-master flag or filter server.",
                         "topics-changed: Added or changed topic Payments on a.",
                         "broker-fenced: The master of a at a-0:10911 was fenced because it stopped answering probes.",
-                        "broker-unfenced: The master of a at a-0:10911 is in the routes again because it registered.",
+                        "broker-unfenced: The master of a at a-0:10911 is no longer fenced because it registered.",
                         "broker-registered: The master of a at other:1 registered in place of a-0:10911.",
                         "broker-drained: Drained a, so routes give it no write permission until it is undrained.",
                         "write-restored: Gave the write permission of a back.",

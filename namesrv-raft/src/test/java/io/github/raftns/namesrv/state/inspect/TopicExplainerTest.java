@@ -130,12 +130,22 @@ class TopicExplainerTest {
         Finding finding = only("Orders", "fenced");
         assertThat(finding.getTimeMillis()).isEqualTo(InspectedNode.LEADER.timeMillis());
         assertThat(finding.getRequester()).isEqualTo("node 1");
-        assertThat(finding.getDetail()).contains("The route still leads to it");
+        assertThat(finding.getDetail()).contains("keeps its write permission, because no other writable master");
         assertThat(cluster.explain("Orders").getSummary())
                 .endsWith("Producers can send to none, and consumers can read from none.");
 
         cluster.register(broker("broker-b").with("Orders"));
-        assertThat(only("Orders", "fenced").getDetail()).contains("left out of the route");
+        assertThat(only("Orders", "fenced").getDetail()).contains("for consumers, without its write permission");
+    }
+
+    @Test
+    void aSilentSlaveThatIsTheLastReplicaIsNotSaidToBeLeftOut() {
+        cluster.register(A);
+        cluster.register(broker("broker-a", 1));
+        cluster.unregister(A);
+        cluster.fence(broker("broker-a", 1));
+
+        assertThat(only("Orders", "fenced").getDetail()).contains("the route shows only its silent slaves");
     }
 
     @Test
@@ -215,8 +225,7 @@ class TopicExplainerTest {
     void aNameWithoutAMasterSaysWhereTheMasterWent() {
         cluster.register(A);
         cluster.register(broker("broker-a", 1));
-        cluster.fence(A);
-        cluster.register(broker("broker-b").with("Orders"));
+        cluster.fenceAsGone(A, "it closed its connections");
         assertThat(only("Orders", "no-master").getDetail()).contains(A.address() + " is fenced");
     }
 

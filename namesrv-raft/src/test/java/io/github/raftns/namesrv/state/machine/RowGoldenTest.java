@@ -114,6 +114,9 @@ class RowGoldenTest {
                 .chunks()
                 .get(0);
         rows.put("row-2-topics", new RouteChange.TopicsReplaced(BROKER, chunk.bucket(), chunk));
+        TopicChunk fifo = TopicSet.of(new ReportedTopic(SmallWorld.topic("T", 8).config(), null, true))
+                .chunk(chunk.bucket());
+        rows.put("row-4-topics-fifo", new RouteChange.TopicsReplaced(BROKER, fifo.bucket(), fifo));
         rows.put(
                 "row-1-tombstone",
                 new RouteChange.TombstonePut(

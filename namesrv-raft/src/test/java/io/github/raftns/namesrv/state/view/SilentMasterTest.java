@@ -2,6 +2,7 @@ package io.github.raftns.namesrv.state.view;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.github.raftns.namesrv.state.command.ClusterSetting;
 import io.github.raftns.namesrv.state.command.FailoverGroup;
 import io.github.raftns.namesrv.state.command.FenceCause;
 import io.github.raftns.namesrv.state.command.ReplicaRecord;
@@ -17,7 +18,9 @@ import io.github.raftns.rpc.model.ClusterName;
 import io.github.raftns.rpc.model.DataVersion;
 import io.github.raftns.rpc.model.EncodedBody;
 import io.github.raftns.rpc.model.LogIndex;
+import io.github.raftns.rpc.model.ReportedTopic;
 import io.github.raftns.rpc.model.TopicName;
+import io.github.raftns.rpc.model.TopicSet;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Set;
@@ -27,9 +30,11 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Checks in which routes the master of the broker name b stays while it is fenced for its silence. */
+/** Checks what routes show of the broker name b while its master is fenced for its silence. */
 class SilentMasterTest {
     private static final TopicName ORDERS = new TopicName("orders");
+    private static final int READ = 4;
+    private static final int READ_WRITE = 6;
     private static final BrokerName B = new BrokerName("b");
     private static final Rows.ReplicaSketch MASTER = Rows.replica("b", 0, "b:1").zone("east");
     private static final Rows.ReplicaSketch SLAVE = Rows.replica("b", 2, "b:2");
@@ -50,24 +55,81 @@ class SilentMasterTest {
     }
 
     @Test
-    void aSilentMasterIsRoutedOnlyWhileNoOtherMasterIsWritable() {
+    void aSilentMasterLosesOnlyItsWritePermissionAndOnlyWhileAnotherMasterIsWritable() {
         addOtherBroker();
-        assertThat(route(null)).containsExactly("0=a:1");
+        assertThat(route(null)).containsExactly("0=a:1", "0=b:1");
+        assertThat(permissionOfB(null)).isEqualTo(READ);
         apply(Rows.group("a", "CL", 2, true));
-        assertThat(route(null)).containsExactly("0=a:1", "0=b:1");
+        assertThat(permissionOfB(null)).isEqualTo(READ_WRITE);
         apply(Rows.group("a"), Rows.topic("a", "orders", 4, 4));
-        assertThat(route(null)).containsExactly("0=a:1", "0=b:1");
+        assertThat(permissionOfB(null)).isEqualTo(READ_WRITE);
         apply(Rows.topic("a", "orders", 0, 6));
-        assertThat(route(null)).containsExactly("0=a:1", "0=b:1");
+        assertThat(permissionOfB(null)).isEqualTo(READ_WRITE);
         apply(Rows.topic("a", "orders"), silent(OTHER));
-        assertThat(route(null)).containsExactly("0=a:1", "0=b:1");
+        assertThat(permissionOfB(null)).isEqualTo(READ_WRITE);
         apply(OTHER.put());
-        assertThat(route(null)).containsExactly("0=a:1");
+        assertThat(permissionOfB(null)).isEqualTo(READ);
+        apply(MASTER.put());
+        assertThat(permissionOfB(null)).isEqualTo(READ_WRITE);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"true", "false"})
+    void aTopicWithAnOrderItemKeepsItsWritePermission(boolean orderMessageEnable) {
+        addOtherBroker();
+        apply(Rows.setting(ClusterSetting.ORDER_MESSAGE_ENABLE, orderMessageEnable));
+
+        apply(Rows.order("orders", "a:4;b:4"));
+        assertThat(permissionOfB(null)).isEqualTo(READ_WRITE);
+        apply(Rows.orderGone("orders"));
+        assertThat(permissionOfB(null)).isEqualTo(READ);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"a", "b"})
+    void aTopicThatAnyBrokerReportsAsFifoKeepsItsWritePermissionUntilADrain(String reporter) {
+        addOtherBroker();
+        ReportedTopic fifo = new ReportedTopic(views.view().topic(B, ORDERS).config(), null, true);
+
+        apply(Rows.topics(reporter, TopicSet.of(fifo)).toArray(RouteChange[]::new));
+        assertThat(permissionOfB(null)).isEqualTo(READ_WRITE);
+        apply(Rows.group("b", "CL", 2, true));
+        assertThat(permissionOfB(null)).isEqualTo(READ);
+    }
+
+    @Test
+    void aSilentSlaveIsListedOnlyWithoutALiveReplicaAndChangesNoPermission() {
+        addOtherBroker();
+
+        apply(MASTER.put(), silent(SLAVE));
+        assertThat(route(null)).containsExactly("0=a:1", "0=b:1");
+        assertThat(permissionOfB(null)).isEqualTo(READ_WRITE);
+        apply(Rows.replicaGone("b", 0));
+        assertThat(route(null)).containsExactly("0=a:1", "2=b:2");
+        assertThat(permissionOfB(null)).isEqualTo(READ_WRITE);
+        assertThat(views.view().memberGroup(B)).isEmpty();
+    }
+
+    @Test
+    void aSilentMasterKeepsItsPlaceInStocksOrderOfQueues() {
+        apply(
+                Rows.group("p"),
+                Rows.topic("p", "orders"),
+                Rows.replica("p", 0, "p:1").put());
+        assertThat(route(null)).containsExactly("0=b:1", "0=p:1");
+
+        apply(Rows.setting(ClusterSetting.STOCK_QUEUE_ORDER, true));
+
+        assertThat(route(null)).containsExactly("0=p:1", "0=b:1");
+        assertThat(views.view().describeRoute(ORDERS, null).queues())
+                .extracting(queues -> queues.broker().value())
+                .containsExactly("p", "b");
     }
 
     @Test
     void aWritableMasterInAnotherZoneDoesNotReplaceIt() {
         addOtherBroker();
+        assertThat(permissionOfB("east")).isEqualTo(READ_WRITE);
         assertThat(route("east")).containsExactly("0=b:1");
         assertThat(route("west")).containsExactly("0=a:1");
         assertThat(route("north")).isEmpty();
@@ -80,7 +142,7 @@ class SilentMasterTest {
         apply(SLAVE.acting(ActingMaster.ENABLED).put());
         assertThat(route(null)).containsExactly("2=b:2");
         apply(silent(SLAVE.acting(ActingMaster.ENABLED)));
-        assertThat(route(null)).containsExactly("0=b:1");
+        assertThat(route(null)).containsExactly("0=b:1", "2=b:2");
     }
 
     @Test
@@ -99,10 +161,12 @@ class SilentMasterTest {
     void theTopicsOfASilentMasterAreListedUntilItIsRemoved() {
         assertThat(text(views.view().topicList())).contains("orders");
         assertThat(text(views.view().topicsOfCluster(new ClusterName("CL")))).contains("orders");
-        assertThat(text(views.view().clusterInfo())).doesNotContain("b:1");
+        assertThat(text(views.view().clusterInfo())).contains("b:1");
+        assertThat(text(views.view().systemTopics())).contains("b:1");
 
         apply(Rows.replicaGone("b", 0));
         assertThat(text(views.view().topicList())).doesNotContain("orders");
+        assertThat(text(views.view().clusterInfo())).doesNotContain("b:1");
     }
 
     @ParameterizedTest
@@ -124,6 +188,15 @@ class SilentMasterTest {
         assertThat(route(null)).contains("0=b:1");
         apply(SLAVE.put(new DataVersion(1, 1, 0)));
         assertThat(route(null)).containsExactly("2=b:2");
+    }
+
+    private int permissionOfB(String zone) {
+        return views.view().describeRoute(ORDERS, zone).queues().stream()
+                .filter(queues -> queues.broker().equals(B))
+                .findFirst()
+                .orElseThrow()
+                .permission()
+                .bits();
     }
 
     private void addOtherBroker() {
