@@ -82,7 +82,9 @@ final class CompareCommand implements Callable<Integer> {
                 if (theirs.given() && isOurs(nodes, each)) {
                     problems.add("cannot compare: " + each + " is a raftns node, not a stock NameServer");
                 } else if (theirs.given() && ours.given()) {
-                    Comparison.Result result = new Comparison(nodes, theirs.value(), ours.value()).run(tables);
+                    Comparison comparison = new Comparison(nodes, theirs.value(), ours.value());
+                    Comparison.Result result = comparison.run(tables);
+                    comparison.warning().ifPresent(warning -> ns.note("warning: " + warning));
                     differences.addAll(result.differences());
                     problems.addAll(result.problems());
                     brokers = Math.max(brokers, result.brokers());

@@ -65,6 +65,7 @@ final class Comparison {
     private final Nodes nodes;
     private final NodeConnection stock;
     private final NodeConnection here;
+    private final QueueOrderCheck queueOrder;
     private int brokers;
 
     /** Over two open connections. */
@@ -72,6 +73,12 @@ final class Comparison {
         this.nodes = nodes;
         this.stock = stock;
         this.here = here;
+        this.queueOrder = new QueueOrderCheck(stock.address());
+    }
+
+    /** Returns what {@link #run} has found that an operator should know but cannot change. */
+    Optional<String> warning() {
+        return queueOrder.warning();
     }
 
     Result run(List<KvNamespace> namespaces) {
@@ -171,7 +178,7 @@ final class Comparison {
             return List.of();
         }
         if (unit.part() == Difference.Part.ROUTE) {
-            return Difference.ofRoutes(stock.address(), unit.name(), theirFacts.get(), ourFacts.get());
+            return compareRoutes(unit.name(), theirFacts.get(), ourFacts.get());
         }
         Facts theirs = theirFacts.get().orElseGet(Facts::ofNoItems);
         Facts own = ourFacts.get().orElseGet(Facts::ofNoItems);
@@ -186,6 +193,16 @@ final class Comparison {
             brokers = Math.max(brokers, names.size());
         }
         return Difference.ofThings(stock.address(), unit.part(), unit.name(), theirs, own);
+    }
+
+    private List<Difference> compareRoutes(String topic, Optional<Facts> atStock, Optional<Facts> ours) {
+        List<Difference> found = new ArrayList<>(Difference.ofRoutes(stock.address(), topic, atStock, ours));
+        if (atStock.isPresent() && ours.isPresent()) {
+            queueOrder
+                    .compare(topic, atStock.get().queueOrder(), ours.get().queueOrder())
+                    .ifPresent(found::add);
+        }
+        return found;
     }
 
     /** Empty, and a problem of the walk, when the answer cannot be read. */

@@ -85,11 +85,18 @@ final class ExplainCommand implements Callable<Integer> {
             }
             ns.print("");
             table.printTo(ns.out());
+            printOrderMark(ns, explanation);
         }
         explanation.getFindingsList().forEach(finding -> print(finding, now));
         if (explanation.getNearNamesCount() > 0) {
             ns.print("");
             ns.print("Topics with a similar name: " + String.join(", ", explanation.getNearNamesList()));
+        }
+    }
+
+    static void printOrderMark(NsMain ns, TopicExplanation explanation) {
+        if (!explanation.getOrderMark().isEmpty()) {
+            ns.print("The topic is ordered (" + explanation.getOrderMark() + "), so a fence does not move its keys.");
         }
     }
 

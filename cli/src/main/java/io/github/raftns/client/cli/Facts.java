@@ -4,6 +4,7 @@ import io.github.raftns.rpc.model.EncodedBody;
 import java.io.IOException;
 import java.io.StringReader;
 import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
@@ -17,8 +18,9 @@ import java.util.stream.Collectors;
  * dialect. It keeps every field of the JSON, known or not, except nulls and empty lists and maps.
  *
  * @param things what is said of each thing (a broker name, an item, a switch): field and value
+ * @param queueOrder the broker names of a route's queues as they came; empty for other responses
  */
-record Facts(SortedMap<String, SortedMap<String, String>> things) {
+record Facts(SortedMap<String, SortedMap<String, String>> things, List<String> queueOrder) {
     /** The thing that is the whole answer. */
     static final String WHOLE = "";
 
@@ -33,7 +35,7 @@ record Facts(SortedMap<String, SortedMap<String, String>> things) {
 
     /** An answer that says nothing. */
     static Facts none() {
-        return new Facts(new TreeMap<>());
+        return new Facts(new TreeMap<>(), new ArrayList<>());
     }
 
     /** Reads a reply to {@code LOOKUP_ROUTE} (code 105): broker names, and what is said of the topic itself. */
@@ -41,7 +43,12 @@ record Facts(SortedMap<String, SortedMap<String, String>> things) {
         Facts facts = none();
         for (Map.Entry<String, Object> jsonField : read(body).entrySet()) {
             switch (jsonField.getKey()) {
-                case "brokerDatas", "queueDatas" -> {
+                case "queueDatas" -> {
+                    for (Object one : list(jsonField)) {
+                        facts.queueOrder.add(facts.addBroker(map(jsonField.getKey(), one)));
+                    }
+                }
+                case "brokerDatas" -> {
                     for (Object one : list(jsonField)) {
                         facts.addBroker(map(jsonField.getKey(), one));
                     }
@@ -127,7 +134,8 @@ record Facts(SortedMap<String, SortedMap<String, String>> things) {
         return facts;
     }
 
-    private void addBroker(SortedMap<String, Object> broker) throws IOException {
+    /** Returns its name. */
+    private String addBroker(SortedMap<String, Object> broker) throws IOException {
         if (!(broker.get("brokerName") instanceof String name)) {
             throw new IOException("a broker without a name");
         }
@@ -141,6 +149,7 @@ record Facts(SortedMap<String, SortedMap<String, String>> things) {
                 flatten(field, value, fields);
             }
         });
+        return name;
     }
 
     private SortedMap<String, String> of(String thing) {

@@ -61,12 +61,15 @@ final class RouteCommand implements Callable<Integer> {
 
     private int askOne() throws CliFailure {
         Answer<Optional<EncodedBody>> answer;
+        Optional<TopicExplanation> explanation = Optional.empty();
         try (Nodes nodes = ns.connect()) {
             answer = FirstAnswer.of(ns, nodes, ns.addresses(), node -> node.route(topic));
             Answer<NodeStatus> status = nodes.ask(answer.address(), NodeConnection::status);
             if (status.given()) {
                 ProvisionalNote.print(ns, answer.address(), status.value());
-                noteFencedMasters(nodes, answer.address(), status.value());
+                if (answer.value().isPresent()) {
+                    explanation = explain(nodes, answer.address(), status.value());
+                }
             }
         }
         EncodedBody body = answer.value()
@@ -77,18 +80,20 @@ final class RouteCommand implements Callable<Integer> {
         } else {
             print(answer.address(), body);
         }
+        explanation.ifPresent(this::noteMarkAndFences);
         return 0;
     }
 
     private int askAll() throws CliFailure {
         Survey survey;
         List<Answer<Optional<EncodedBody>>> answers;
+        Optional<TopicExplanation> explanation;
         try (Nodes nodes = ns.connect()) {
             survey = Survey.take(nodes, ns.addresses());
             answers = nodes.askAll(survey.addresses(), node -> node.route(topic));
-            survey.present().stream()
+            explanation = survey.present().stream()
                     .findFirst()
-                    .ifPresent(node -> noteFencedMasters(nodes, node.address(), node.status()));
+                    .flatMap(node -> explain(nodes, node.address(), node.status()));
         }
         List<NodeFailure> failures = new ArrayList<>(survey.failures());
         List<String> silent = new ArrayList<>();
@@ -113,6 +118,7 @@ final class RouteCommand implements Callable<Integer> {
         } else {
             print(groups);
         }
+        explanation.ifPresent(this::noteMarkAndFences);
         silent.forEach(problem -> ns.note("not compared: " + problem));
         if (groups.size() > 1) {
             ns.note("the nodes answer differently");
@@ -122,22 +128,33 @@ final class RouteCommand implements Callable<Integer> {
         return groups.size() == 1 && silent.isEmpty() && !groups.containsKey(Optional.empty()) ? 0 : 1;
     }
 
-    /** A route does not show fences, so the node is asked to explain it, unless it would explain a provisional one. */
-    private void noteFencedMasters(Nodes nodes, HostPort address, NodeStatus status) {
-        if (status.getFencedBrokers() == 0 || status.getProvisionalRoutes()) {
-            return;
+    /** A route shows neither fences nor what marks its topic as ordered, so the node is asked to explain it. */
+    private Optional<TopicExplanation> explain(Nodes nodes, HostPort address, NodeStatus status) {
+        boolean hasFences = status.getFencedBrokers() > 0;
+        if (ns.json() && !hasFences) {
+            return Optional.empty();
         }
         ExplainRequest request = ExplainRequest.newBuilder().setTopic(topic).build();
         Answer<TopicExplanation> explanation = nodes.ask(address, node -> node.explain(request));
         if (explanation.given()) {
-            explanation.value().getRouteList().stream()
-                    .filter(RouteEntry::getMasterFenced)
-                    .forEach(entry ->
-                            ns.note("warning: the route leads to the fenced master of " + entry.getBroker() + hint()));
-        } else {
-            ns.note("warning: the route may lead to a fenced master, and " + address + " could not explain it: "
-                    + explanation.problem() + "; to see the fenced brokers, run: ns brokers");
+            return Optional.of(explanation.value());
         }
+        ns.note(
+                hasFences
+                        ? "warning: the route may lead to a fenced master, and " + address + " could not explain it: "
+                                + explanation.problem() + "; to see the fenced brokers, run: ns brokers"
+                        : address + " did not say whether the topic is ordered: " + explanation.problem());
+        return Optional.empty();
+    }
+
+    private void noteMarkAndFences(TopicExplanation explanation) {
+        if (!ns.json()) {
+            ExplainCommand.printOrderMark(ns, explanation);
+        }
+        explanation.getRouteList().stream()
+                .filter(RouteEntry::getMasterFenced)
+                .forEach(entry ->
+                        ns.note("warning: the route leads to the fenced master of " + entry.getBroker() + hint()));
     }
 
     private String hint() {

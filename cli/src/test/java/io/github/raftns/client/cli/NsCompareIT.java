@@ -70,6 +70,37 @@ class NsCompareIT {
     }
 
     @Test
+    void anOrderOfQueuesThatTheSettingWouldMatchIsADifference() {
+        stock.routes.put("TA", queuesOf("broker-b", "broker-a"));
+        cluster.node(1).routes.put("TA", queuesOf("broker-a", "broker-b"));
+
+        Ns ns = compare();
+
+        assertThat(ns.code()).isEqualTo(1);
+        assertThat(ns.out())
+                .containsPattern("TA +queue order +broker-b, broker-a +broker-a, broker-b +.*stockQueueOrder=true");
+    }
+
+    @Test
+    void anOrderOfQueuesThatTheNamesDoNotDecideIsOneWarning() {
+        stock.routes.put("TA", queuesOf("BB", "Aa")); // equal hashes
+        cluster.node(1).routes.put("TA", queuesOf("Aa", "BB"));
+        stock.routes.put("TB", queuesOf("broker-a", "broker-b")); // a server before 4.9.4
+        cluster.node(1).routes.put("TB", queuesOf("broker-b", "broker-a"));
+
+        Ns ns = compare();
+
+        assertThat(ns.code()).isZero();
+        assertThat(ns.err())
+                .hasLineCount(1)
+                .contains("warning: " + stock.address() + " lists the queues of TA and 1 more");
+    }
+
+    private static String queuesOf(String first, String second) {
+        return ROUTE.replace(QUEUES, QUEUES.replace("b1", first) + "," + QUEUES.replace("b1", second));
+    }
+
+    @Test
     void aNodeOfOursIsNotTakenForAStockServer() {
         stock.configuration = "listenPort=9876\nraft.nodeId=3\n";
 
