@@ -75,7 +75,8 @@ final class OutageRows {
             Row soon = must(Side.RAFTNS_AND_AGENT, Figure.USED_AGAIN, event == Event.BROKER_PAUSES ? 2 : 15);
             rows.add(row(TIMES, title + ": used again", seconds(Figure.USED_AGAIN), List.of(soon)));
         } else if (client.equals(Outage.OLD_CLIENT)) {
-            OutageRow fence = row(TIMES, outage.title() + ": out of the routes", seconds(Figure.FENCE_TIME), List.of());
+            OutageRow fence =
+                    row(TIMES, outage.title() + ": closed for sending", seconds(Figure.FENCE_TIME), List.of());
             fence.figures().keySet().retainAll(List.of(Side.STOCK, Side.RAFTNS)); // the others share their servers
             rows.add(fence);
         }

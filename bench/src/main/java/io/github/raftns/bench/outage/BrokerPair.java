@@ -9,6 +9,7 @@ import io.github.raftns.lab.process.ResourceHolder;
 import io.github.raftns.lab.rocketmq.BrokerSpec;
 import io.github.raftns.lab.rocketmq.StockBroker;
 import io.github.raftns.lab.rocketmq.StockRelease;
+import io.github.raftns.lab.traffic.RouteText;
 import io.github.raftns.rpc.model.HostPort;
 import java.time.Duration;
 import java.util.List;
@@ -134,10 +135,11 @@ final class BrokerPair implements AutoCloseable {
         }
     }
 
-    /** Watches a server that never hangs until the affected broker is in the route, or until it is not. */
-    RouteChange watchRoute(boolean untilRouted) {
+    /** Watches a server that never hangs until the affected broker is writable in the route, or until it is not. */
+    RouteChange watchRoute(boolean untilWritable) {
         HostPort last = servers.addresses().get(servers.addresses().size() - 1);
-        return new RouteChange(last, topics.get(0), route -> route.contains(AFFECTED) == untilRouted);
+        return new RouteChange(
+                last, topics.get(0), route -> RouteText.writableNames(route).contains(AFFECTED) == untilWritable);
     }
 
     /** Returns the time at which the route first had the broker, so that the start of its JVM does not count. */

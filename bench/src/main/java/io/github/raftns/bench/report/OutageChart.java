@@ -87,9 +87,9 @@ public final class OutageChart {
     private Optional<String> clusterGain() {
         return fenceTime(Side.STOCK)
                 .flatMap(stock -> fenceTime(Side.RAFTNS)
-                        .map(ours -> "The cluster takes it out of the routes after " + OutageRow.seconds(ours)
+                        .map(ours -> "The cluster closes it for sending after " + OutageRow.seconds(ours)
                                 + " s, and stock after " + OutageRow.seconds(stock)
-                                + " s. Keyed sends and other languages depend on that."));
+                                + " s. Clients without the agent depend on that."));
     }
 
     private Optional<Value> fenceTime(Side side) {

@@ -30,8 +30,8 @@ public enum Figure {
     SLOWEST_RECOVERY("slowest application", "s"),
     MEDIAN_RECOVERY("median application", "s"),
     FASTEST_RECOVERY("fastest application", "s"),
-    /** The time until a failed broker is out of the routes, whether it was fenced or removed. */
-    FENCE_TIME("broker out of the routes", "s"),
+    /** The time until a failed broker is closed for sending, whether it was fenced or removed. */
+    FENCE_TIME("broker closed for sending", "s"),
     FAILED_SENDS("failed sends", ""),
     SLOW_SENDS("slow sends", ""),
     UNCONSUMED("unconsumed messages", ""),

@@ -43,7 +43,7 @@ final class DemoE2E {
             LOG.info("The demo printed:\n{}", output);
             assertThat(output)
                     .containsSubsequence(
-                            "client 5.5.1", "broker-b hangs", "taken broker-b out of the route", "performance.md");
+                            "client 5.5.1", "broker-b hangs", "closed broker-b for sending", "performance.md");
             assertThat(slowOrFailed(output, 2)).as(output).isLessThan(slowOrFailed(output, 1));
             assertThat(callersData).doesNotExist();
         }

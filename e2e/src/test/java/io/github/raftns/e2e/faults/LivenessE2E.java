@@ -56,7 +56,7 @@ final class LivenessE2E {
     private static final String ROUNDS = "io.github.raftns.e2e.Rounds#numbers";
     private static final String ROUND = "round {0}";
 
-    /** The promised time in which a broker that hangs or is cut off leaves all routes. */
+    /** The promised time in which a broker that hangs or is cut off is closed for sending in all routes. */
     private static final Duration FENCED_WITHIN = Duration.ofSeconds(12);
 
     private static final Duration BACK_WITHIN = Duration.ofSeconds(1);
@@ -215,7 +215,7 @@ final class LivenessE2E {
     @ParameterizedTest(name = ROUND)
     @MethodSource(ROUNDS)
     @Order(3)
-    void hungBrokersLeaveRoutesInTimeAndComeBackAtOnceWhilePausesAndAWholeClusterAreSpared(int round) throws Exception {
+    void hungBrokersAreFencedInTimeAndComeBackAtOnceWhilePausesAndAWholeClusterAreSpared(int round) throws Exception {
         if (round == 1) {
             createTopic(lab.broker(Role.MASTER), PAIRS_TOPIC);
         }

@@ -18,6 +18,7 @@ import io.github.raftns.lab.rocketmq.SendMode;
 import io.github.raftns.lab.rocketmq.StockApplication;
 import io.github.raftns.lab.rocketmq.StockBroker;
 import io.github.raftns.lab.traffic.RawClient;
+import io.github.raftns.lab.traffic.RouteText;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.time.Duration;
@@ -127,10 +128,10 @@ final class Demo {
 
         out.print(SendTables.summary(hangMillis, withoutAgent.application.sends(), withAgent.application.sends()));
         int fencedAfter = fenceSecond.orElseThrow(() -> new IllegalStateException(
-                HUNG + " is still in the route after " + SECONDS_MAX + " s; see the logs of the nodes"));
+                HUNG + " is still writable after " + SECONDS_MAX + " s; see the logs of the nodes"));
         out.printf("""
 
-                The nodes took %s out of the route after %s s. RocketMQ's own NameServer waits for a 120 s timeout.
+                The nodes closed %s for sending after %s s. RocketMQ's own NameServer waits for a 120 s timeout.
                 Without the agent, a client learns of that at its next poll, 0 to 30 s later.
                 The agent avoids a hung broker without waiting for the route, also with RocketMQ's own NameServer.
 
@@ -155,7 +156,7 @@ final class Demo {
             quietSeconds = affected ? 0 : quietSeconds + 1;
             if (fenceSecond.isEmpty() && isFenced()) {
                 fenceSecond = OptionalInt.of(second);
-                out.println(">>> The nodes have taken " + HUNG + " out of the route.");
+                out.println(">>> The nodes have closed " + HUNG + " for sending. Consumers keep its queues.");
             }
         }
         return fenceSecond;
@@ -174,7 +175,7 @@ final class Demo {
     private boolean isFenced() throws IOException {
         String route =
                 RawClient.route(firstNode().address(), TOPIC, ANSWER_TIMEOUT).body();
-        return route.contains(HEALTHY) && !route.contains(hungBroker.address().toString());
+        return RouteText.writableNames(route).equals(List.of(HEALTHY));
     }
 
     private RaftnsNode firstNode() {

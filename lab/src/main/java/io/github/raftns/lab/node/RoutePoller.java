@@ -4,6 +4,8 @@ import static org.awaitility.Awaitility.await;
 
 import io.github.raftns.lab.traffic.RawClient;
 import io.github.raftns.lab.traffic.RawResponse;
+import io.github.raftns.lab.traffic.RouteText;
+import io.github.raftns.rpc.message.RouteGroup;
 import io.github.raftns.rpc.model.HostPort;
 import java.io.IOException;
 import java.net.InetSocketAddress;
@@ -22,12 +24,11 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 
 /**
- * Polls every node for one topic's route, as a client would, and records when each broker enters and leaves it. A node
- * that does not answer changes nothing. A thread for each node writes; the test thread reads.
+ * Polls every node for one topic's route, as a client would, and records when each broker enters and leaves it. A master
+ * also counts as out while a fence has taken its write permission. A node that does not answer changes nothing. A
+ * thread for each node writes; the test thread reads.
  */
 public final class RoutePoller implements AutoCloseable {
     private static final int ROUTE_OF_TOPIC = 105;
@@ -37,7 +38,6 @@ public final class RoutePoller implements AutoCloseable {
 
     private static final int TIMEOUT_MILLIS = 1_000;
     private static final Duration POLL = Duration.ofMillis(10);
-    private static final Pattern ADDRESS = Pattern.compile("\"\\d+\":\"([0-9.]+:\\d+)\"");
 
     /**
      * A broker came in or went out.
@@ -151,7 +151,7 @@ public final class RoutePoller implements AutoCloseable {
                 socket.getOutputStream().write(question);
                 RawResponse answer = RawClient.read(socket);
                 if (answer.code() == 0 || answer.code() == CODE_NO_SUCH_TOPIC) {
-                    note(answer.body(), System.nanoTime());
+                    note(answer.code() == 0 ? addressesIn(answer.body()) : Set.of(), System.nanoTime());
                 }
             } catch (IOException silentOrGone) {
                 disconnect();
@@ -180,12 +180,23 @@ public final class RoutePoller implements AutoCloseable {
             connection = Optional.empty();
         }
 
-        private void note(String body, long nanos) {
+        private static Set<String> addressesIn(String route) {
+            List<String> writable = RouteText.writableNames(route);
             Set<String> found = new HashSet<>();
-            Matcher each = ADDRESS.matcher(body);
-            while (each.find()) {
-                found.add(each.group(1));
+            for (RouteGroup group : RouteText.parse(route).groups()) {
+                // An acting master has id 0 and never the write permission.
+                boolean masterIsOut =
+                        !group.actingMaster() && !writable.contains(group.name().value());
+                group.addresses().forEach((id, replica) -> {
+                    if (!id.isMaster() || !masterIsOut) {
+                        found.add(replica.value());
+                    }
+                });
             }
+            return found;
+        }
+
+        private void note(Set<String> found, long nanos) {
             Set<String> before = present;
             found.stream()
                     .filter(broker -> !before.contains(broker))
