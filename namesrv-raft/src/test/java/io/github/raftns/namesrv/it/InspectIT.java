@@ -37,7 +37,7 @@ class InspectIT {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"format-1", "release-0.2.0", "release-0.3.0"})
+    @ValueSource(strings = {"format-1", "release-0.2.0", "release-0.3.0", "release-0.4.0"})
     void theDirectoryOfEveryReleaseIsReadAndNotChanged(String release) throws Exception {
         unpack(release);
         Map<Path, Object> before = sizesAndTimes();
@@ -54,6 +54,15 @@ class InspectIT {
 
         assertThat(BackupFile.verify(backup).featureLevel()).isPositive();
         assertThat(sizesAndTimes()).isEqualTo(before);
+    }
+
+    @Test
+    void aTombstoneIsInTheSnapshotAndItsPurgeInTheLog() throws IOException {
+        unpack("release-0.4.0");
+
+        assertThat(inspect(0, "--rows", "--store", "snapshot")).contains("tombstone/departed/Deleted");
+        assertThat(inspect(0, "--log", "--last", "1")).contains("purgeRows broker=departed failoverGroup=false");
+        assertThat(inspect(0, "--rows", "--store", "snapshot", "--apply-log")).doesNotContain("tombstone/");
     }
 
     @Test

@@ -9,7 +9,7 @@ import io.github.raftns.testkit.FreePorts;
 import java.util.List;
 import java.util.stream.Collectors;
 
-/** Checks the failover groups in the data that release 0.3.0 wrote. The README in {@code release-0.3.0} lists them. */
+/** Checks the failover groups in the data of 0.3.0 and later releases. The README in {@code release-0.3.0} lists them. */
 final class RecordedGroups {
     private RecordedGroups() {}
 

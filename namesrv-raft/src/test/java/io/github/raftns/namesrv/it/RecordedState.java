@@ -25,7 +25,24 @@ final class RecordedState {
         assertThat(route(cluster, node, "TopicA")).contains("127.9.0.1:9896", "127.9.0.2:9896", "\"perm\":6");
         assertThat(route(cluster, node, "TopicB")).contains("127.9.0.3:9896", "\"perm\":4");
         assertThat(route(cluster, node, "TopicC")).contains("127.9.0.4:9896", "\"perm\":6");
-        assertThat(route(cluster, node, "Shared")).contains("broker-a", "broker-b", "broker-c");
+        assertQueuesAreOrderedByName(cluster, node);
+    }
+
+    /** Stock's order of these names is broker-b, broker-c, broker-a. */
+    static void assertQueuesAreOrderedByName(Cluster cluster, int node) throws IOException {
+        assertThat(route(cluster, node, "Shared"))
+                .containsSubsequence(queues("broker-a", 6), queues("broker-b", 4), queues("broker-c", 6));
+        assertThat(cluster.shows(node, "raft.stockQueueOrder=false")).isTrue();
+    }
+
+    /** Checks the master that is fenced in the data of 0.4.0. It stays writable only where no other master is. */
+    static void assertSilentMasterIsReadable(Cluster cluster, int node) {
+        assertThat(route(cluster, node, "Shared")).contains("\"0\":\"127.9.0.5:9896\"", queues("broker-d", 4));
+        assertThat(route(cluster, node, "TopicD")).contains(queues("broker-d", 6));
+    }
+
+    private static String queues(String broker, int permission) {
+        return "\"brokerName\":\"" + broker + "\",\"perm\":" + permission;
     }
 
     private static String route(Cluster cluster, int node, String topic) {

@@ -19,7 +19,11 @@ import org.junit.jupiter.params.provider.CsvSource;
 /** Starts nodes on the data directories and the backups that former releases wrote. */
 @Timeout(180)
 @ParameterizedClass(name = "{0}")
-@CsvSource({"0.2.0, f2000000-0000-4000-8000-000000000003, 1", "0.3.0, f3000000-0000-4000-8000-000000000003, 2"})
+@CsvSource({
+    "0.2.0, f2000000-0000-4000-8000-000000000003, 1",
+    "0.3.0, f3000000-0000-4000-8000-000000000003, 2",
+    "0.4.0, f4000000-0000-4000-8000-000000000003, 3"
+})
 class ReleasedDataIT {
     /** The nodes pose as a release that could choose a higher level than that of the data. */
     private static final int SUPPORTED_LEVEL = Membership.NEWEST_FEATURE_LEVEL + 1;
@@ -85,9 +89,16 @@ class ReleasedDataIT {
             if (hasFailover) {
                 assertGroups.accept(cluster, node);
             }
+            if (featureLevel >= Membership.THIRD_FEATURE_LEVEL) {
+                RecordedState.assertSilentMasterIsReadable(cluster, node);
+            }
         }
         Operator operator = new Operator(cluster);
         assertThat(operator.run("events")).contains("broker-a", "broker-b", "broker-c");
         assertThat(operator.members().getFeatureLevel()).isEqualTo(featureLevel);
+
+        operator.run("upgrade", "finalize");
+        items.put(1, "finalized");
+        RecordedState.assertQueuesAreOrderedByName(cluster, 1);
     }
 }

@@ -14,22 +14,25 @@ import java.nio.file.Path;
 import java.util.Map;
 import java.util.TreeMap;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
-/** Checks which of the holds that release 0.3.0 stored end without an operator. Its README lists the groups. */
+/** Checks which of the holds that former releases stored end without an operator. Their READMEs list the groups. */
 @Timeout(180)
 class ReleasedHoldsIT {
+    @TempDir
+    Path directory;
+
     private Cluster cluster;
     private StockConnection controller;
 
-    @BeforeEach
-    void startOnTheRecordedData(@TempDir Path directory) throws IOException {
+    private void startOnTheDataOf(String release) throws IOException {
         cluster = Cluster.prepare(directory, 1, Map.of());
         cluster.files().unset(1, "raft.clusterId");
-        cluster.disk(1).unpack("release-0.3.0/single-node");
+        cluster.disk(1).unpack("release-" + release + "/single-node");
         int port = RecordedGroups.enableFailover(cluster, 1);
         cluster.start(1);
         cluster.awaitReady(1);
@@ -42,8 +45,10 @@ class ReleasedHoldsIT {
         controller.close();
     }
 
-    @Test
-    void aNeedlessHoldBlocksNothingAndEndsWithAHeartbeatOfTheElectedMaster() throws IOException {
+    @ParameterizedTest
+    @ValueSource(strings = {"0.3.0", "0.4.0"})
+    void aNeedlessHoldBlocksNothingAndEndsWithAHeartbeatOfTheElectedMaster(String release) throws IOException {
+        startOnTheDataOf(release);
         assertThat(group("needless").getHeld()).isFalse();
         assertThat(ask(ControllerCode.GET_REPLICA_INFO, Map.of("brokerName", "needless"))
                         .code())
@@ -56,13 +61,14 @@ class ReleasedHoldsIT {
         });
 
         assertThat(group("needless").getMasterEpoch()).isEqualTo(2);
-        assertThat(group("needless").getReason()).doesNotContain("without a controller");
+        assertThat(group("needless").getReason()).isEqualTo("it sends heartbeats again");
         assertThat(group("imported").getHeld()).isTrue();
         assertThat(group("foreign").getHeld()).isTrue();
     }
 
     @Test
-    void aHoldForAForeignEpochEndsOnceNoReplicasLogHasAHigherEpochThanTheGroup() {
+    void aHoldForAForeignEpochEndsOnceNoReplicasLogHasAHigherEpochThanTheGroup() throws IOException {
+        startOnTheDataOf("0.3.0");
         Cluster.await(Cluster.PATIENCE).untilAsserted(() -> {
             heartbeat("foreign", 1, "127.9.0.41:9896", 1);
             heartbeat("foreign", 2, "127.9.0.42:9896", 1);

@@ -29,13 +29,15 @@ import org.junit.jupiter.params.provider.CsvSource;
  * envelopes.
  */
 @ParameterizedClass(name = "{0}")
-@CsvSource({"0.2.0, false", "0.3.0, true"})
+@CsvSource({"0.2.0, 1, 11", "0.3.0, 2, 15", "0.4.0, 3, 20"})
 class ReleasedMessagesTest {
     private final Properties released = new Properties();
-    private final boolean hasFailover;
+    private final int featureLevel;
+    private final int messages;
 
-    ReleasedMessagesTest(String release, boolean hasFailover) throws IOException {
-        this.hasFailover = hasFailover;
+    ReleasedMessagesTest(String release, int featureLevel, int messages) throws IOException {
+        this.featureLevel = featureLevel;
+        this.messages = messages;
         try (InputStream file =
                 ReleasedMessagesTest.class.getResourceAsStream("/release-" + release + "/messages.properties")) {
             released.load(file);
@@ -45,9 +47,9 @@ class ReleasedMessagesTest {
     @Test
     void everyMessageIsWrittenAsTheReleaseWroteIt() throws CodecException {
         Map<String, String> written = SampleMessages.serialized();
-        written.keySet().removeIf(name -> !hasFailover && name.startsWith("failover-"));
+        written.keySet().retainAll(released.stringPropertyNames());
 
-        assertThat(released).containsExactlyInAnyOrderEntriesOf(written);
+        assertThat(released).hasSize(messages).containsExactlyInAnyOrderEntriesOf(written);
     }
 
     @Test
@@ -80,7 +82,7 @@ class ReleasedMessagesTest {
 
     @Test
     void theFailoverCallsOfAFormerReleaseAreRead() throws CodecException, IOException {
-        assumeTrue(hasFailover);
+        assumeTrue(featureLevel >= 2);
 
         assertThat(FailoverCall.parseFrom(content("failover-request"))).isEqualTo(SampleMessages.FAILOVER_REQUEST);
         assertThat(FailoverAnswer.parseFrom(content("failover-reply"))).isEqualTo(SampleMessages.FAILOVER_REPLY);
@@ -88,6 +90,21 @@ class ReleasedMessagesTest {
         assertThat(FailoverAnswer.parseFrom(content("failover-query-reply")))
                 .isEqualTo(SampleMessages.FAILOVER_QUERY_REPLY);
         assertThat(((FeatureGated) read("failover-request")).requiredLevel()).isEqualTo(2);
+    }
+
+    @Test
+    void thePeriodTheBuildTheLagAndTheSendersOfAFormerReleaseAreRead() throws CodecException, IOException {
+        assumeTrue(featureLevel >= 3);
+
+        assertThat(HeartbeatReportCodec.decodeReport(content("report-with-period")))
+                .isEqualTo(SampleMessages.REPORT_WITH_PERIOD);
+        assertThat(HelloCodec.helloOf(
+                        LifecycleCall.parseFrom(content("hello-with-build")).getHello()))
+                .isEqualTo(SampleMessages.HELLO_WITH_BUILD);
+        assertThat(FailoverAnswer.parseFrom(content("failover-reply-with-lag")))
+                .isEqualTo(SampleMessages.REPLY_WITH_LAG);
+        assertThat(FailoverCall.parseFrom(content("failover-senders-query"))).isEqualTo(SampleMessages.SENDERS_QUERY);
+        assertThat(FailoverAnswer.parseFrom(content("failover-senders-reply"))).isEqualTo(SampleMessages.SENDERS_REPLY);
     }
 
     @Test

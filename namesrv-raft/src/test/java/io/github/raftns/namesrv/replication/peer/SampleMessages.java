@@ -80,7 +80,7 @@ final class SampleMessages {
             List.of(
                     new LivenessReply.Observation(BROKER, EPOCH, 40, 90, 2, true),
                     new LivenessReply.Observation(BROKER, Epoch.NONE, -1, 0, false)));
-    static final Hello HELLO = new Hello(emptyNode(), 49);
+    static final Hello HELLO = new Hello(emptyNode("0.2.0", "", 1), 49);
     static final HelloReply HELLO_REPLY = new HelloReply(runningNode(), Optional.of(new StateDigest(-1, 2)));
     static final AdminRequest ADMIN_REQUEST = AdminRequest.newBuilder()
             .setListMembers(ListMembers.getDefaultInstance())
@@ -151,6 +151,37 @@ final class SampleMessages {
                     .setDisconnected(true))
             .build();
 
+    // The following messages have the fields that 0.4.0 added.
+    static final HeartbeatReport REPORT_WITH_PERIOD = new HeartbeatReport(
+            NODE.id(), List.of(), List.of(new HeartbeatReport.Disconnected(BROKER, EPOCH, 30, 60_000)));
+
+    static final Hello HELLO_WITH_BUILD = new Hello(emptyNode("0.4.0", "a build", 3), 49);
+
+    static final FailoverAnswer REPLY_WITH_LAG = FailoverAnswer.newBuilder()
+            .setReply(FailoverReply.newBuilder()
+                    .addGroups(GROUP.toBuilder()
+                            .setLacksMaster(true)
+                            .setReplicas(
+                                    0,
+                                    GROUP.getReplicas(0).toBuilder()
+                                            .setStarting(true)
+                                            .setLagBytes(6))))
+            .build();
+
+    static final FailoverCall SENDERS_QUERY =
+            FAILOVER_QUERY.toBuilder().addAddresses("127.0.0.1:10911").build();
+
+    static final FailoverAnswer SENDERS_REPLY = FailoverAnswer.newBuilder()
+            .addHeard(FAILOVER_QUERY_REPLY.getHeard(0).toBuilder().setDisconnectedMillis(30))
+            .addSenders(FailoverAnswer.Sender.newBuilder()
+                    .setAddress("127.0.0.1:10911")
+                    .setBroker("broker-a")
+                    .setAgeMillis(50)
+                    .setId(1)
+                    .setIdAgeMillis(60))
+            .setKnowsSenders(true)
+            .build();
+
     private SampleMessages() {}
 
     public static void main(String[] args) throws CodecException {
@@ -196,6 +227,13 @@ final class SampleMessages {
         all.put("failover-reply", new FailoverCallReply("", FAILOVER_REPLY.toByteArray()));
         all.put("failover-query", new FailoverCallRequest(HISTORY, FAILOVER_QUERY.toByteArray()));
         all.put("failover-query-reply", new FailoverCallReply("", FAILOVER_QUERY_REPLY.toByteArray()));
+        all.put(
+                "report-with-period",
+                new HeartbeatReportRequest(HISTORY, HeartbeatReportCodec.encode(REPORT_WITH_PERIOD)));
+        all.put("hello-with-build", request(LifecycleCall.newBuilder().setHello(HelloCodec.toWire(HELLO_WITH_BUILD))));
+        all.put("failover-reply-with-lag", new FailoverCallReply("", REPLY_WITH_LAG.toByteArray()));
+        all.put("failover-senders-query", new FailoverCallRequest(HISTORY, SENDERS_QUERY.toByteArray()));
+        all.put("failover-senders-reply", new FailoverCallReply("", SENDERS_REPLY.toByteArray()));
         return all;
     }
 
@@ -203,14 +241,14 @@ final class SampleMessages {
         return new LifecycleRequest(call.build().toByteArray());
     }
 
-    private static NodeReport emptyNode() {
+    private static NodeReport emptyNode(String version, String build, int supportedLevel) {
         DiskState disk = DiskState.empty(Optional.of(new Promise(NODE.id(), new UUID(1, 2))));
         return new NodeReport(
                 Optional.empty(),
                 NODE,
-                "0.2.0",
-                "",
-                1,
+                version,
+                build,
+                supportedLevel,
                 List.of(NODE.id()),
                 Optional.of("checksum"),
                 disk,

@@ -6,6 +6,7 @@ import io.github.raftns.namesrv.state.command.ChangeFailoverGroup;
 import io.github.raftns.namesrv.state.command.ChangeMembership;
 import io.github.raftns.namesrv.state.command.Command;
 import io.github.raftns.namesrv.state.command.CommandCodec;
+import io.github.raftns.namesrv.state.command.DeleteTopic;
 import io.github.raftns.namesrv.state.command.DropTopics;
 import io.github.raftns.namesrv.state.command.EventKind;
 import io.github.raftns.namesrv.state.command.ExpireBroker;
@@ -17,6 +18,7 @@ import io.github.raftns.namesrv.state.command.Origin;
 import io.github.raftns.namesrv.state.command.OriginCodec;
 import io.github.raftns.namesrv.state.command.Outcome;
 import io.github.raftns.namesrv.state.command.OutcomeCodec;
+import io.github.raftns.namesrv.state.command.PurgeRows;
 import io.github.raftns.namesrv.state.command.PutKv;
 import io.github.raftns.namesrv.state.command.PutTopic;
 import io.github.raftns.namesrv.state.command.RegisterBroker;
@@ -27,6 +29,7 @@ import io.github.raftns.namesrv.state.command.StateDigest;
 import io.github.raftns.namesrv.state.command.UnregisterBroker;
 import io.github.raftns.namesrv.testing.Memberships;
 import io.github.raftns.rpc.model.BrokerAddress;
+import io.github.raftns.rpc.model.BrokerIdentity;
 import io.github.raftns.rpc.model.BrokerKey;
 import io.github.raftns.rpc.model.BrokerName;
 import io.github.raftns.rpc.model.DataVersion;
@@ -35,6 +38,7 @@ import io.github.raftns.rpc.model.KvNamespace;
 import io.github.raftns.rpc.model.KvValue;
 import io.github.raftns.rpc.model.LogIndex;
 import io.github.raftns.rpc.model.Term;
+import io.github.raftns.rpc.model.TopicName;
 import io.github.raftns.store.memory.MemoryStore;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -77,6 +81,7 @@ final class LogRecorder {
                 recorder.recordRandomLog();
             }
         });
+        recorder.recordPurges();
         recorder.recordLimits();
         try (OutputStream file = new GZIPOutputStream(Files.newOutputStream(Path.of(args[0])))) {
             file.write(String.join("\n", recorder.lines).getBytes(StandardCharsets.US_ASCII));
@@ -173,6 +178,33 @@ final class LogRecorder {
                 .filter(replica -> random.nextBoolean())
                 .map(ReplicaRecord::dataVersion)
                 .orElse(SmallWorld.version(0));
+    }
+
+    /** Purges both kinds of row, after attempts that a replica or another revision refuses. */
+    private void recordPurges() {
+        node = new Node(new MemoryStore());
+        append(new ChangeMembership(Membership.NONE.withFeatureLevel(Membership.NEWEST_FEATURE_LEVEL)));
+        BrokerIdentity broker = SmallWorld.identity("c", "a", 0, "h0");
+        append(SmallWorld.whole(SmallWorld.registration(broker, SmallWorld.version(1), SmallWorld.topic("t", 4))));
+        append(new DeleteTopic(new TopicName("t"), null));
+        PurgeRows early = new PurgeRows(
+                broker.name(), PurgeRows.Kind.TOMBSTONES, node.index().value());
+        append(early);
+        append(new ExpireBroker(broker.key(), node.base(broker.key()).epoch(), node.term()));
+        long revision = node.base(broker.key()).revision().value();
+        append(early);
+        append(new PurgeRows(broker.name(), PurgeRows.Kind.TOMBSTONES, revision));
+
+        FailoverGroup group = FailoverGroup.absent(broker.name())
+                .withAddress(1, broker.address())
+                .followingRegistrations()
+                .nextRevision();
+        append(new ChangeFailoverGroup(group, EventKind.REPLICAS_CHANGED, node.term()));
+        append(new PurgeRows(broker.name(), PurgeRows.Kind.FAILOVER_GROUP, 1));
+        append(new ChangeFailoverGroup(
+                group.without(List.of(1L)).released("").nextRevision(), EventKind.REPLICAS_CHANGED, node.term()));
+        append(new PurgeRows(broker.name(), PurgeRows.Kind.FAILOVER_GROUP, 1));
+        append(new PurgeRows(broker.name(), PurgeRows.Kind.FAILOVER_GROUP, 2));
     }
 
     /** Fills the key-value rows and the sessions until they refuse, since their limits are part of the format. */
