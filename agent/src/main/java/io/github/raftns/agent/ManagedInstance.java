@@ -8,6 +8,7 @@ import java.time.Duration;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -33,6 +34,7 @@ final class ManagedInstance {
     private final Client instance;
     private final ExecutorService workers;
     private final RemotingClient remoting;
+    private final List<RemotingClient> senders;
     private final ServerSelector selector;
     private final RouteWatch watch;
     private final RouteRefresher refresher;
@@ -55,6 +57,7 @@ final class ManagedInstance {
         extensions.put("raftns", "1");
         extensions.put("raftnsAgent", Agent.VERSION);
         remoting = instance.newRemotingClient(extensions);
+        senders = instance.senders(remoting);
         selector = new ServerSelector(
                 remoting,
                 this::stateOf,
@@ -64,7 +67,7 @@ final class ManagedInstance {
         refresher = new RouteRefresher(instance, task("look up a route"), agent.nanoClock);
         watch = new RouteWatch(this::routePushed, task("watch routes"), log, agent.nanoClock);
         closedConnections =
-                new ClosedConnections(instance.senders(remoting), task("fail the requests on a closed connection"));
+                new ClosedConnections(senders, task("fail the requests on a closed connection"));
         producersAndConsumers = instance instanceof ClientInstance
                 ? Optional.of(new ProducersAndConsumers(agent, (ClientInstance) instance, remoting, this::task))
                 : Optional.empty();
@@ -137,7 +140,7 @@ final class ManagedInstance {
             avoidance = Optional.empty();
         } else if (!avoidance.isPresent()) {
             avoidance = Optional.of(
-                    new BrokerAvoidance(agent, log, instance, instance.senders(remoting), executor("probe a broker")));
+                    new BrokerAvoidance(agent, log, instance, senders, executor("probe a broker")));
         }
         avoidance.ifPresent(present -> present.scan(this::isServed));
     }

@@ -2,7 +2,7 @@ package io.github.raftns.agent;
 
 import io.github.raftns.agent.stock.BusyRetry;
 import io.github.raftns.agent.stock.ClientInstance;
-import io.github.raftns.agent.stock.FirstOffset;
+import io.github.raftns.agent.stock.InitialConsumeOffset;
 import io.github.raftns.agent.stock.RemotingClient;
 import java.util.Collections;
 import java.util.List;
@@ -41,16 +41,20 @@ final class ProducersAndConsumers {
             busyRetry.disable();
         }
         instance.keepBroadcastOffsets();
-        storeFirstOffsets();
+        storeInitialOffsets();
         subscribedTopics = instance.subscribedTopics();
         subscribedTopics.removeIf(agent.options()::excludes);
     }
 
-    private void storeFirstOffsets() {
-        List<FirstOffset> missing = instance.missingFirstOffsets();
-        if (!missing.isEmpty() && offsetTask.isIdle()) {
+    private void storeInitialOffsets() {
+        if (!offsetTask.isIdle()) {
+            return;
+        }
+        List<InitialConsumeOffset> missing = instance.missingInitialOffsets();
+        if (!missing.isEmpty()) {
+            // A failure does not end the loop, or one hung broker would leave the queues of all others without offsets.
             offsetTask.start(
-                    () -> missing.stream().map(FirstOffset::fetchAndStore).reduce(true, Boolean::logicalAnd));
+                    () -> missing.stream().map(InitialConsumeOffset::fetchAndStore).reduce(true, Boolean::logicalAnd));
         }
     }
 

@@ -163,9 +163,9 @@ public final class ClientInstance extends Client {
         }
     }
 
-    public List<FirstOffset> missingFirstOffsets() {
+    public List<InitialConsumeOffset> missingInitialOffsets() {
         return values(members.consumerTable).stream()
-                .flatMap(consumer -> FirstOffset.missingIn(members, consumer))
+                .flatMap(consumer -> InitialConsumeOffset.missingIn(members, consumer))
                 .collect(Collectors.toList());
     }
 
@@ -184,7 +184,7 @@ public final class ClientInstance extends Client {
     }
 
     private List<PopAssignment> popAssignmentsOf(Object consumer) {
-        return members.pops.map(pops -> PopAssignment.of(pops, consumer)).orElse(Collections.emptyList());
+        return members.pops.map(pops -> PopAssignment.of(members, pops, consumer)).orElse(Collections.emptyList());
     }
 
     /** Wakes the instance's own rebalance thread. */

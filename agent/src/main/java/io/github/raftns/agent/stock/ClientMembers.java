@@ -37,6 +37,7 @@ final class ClientMembers {
     final Optional<Field> retryResponseCodes;
 
     final Field defaultMQPushConsumer;
+    final Field rebalanceImpl;
     final Method isPostSubscriptionWhenPull;
     final Method setPostSubscriptionWhenPull;
     final Method subscriptions;
@@ -121,6 +122,7 @@ final class ClientMembers {
         retryResponseCodes = findField(defaultMQProducer.getType(), "retryResponseCodes");
         defaultMQPushConsumer =
                 field(classes.type("client.impl.consumer.DefaultMQPushConsumerImpl"), "defaultMQPushConsumer");
+        rebalanceImpl = field(defaultMQPushConsumer.getDeclaringClass(), "rebalanceImpl");
         isPostSubscriptionWhenPull = method(defaultMQPushConsumer.getType(), "isPostSubscriptionWhenPull");
         setPostSubscriptionWhenPull =
                 method(defaultMQPushConsumer.getType(), "setPostSubscriptionWhenPull", boolean.class);
@@ -199,6 +201,10 @@ final class ClientMembers {
         sends = new SendMembers(classes);
         offsets = new OffsetMembers(classes);
         pops = PopMembers.find(classes);
+    }
+
+    boolean isPushConsumer(Object consumer) {
+        return defaultMQPushConsumer.getDeclaringClass().isInstance(consumer);
     }
 
     /** Each kind of consumer declares this field itself. */

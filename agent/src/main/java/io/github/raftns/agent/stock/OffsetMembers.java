@@ -4,10 +4,8 @@ import static io.github.raftns.agent.stock.Reflection.method;
 
 import java.lang.reflect.Method;
 
-/** Holds the part of {@link ClientMembers} that {@link FirstOffset} uses. */
+/** Holds the part of {@link ClientMembers} that {@link InitialConsumeOffset} uses. */
 final class OffsetMembers {
-    final Method getRebalanceImpl;
-    final Method getOffsetStore;
     final Method getProcessQueueTable;
     final Method getMsgCount;
     final Method computePullFromWhere;
@@ -16,16 +14,15 @@ final class OffsetMembers {
     final Object fromMemory;
 
     OffsetMembers(ClientClasses classes) throws ReflectiveOperationException {
-        Class<?> consumer = classes.type("client.impl.consumer.DefaultMQPushConsumerImpl");
+        Class<?> rebalance = classes.type("client.impl.consumer.RebalanceImpl");
+        Class<?> store = classes.type("client.consumer.store.OffsetStore");
         Class<?> queue = classes.type("common.message.MessageQueue");
         Class<?> readType = classes.type("client.consumer.store.ReadOffsetType");
-        getRebalanceImpl = method(consumer, "getRebalanceImpl");
-        getOffsetStore = method(consumer, "getOffsetStore");
-        getProcessQueueTable = method(getRebalanceImpl.getReturnType(), "getProcessQueueTable");
+        getProcessQueueTable = method(rebalance, "getProcessQueueTable");
         getMsgCount = method(classes.type("client.impl.consumer.ProcessQueue"), "getMsgCount");
-        computePullFromWhere = method(getRebalanceImpl.getReturnType(), "computePullFromWhere", queue);
-        readOffset = method(getOffsetStore.getReturnType(), "readOffset", queue, readType);
-        updateOffset = method(getOffsetStore.getReturnType(), "updateOffset", queue, long.class, boolean.class);
+        computePullFromWhere = method(rebalance, "computePullFromWhere", queue);
+        readOffset = method(store, "readOffset", queue, readType);
+        updateOffset = method(store, "updateOffset", queue, long.class, boolean.class);
         fromMemory = readType.getField("READ_FROM_MEMORY").get(null);
     }
 }

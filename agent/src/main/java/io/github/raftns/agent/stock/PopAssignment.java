@@ -31,12 +31,11 @@ public final class PopAssignment {
     }
 
     /** Takes a consumer of any kind. A suspended one has none, since it must not rebalance. */
-    static List<PopAssignment> of(PopMembers members, Object consumer) {
-        if (!members.rebalanceImpl.getDeclaringClass().isInstance(consumer)
-                || Reflection.<Boolean>call(members.isPause, consumer)) {
+    static List<PopAssignment> of(ClientMembers client, PopMembers members, Object consumer) {
+        if (!client.isPushConsumer(consumer) || Reflection.<Boolean>call(members.isPause, consumer)) {
             return new ArrayList<>();
         }
-        Object rebalance = get(members.rebalanceImpl, consumer);
+        Object rebalance = get(client.rebalanceImpl, consumer);
         Map<?, ?> popped = get(members.popProcessQueueTable, rebalance);
         Map<String, PopAssignment> byTopic = new HashMap<>();
         for (Object queue : popped.keySet()) {

@@ -10,7 +10,6 @@ import java.util.Optional;
 
 /** Holds the part of {@link ClientMembers} that {@link PopAssignment} uses. */
 final class PopMembers {
-    final Field rebalanceImpl;
     final Method isPause;
     final Field popProcessQueueTable;
     final Field topicSubscribeInfoTable;
@@ -21,13 +20,13 @@ final class PopMembers {
 
     private PopMembers(ClientClasses classes, Field popProcessQueueTable) throws ReflectiveOperationException {
         Class<?> consumer = classes.type("client.impl.consumer.DefaultMQPushConsumerImpl");
+        Class<?> rebalance = popProcessQueueTable.getDeclaringClass();
         Class<?> queue = classes.type("common.message.MessageQueue");
         this.popProcessQueueTable = popProcessQueueTable;
-        rebalanceImpl = field(consumer, "rebalanceImpl");
         isPause = method(consumer, "isPause");
-        topicSubscribeInfoTable = field(rebalanceImpl.getType(), "topicSubscribeInfoTable");
+        topicSubscribeInfoTable = field(rebalance, "topicSubscribeInfoTable");
         getRebalanceResultFromBroker =
-                method(rebalanceImpl.getType(), "getRebalanceResultFromBroker", String.class, boolean.class);
+                method(rebalance, "getRebalanceResultFromBroker", String.class, boolean.class);
         getTopic = method(queue, "getTopic");
         getBrokerName = method(queue, "getBrokerName");
         getQueueId = method(queue, "getQueueId");

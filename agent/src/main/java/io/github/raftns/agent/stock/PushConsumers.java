@@ -25,7 +25,7 @@ public final class PushConsumers {
 
     public void postSubscriptions() {
         for (Object consumer : consumers) {
-            if (members.defaultMQPushConsumer.getDeclaringClass().isInstance(consumer)) {
+            if (members.isPushConsumer(consumer)) {
                 Object settings = get(members.defaultMQPushConsumer, consumer);
                 if (!Reflection.<Boolean>call(members.isPostSubscriptionWhenPull, settings)) {
                     call(members.setPostSubscriptionWhenPull, settings, true);

@@ -1,6 +1,7 @@
 package io.github.raftns.agent.stock;
 
 import static io.github.raftns.agent.stock.Reflection.call;
+import static io.github.raftns.agent.stock.Reflection.get;
 
 import java.util.Map;
 import java.util.stream.Stream;
@@ -10,13 +11,13 @@ import java.util.stream.Stream;
  * ends, after 15 s or more. If a pushed route removed the queue in that time, the consumer would later begin at its end
  * again, and skip the messages in between.
  */
-public final class FirstOffset {
+public final class InitialConsumeOffset {
     private final OffsetMembers members;
     private final Object rebalance;
     private final Object store;
     private final Object queue;
 
-    private FirstOffset(OffsetMembers members, Object rebalance, Object store, Object queue) {
+    private InitialConsumeOffset(OffsetMembers members, Object rebalance, Object store, Object queue) {
         this.members = members;
         this.rebalance = rebalance;
         this.store = store;
@@ -24,20 +25,20 @@ public final class FirstOffset {
     }
 
     /** Returns one for each idle queue without an offset, and none for other kinds of consumer. */
-    static Stream<FirstOffset> missingIn(ClientMembers client, Object consumer) {
+    static Stream<InitialConsumeOffset> missingIn(ClientMembers client, Object consumer) {
         OffsetMembers members = client.offsets;
-        if (!members.getOffsetStore.getDeclaringClass().isInstance(consumer)) {
+        if (!client.isPushConsumer(consumer)) {
             return Stream.empty();
         }
-        Object store = call(members.getOffsetStore, consumer);
+        Object store = client.offsetStore(consumer).map(field -> get(field, consumer)).orElse(null);
         if (store == null || !BroadcastOffsets.isLocalFile(client, store)) {
             return Stream.empty();
         }
-        Object rebalance = call(members.getRebalanceImpl, consumer);
+        Object rebalance = get(client.rebalanceImpl, consumer);
         Map<?, ?> queues = call(members.getProcessQueueTable, rebalance);
         return queues.keySet().stream()
-                .map(queue -> new FirstOffset(members, rebalance, store, queue))
-                .filter(FirstOffset::isMissing);
+                .map(queue -> new InitialConsumeOffset(members, rebalance, store, queue))
+                .filter(InitialConsumeOffset::isMissing);
     }
 
     /** Stores the offset that the consumer's {@code consumeFromWhere} gives. Returns false if the broker did not tell it. */
