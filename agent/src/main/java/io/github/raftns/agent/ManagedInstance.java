@@ -38,6 +38,7 @@ final class ManagedInstance {
     private final ServerSelector selector;
     private final RouteWatch watch;
     private final RouteRefresher refresher;
+    private final BrokerHeartbeats heartbeats;
     private final ClosedConnections closedConnections;
     private final Optional<ProducersAndConsumers> producersAndConsumers;
     private final Deadline nextScan;
@@ -66,8 +67,9 @@ final class ManagedInstance {
                 () -> agent.status.count(Metric.NAMESERVER_MOVES));
         refresher = new RouteRefresher(instance, task("look up a route"), agent.nanoClock);
         watch = new RouteWatch(this::routePushed, task("watch routes"), log, agent.nanoClock);
-        closedConnections =
-                new ClosedConnections(senders, task("fail the requests on a closed connection"));
+        heartbeats = new BrokerHeartbeats(
+                instance.newHeartbeatSender(remoting), () -> task("send a heartbeat"), agent.nanoClock);
+        closedConnections = new ClosedConnections(senders, task("fail the requests on a closed connection"));
         producersAndConsumers = instance instanceof ClientInstance
                 ? Optional.of(new ProducersAndConsumers(agent, (ClientInstance) instance, remoting, this::task))
                 : Optional.empty();
@@ -96,6 +98,7 @@ final class ManagedInstance {
         connectionToNode = Optional.empty();
         isPushed = false;
         remoting.chosenServer().flatMap(remoting::connection).ifPresent(this::updateRoutes);
+        heartbeats.poll();
         producersAndConsumers.ifPresent(ProducersAndConsumers::poll);
     }
 
@@ -135,12 +138,12 @@ final class ManagedInstance {
         all.removeIf(topic -> !isServed(topic));
         topics = all;
         instance.evictEmptyRoutes(topics);
+        heartbeats.scan(topics);
         if (!agent.options().avoids()) {
             avoidance.ifPresent(BrokerAvoidance::close);
             avoidance = Optional.empty();
         } else if (!avoidance.isPresent()) {
-            avoidance = Optional.of(
-                    new BrokerAvoidance(agent, log, instance, senders, executor("probe a broker")));
+            avoidance = Optional.of(new BrokerAvoidance(agent, log, instance, senders, executor("probe a broker")));
         }
         avoidance.ifPresent(present -> present.scan(this::isServed));
     }

@@ -53,8 +53,8 @@ final class ProducersAndConsumers {
         List<InitialConsumeOffset> missing = instance.missingInitialOffsets();
         if (!missing.isEmpty()) {
             // A failure does not end the loop, or one hung broker would leave the queues of all others without offsets.
-            offsetTask.start(
-                    () -> missing.stream().map(InitialConsumeOffset::fetchAndStore).reduce(true, Boolean::logicalAnd));
+            offsetTask.start(() ->
+                    missing.stream().map(InitialConsumeOffset::fetchAndStore).reduce(true, Boolean::logicalAnd));
         }
     }
 

@@ -2,6 +2,7 @@ package io.github.raftns.agent;
 
 import io.github.raftns.agent.stock.ClientInstance;
 import io.github.raftns.agent.stock.PushConsumers;
+import io.github.raftns.agent.stock.RouteSummary;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.HashMap;
@@ -11,8 +12,8 @@ import java.util.Set;
 import java.util.function.LongSupplier;
 
 /**
- * Makes consumers rebalance when a cached route of their topics has changed, whoever looked it up. By themselves they do
- * so only every 20 s.
+ * Makes consumers rebalance when the {@link RouteSummary} of one of their topics has changed, whoever looked it up. By
+ * themselves they do so only every 20 s. A fence changes only a write permission, and so causes nothing here.
  *
  * <p>A rebalance asks any broker of the route for the group's consumers, and a new broker knows none, so it gets a
  * heartbeat first. The client reports no failure of either step, so both are repeated once. A second rebalance could
@@ -36,6 +37,7 @@ final class Rebalancer {
     private final Deadline settled;
 
     private Map<String, Object> routes = Collections.emptyMap();
+    private Map<String, RouteSummary> summaries = Collections.emptyMap();
     private Set<String> brokers = Collections.emptySet();
     private int rebalancesDue;
     private int heartbeatsDue;
@@ -54,7 +56,7 @@ final class Rebalancer {
         Map<String, Object> present = new HashMap<>();
         subscribedTopics.forEach(topic -> instance.route(topic).ifPresent(route -> present.put(topic, route)));
         if (!present.equals(routes)) {
-            routesChanged(present.keySet());
+            compare(instance.routeSummaries(subscribedTopics)); // only now, because it takes many reflective calls
         }
         routes = present;
         if (rebalancesDue > 0) {
@@ -73,15 +75,19 @@ final class Rebalancer {
         consumers.restore();
     }
 
-    private void routesChanged(Set<String> topics) {
+    private void compare(Map<String, RouteSummary> latest) {
+        if (latest.equals(summaries)) {
+            return;
+        }
+        summaries = latest;
         consumers.postSubscriptions();
         pops.routesChanged();
         settled.reset(SETTLED_AFTER);
         isLastHeartbeatDue = true;
         Set<String> present = new HashSet<>();
-        topics.forEach(topic -> present.addAll(instance.brokerAddresses(topic)));
+        summaries.values().forEach(route -> present.addAll(route.addresses()));
         if (!brokers.containsAll(present)) {
-            heartbeatsDue = ROUNDS; // only then, because a heartbeat also waits for a broker that has just been fenced
+            heartbeatsDue = ROUNDS; // only then, because the rebalance must then wait for every hung broker
         }
         brokers = present;
         rebalancesDue = ROUNDS;

@@ -1,7 +1,9 @@
 package io.github.raftns.agent.stock;
 
 import static io.github.raftns.agent.stock.Reflection.call;
+import static io.github.raftns.agent.stock.Reflection.get;
 
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -32,6 +34,8 @@ public abstract class Client {
     /** Returns the remoting clients that carry its sends, which may include the given one. */
     public abstract List<RemotingClient> senders(RemotingClient ofLookups);
 
+    public abstract HeartbeatSender newHeartbeatSender(RemotingClient ofLookups);
+
     /** Returns a new set of the topics that its producers or a proxy's clients have asked for, with their namespaces. */
     public abstract Set<String> requestedTopics();
 
@@ -43,6 +47,29 @@ public abstract class Client {
 
     /** Returns the cached route, which callers can only compare with an earlier one. */
     public abstract Optional<Object> route(String topic);
+
+    /** Returns a summary for each of these topics that has a cached route. */
+    public final Map<String, RouteSummary> routeSummaries(Set<String> topics) {
+        Map<String, RouteSummary> summaries = new HashMap<>();
+        topics.forEach(topic -> route(topic).ifPresent(route -> summaries.put(topic, summarize(route))));
+        return summaries;
+    }
+
+    private RouteSummary summarize(Object route) {
+        RouteSummary summary = new RouteSummary(members.topicQueueMappingByBroker
+                .<Map<?, ?>>map(field -> get(field, route))
+                .orElse(null));
+        for (Object broker : Reflection.<List<?>>call(members.getBrokerDatas, route)) {
+            summary.addBroker(call(members.nameOfBrokerData, broker), call(members.getBrokerAddrs, broker));
+        }
+        for (Object queues : Reflection.<List<?>>call(members.getQueueDatas, route)) {
+            summary.addQueues(
+                    call(members.nameOfQueueData, queues),
+                    call(members.getPerm, queues),
+                    call(members.getReadQueueNums, queues));
+        }
+        return summary;
+    }
 
     /** Returns whether the cached route looks like that of the default topic, which a producer uses for an unknown one. */
     public abstract boolean hasDefaultRoute(String topic);

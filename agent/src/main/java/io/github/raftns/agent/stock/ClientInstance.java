@@ -2,6 +2,7 @@ package io.github.raftns.agent.stock;
 
 import static io.github.raftns.agent.stock.Reflection.call;
 import static io.github.raftns.agent.stock.Reflection.get;
+import static io.github.raftns.agent.stock.RouteSummary.MASTER_ID;
 
 import java.lang.reflect.Field;
 import java.lang.reflect.Method;
@@ -32,8 +33,6 @@ public final class ClientInstance extends Client {
     /** A broker's VIP channel listens this far below the port that routes show. */
     private static final int VIP_PORT_OFFSET = 2;
 
-    private static final long MASTER_ID = 0;
-
     private final Object instance;
 
     ClientInstance(ClientMembers members, ClientVersion version, Object instance) {
@@ -55,6 +54,21 @@ public final class ClientInstance extends Client {
     @Override
     public List<RemotingClient> senders(RemotingClient ofLookups) {
         return Collections.singletonList(ofLookups);
+    }
+
+    @Override
+    public HeartbeatSender newHeartbeatSender(RemotingClient ofLookups) {
+        return new ClientHeartbeatSender(this, ofLookups);
+    }
+
+    /** Returns the encoded list of its producer groups, consumer groups and subscriptions. */
+    byte[] heartbeatBody() {
+        Method prepare = members.prepareHeartbeatData;
+        boolean omitsSubscriptions = false;
+        Object heartbeat = prepare.getParameterCount() == 0
+                ? call(prepare, instance)
+                : call(prepare, instance, omitsSubscriptions);
+        return call(members.encodeHeartbeat, heartbeat);
     }
 
     public BusyRetry newBusyRetry(RemotingClient remoting) {
@@ -132,15 +146,6 @@ public final class ClientInstance extends Client {
         return Optional.ofNullable(routes.get(topic));
     }
 
-    public Set<String> brokerAddresses(String topic) {
-        Set<String> addresses = new HashSet<>();
-        for (Object broker : partsOfRoute(topic, members.getBrokerDatas)) {
-            Map<Long, String> byId = call(members.getBrokerAddrs, broker);
-            addresses.addAll(byId.values());
-        }
-        return addresses;
-    }
-
     @Override
     public boolean hasDefaultRoute(String topic) {
         for (Object queues : partsOfRoute(topic, members.getQueueDatas)) {
@@ -184,7 +189,9 @@ public final class ClientInstance extends Client {
     }
 
     private List<PopAssignment> popAssignmentsOf(Object consumer) {
-        return members.pops.map(pops -> PopAssignment.of(members, pops, consumer)).orElse(Collections.emptyList());
+        return members.pops
+                .map(pops -> PopAssignment.of(members, pops, consumer))
+                .orElse(Collections.emptyList());
     }
 
     /** Wakes the instance's own rebalance thread. */

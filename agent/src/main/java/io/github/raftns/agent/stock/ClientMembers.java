@@ -26,6 +26,8 @@ final class ClientMembers {
     final Field lockHeartbeat;
     final Method updateTopicRouteInfoFromNameServer;
     final Method sendHeartbeatToAllBrokerWithLock;
+    final Method prepareHeartbeatData;
+    final Method encodeHeartbeat;
     final Method rebalanceImmediately;
     final Method getMQClientAPIImpl;
     final Method getRemotingClient;
@@ -48,6 +50,11 @@ final class ClientMembers {
     final Method getBrokerAddrs;
     final Method getQueueDatas;
     final Method getPerm;
+    final Method getReadQueueNums;
+    final Method nameOfBrokerData;
+    final Method nameOfQueueData;
+    /** From 5.0.0 on. */
+    final Optional<Field> topicQueueMappingByBroker;
 
     // NettyRemotingClient and its channels
     final Class<?> rpcHookType;
@@ -111,6 +118,8 @@ final class ClientMembers {
         lockHeartbeat = field(instance, "lockHeartbeat");
         updateTopicRouteInfoFromNameServer = method(instance, "updateTopicRouteInfoFromNameServer", String.class);
         sendHeartbeatToAllBrokerWithLock = method(instance, "sendHeartbeatToAllBrokerWithLock");
+        prepareHeartbeatData = findPrepareHeartbeatData(instance);
+        encodeHeartbeat = prepareHeartbeatData.getReturnType().getMethod("encode");
         rebalanceImmediately = method(instance, "rebalanceImmediately");
         getMQClientAPIImpl = method(instance, "getMQClientAPIImpl");
         getRemotingClient = method(getMQClientAPIImpl.getReturnType(), "getRemotingClient");
@@ -134,6 +143,10 @@ final class ClientMembers {
         getBrokerAddrs = method(classes.protocolType("route.BrokerData"), "getBrokerAddrs");
         getQueueDatas = method(route, "getQueueDatas");
         getPerm = method(classes.protocolType("route.QueueData"), "getPerm");
+        getReadQueueNums = method(getPerm.getDeclaringClass(), "getReadQueueNums");
+        nameOfBrokerData = method(getBrokerAddrs.getDeclaringClass(), "getBrokerName");
+        nameOfQueueData = method(getPerm.getDeclaringClass(), "getBrokerName");
+        topicQueueMappingByBroker = findField(route, "topicQueueMappingByBroker");
 
         Class<?> client = classes.type("remoting.netty.NettyRemotingClient");
         Class<?> command = classes.type("remoting.protocol.RemotingCommand");
@@ -201,6 +214,15 @@ final class ClientMembers {
         sends = new SendMembers(classes);
         offsets = new OffsetMembers(classes);
         pops = PopMembers.find(classes);
+    }
+
+    /** It gained a parameter within 5.1. */
+    private static Method findPrepareHeartbeatData(Class<?> instance) throws NoSuchMethodException {
+        try {
+            return method(instance, "prepareHeartbeatData", boolean.class);
+        } catch (NoSuchMethodException older) {
+            return method(instance, "prepareHeartbeatData");
+        }
     }
 
     boolean isPushConsumer(Object consumer) {

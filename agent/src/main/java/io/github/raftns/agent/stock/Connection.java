@@ -26,6 +26,7 @@ public final class Connection {
      */
     private static final int UNANSWERED_MAX = 2;
 
+    private static final int HEART_BEAT = 34;
     private static final int CHECK_CLIENT_CONFIG = 46;
     private static final int GET_KV_CONFIG = 101;
     private static final int GET_ROUTEINFO_BY_TOPIC = 105;
@@ -81,10 +82,13 @@ public final class Connection {
      * sends and consumers use it too.
      */
     public boolean probeBroker() {
-        Object request = call(members.createRequestCommand, null, CHECK_CLIENT_CONFIG, null);
-        call(members.setBody, request, (Object) "{}".getBytes(StandardCharsets.UTF_8));
-        client.sign(address, request);
-        return awaitResponse(request) != null;
+        return awaitResponse(signedCommand(CHECK_CLIENT_CONFIG, null, "{}".getBytes(StandardCharsets.UTF_8))) != null;
+    }
+
+    /** Returns whether the broker has accepted the heartbeat. Like a probe, it never closes the connection. */
+    boolean sendHeartbeat(byte[] body) {
+        Object response = awaitResponse(signedCommand(HEART_BEAT, null, body));
+        return response != null && Reflection.<Integer>call(members.getCode, response) == Reply.SUCCESS;
     }
 
     public Optional<Reply> lookUp(String topic) {
@@ -107,10 +111,15 @@ public final class Connection {
     }
 
     private Object command(int code, Object header, byte[] body) {
+        Object request = signedCommand(code, header, body);
+        client.addExtensions(request);
+        return request;
+    }
+
+    private Object signedCommand(int code, Object header, byte[] body) {
         Object request = call(members.createRequestCommand, null, code, header);
         call(members.setBody, request, (Object) body);
         client.sign(address, request);
-        client.addExtensions(request);
         return request;
     }
 

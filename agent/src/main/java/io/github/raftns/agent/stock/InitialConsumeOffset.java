@@ -30,7 +30,8 @@ public final class InitialConsumeOffset {
         if (!client.isPushConsumer(consumer)) {
             return Stream.empty();
         }
-        Object store = client.offsetStore(consumer).map(field -> get(field, consumer)).orElse(null);
+        Object store =
+                client.offsetStore(consumer).map(field -> get(field, consumer)).orElse(null);
         if (store == null || !BroadcastOffsets.isLocalFile(client, store)) {
             return Stream.empty();
         }

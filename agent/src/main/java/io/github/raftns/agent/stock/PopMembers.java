@@ -25,8 +25,7 @@ final class PopMembers {
         this.popProcessQueueTable = popProcessQueueTable;
         isPause = method(consumer, "isPause");
         topicSubscribeInfoTable = field(rebalance, "topicSubscribeInfoTable");
-        getRebalanceResultFromBroker =
-                method(rebalance, "getRebalanceResultFromBroker", String.class, boolean.class);
+        getRebalanceResultFromBroker = method(rebalance, "getRebalanceResultFromBroker", String.class, boolean.class);
         getTopic = method(queue, "getTopic");
         getBrokerName = method(queue, "getBrokerName");
         getQueueId = method(queue, "getQueueId");

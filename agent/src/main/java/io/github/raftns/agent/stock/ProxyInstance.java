@@ -71,6 +71,11 @@ final class ProxyInstance extends Client {
     }
 
     @Override
+    public HeartbeatSender newHeartbeatSender(RemotingClient ofLookups) {
+        return new ProxyHeartbeatSender(this, parts);
+    }
+
+    @Override
     public Set<String> requestedTopics() {
         return new HashSet<>(views.keySet());
     }

@@ -42,6 +42,13 @@ final class ProxyMembers {
     final Method topicConfigCacheAsMap;
     final Field emptyTopicConfig;
 
+    // The heartbeats of transactional producers
+    final Field transactionClientAPIFactory;
+    final Field clusterTransactionService;
+    final Method getGroupClusterData;
+    final Method getCluster;
+    final Method scanProducerHeartBeat;
+
     // The choice of a queue
     final Field grpcMessagingActivity;
     final Field sendMessageActivity;
@@ -90,6 +97,13 @@ final class ProxyMembers {
         topicConfigCache = field(metadata, "topicConfigCache");
         topicConfigCacheAsMap = topicConfigCache.getType().getMethod("asMap");
         emptyTopicConfig = field(metadata, "EMPTY_TOPIC_CONFIG");
+
+        transactionClientAPIFactory = field(clusterServices, "transactionClientAPIFactory");
+        clusterTransactionService = field(clusterServices, "clusterTransactionService");
+        getGroupClusterData = method(clusterTransactionService.getType(), "getGroupClusterData");
+        getCluster =
+                method(classes.type("proxy.service.transaction.ClusterTransactionService$ClusterData"), "getCluster");
+        scanProducerHeartBeat = method(clusterTransactionService.getType(), "scanProducerHeartBeat");
 
         Class<?> grpc = classes.type("proxy.grpc.v2.GrpcMessagingApplication");
         Class<?> context = classes.type("proxy.common.ProxyContext");

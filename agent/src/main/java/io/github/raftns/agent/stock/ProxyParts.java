@@ -56,6 +56,18 @@ public final class ProxyParts {
         return isInClusterMode() ? clientsOf(members.messagingClientAPIFactory) : Collections.emptyList();
     }
 
+    /** Returns nothing in local mode, or if it has not started yet, which it may do after {@link #hasStarted}. */
+    Optional<Object> transactionClient() {
+        return isInClusterMode()
+                ? clientsOf(members.transactionClientAPIFactory).stream().findFirst()
+                : Optional.empty();
+    }
+
+    /** Only for cluster mode. */
+    Object transactionService() {
+        return get(members.clusterTransactionService, services());
+    }
+
     Object routeService() {
         return call(members.getTopicRouteService, services());
     }

@@ -59,10 +59,12 @@ public final class RemotingClient {
 
     /** Returns the open connection to a server. It is the same object for as long as the socket is the same. */
     public Optional<Connection> connection(String address) {
-        connections.values().removeIf(connection -> !connection.isOpen());
         Object channel = channel(address).orElse(null);
         if (channel == null) {
             return Optional.empty();
+        }
+        if (!connections.containsKey(address)) {
+            connections.values().removeIf(connection -> !connection.isOpen());
         }
         Connection connection = connections.compute(
                 address,

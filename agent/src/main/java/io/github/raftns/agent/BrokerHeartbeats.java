@@ -1,0 +1,95 @@
+package io.github.raftns.agent;
+
+import io.github.raftns.agent.stock.BrokerRole;
+import io.github.raftns.agent.stock.HeartbeatSender;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.LongSupplier;
+import java.util.function.Supplier;
+
+/**
+ * Sends a heartbeat to each broker of a client's routes that has had none in its present role and on its present
+ * connection. A broker checks a transaction only with a producer that it knows from a heartbeat, and discards the message
+ * after a number of attempts. The client's own next heartbeat may be 30 s away.
+ */
+final class BrokerHeartbeats {
+    /** Each heartbeat in flight takes a thread, and a hung broker keeps it for 3 s. */
+    static final int IN_FLIGHT_MAX = 4;
+
+    /** A slave checks no transactions, and a firewall may keep clients from it for good. */
+    private static final Duration SLAVE_RETRY_INTERVAL = Duration.ofSeconds(30);
+
+    private final HeartbeatSender sender;
+    private final LongSupplier nanoClock;
+    private final Supplier<BackgroundTask> newTask;
+
+    /** The broker that was tried last comes last, so those that fail cannot keep the others waiting. */
+    private final Map<String, Broker> brokers = new LinkedHashMap<>();
+
+    BrokerHeartbeats(HeartbeatSender sender, Supplier<BackgroundTask> newTask, LongSupplier nanoClock) {
+        this.sender = sender;
+        this.nanoClock = nanoClock;
+        this.newTask = newTask;
+    }
+
+    /** Compares the brokers of these topics, and their connections, with those that have had a heartbeat. */
+    void scan(Set<String> topics) {
+        Map<String, BrokerRole> routed = sender.brokers(topics);
+        brokers.values().removeIf(broker -> routed.get(broker.address) != broker.role || broker.hasNewConnection());
+        routed.forEach((address, role) -> brokers.computeIfAbsent(address, absent -> new Broker(address, role)));
+    }
+
+    /** Starts the heartbeats that are due. */
+    void poll() {
+        long inFlight = brokers.values().stream()
+                .filter(broker -> !broker.task.isIdle())
+                .count();
+        for (Broker broker : new ArrayList<>(brokers.values())) {
+            if (inFlight < IN_FLIGHT_MAX && broker.isDue()) {
+                broker.startHeartbeat();
+                inFlight++;
+                brokers.remove(broker.address);
+                brokers.put(broker.address, broker);
+            }
+        }
+    }
+
+    /** Holds the state of the heartbeat to one address in one role. */
+    private final class Broker {
+        final String address;
+        final BrokerRole role;
+        final BackgroundTask task = newTask.get();
+        private final Deadline nextAttempt = new Deadline(nanoClock);
+        private volatile Optional<?> connectionOfHeartbeat = Optional.empty();
+
+        Broker(String address, BrokerRole role) {
+            this.address = address;
+            this.role = role;
+        }
+
+        /** A broker forgets a client whose connection closes. It is left to the client to open another. */
+        boolean hasNewConnection() {
+            return connectionOfHeartbeat
+                    .flatMap(former -> sender.connection(address).filter(present -> !present.equals(former)))
+                    .isPresent();
+        }
+
+        boolean isDue() {
+            return task.isIdle() && !connectionOfHeartbeat.isPresent() && nextAttempt.hasPassed();
+        }
+
+        void startHeartbeat() {
+            task.start(() -> {
+                connectionOfHeartbeat = sender.send(address);
+                return connectionOfHeartbeat.isPresent();
+            });
+            if (role == BrokerRole.SLAVE) {
+                nextAttempt.reset(SLAVE_RETRY_INTERVAL);
+            }
+        }
+    }
+}

@@ -1,0 +1,66 @@
+package io.github.raftns.agent.stock;
+
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+
+/**
+ * Holds the parts of a route that heartbeats and rebalances depend on. Routes that differ only in their write
+ * permissions, or in the order of their brokers, have equal summaries.
+ */
+public final class RouteSummary {
+    static final long MASTER_ID = 0;
+
+    private static final int PERM_READ = 4;
+
+    private final Map<String, Map<Long, String>> addressesByName = new HashMap<>();
+    private final Map<String, Integer> readableQueuesByName = new HashMap<>();
+    private final Map<?, ?> queueMappings;
+
+    /** @param queueMappings those of a static topic by broker name, or null */
+    RouteSummary(Map<?, ?> queueMappings) {
+        this.queueMappings = queueMappings == null ? Collections.emptyMap() : queueMappings;
+    }
+
+    void addBroker(String brokerName, Map<Long, String> addressesById) {
+        addressesByName.put(brokerName, new HashMap<>(addressesById));
+    }
+
+    void addQueues(String brokerName, int permission, int readQueues) {
+        if ((permission & PERM_READ) != 0) {
+            readableQueuesByName.put(brokerName, readQueues);
+        }
+    }
+
+    public Set<String> addresses() {
+        Set<String> addresses = new HashSet<>();
+        addressesByName.values().forEach(byId -> addresses.addAll(byId.values()));
+        return addresses;
+    }
+
+    Set<String> masterAddresses() {
+        Set<String> masters = new HashSet<>();
+        addressesByName.values().forEach(byId -> masters.add(byId.get(MASTER_ID)));
+        masters.remove(null);
+        return masters;
+    }
+
+    @Override
+    public boolean equals(Object other) {
+        if (!(other instanceof RouteSummary)) {
+            return false;
+        }
+        RouteSummary that = (RouteSummary) other;
+        return addressesByName.equals(that.addressesByName)
+                && readableQueuesByName.equals(that.readableQueuesByName)
+                && queueMappings.equals(that.queueMappings);
+    }
+
+    @Override
+    public int hashCode() {
+        return Objects.hash(addressesByName, readableQueuesByName, queueMappings);
+    }
+}
