@@ -113,7 +113,7 @@ final class RollingUpgradeE2E {
                     .doesNotContain("fence", "expiry", "left");
         }
         assertThat(Lifecycle.ns(lab, cluster, "upgrade", "status"))
-                .contains("feature level: 3", "finalizing is not due");
+                .contains("feature level: 4", "finalizing is not due");
     }
 
     /** A master that registers after the finalize loses a topic that its tables omit. */
