@@ -212,9 +212,9 @@ final class BrokerHealth {
         isBeingProbed = false;
     }
 
-    /** Ends an avoidance, since no route has the broker any more. */
+    /** Ends an avoidance, since no route has a writable queue of the broker any more. */
     synchronized void leftRoutes() {
-        endAvoidance("it has left the routes");
+        endAvoidance("it has left the routes for sending");
     }
 
     private boolean isProbeOverdue() {

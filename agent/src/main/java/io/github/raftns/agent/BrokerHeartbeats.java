@@ -36,10 +36,10 @@ final class BrokerHeartbeats {
         this.newTask = newTask;
     }
 
-    /** Compares the brokers of these topics, and their connections, with those that have had a heartbeat. */
+    /** Finds the brokers of these topics, and forgets the heartbeats of those that have left or changed their role. */
     void scan(Set<String> topics) {
         Map<String, BrokerRole> routed = sender.brokers(topics);
-        brokers.values().removeIf(broker -> routed.get(broker.address) != broker.role || broker.hasNewConnection());
+        brokers.values().removeIf(broker -> routed.get(broker.address) != broker.role);
         routed.forEach((address, role) -> brokers.computeIfAbsent(address, absent -> new Broker(address, role)));
     }
 
@@ -50,7 +50,7 @@ final class BrokerHeartbeats {
                 .count();
         for (Broker broker : new ArrayList<>(brokers.values())) {
             if (inFlight < IN_FLIGHT_MAX && broker.isDue()) {
-                broker.startHeartbeat();
+                broker.task.start(broker::sendHeartbeat);
                 inFlight++;
                 brokers.remove(broker.address);
                 brokers.put(broker.address, broker);
@@ -64,32 +64,36 @@ final class BrokerHeartbeats {
         final BrokerRole role;
         final BackgroundTask task = newTask.get();
         private final Deadline nextAttempt = new Deadline(nanoClock);
-        private volatile Optional<?> connectionOfHeartbeat = Optional.empty();
+        private Optional<?> connectionOfHeartbeat = Optional.empty();
 
         Broker(String address, BrokerRole role) {
             this.address = address;
             this.role = role;
         }
 
-        /** A broker forgets a client whose connection closes. It is left to the client to open another. */
-        boolean hasNewConnection() {
-            return connectionOfHeartbeat
-                    .flatMap(former -> sender.connection(address).filter(present -> !present.equals(former)))
-                    .isPresent();
-        }
-
         boolean isDue() {
-            return task.isIdle() && !connectionOfHeartbeat.isPresent() && nextAttempt.hasPassed();
+            return task.isIdle()
+                    && nextAttempt.hasPassed()
+                    && (!connectionOfHeartbeat.isPresent() || hasNewConnection());
         }
 
-        void startHeartbeat() {
-            task.start(() -> {
-                connectionOfHeartbeat = sender.send(address);
-                return connectionOfHeartbeat.isPresent();
-            });
-            if (role == BrokerRole.SLAVE) {
+        /**
+         * A broker forgets a client whose connection closes. The agent leaves it to the client to open another, because
+         * recent clients send a heartbeat of their own on each new connection, also to a hung broker.
+         */
+        private boolean hasNewConnection() {
+            Optional<?> present = sender.connection(address);
+            return present.isPresent() && !present.equals(connectionOfHeartbeat);
+        }
+
+        boolean sendHeartbeat() {
+            Optional<?> connection = sender.send(address);
+            if (connection.isPresent()) {
+                connectionOfHeartbeat = connection;
+            } else if (role == BrokerRole.SLAVE) {
                 nextAttempt.reset(SLAVE_RETRY_INTERVAL);
             }
+            return connection.isPresent();
         }
     }
 }

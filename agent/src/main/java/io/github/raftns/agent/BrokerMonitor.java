@@ -16,7 +16,7 @@ import java.util.stream.Collectors;
  * so a new master begins as healthy. Thread-safe.
  */
 final class BrokerMonitor implements BrokerHealth.Listener {
-    /** A broker that no instance has had in its routes for so many polls is forgotten. */
+    /** A broker of which no instance has had a writable queue for so many polls is forgotten. */
     private static final int UNROUTED_POLLS_MAX = 30;
 
     private static final class Entry {
@@ -46,7 +46,7 @@ final class BrokerMonitor implements BrokerHealth.Listener {
         return entry(address).health;
     }
 
-    /** Returns a broker that an instance has in its routes, and keeps it known. */
+    /** Returns a broker of which an instance has a writable queue, and keeps it known. */
     BrokerHealth routed(String name, String address) {
         Entry entry = entry(address);
         entry.unroutedPolls.set(0);

@@ -70,6 +70,18 @@ final class BrokerHeartbeatsTest {
     }
 
     @Test
+    void aKnownBrokerThatHangsIsNotDialledAgain() {
+        addKnown("a", MASTER);
+        failing.add("a");
+        connections.put("a", new Object());
+        assertThat(attemptsAfter(0)).containsExactly("a");
+        assertThat(attemptsAfter(1)).containsExactly("a");
+
+        connections.clear();
+        assertThat(attemptsAfter(1)).isEmpty();
+    }
+
+    @Test
     void aFailedHeartbeatIsRepeatedSoonForAMasterAndLaterForASlave() {
         routed.put("a", MASTER);
         routed.put("b", SLAVE);

@@ -8,7 +8,7 @@ import java.util.Map;
 /**
  * Makes a broadcasting consumer keep the offsets of queues that have left its route, as it does by itself from 5.2.0 on.
  * Older clients write only their present queues to the offset file, and start a queue that comes back at its end. With
- * pushed routes they would thus skip messages after every short fence.
+ * pushed routes they would thus skip messages after every restart of a broker, and after a fence by nodes of 0.4.0.
  */
 final class BroadcastOffsets {
     private BroadcastOffsets() {}
