@@ -82,7 +82,7 @@ final class AgentOutageE2E {
                                     .contains(hung.address().toString())));
             await("the fence")
                     .atMost(AgentScenario.TIMEOUT)
-                    .until(() -> !TwoBrokers.routes(healthy, shared, servers.b()));
+                    .until(() -> !TwoBrokers.isWritable(healthy, shared, servers.b()));
             long fence = System.currentTimeMillis();
             awaitSendsOfAll(applications, "broker-a");
             for (StockApplication application : applications) {

@@ -1,5 +1,6 @@
 package io.github.raftns.e2e.agent;
 
+import static io.github.raftns.it.AgentScenario.TIMEOUT;
 import static io.github.raftns.it.AgentScenario.assertStartedOnce;
 import static io.github.raftns.it.AgentScenario.awaitAllConsumed;
 import static io.github.raftns.it.AgentScenario.awaitSendsTo;
@@ -11,6 +12,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.github.raftns.e2e.Jdks;
 import io.github.raftns.it.BrokerScenario;
 import io.github.raftns.lab.node.Ns;
+import io.github.raftns.lab.process.FormerRelease;
 import io.github.raftns.lab.process.Lab;
 import io.github.raftns.lab.rocketmq.ApplicationSpec;
 import io.github.raftns.lab.rocketmq.ConsumeMode;
@@ -19,6 +21,8 @@ import io.github.raftns.lab.rocketmq.Send;
 import io.github.raftns.lab.rocketmq.SendMode;
 import io.github.raftns.lab.rocketmq.StockApplication;
 import io.github.raftns.lab.rocketmq.StockBroker;
+import io.github.raftns.lab.traffic.RawClient;
+import io.github.raftns.rpc.message.RequestCode;
 import io.github.raftns.testkit.Group;
 import java.io.IOException;
 import java.time.Duration;
@@ -51,7 +55,7 @@ final class SickBrokerE2E {
     private static TwoBrokers servers;
 
     private final Lab lab = Lab.open("sick-broker-client");
-    private boolean isPaused;
+    private StockBroker pausedBroker; // null while none is paused
 
     @BeforeAll
     static void startServers() throws InterruptedException {
@@ -61,10 +65,10 @@ final class SickBrokerE2E {
 
     @AfterEach
     void stopApplications() throws IOException, InterruptedException {
-        lab.close();
-        if (isPaused) {
+        if (pausedBroker != null) {
             resumeBroker();
         }
+        lab.close();
     }
 
     @AfterAll
@@ -73,17 +77,17 @@ final class SickBrokerE2E {
     }
 
     /** Returns the time just before. */
-    private long pauseBroker() {
+    private long pause(StockBroker broker) {
         long millis = System.currentTimeMillis();
-        servers.b().process().pause();
-        isPaused = true;
+        broker.process().pause();
+        pausedBroker = broker;
         return millis;
     }
 
     private long resumeBroker() throws InterruptedException {
         long millis = System.currentTimeMillis();
-        servers.b().process().resume();
-        isPaused = false;
+        pausedBroker.process().resume();
+        pausedBroker = null;
         return millis;
     }
 
@@ -104,7 +108,7 @@ final class SickBrokerE2E {
             topics.values().forEach(topic -> awaitSendsTo(application, topic, "broker-a", "broker-b"));
         }
 
-        long paused = pauseBroker();
+        long paused = pause(servers.b());
         awaitState(
                 application,
                 "a keyed send that fails long after the pause",
@@ -147,10 +151,19 @@ final class SickBrokerE2E {
     @ParameterizedTest
     @ValueSource(strings = {"4.7.1", "5.5.1"})
     void consumersReadTheHealthyBrokerWithoutDelayThroughAFence(String client) throws Exception {
-        List<String> topics =
-                List.of(servers.newTopic(servers.a(), servers.b()), servers.newTopic(servers.a(), servers.b()));
+        assertReadsWithoutDelayThroughAFence(servers, client);
+    }
+
+    /** That release removes the hung broker from the route, so the consumers rebalance. */
+    @Test
+    void consumersReadTheHealthyBrokerWithoutDelayUnderANodeOfRelease040() throws Exception {
+        assertReadsWithoutDelayThroughAFence(TwoBrokers.start(lab, FormerRelease.V0_4_0), "4.7.1");
+    }
+
+    private void assertReadsWithoutDelayThroughAFence(TwoBrokers used, String client) throws Exception {
+        List<String> topics = List.of(used.newTopic(used.a(), used.b()), used.newTopic(used.a(), used.b()));
         ApplicationSpec spec =
-                ApplicationSpec.of(client, servers.cluster().nameServers()).withAgent();
+                ApplicationSpec.of(client, used.cluster().nameServers()).withAgent();
         for (String topic : topics) {
             spec = spec.sending(SendMode.SYNC, topic, PER_SECOND).consuming(ConsumeMode.PUSH, topic, topic);
         }
@@ -158,8 +171,8 @@ final class SickBrokerE2E {
         topics.forEach(topic -> awaitSendsTo(application, topic, "broker-a", "broker-b"));
         awaitAllConsumed(application, application);
 
-        long paused = pauseBroker();
-        servers.awaitRouted(topics.get(0), servers.b(), false);
+        long paused = pause(used.b());
+        used.awaitWritable(topics.get(0), used.b(), false);
         long afterHeartbeats = System.currentTimeMillis() + 8_000;
         awaitState(
                 application,
@@ -174,6 +187,49 @@ final class SickBrokerE2E {
                         && send.endMillis() < afterHeartbeats - 1_000)
                 .isNotEmpty()
                 .allMatch(send -> readAt.getOrDefault(send.id(), afterHeartbeats) - send.endMillis() < 1_000);
+    }
+
+    /** The hung broker stays writable for the ordered topic, so there only the agent keeps free sends from it. */
+    @ParameterizedTest
+    @ValueSource(strings = {"4.7.1", "5.5.1"})
+    void aLongHangCostsAFreeProducerAtMostFiveSendsAndMovesNoKeyOfAnOrderedTopic(String client) throws Exception {
+        String unmarked = servers.newTopic(servers.a(), servers.b());
+        String ordered = newOrderedTopic();
+        String keyed = newOrderedTopic();
+        List<String> free = List.of(unmarked, ordered);
+        StockApplication application = startReady(
+                lab,
+                ApplicationSpec.of(client, servers.cluster().nameServers())
+                        .withAgent()
+                        .sending(SendMode.SYNC, unmarked, 10)
+                        .sending(SendMode.SYNC, ordered, 10)
+                        .sending(SendMode.ORDERED, keyed, 10));
+        free.forEach(topic -> awaitSendsTo(application, topic, "broker-a", "broker-b"));
+
+        long paused = pause(servers.b());
+        servers.awaitWritable(unmarked, servers.b(), false);
+        long late = paused + 21_000; // the agent forgets a sickness after 20 s without evidence
+        String failed = "";
+        awaitSendsTo(application, keyed, late, "broker-a", failed);
+        resumeBroker();
+
+        for (String topic : free) {
+            awaitSendsTo(application, topic, "broker-a", "broker-b");
+            assertThat(sendsSince(application, topic, paused))
+                    .filteredOn(Send::failed)
+                    .hasSizeLessThanOrEqualTo(5);
+        }
+        assertStartedOnce(application);
+    }
+
+    private static String newOrderedTopic() throws IOException {
+        String topic = servers.newTopic(servers.a(), servers.b());
+        Map<String, String> item =
+                Map.of("namespace", "ORDER_TOPIC_CONFIG", "key", topic, "value", "broker-a:4;broker-b:4");
+        assertThat(RawClient.ask(servers.cluster().nodes().get(0).address(), RequestCode.PUT_KV, item, TIMEOUT)
+                        .code())
+                .isZero();
+        return topic;
     }
 
     @Test

@@ -34,7 +34,7 @@ final class SpringExampleE2E {
             TwoBrokers servers = TwoBrokers.start(lab, 1);
             for (StockBroker broker : List.of(servers.a(), servers.b())) {
                 createTopic(broker, "orders");
-                servers.awaitRouted("orders", broker, true);
+                servers.awaitWritable("orders", broker, true);
             }
 
             Path home = lab.directory("home");

@@ -9,6 +9,7 @@ import io.github.raftns.it.BrokerScenario;
 import io.github.raftns.lab.node.RaftnsCluster;
 import io.github.raftns.lab.node.RaftnsNode;
 import io.github.raftns.lab.node.ReadyzLeaderLookup;
+import io.github.raftns.lab.process.FormerRelease;
 import io.github.raftns.lab.process.Lab;
 import io.github.raftns.lab.rocketmq.ApplicationSpec;
 import io.github.raftns.lab.rocketmq.BrokerSpec;
@@ -16,7 +17,9 @@ import io.github.raftns.lab.rocketmq.RocketmqVersion;
 import io.github.raftns.lab.rocketmq.StockApplication;
 import io.github.raftns.lab.rocketmq.StockBroker;
 import io.github.raftns.lab.traffic.RawClient;
+import io.github.raftns.lab.traffic.RouteText;
 import java.io.IOException;
+import java.util.Map;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BiFunction;
 
@@ -31,7 +34,18 @@ record TwoBrokers(Lab lab, RaftnsCluster cluster, StockBroker a, StockBroker b) 
     /** @param specs describes a broker, given its name and the NameServers */
     static TwoBrokers start(Lab lab, int nodes, BiFunction<String, String, BrokerSpec> specs)
             throws InterruptedException {
-        RaftnsCluster cluster = startCluster(lab, nodes);
+        return start(lab, startCluster(lab, nodes), specs);
+    }
+
+    static TwoBrokers start(Lab lab, FormerRelease node) throws InterruptedException {
+        RaftnsCluster cluster =
+                RaftnsCluster.startRelease(lab, 1, new ReadyzLeaderLookup(), Map.of(), node.nodeClassPath());
+        cluster.awaitReady(AgentScenario.TIMEOUT);
+        return start(lab, cluster, TwoBrokers::master);
+    }
+
+    private static TwoBrokers start(Lab lab, RaftnsCluster cluster, BiFunction<String, String, BrokerSpec> specs)
+            throws InterruptedException {
         StockBroker a = StockBroker.start(lab, specs.apply("broker-a", cluster.nameServers()));
         StockBroker b = StockBroker.start(lab, specs.apply("broker-b", cluster.nameServers()));
         return new TwoBrokers(
@@ -53,21 +67,22 @@ record TwoBrokers(Lab lab, RaftnsCluster cluster, StockBroker a, StockBroker b) 
         String topic = "topic-" + TOPICS.incrementAndGet();
         for (StockBroker broker : brokers) {
             createTopic(broker, topic);
-            awaitRouted(topic, broker, true);
+            awaitWritable(topic, broker, true);
         }
         return topic;
     }
 
-    void awaitRouted(String topic, StockBroker broker, boolean routed) {
+    void awaitWritable(String topic, StockBroker broker, boolean writable) {
         for (RaftnsNode node : cluster.nodes()) {
-            await().atMost(AgentScenario.TIMEOUT).until(() -> routes(node, topic, broker) == routed);
+            await().atMost(AgentScenario.TIMEOUT).until(() -> isWritable(node, topic, broker) == writable);
         }
     }
 
-    static boolean routes(RaftnsNode node, String topic, StockBroker broker) throws IOException {
-        return RawClient.route(node.address(), topic, AgentScenario.TIMEOUT)
-                .body()
-                .contains(broker.address().toString());
+    static boolean isWritable(RaftnsNode node, String topic, StockBroker broker) throws IOException {
+        String route =
+                RawClient.route(node.address(), topic, AgentScenario.TIMEOUT).body();
+        return route.contains(broker.address().toString())
+                && RouteText.writableNames(route).contains(broker.spec().name());
     }
 
     /** Returns an application that hears of no change without the agent. */
