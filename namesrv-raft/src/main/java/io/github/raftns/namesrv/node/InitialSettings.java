@@ -94,9 +94,14 @@ final class InitialSettings {
     }
 
     private boolean isSettled(Map.Entry<ClusterSetting, Boolean> entry, ClusterSettings settings) {
-        Boolean set = settings.explicit().get(entry.getKey());
+        ClusterSetting setting = entry.getKey();
+        Boolean set = settings.explicit().get(setting);
+        if (set == null && setting.initialValue() != setting.defaultValue()) {
+            // The cluster is older than this setting. A copied file must not change it while the upgrade is finalized.
+            set = setting.defaultValue();
+        }
         if (set != null && !set.equals(entry.getValue())) {
-            String key = entry.getKey().key();
+            String key = setting.key();
             ports.warn()
                     .accept(key + "=" + entry.getValue() + " in this node's configuration differs from " + key + "="
                             + set
