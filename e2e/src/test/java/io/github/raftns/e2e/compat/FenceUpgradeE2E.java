@@ -73,7 +73,7 @@ final class FenceUpgradeE2E {
         Map<Integer, String> failedBeforeTheFence = producer.failures();
 
         rollDuringTheFence();
-        assertThat(turnOnStocksQueueOrder()).contains("needs feature level 4");
+        assertThat(turnOnStocksQueueOrder()).contains("raft.stockQueueOrder needs feature level 4");
         silent.process().resume();
         awaitQueues(UNMARKED, "broker-a=6", "broker-b=6");
         finalizeAndLearnTypes();

@@ -24,7 +24,7 @@ public final class FeatureGate {
         if (value.requiredLevel() <= level) {
             return Optional.empty();
         }
-        return Optional.of(value.getClass().getSimpleName() + " needs feature level " + value.requiredLevel()
+        return Optional.of(value.description() + " needs feature level " + value.requiredLevel()
                 + ", but the cluster runs at level " + level + "; upgrade all members and run \"ns upgrade finalize\"");
     }
 

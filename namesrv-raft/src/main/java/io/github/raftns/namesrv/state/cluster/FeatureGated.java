@@ -7,4 +7,9 @@ public interface FeatureGated {
      * that a later level adds raises the result only where it is set.
      */
     int requiredLevel();
+
+    /** Returns what a refusal calls this value. */
+    default String description() {
+        return getClass().getSimpleName();
+    }
 }

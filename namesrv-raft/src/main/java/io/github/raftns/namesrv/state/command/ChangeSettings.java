@@ -2,6 +2,7 @@ package io.github.raftns.namesrv.state.command;
 
 import io.github.raftns.namesrv.state.cluster.Membership;
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.Objects;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -26,5 +27,13 @@ public record ChangeSettings(SortedMap<ClusterSetting, Boolean> values, boolean 
     @Override
     public int requiredLevel() {
         return values.keySet().stream().mapToInt(ClusterSetting::level).max().orElse(Membership.FIRST_FEATURE_LEVEL);
+    }
+
+    @Override
+    public String description() {
+        return values.keySet().stream()
+                .max(Comparator.comparingInt(ClusterSetting::level))
+                .map(setting -> "the setting " + setting.key())
+                .orElse("a change of settings");
     }
 }

@@ -135,5 +135,10 @@ public sealed interface LeaderRequest extends FeatureGated
         public int requiredLevel() {
             return command.requiredLevel();
         }
+
+        @Override
+        public String description() {
+            return command.description();
+        }
     }
 }
