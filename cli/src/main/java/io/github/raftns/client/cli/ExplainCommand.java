@@ -85,7 +85,7 @@ final class ExplainCommand implements Callable<Integer> {
             }
             ns.print("");
             table.printTo(ns.out());
-            printOrderMark(ns, explanation);
+            printOrderMark(ns, explanation.getOrderMark());
         }
         explanation.getFindingsList().forEach(finding -> print(finding, now));
         if (explanation.getNearNamesCount() > 0) {
@@ -94,9 +94,9 @@ final class ExplainCommand implements Callable<Integer> {
         }
     }
 
-    static void printOrderMark(NsMain ns, TopicExplanation explanation) {
-        if (!explanation.getOrderMark().isEmpty()) {
-            ns.print("The topic is ordered (" + explanation.getOrderMark() + "), so a fence does not move its keys.");
+    static void printOrderMark(NsMain ns, String mark) {
+        if (!mark.isEmpty()) {
+            ns.print("The topic is ordered (" + mark + "), so a hung master stays writable in its route.");
         }
     }
 

@@ -46,7 +46,7 @@ final class QueueOrderCheck {
                 .findFirst()
                 .map(first -> stock + " lists the queues of " + first
                         + (unmatchableTopics.size() > 1 ? " and " + (unmatchableTopics.size() - 1) + " more" : "")
-                        + " in an order that depends on when brokers registered there, so Go producers will map keys to other queues here;"
+                        + " in an order that depends on its past registrations, so Go producers will map keys to other queues here;"
                         + " stop them and let the consumers catch up before you move them");
     }
 }

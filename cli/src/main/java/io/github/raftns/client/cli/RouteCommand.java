@@ -2,6 +2,7 @@ package io.github.raftns.client.cli;
 
 import com.fasterxml.jackson.core.JsonGenerator;
 import io.github.raftns.client.node.NodeConnection;
+import io.github.raftns.client.node.NodeConnection.MarkedRoute;
 import io.github.raftns.rpc.codec.BodyException;
 import io.github.raftns.rpc.codec.RouteBody;
 import io.github.raftns.rpc.message.RouteGroup;
@@ -23,6 +24,8 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -60,40 +63,36 @@ final class RouteCommand implements Callable<Integer> {
     }
 
     private int askOne() throws CliFailure {
-        Answer<Optional<EncodedBody>> answer;
-        Optional<TopicExplanation> explanation = Optional.empty();
+        Answer<Optional<MarkedRoute>> answer;
         try (Nodes nodes = ns.connect()) {
-            answer = FirstAnswer.of(ns, nodes, ns.addresses(), node -> node.route(topic));
+            answer = FirstAnswer.of(ns, nodes, ns.addresses(), node -> node.markedRoute(topic));
             Answer<NodeStatus> status = nodes.ask(answer.address(), NodeConnection::status);
             if (status.given()) {
                 ProvisionalNote.print(ns, answer.address(), status.value());
-                if (answer.value().isPresent()) {
-                    explanation = explain(nodes, answer.address(), status.value());
-                }
+                noteFencedMasters(nodes, answer.address(), status.value());
             }
         }
-        EncodedBody body = answer.value()
+        MarkedRoute route = answer.value()
                 .orElseThrow(
                         () -> new CliFailure("no topic '" + topic + "' (asked " + answer.address() + ")" + hint()));
         if (ns.json()) {
-            Json.print(ns.out(), body);
+            Json.print(ns.out(), route.body());
         } else {
-            print(answer.address(), body);
+            print(answer.address(), route.body());
+            ExplainCommand.printOrderMark(ns, route.orderMark());
         }
-        explanation.ifPresent(this::noteMarkAndFences);
         return 0;
     }
 
     private int askAll() throws CliFailure {
         Survey survey;
-        List<Answer<Optional<EncodedBody>>> answers;
-        Optional<TopicExplanation> explanation;
+        List<Answer<Optional<MarkedRoute>>> answers;
         try (Nodes nodes = ns.connect()) {
             survey = Survey.take(nodes, ns.addresses());
-            answers = nodes.askAll(survey.addresses(), node -> node.route(topic));
-            explanation = survey.present().stream()
+            answers = nodes.askAll(survey.addresses(), node -> node.markedRoute(topic));
+            survey.present().stream()
                     .findFirst()
-                    .flatMap(node -> explain(nodes, node.address(), node.status()));
+                    .ifPresent(node -> noteFencedMasters(nodes, node.address(), node.status()));
         }
         List<NodeFailure> failures = new ArrayList<>(survey.failures());
         List<String> silent = new ArrayList<>();
@@ -101,9 +100,11 @@ final class RouteCommand implements Callable<Integer> {
         survey.nonMemberNotes().forEach(ns::note);
         ProvisionalNote.print(ns, survey);
         Map<Optional<EncodedBody>, List<HostPort>> groups = new LinkedHashMap<>();
-        for (Answer<Optional<EncodedBody>> answer : answers) {
+        Set<String> marks = new TreeSet<>();
+        for (Answer<Optional<MarkedRoute>> answer : answers) {
             if (answer.given()) {
-                groups.computeIfAbsent(answer.value(), body -> new ArrayList<>())
+                answer.value().map(MarkedRoute::orderMark).ifPresent(marks::add);
+                groups.computeIfAbsent(answer.value().map(MarkedRoute::body), body -> new ArrayList<>())
                         .add(answer.address());
             } else {
                 failures.add(NodeFailure.of(answer));
@@ -117,8 +118,8 @@ final class RouteCommand implements Callable<Integer> {
             Json.print(ns.out(), json -> write(json, groups, silent));
         } else {
             print(groups);
+            marks.forEach(mark -> ExplainCommand.printOrderMark(ns, mark));
         }
-        explanation.ifPresent(this::noteMarkAndFences);
         silent.forEach(problem -> ns.note("not compared: " + problem));
         if (groups.size() > 1) {
             ns.note("the nodes answer differently");
@@ -128,33 +129,22 @@ final class RouteCommand implements Callable<Integer> {
         return groups.size() == 1 && silent.isEmpty() && !groups.containsKey(Optional.empty()) ? 0 : 1;
     }
 
-    /** A route shows neither fences nor what marks its topic as ordered, so the node is asked to explain it. */
-    private Optional<TopicExplanation> explain(Nodes nodes, HostPort address, NodeStatus status) {
-        boolean hasFences = status.getFencedBrokers() > 0;
-        if (ns.json() && !hasFences) {
-            return Optional.empty();
+    /** A route does not show fences, so the node is asked to explain it, unless it would explain a provisional one. */
+    private void noteFencedMasters(Nodes nodes, HostPort address, NodeStatus status) {
+        if (status.getFencedBrokers() == 0 || status.getProvisionalRoutes()) {
+            return;
         }
         ExplainRequest request = ExplainRequest.newBuilder().setTopic(topic).build();
         Answer<TopicExplanation> explanation = nodes.ask(address, node -> node.explain(request));
         if (explanation.given()) {
-            return Optional.of(explanation.value());
+            explanation.value().getRouteList().stream()
+                    .filter(RouteEntry::getMasterFenced)
+                    .forEach(entry ->
+                            ns.note("warning: the route leads to the fenced master of " + entry.getBroker() + hint()));
+        } else {
+            ns.note("warning: the route may lead to a fenced master, and " + address + " could not explain it: "
+                    + explanation.problem() + "; to see the fenced brokers, run: ns brokers");
         }
-        ns.note(
-                hasFences
-                        ? "warning: the route may lead to a fenced master, and " + address + " could not explain it: "
-                                + explanation.problem() + "; to see the fenced brokers, run: ns brokers"
-                        : address + " did not say whether the topic is ordered: " + explanation.problem());
-        return Optional.empty();
-    }
-
-    private void noteMarkAndFences(TopicExplanation explanation) {
-        if (!ns.json()) {
-            ExplainCommand.printOrderMark(ns, explanation);
-        }
-        explanation.getRouteList().stream()
-                .filter(RouteEntry::getMasterFenced)
-                .forEach(entry ->
-                        ns.note("warning: the route leads to the fenced master of " + entry.getBroker() + hint()));
     }
 
     private String hint() {

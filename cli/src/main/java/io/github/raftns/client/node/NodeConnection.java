@@ -161,11 +161,23 @@ public final class NodeConnection implements AutoCloseable {
 
     /** The route of a topic as standard JSON, byte for byte as the node sent it; empty when it knows no such topic. */
     public CompletableFuture<Optional<EncodedBody>> route(String topic) {
+        return markedRoute(topic).thenApply(found -> found.map(MarkedRoute::body));
+    }
+
+    /** Holds a route's JSON, and what marks its topic as ordered, which is empty if nothing does. */
+    public record MarkedRoute(EncodedBody body, String orderMark) {}
+
+    /** Returns the same as {@link #route}, with the mark. */
+    public CompletableFuture<Optional<MarkedRoute>> markedRoute(String topic) {
         SortedMap<String, String> fields = new TreeMap<>();
         fields.put("topic", topic);
         fields.put("acceptStandardJsonOnly", "true");
-        return send(
-                RequestCode.LOOKUP_ROUTE, fields, EncodedBody.EMPTY, timeout, bodyUnless(ResponseCode.TOPIC_NOT_EXIST));
+        return send(RequestCode.LOOKUP_ROUTE, fields, EncodedBody.EMPTY, timeout, response -> {
+            String mark = response.extFields().getOrDefault(ExtensionFields.ORDER_MARK, "");
+            return bodyUnless(ResponseCode.TOPIC_NOT_EXIST)
+                    .apply(response)
+                    .thenApply(found -> found.map(body -> new MarkedRoute(body, mark)));
+        });
     }
 
     /** The names of all topics, as the JSON that the node sent. */

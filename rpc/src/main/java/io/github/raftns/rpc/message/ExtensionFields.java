@@ -45,6 +45,9 @@ public final class ExtensionFields {
      * nodes for equal routes.
      */
     public static final String TAG = "raftnsTag";
+
+    /** In the reply with a route: what marks its topic as ordered, if anything does. The tag does not cover it. */
+    public static final String ORDER_MARK = "raftnsOrderMark";
     /**
      * In a lookup: any value asks for the JSON that releases before 4.9.4 read, whatever version the request says; for
      * whoever passes on what such a client asks.

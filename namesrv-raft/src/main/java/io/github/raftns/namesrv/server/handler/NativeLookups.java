@@ -96,6 +96,7 @@ final class NativeLookups {
                 return;
             }
         }
+        view.orderMark(request.topic()).ifPresent(mark -> fields.put(ExtensionFields.ORDER_MARK, mark.name()));
         metrics.lookup(LookupResult.FOUND);
         context.reply(Response.ok(fields, route.get()));
     }

@@ -27,6 +27,7 @@ final class RouteBodies {
     private final List<TopicReport> reports;
     private final BrokerGroupSummary[] summaries;
     private final RouteOptions options;
+    private final Optional<OrderMark> orderMark;
     /**
      * Last basis that was seen to give these summaries and options. Readers of different views may set it in turn; each
      * value is true.
@@ -45,7 +46,12 @@ final class RouteBodies {
                 .map(report -> view.listed(report.broker(), topic))
                 .toArray(BrokerGroupSummary[]::new);
         this.options = view.configuration().routeOptions(topic);
+        this.orderMark = OrderMark.of(reports, options);
         this.basis = view.routeBasis();
+    }
+
+    Optional<OrderMark> orderMark() {
+        return orderMark;
     }
 
     List<TopicReport> reports() {

@@ -205,7 +205,8 @@ public final class RouteView {
 
     /** Returns what marks the topic as ordered, so that no fence takes a write permission from its route. */
     public Optional<OrderMark> orderMark(TopicName topic) {
-        return OrderMark.of(topics.bucketOf(topic).reports(topic), configuration.routeOptions(topic));
+        RouteBodies bodies = topics.bucketOf(topic).route(topic, this);
+        return bodies == null ? Optional.empty() : bodies.orderMark();
     }
 
     /** Whether {@link #route} finds one. */
