@@ -245,6 +245,10 @@ final class LivenessE2E {
                     lab.broker(role).process().pause();
                 }
                 lab.routes().awaitOut(lab.addresses(silent), PATIENCE);
+                assertThat(RawClient.route(lab.leader().address(), LivenessLab.CLUSTER, ASK_TIMEOUT)
+                                .body())
+                        .as("hung masters stay readable")
+                        .contains(lab.address(Role.HUNG_4), lab.address(Role.HUNG_5));
                 theSlaveActs();
                 lab.broker(Role.SLAVE).awaitLogged(told(1), toldBefore + 1, PATIENCE);
                 await("the guard").atMost(PATIENCE).until(() -> !guardIsOff(begun));
@@ -269,7 +273,7 @@ final class LivenessE2E {
             for (Role role : silent) {
                 Duration out = lab.routes().latest(lab.address(role), false, since.get(role));
                 Duration in = lab.routes().latest(lab.address(role), true, until.get(role));
-                lab.figures().time("hung " + role, "out of all routes", out);
+                lab.figures().time("hung " + role, "closed for sending", out);
                 lab.figures().time("hung " + role, "back", in);
                 said.append(role)
                         .append(" out ")
@@ -287,7 +291,7 @@ final class LivenessE2E {
             for (Role role : fenced) {
                 String address = lab.address(role);
                 assertThat(lab.routes().latest(address, false, since.get(role)))
-                        .as("%s out of all routes", role)
+                        .as("%s closed for sending", role)
                         .isLessThanOrEqualTo(FENCED_WITHIN);
                 assertThat(lab.routes().latest(address, true, until.get(role)))
                         .as("%s back in all routes", role)

@@ -40,6 +40,7 @@ final class AgentConnectionsE2E {
     private static final Duration LEARNING_MAX = Duration.ofSeconds(2);
     private static final Duration TIMEOUT = Duration.ofSeconds(60);
     private static final String HANGING = "hanging";
+    private static final String READ_ONLY = "\"brokerName\":\"" + HANGING + "\",\"perm\":4";
 
     private final Figures figures = new Figures("agent-connections");
 
@@ -97,7 +98,7 @@ final class AgentConnectionsE2E {
 
     private Duration measureFence(RaftnsNode node, ManyAgents agents, Broker hanging, int round)
             throws IOException, InterruptedException {
-        agents.expect(route -> !route.contains(HANGING));
+        agents.expect(route -> route.contains(READ_ONLY));
         hanging.hang();
         agents.awaitAll();
         long learnedMillis = System.currentTimeMillis();
@@ -107,7 +108,7 @@ final class AgentConnectionsE2E {
         figures.time("a fence", "until all have the new routes", time);
         figures.round("a fence", round, "all had the new routes after " + time.toMillis() + " ms");
 
-        agents.expect(route -> route.contains(HANGING));
+        agents.expect(route -> route.contains(HANGING) && !route.contains(READ_ONLY));
         hanging.register();
         agents.awaitAll();
         return time;

@@ -203,7 +203,7 @@ final class Findings {
             return "Clients still use its queues, because the topic is static.";
         }
         if (!hasWritePermission) {
-            return "It stays in the route for consumers, without its write permission.";
+            return "It stays in the route without its write permission, and consumers wait for it.";
         }
         return facts.view.orderMark(topic).isPresent()
                 ? "It keeps its write permission, because the topic is ordered and its keys must not move."

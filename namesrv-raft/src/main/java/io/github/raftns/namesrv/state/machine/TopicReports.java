@@ -51,7 +51,7 @@ final class TopicReports {
         return replica.isMaster() || (actingMaster != ActingMaster.UNSAID && group.isSmallestLive(replica));
     }
 
-    /** Below feature level 4 only the leader follows this rule, by leaving the slave's topics out of the entry. */
+    /** Below feature level 4, a leader of 0.5.0 or later gets the same result by leaving them out of the entry. */
     private static boolean silentMasterKeepsTopics(Entry entry, GroupEdit group, ActingMaster ofSlave) {
         return group.replica(BrokerId.MASTER)
                         .filter(master -> master.keepsTopicsWhileSilent(ofSlave))

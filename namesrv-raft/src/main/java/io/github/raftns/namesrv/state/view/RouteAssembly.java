@@ -23,8 +23,8 @@ import java.util.stream.IntStream;
  *
  * <ul>
  *   <li>A broker name counts when it has the topic and a replica that is {@linkplain GroupView#listed listed}.
- *   <li>A merely silent master loses only its write permission. It keeps that too if the topic has an {@link OrderMark},
- *       or if the route, or its part in the client's zone, has no live writable master.
+ *   <li>A merely silent master loses only its write permission. It keeps that too if the topic has an
+ *       {@link OrderMark}, or if the route, or its part in the client's zone, has no live writable master.
  *   <li>Broker names come sorted, or in the {@link StockQueueOrder} where the {@link RouteOptions} say so.
  *   <li>Permission is as reported, without write when the group's summary clears it: wiped by an operator, or acting
  *       master without a master.

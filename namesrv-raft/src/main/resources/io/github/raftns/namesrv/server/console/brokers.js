@@ -29,8 +29,8 @@ import {
 const STATES = {
   live: "In the routes, and not suspected",
   suspect: "Still in the routes, but the leader doubts that it is alive",
-  fenced: "Registered, but unordered sends go to other brokers until it is heard again",
-  "no-master": "A slave whose master is not in the routes",
+  fenced: "Registered, but sends go to other brokers where the topic allows it",
+  "no-master": "A slave whose master is fenced or gone",
   drained: "Not writable until it is undrained",
   wiped: "Not writable until the permission is restored or the master restarts",
   absent: "The name is drained or wiped, and has no registered broker",

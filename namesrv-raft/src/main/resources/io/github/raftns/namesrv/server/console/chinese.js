@@ -66,9 +66,9 @@ export const TEXTS = {
   // brokers.js
   "In the routes, and not suspected": "在路由中，且没有故障迹象",
   "Still in the routes, but the leader doubts that it is alive": "仍在路由中，但 Leader 怀疑它已发生故障",
-  "Registered, but unordered sends go to other brokers until it is heard again":
-    "仍处于注册状态，但在恢复联系之前，非顺序消息会发往其他 Broker",
-  "A slave whose master is not in the routes": "该 Slave 的 Master 不在路由中",
+  "Registered, but sends go to other brokers where the topic allows it":
+    "仍处于注册状态，但只要 Topic 允许，消息就会发往其他 Broker",
+  "A slave whose master is fenced or gone": "该 Slave 的 Master 已被隔离或已离开",
   "Not writable until it is undrained": "取消禁写之前不可写",
   "Not writable until the permission is restored or the master restarts": "恢复写权限或 Master 重启之前不可写",
   "The name is drained or wiped, and has no registered broker":

@@ -135,7 +135,7 @@ class TopicExplainerTest {
                 .endsWith("Producers can send to none, and consumers can read from none.");
 
         cluster.register(broker("broker-b").with("Orders"));
-        assertThat(only("Orders", "fenced").getDetail()).contains("for consumers, without its write permission");
+        assertThat(only("Orders", "fenced").getDetail()).contains("stays in the route without its write permission");
     }
 
     @Test

@@ -98,6 +98,16 @@ class SilentMasterTest {
     }
 
     @Test
+    void anActingMasterReplacesItForAnOrderedTopicToo() {
+        apply(Rows.order("orders", "b:4"), Rows.setting(ClusterSetting.SUPPORT_ACTING_MASTER, true));
+
+        apply(SLAVE.acting(ActingMaster.ENABLED).put());
+
+        assertThat(route(null)).containsExactly("0=b:2");
+        assertThat(permissionOfB(null)).isEqualTo(READ);
+    }
+
+    @Test
     void aSilentSlaveIsListedOnlyWithoutALiveReplicaAndChangesNoPermission() {
         addOtherBroker();
 
