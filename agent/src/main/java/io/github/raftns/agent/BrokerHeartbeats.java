@@ -1,6 +1,5 @@
 package io.github.raftns.agent;
 
-import io.github.raftns.agent.stock.BrokerRole;
 import io.github.raftns.agent.stock.HeartbeatSender;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -12,16 +11,16 @@ import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 
 /**
- * Sends a heartbeat to each broker of a client's routes that has had none in its present role and on its present
- * connection. A broker checks a transaction only with a producer that it knows from a heartbeat, and discards the message
- * after a number of attempts. The client's own next heartbeat may be 30 s away.
+ * Sends a heartbeat to each master of a client's routes that has not accepted one for the present producer groups on the
+ * present connection. A broker checks a transaction only with a producer that it knows from a heartbeat, and discards the
+ * message after a number of attempts. The client's own next heartbeat may be 30 s away. {@link Rebalancer} announces
+ * the consumers.
  */
 final class BrokerHeartbeats {
     /** Each heartbeat in flight takes a thread, and a hung broker keeps it for 3 s. */
     static final int IN_FLIGHT_MAX = 4;
 
-    /** A slave checks no transactions, and a firewall may keep clients from it for good. */
-    private static final Duration SLAVE_RETRY_INTERVAL = Duration.ofSeconds(30);
+    private static final long BACKOFF_MAX_SECONDS = 30;
 
     private final HeartbeatSender sender;
     private final LongSupplier nanoClock;
@@ -36,11 +35,11 @@ final class BrokerHeartbeats {
         this.newTask = newTask;
     }
 
-    /** Finds the brokers of these topics, and forgets the heartbeats of those that have left or changed their role. */
+    /** Finds the masters of these topics, and forgets the heartbeats to former masters and of other groups. */
     void scan(Set<String> topics) {
-        Map<String, BrokerRole> routed = sender.brokers(topics);
-        brokers.values().removeIf(broker -> routed.get(broker.address) != broker.role);
-        routed.forEach((address, role) -> brokers.computeIfAbsent(address, absent -> new Broker(address, role)));
+        Map<String, Set<String>> wanted = sender.groupsByMaster(topics);
+        brokers.values().removeIf(broker -> !broker.groups.equals(wanted.get(broker.address)));
+        wanted.forEach((address, groups) -> brokers.computeIfAbsent(address, absent -> new Broker(address, groups)));
     }
 
     /** Starts the heartbeats that are due. */
@@ -50,7 +49,7 @@ final class BrokerHeartbeats {
                 .count();
         for (Broker broker : new ArrayList<>(brokers.values())) {
             if (inFlight < IN_FLIGHT_MAX && broker.isDue()) {
-                broker.task.start(broker::sendHeartbeat);
+                broker.startHeartbeat();
                 inFlight++;
                 brokers.remove(broker.address);
                 brokers.put(broker.address, broker);
@@ -58,42 +57,54 @@ final class BrokerHeartbeats {
         }
     }
 
-    /** Holds the state of the heartbeat to one address in one role. */
+    /** Holds the state of the heartbeat to one master. */
     private final class Broker {
         final String address;
-        final BrokerRole role;
+        final Set<String> groups;
         final BackgroundTask task = newTask.get();
         private final Deadline nextAttempt = new Deadline(nanoClock);
-        private Optional<?> connectionOfHeartbeat = Optional.empty();
+        private Optional<?> acceptedOn = Optional.empty();
+        private Optional<?> failedOn = Optional.empty();
+        private long backoffSeconds;
 
-        Broker(String address, BrokerRole role) {
+        Broker(String address, Set<String> groups) {
             this.address = address;
-            this.role = role;
-        }
-
-        boolean isDue() {
-            return task.isIdle()
-                    && nextAttempt.hasPassed()
-                    && (!connectionOfHeartbeat.isPresent() || hasNewConnection());
+            this.groups = groups;
         }
 
         /**
          * A broker forgets a client whose connection closes. The agent leaves it to the client to open another, because
          * recent clients send a heartbeat of their own on each new connection, also to a hung broker.
          */
-        private boolean hasNewConnection() {
-            Optional<?> present = sender.connection(address);
-            return present.isPresent() && !present.equals(connectionOfHeartbeat);
+        boolean isDue() {
+            if (!task.isIdle()) {
+                return false;
+            }
+            Optional<?> open = sender.connection(address);
+            if (!open.isPresent()) {
+                return !acceptedOn.isPresent() && nextAttempt.hasPassed();
+            }
+            return !open.equals(acceptedOn) && (!open.equals(failedOn) || nextAttempt.hasPassed());
         }
 
-        boolean sendHeartbeat() {
-            Optional<?> connection = sender.send(address);
-            if (connection.isPresent()) {
-                connectionOfHeartbeat = connection;
-            } else if (role == BrokerRole.SLAVE) {
-                nextAttempt.reset(SLAVE_RETRY_INTERVAL);
-            }
-            return connection.isPresent();
+        void startHeartbeat() {
+            task.start(() -> {
+                Optional<?> connection = sender.send(address, groups);
+                if (connection.isPresent()) {
+                    acceptedOn = connection;
+                } else {
+                    backOff();
+                }
+                return true; // the task's own backoff would count as in flight
+            });
+        }
+
+        private void backOff() {
+            Optional<?> open = sender.connection(address);
+            boolean isFirstFailure = backoffSeconds == 0 || !open.equals(failedOn);
+            backoffSeconds = isFirstFailure ? 1 : Math.min(2 * backoffSeconds, BACKOFF_MAX_SECONDS);
+            failedOn = open;
+            nextAttempt.reset(Duration.ofSeconds(backoffSeconds));
         }
     }
 }

@@ -6,7 +6,6 @@ import io.github.raftns.agent.stock.RouteSummary;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.LongSupplier;
@@ -38,7 +37,6 @@ final class Rebalancer {
 
     private Map<String, Object> routes = Collections.emptyMap();
     private Map<String, RouteSummary> summaries = Collections.emptyMap();
-    private Set<String> brokers = Collections.emptySet();
     private int rebalancesDue;
     private int heartbeatsDue;
     private boolean isLastHeartbeatDue;
@@ -79,17 +77,14 @@ final class Rebalancer {
         if (latest.equals(summaries)) {
             return;
         }
-        summaries = latest;
         consumers.postSubscriptions();
         pops.routesChanged();
         settled.reset(SETTLED_AFTER);
         isLastHeartbeatDue = true;
-        Set<String> present = new HashSet<>();
-        summaries.values().forEach(route -> present.addAll(route.addresses()));
-        if (!brokers.containsAll(present)) {
+        if (RouteSummary.hasNewAddressOrMaster(summaries.values(), latest.values())) {
             heartbeatsDue = ROUNDS; // only then, because the rebalance must then wait for every hung broker
         }
-        brokers = present;
+        summaries = latest;
         rebalancesDue = ROUNDS;
         nextRound.reset(Duration.ZERO);
     }

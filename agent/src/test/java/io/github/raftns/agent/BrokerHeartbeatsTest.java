@@ -1,10 +1,7 @@
 package io.github.raftns.agent;
 
-import static io.github.raftns.agent.stock.BrokerRole.MASTER;
-import static io.github.raftns.agent.stock.BrokerRole.SLAVE;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.github.raftns.agent.stock.BrokerRole;
 import io.github.raftns.agent.stock.HeartbeatSender;
 import java.time.Duration;
 import java.util.ArrayDeque;
@@ -22,8 +19,10 @@ import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Test;
 
 final class BrokerHeartbeatsTest {
+    private static final Set<String> GROUPS = Collections.singleton("payments");
+
     private final AtomicLong nanos = new AtomicLong();
-    private final Map<String, BrokerRole> routed = new TreeMap<>();
+    private final Map<String, Set<String>> routed = new TreeMap<>();
     private final Map<String, Object> connections = new HashMap<>();
     private final Set<String> failing = new HashSet<>();
     private final List<String> attempts = new ArrayList<>();
@@ -32,36 +31,36 @@ final class BrokerHeartbeatsTest {
             new BrokerHeartbeats(new Sender(), () -> new BackgroundTask(work::add, nanos::get), nanos::get);
 
     @Test
-    void eachNewAddressGetsOneHeartbeat() {
-        addKnown("a", MASTER);
-        routed.put("b", MASTER);
-        routed.put("c", SLAVE);
+    void eachNewMasterGetsOneHeartbeat() {
+        addKnown("a");
+        routed.put("b", GROUPS);
+        routed.put("c", GROUPS);
 
         assertThat(attemptsAfter(0)).containsExactly("b", "c");
         assertThat(attemptsAfter(60)).isEmpty();
     }
 
     @Test
-    void anElectedSlaveGetsAnother() {
-        addKnown("a", SLAVE);
-        routed.put("a", MASTER);
+    void aNewProducerGroupCausesAnother() {
+        addKnown("a");
+        routed.put("a", Collections.singleton("refunds"));
 
         assertThat(attemptsAfter(0)).containsExactly("a");
     }
 
     @Test
     void aBrokerThatLeftGetsAnotherWhenItReturns() {
-        addKnown("a", MASTER);
+        addKnown("a");
         routed.clear();
         assertThat(attemptsAfter(1)).isEmpty();
 
-        routed.put("a", MASTER);
+        routed.put("a", GROUPS);
         assertThat(attemptsAfter(0)).containsExactly("a");
     }
 
     @Test
     void aBrokerGetsAnotherOnceTheClientHasConnectedAgain() {
-        addKnown("a", MASTER);
+        addKnown("a");
         connections.clear();
         assertThat(attemptsAfter(1)).isEmpty();
 
@@ -70,8 +69,8 @@ final class BrokerHeartbeatsTest {
     }
 
     @Test
-    void aKnownBrokerThatHangsIsNotDialledAgain() {
-        addKnown("a", MASTER);
+    void aHeartbeatToAKnownBrokerIsRepeatedOnlyWhileTheClientIsConnected() {
+        addKnown("a");
         failing.add("a");
         connections.put("a", new Object());
         assertThat(attemptsAfter(0)).containsExactly("a");
@@ -82,24 +81,26 @@ final class BrokerHeartbeatsTest {
     }
 
     @Test
-    void aFailedHeartbeatIsRepeatedSoonForAMasterAndLaterForASlave() {
-        routed.put("a", MASTER);
-        routed.put("b", SLAVE);
-        failing.addAll(routed.keySet());
-        assertThat(attemptsAfter(0)).containsExactly("a", "b");
-        failing.clear();
+    void aFailedHeartbeatIsRepeatedWithABackoffThatANewConnectionResets() {
+        routed.put("a", GROUPS);
+        failing.add("a");
+        assertThat(attemptsAfter(0)).containsExactly("a");
+        for (int seconds : new int[] {1, 2, 4, 8, 16, 30, 30}) {
+            assertThat(attemptsAfter(seconds - 1)).isEmpty();
+            assertThat(attemptsAfter(1)).containsExactly("a");
+        }
 
-        assertThat(attemptsAfter(0)).isEmpty();
+        connections.put("a", new Object());
+        assertThat(attemptsAfter(0)).containsExactly("a");
         assertThat(attemptsAfter(1)).containsExactly("a");
-        assertThat(attemptsAfter(29)).containsExactly("b");
     }
 
     @Test
     void aHungBrokerDelaysNoOtherAndGetsNoSecondHeartbeat() {
-        routed.put("a", MASTER);
+        routed.put("a", GROUPS);
         poll();
         work.remove();
-        routed.put("b", MASTER);
+        routed.put("b", GROUPS);
 
         assertThat(attemptsAfter(2)).containsExactly("b");
     }
@@ -107,17 +108,17 @@ final class BrokerHeartbeatsTest {
     @Test
     void manyFailingBrokersTakeTurnsWithAHealthyOne() {
         for (int number = 0; number < BrokerHeartbeats.IN_FLIGHT_MAX; number++) {
-            routed.put("failing-" + number, MASTER);
+            routed.put("failing-" + number, GROUPS);
         }
         failing.addAll(routed.keySet());
-        routed.put("healthy", MASTER);
+        routed.put("healthy", GROUPS);
 
         assertThat(attemptsAfter(0)).hasSameElementsAs(failing);
         assertThat(attemptsAfter(1)).startsWith("healthy");
     }
 
-    private void addKnown(String address, BrokerRole role) {
-        routed.put(address, role);
+    private void addKnown(String address) {
+        routed.put(address, GROUPS);
         assertThat(attemptsAfter(0)).containsExactly(address);
     }
 
@@ -138,7 +139,7 @@ final class BrokerHeartbeatsTest {
 
     private final class Sender implements HeartbeatSender {
         @Override
-        public Map<String, BrokerRole> brokers(Set<String> topics) {
+        public Map<String, Set<String>> groupsByMaster(Set<String> topics) {
             return routed;
         }
 
@@ -148,7 +149,7 @@ final class BrokerHeartbeatsTest {
         }
 
         @Override
-        public Optional<?> send(String address) {
+        public Optional<?> send(String address, Set<String> groups) {
             attempts.add(address);
             connections.putIfAbsent(address, new Object());
             return failing.contains(address) ? Optional.empty() : connection(address);

@@ -6,8 +6,10 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * Sends the heartbeat of a client instance to one broker. The client's own method goes through all brokers under one
- * lock, waits for each hung one, and does not say which have failed.
+ * Announces the producers of a client instance to one broker. The client's own heartbeat goes through all brokers under
+ * one lock, waits for each hung one, and does not say which have failed.
+ *
+ * <p>Consumers are left out, because without that lock a heartbeat could register one again after its shutdown.
  */
 final class ClientHeartbeatSender implements HeartbeatSender {
     private final ClientInstance instance;
@@ -19,13 +21,15 @@ final class ClientHeartbeatSender implements HeartbeatSender {
     }
 
     @Override
-    public Map<String, BrokerRole> brokers(Set<String> topics) {
-        Map<String, BrokerRole> roles = new HashMap<>();
-        for (RouteSummary route : instance.routeSummaries(topics).values()) {
-            route.masterAddresses().forEach(address -> roles.put(address, BrokerRole.MASTER));
-            route.addresses().forEach(address -> roles.putIfAbsent(address, BrokerRole.SLAVE));
+    public Map<String, Set<String>> groupsByMaster(Set<String> topics) {
+        Set<String> groups = instance.producerGroups();
+        Map<String, Set<String>> byMaster = new HashMap<>();
+        if (!groups.isEmpty()) {
+            for (RouteSummary route : instance.routeSummaries(topics).values()) {
+                route.masterAddresses().forEach(address -> byMaster.put(address, groups));
+            }
         }
-        return roles;
+        return byMaster;
     }
 
     @Override
@@ -33,13 +37,12 @@ final class ClientHeartbeatSender implements HeartbeatSender {
         return remoting.connection(address);
     }
 
-    /**
-     * The probe keeps heartbeats from piling up at a hung broker. On resuming, it could register a connection that has
-     * been closed meanwhile, and would then count a consumer twice.
-     */
     @Override
-    public Optional<?> send(String address) {
-        return remoting.connect(address)
-                .filter(connection -> connection.probeBroker() && connection.sendHeartbeat(instance.heartbeatBody()));
+    public Optional<?> send(String address, Set<String> groups) {
+        return remoting.connect(address).filter(connection -> {
+            Set<String> running = instance.producerGroups(); // a producer may have shut down meanwhile
+            running.retainAll(groups);
+            return connection.sendHeartbeat(instance.clientId(), running);
+        });
     }
 }

@@ -61,14 +61,13 @@ public final class ClientInstance extends Client {
         return new ClientHeartbeatSender(this, ofLookups);
     }
 
-    /** Returns the encoded list of its producer groups, consumer groups and subscriptions. */
-    byte[] heartbeatBody() {
-        Method prepare = members.prepareHeartbeatData;
-        boolean omitsSubscriptions = false;
-        Object heartbeat = prepare.getParameterCount() == 0
-                ? call(prepare, instance)
-                : call(prepare, instance, omitsSubscriptions);
-        return call(members.encodeHeartbeat, heartbeat);
+    String clientId() {
+        return call(members.getClientId, instance);
+    }
+
+    /** Returns a new set of the groups of the application's producers. */
+    Set<String> producerGroups() {
+        return applicationProducersByGroup().keySet();
     }
 
     public BusyRetry newBusyRetry(RemotingClient remoting) {
@@ -98,9 +97,13 @@ public final class ClientInstance extends Client {
 
     @Override
     List<Object> applicationProducers() {
+        return new ArrayList<>(applicationProducersByGroup().values());
+    }
+
+    private Map<String, Object> applicationProducersByGroup() {
         Map<String, Object> byGroup = new HashMap<>(get(members.producerTable, instance));
         byGroup.remove(INNER_PRODUCER);
-        return new ArrayList<>(byGroup.values());
+        return byGroup;
     }
 
     Optional<String> masterAddress(String brokerName) {

@@ -26,8 +26,7 @@ final class ClientMembers {
     final Field lockHeartbeat;
     final Method updateTopicRouteInfoFromNameServer;
     final Method sendHeartbeatToAllBrokerWithLock;
-    final Method prepareHeartbeatData;
-    final Method encodeHeartbeat;
+    final Method getClientId;
     final Method rebalanceImmediately;
     final Method getMQClientAPIImpl;
     final Method getRemotingClient;
@@ -103,6 +102,7 @@ final class ClientMembers {
     final Method waitResponse;
 
     final SendMembers sends;
+    final HeartbeatMembers heartbeats;
     final OffsetMembers offsets;
     final Optional<PopMembers> pops;
 
@@ -118,8 +118,7 @@ final class ClientMembers {
         lockHeartbeat = field(instance, "lockHeartbeat");
         updateTopicRouteInfoFromNameServer = method(instance, "updateTopicRouteInfoFromNameServer", String.class);
         sendHeartbeatToAllBrokerWithLock = method(instance, "sendHeartbeatToAllBrokerWithLock");
-        prepareHeartbeatData = findPrepareHeartbeatData(instance);
-        encodeHeartbeat = prepareHeartbeatData.getReturnType().getMethod("encode");
+        getClientId = method(instance, "getClientId");
         rebalanceImmediately = method(instance, "rebalanceImmediately");
         getMQClientAPIImpl = method(instance, "getMQClientAPIImpl");
         getRemotingClient = method(getMQClientAPIImpl.getReturnType(), "getRemotingClient");
@@ -212,17 +211,9 @@ final class ClientMembers {
         waitResponse = method(future, "waitResponse", long.class);
 
         sends = new SendMembers(classes);
+        heartbeats = new HeartbeatMembers(classes);
         offsets = new OffsetMembers(classes);
         pops = PopMembers.find(classes);
-    }
-
-    /** It gained a parameter within 5.1. */
-    private static Method findPrepareHeartbeatData(Class<?> instance) throws NoSuchMethodException {
-        try {
-            return method(instance, "prepareHeartbeatData", boolean.class);
-        } catch (NoSuchMethodException older) {
-            return method(instance, "prepareHeartbeatData");
-        }
     }
 
     boolean isPushConsumer(Object consumer) {

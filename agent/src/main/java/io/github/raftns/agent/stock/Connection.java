@@ -6,6 +6,7 @@ import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.atomic.AtomicInteger;
 
 /**
@@ -86,7 +87,8 @@ public final class Connection {
     }
 
     /** Returns whether the broker has accepted the heartbeat. Like a probe, it never closes the connection. */
-    boolean sendHeartbeat(byte[] body) {
+    boolean sendHeartbeat(String clientId, Set<String> producerGroups) {
+        byte[] body = members.heartbeats.body(clientId, producerGroups);
         Object response = awaitResponse(signedCommand(HEART_BEAT, null, body));
         return response != null && Reflection.<Integer>call(members.getCode, response) == Reply.SUCCESS;
     }

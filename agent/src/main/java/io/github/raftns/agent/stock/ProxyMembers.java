@@ -47,7 +47,11 @@ final class ProxyMembers {
     final Field clusterTransactionService;
     final Method getGroupClusterData;
     final Method getCluster;
-    final Method scanProducerHeartBeat;
+    final Method clusterOfBrokerData;
+    final Field producerManager;
+    final Method groupOnline;
+    final Field brokerAddrNameMapRef;
+    final Field transHeartbeatClientId;
 
     // The choice of a queue
     final Field grpcMessagingActivity;
@@ -103,7 +107,11 @@ final class ProxyMembers {
         getGroupClusterData = method(clusterTransactionService.getType(), "getGroupClusterData");
         getCluster =
                 method(classes.type("proxy.service.transaction.ClusterTransactionService$ClusterData"), "getCluster");
-        scanProducerHeartBeat = method(clusterTransactionService.getType(), "scanProducerHeartBeat");
+        clusterOfBrokerData = method(classes.protocolType("route.BrokerData"), "getCluster");
+        producerManager = field(clusterTransactionService.getType(), "producerManager");
+        groupOnline = method(producerManager.getType(), "groupOnline", String.class);
+        brokerAddrNameMapRef = field(clusterTransactionService.getType(), "brokerAddrNameMapRef");
+        transHeartbeatClientId = field(clusterTransactionService.getType(), "TRANS_HEARTBEAT_CLIENT_ID");
 
         Class<?> grpc = classes.type("proxy.grpc.v2.GrpcMessagingApplication");
         Class<?> context = classes.type("proxy.common.ProxyContext");

@@ -1,11 +1,13 @@
 package io.github.raftns.agent.stock;
 
+import java.util.Collection;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.function.Function;
 
 /**
  * Holds the parts of a route that heartbeats and rebalances depend on. Routes that differ only in their write
@@ -25,6 +27,19 @@ public final class RouteSummary {
         this.queueMappings = queueMappings == null ? Collections.emptyMap() : queueMappings;
     }
 
+    /** Returns whether the later routes have an address or a master that none of the earlier ones has. */
+    public static boolean hasNewAddressOrMaster(Collection<RouteSummary> earlier, Collection<RouteSummary> later) {
+        return !union(earlier, RouteSummary::addresses).containsAll(union(later, RouteSummary::addresses))
+                || !union(earlier, RouteSummary::masterAddresses)
+                        .containsAll(union(later, RouteSummary::masterAddresses));
+    }
+
+    private static Set<String> union(Collection<RouteSummary> routes, Function<RouteSummary, Set<String>> part) {
+        Set<String> all = new HashSet<>();
+        routes.forEach(route -> all.addAll(part.apply(route)));
+        return all;
+    }
+
     void addBroker(String brokerName, Map<Long, String> addressesById) {
         addressesByName.put(brokerName, new HashMap<>(addressesById));
     }
@@ -35,7 +50,7 @@ public final class RouteSummary {
         }
     }
 
-    public Set<String> addresses() {
+    Set<String> addresses() {
         Set<String> addresses = new HashSet<>();
         addressesByName.values().forEach(byId -> addresses.addAll(byId.values()));
         return addresses;
@@ -50,10 +65,10 @@ public final class RouteSummary {
 
     @Override
     public boolean equals(Object other) {
-        if (!(other instanceof RouteSummary)) {
-            return false;
-        }
-        RouteSummary that = (RouteSummary) other;
+        return other instanceof RouteSummary && hasSameParts((RouteSummary) other);
+    }
+
+    private boolean hasSameParts(RouteSummary that) {
         return addressesByName.equals(that.addressesByName)
                 && readableQueuesByName.equals(that.readableQueuesByName)
                 && queueMappings.equals(that.queueMappings);

@@ -43,6 +43,19 @@ final class RouteSummaryTest {
         assertThat(route.masterAddresses()).isEmpty();
     }
 
+    @Test
+    void anAddedSlaveAndAnElectedMasterAreNewButAFormerMasterIsNot() {
+        RouteSummary asSlave = route(1, ADDRESS, READ, 4);
+
+        assertThat(hasNew(usual, route(1, "127.0.0.1:20911", READ, 4))).isTrue();
+        assertThat(hasNew(asSlave, usual)).isTrue();
+        assertThat(hasNew(usual, asSlave)).isFalse();
+    }
+
+    private static boolean hasNew(RouteSummary earlier, RouteSummary later) {
+        return RouteSummary.hasNewAddressOrMaster(Collections.singleton(earlier), Collections.singleton(later));
+    }
+
     private static RouteSummary route(long brokerId, String address, int permission, int queues) {
         RouteSummary route = new RouteSummary(null);
         route.addBroker("broker-a", Collections.singletonMap(brokerId, address));

@@ -75,13 +75,16 @@ final class BrokerHeartbeatE2E {
         serversLab.close();
     }
 
+    /** From 5.2.0 on, a client also sends a heartbeat by itself when it connects, unless another holds its lock. */
     @ParameterizedTest
     @MethodSource("io.github.raftns.e2e.agent.AgentClientsE2E#clients")
     void aNewBrokerKnowsAProducerWhileAnotherBrokerHangs(String client) throws Exception {
         String topic = servers.newTopic(servers.a());
         StockApplication producer = startReady(lab, producer(client, topic));
         awaitSendsTo(producer, topic, "broker-a");
-        assertThat(producersOf(servers.b())).doesNotContain(GROUP);
+        await("the broker to forget the producers of earlier tests")
+                .atMost(TIMEOUT)
+                .until(() -> !producersOf(servers.b()).contains(GROUP));
 
         servers.a().process().pause();
         try {
@@ -110,15 +113,18 @@ final class BrokerHeartbeatE2E {
 
     @Test
     void aChangeOfTheWritePermissionCausesNoHeartbeat() throws Exception {
+        long started = System.currentTimeMillis();
         String topic = servers.newTopic(servers.a(), servers.b());
         StockApplication application =
                 startReady(lab, producer("4.7.1", topic).consuming(ConsumeMode.PUSH, topic, topic));
         awaitSendsTo(application, topic, "broker-a", "broker-b");
         awaitAllConsumed(application, application);
-        // One more follows 30 s after the start, long after this test.
+        // The agent sends a last heartbeat 30 s after the consumer's routes have appeared.
         long last = await("the end of the first heartbeats")
                 .atMost(TIMEOUT)
-                .until(() -> lastHeartbeatMillis(servers.a()), millis -> millis < System.currentTimeMillis() - 4_000);
+                .until(
+                        () -> lastHeartbeatMillis(servers.a()),
+                        millis -> millis > started + 30_000 && millis < System.currentTimeMillis() - 4_000);
 
         updateTopic(servers.b(), topic, READ_ONLY, "");
         awaitSendsTo(application, topic, "broker-a");
@@ -139,12 +145,12 @@ final class BrokerHeartbeatE2E {
                         .withoutTimers()
                         .with("transactionHeartbeatPeriodSecond", 3_600)
                         .withProcess(ApplicationSpec::withAgent));
-        // This caches the cluster's route, as the proxy's own first heartbeat would.
-        assertThat(proxy.route("LabCluster")).contains("broker-a");
         startReady(lab, proxy.grpcApplicationWithTls(topic));
 
         StockBroker added = BrokerScenario.awaitRegistered(
                 StockBroker.start(lab, master("broker-c", nameServers)), servers.cluster());
+
+        updateTopic(added, topic, READ_AND_WRITE, "+message.type=TRANSACTION");
 
         awaitKnown(topic, added); // the proxy names the group of a gRPC producer after its topic
         assertStartedOnce(proxy.process());
