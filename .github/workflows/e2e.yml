@@ -16,7 +16,7 @@ jobs:
     strategy:
       fail-fast: false
       matrix:
-        group: [compat, faults, scale, simulation, slow]
+        group: [applications, compat, faults, scale, simulation, slow]
     steps:
       - uses: actions/checkout@v5
         with:
@@ -42,3 +42,5 @@ jobs:
           path: |
             */target/*-reports
             */target/lab/**/*.log
+            */target/lab/**/*.tsv
+            */target/figures

@@ -2,6 +2,9 @@ package io.github.raftns.testkit;
 
 /** Names the groups of end-to-end tests, as tags. {@code mvn verify -Pe2e -Dgroups=NAME} runs one group. */
 public final class Group {
+    /** Producers and consumers fare no worse with raftns than with a stock NameServer when a broker fails or changes. */
+    public static final String APPLICATIONS = "applications";
+
     /** Stock brokers, clients, proxies and tools work with raftns as they do with a stock NameServer. */
     public static final String COMPAT = "compat";
 

@@ -20,6 +20,7 @@ public final class ApplicationBuild {
     static final String PACKAGE = "io.github.raftns.application";
     static final String PROXY_PROGRAM = "ProxyMain";
     static final String GRPC_PROGRAM = "GrpcMain";
+    static final String GRPC_PLAN_PROGRAM = "GrpcPlanMain";
 
     private static final Pattern PROJECT_VERSION = Pattern.compile("<version>([^<]+)");
 
@@ -67,7 +68,7 @@ public final class ApplicationBuild {
         String libraries =
                 switch (spec.program()) {
                     case PROXY_PROGRAM -> classPathOf("rocketmq-proxy", spec.client());
-                    case GRPC_PROGRAM -> classPathOf("rocketmq-client-java", spec.client());
+                    case GRPC_PROGRAM, GRPC_PLAN_PROGRAM -> classPathOf("rocketmq-client-java", spec.client());
                     default -> clientClassPath(spec.client());
                 };
         Path classes = lab.directory("application-classes-" + spec.client());

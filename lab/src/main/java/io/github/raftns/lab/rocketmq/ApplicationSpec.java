@@ -38,6 +38,13 @@ public record ApplicationSpec(
         return running(program, "consume:" + mode + ":" + topic + ":" + group);
     }
 
+    /** Makes it run the {@link PlannedClient}s of these files and no others. It waits for each file in turn. */
+    public ApplicationSpec following(Path... plans) {
+        return running(
+                program.equals(ApplicationBuild.GRPC_PROGRAM) ? ApplicationBuild.GRPC_PLAN_PROGRAM : "PlanMain",
+                Stream.of(plans).map(Path::toString).toArray(String[]::new));
+    }
+
     public ApplicationSpec running(String otherProgram, String... moreArguments) {
         return new ApplicationSpec(client, javaHome, flags, otherProgram, joined(arguments, moreArguments));
     }

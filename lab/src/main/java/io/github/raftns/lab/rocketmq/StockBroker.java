@@ -19,7 +19,6 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -55,44 +54,45 @@ public final class StockBroker {
 
     /** Starts it on loopback; does not wait. */
     public static StockBroker start(Lab lab, BrokerSpec spec) throws InterruptedException {
-        return start(lab, spec, Optional.empty());
+        return start(lab, spec, Map.of());
     }
 
     /** Starts it on a host of its own; does not wait. */
     public static StockBroker startOn(Lab lab, LabNetwork.Host host, BrokerSpec spec) throws InterruptedException {
-        return start(lab, spec, Optional.empty(), host.address(), host.wrapper());
+        return start(lab, spec, Map.of(), host.address(), host.wrapper());
     }
 
     /** Starts it on loopback under an address of elsewhere; does not wait. */
     public static StockBroker startAs(Lab lab, String host, BrokerSpec spec) throws InterruptedException {
-        return start(lab, spec, Optional.empty(), host, List.of());
+        return start(lab, spec, Map.of(), host, List.of());
     }
 
     /** Starts it with topics already; does not wait. */
     public static StockBroker startWithTopics(Lab lab, BrokerSpec spec, List<String> topics)
             throws InterruptedException {
-        return start(lab, spec, Optional.of(topics));
+        return start(lab, spec, configFiles(topics));
     }
 
     /** Starts it with topics, under this address, and through the wrapper command; does not wait. */
     public static StockBroker startWithTopics(
             Lab lab, BrokerSpec spec, List<String> topics, String host, List<String> wrapper)
             throws InterruptedException {
-        return start(lab, spec, Optional.of(topics), host, wrapper);
+        return start(lab, spec, configFiles(topics), host, wrapper);
     }
 
-    private static StockBroker start(Lab lab, BrokerSpec spec, Optional<List<String>> topics)
+    /** Starts it on loopback with these texts, by file name, in its {@code store/config}; does not wait. */
+    public static StockBroker start(Lab lab, BrokerSpec spec, Map<String, String> configFiles)
             throws InterruptedException {
-        return start(lab, spec, topics, "127.0.0.1", List.of());
+        return start(lab, spec, configFiles, "127.0.0.1", List.of());
     }
 
     private static StockBroker start(
-            Lab lab, BrokerSpec spec, Optional<List<String>> topics, String host, List<String> wrapper)
+            Lab lab, BrokerSpec spec, Map<String, String> configFiles, String host, List<String> wrapper)
             throws InterruptedException {
         HostPort address = new HostPort(host, lab.freeBrokerPort());
         String name = "broker-" + spec.version().number() + "-" + spec.name() + "-" + spec.id() + "-" + address.port();
         Path home = lab.directory(name);
-        Path config = writeFiles(home, spec, address, topics);
+        Path config = writeFiles(home, spec, address, configFiles);
         List<String> flags = new ArrayList<>(StockHome.serverFlags(spec.version(), home, "384m"));
         // Nothing changes a broker's classes, and no benchmark times its start.
         flags.addAll(List.of("-XX:+UnlockDiagnosticVMOptions", "-XX:-BytecodeVerificationRemote"));
@@ -109,25 +109,29 @@ public final class StockBroker {
     }
 
     /** Prepares the home directory of a broker, and returns its configuration file. */
-    static Path writeFiles(Path home, BrokerSpec spec, HostPort address, Optional<List<String>> topics) {
+    static Path writeFiles(Path home, BrokerSpec spec, HostPort address, Map<String, String> configFiles) {
         StockHome.addLogbackFiles(home);
-        topics.ifPresent(names -> writeTopics(home.resolve(TOPICS_FILE), names));
+        configFiles.forEach((name, text) -> write(home.resolve(TOPICS_FILE).resolveSibling(name), text));
         return PropertiesFile.write(home.resolve(CONFIG), properties(spec, address, home));
     }
 
-    /** As the broker writes it itself. */
-    private static void writeTopics(Path file, List<String> topics) {
+    /** Returns the file of these topics, as the broker writes it itself. */
+    static Map<String, String> configFiles(List<String> topics) {
         String table = topics.stream()
                 .map(topic -> ("\"%1$s\":{\"attributes\":{},\"order\":false,\"perm\":6,\"readQueueNums\":4,"
                                 + "\"topicFilterType\":\"SINGLE_TAG\",\"topicName\":\"%1$s\",\"topicSysFlag\":0,\"writeQueueNums\":4}")
                         .formatted(topic))
                 .collect(Collectors.joining(",\n", "{", "}"));
+        return Map.of(
+                "topics.json",
+                "{\"dataVersion\":{\"counter\":1,\"stateVersion\":0,\"timestamp\":1},\"topicConfigTable\":" + table
+                        + "}");
+    }
+
+    private static void write(Path file, String text) {
         try {
             Files.createDirectories(file.getParent());
-            Files.writeString(
-                    file,
-                    "{\"dataVersion\":{\"counter\":1,\"stateVersion\":0,\"timestamp\":1},\"topicConfigTable\":" + table
-                            + "}");
+            Files.writeString(file, text);
         } catch (IOException failure) {
             throw new UncheckedIOException(failure);
         }

@@ -10,7 +10,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
-import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
@@ -52,8 +51,13 @@ public record StockProxy(HostPort remoting, HostPort grpc, StockApplication proc
      * started again.
      */
     public static StockProxy startReady(Lab lab, ProxySpec spec) throws InterruptedException {
+        return start(lab, spec).readyOrReplaced(lab, spec);
+    }
+
+    /** Does what {@link #startReady} does for a proxy that is already starting, so that several can start together. */
+    public StockProxy readyOrReplaced(Lab lab, ProxySpec spec) throws InterruptedException {
         for (int attempt = 1; attempt <= STARTS_MAX; attempt++) {
-            StockProxy proxy = start(lab, spec);
+            StockProxy proxy = attempt == 1 ? this : start(lab, spec);
             String outcome = proxy.process()
                     .child()
                     .awaitLine(
@@ -73,8 +77,8 @@ public record StockProxy(HostPort remoting, HostPort grpc, StockApplication proc
     public static StockProxy startWithBroker(Lab lab, ProxySpec spec, BrokerSpec broker, List<String> topics)
             throws InterruptedException {
         HostPort address = new HostPort(LOOPBACK, lab.freeBrokerPort());
-        Path config =
-                StockBroker.writeFiles(lab.directory("broker-" + address.port()), broker, address, Optional.of(topics));
+        Path config = StockBroker.writeFiles(
+                lab.directory("broker-" + address.port()), broker, address, StockBroker.configFiles(topics));
         return start(lab, spec.with("proxyMode", "local").with("brokerConfigPath", config));
     }
 

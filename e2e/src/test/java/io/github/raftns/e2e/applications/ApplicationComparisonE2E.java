@@ -1,0 +1,93 @@
+package io.github.raftns.e2e.applications;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.github.raftns.e2e.applications.Part.Releases;
+import io.github.raftns.lab.process.Lab;
+import io.github.raftns.lab.process.TestJvm;
+import io.github.raftns.testkit.Group;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+
+/**
+ * Checks that applications fare no worse under raftns than under stock, by the rules of {@link Judgement}. Each test is
+ * a part that can run alone, and writes its table to {@code target/figures}. {@code -Draftns.applications.cells=REGEX}
+ * chooses cells by their names in that table, such as {@code orderly 4.7.1}.
+ */
+@Tag(Group.APPLICATIONS)
+@Timeout(900)
+final class ApplicationComparisonE2E {
+    @Test
+    void aBrokerPausesOnRocketmq4() throws Exception {
+        assertNoCellFails(Part.of(Event.PAUSE, Releases.V4));
+    }
+
+    @Test
+    void aBrokerPausesOnRocketmq5() throws Exception {
+        assertNoCellFails(Part.of(Event.PAUSE, Releases.V5));
+    }
+
+    @Test
+    void aPauseOutlastsTheLeaseOnRocketmq4() throws Exception {
+        assertNoCellFails(Part.of(Event.PAUSE_PAST_LEASE, Releases.V4));
+    }
+
+    @Test
+    void aPauseOutlastsTheLeaseOnRocketmq5() throws Exception {
+        assertNoCellFails(Part.of(Event.PAUSE_PAST_LEASE, Releases.V5));
+    }
+
+    @Test
+    void aBrokerIsKilledAndRestartedOnRocketmq4() throws Exception {
+        assertNoCellFails(Part.of(Event.KILL, Releases.V4));
+    }
+
+    @Test
+    void aBrokerIsKilledAndRestartedOnRocketmq5() throws Exception {
+        assertNoCellFails(Part.of(Event.KILL, Releases.V5));
+    }
+
+    @Test
+    void topicsGainABrokerOnRocketmq4() throws Exception {
+        assertNoCellFails(Part.of(Event.GAIN, Releases.V4));
+    }
+
+    @Test
+    void topicsGainABrokerOnRocketmq5() throws Exception {
+        assertNoCellFails(Part.of(Event.GAIN, Releases.V5));
+    }
+
+    @Test
+    void aBrokerIsDrainedOnRocketmq4() throws Exception {
+        assertNoCellFails(Part.of(Event.DRAIN, Releases.V4));
+    }
+
+    @Test
+    void aBrokerIsDrainedOnRocketmq5() throws Exception {
+        assertNoCellFails(Part.of(Event.DRAIN, Releases.V5));
+    }
+
+    @Test
+    void aBrokerPausesUnderTheFormerAgent() throws Exception {
+        assertNoCellFails(Part.of(Event.PAUSE, Releases.V4).withAgent(Side.Agent.V0_4_0));
+    }
+
+    @Test
+    void aMasterWithASlavePauses() throws Exception {
+        assertNoCellFails(Part.of(Event.PAUSE, Releases.V5).withSlave());
+    }
+
+    private static void assertNoCellFails(Part part) throws IOException, InterruptedException {
+        assertThat(part.cells()).as("the chosen cells").isNotEmpty();
+        Path table = TestJvm.buildDirectory().resolve("figures").resolve(part.label() + ".md");
+        try (Lab lab = Lab.open(part.label(), Duration.ofMinutes(15))) {
+            assertThat(new PartRun(lab, part).play(table))
+                    .as("the failures in %s", table)
+                    .isEmpty();
+        }
+    }
+}

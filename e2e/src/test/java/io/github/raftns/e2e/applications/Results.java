@@ -1,0 +1,129 @@
+package io.github.raftns.e2e.applications;
+
+import io.github.raftns.lab.rocketmq.Receipt;
+import io.github.raftns.lab.rocketmq.Send;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Holds the traffic and the figures of all cells of a run at one moment, and writes them to files. */
+final class Results {
+    private static final String ROW = "| %-20s | %-18s | %5s | %7s | %6s | %10s | %10s | %10s | %12s | %12s |";
+
+    private final Part part;
+    private final Timeline timeline;
+    private final Map<String, Traffic> trafficByGroup = new LinkedHashMap<>();
+    private final Map<Cell, Map<Side, Outcome>> outcomes = new LinkedHashMap<>();
+
+    Results(Part part, Timeline timeline, Stream<Send> sends, Stream<Receipt> receipts, long nowMillis) {
+        this.part = part;
+        this.timeline = timeline;
+        Map<String, List<Send>> byTopic = sends.collect(Collectors.groupingBy(Send::topic));
+        Map<String, List<Receipt>> byGroup = receipts.collect(Collectors.groupingBy(Receipt::topic));
+        for (Cell cell : part.cells()) {
+            for (Side side : part.sides()) {
+                Traffic traffic = new Traffic(
+                        byTopic.getOrDefault(cell.topic(side), List.of()),
+                        byGroup.getOrDefault(cell.group(side), List.of()));
+                trafficByGroup.put(cell.group(side), traffic);
+                outcomes.computeIfAbsent(cell, any -> new LinkedHashMap<>())
+                        .put(side, traffic.outcome(cell.workload(), part.event(), timeline, nowMillis));
+            }
+        }
+    }
+
+    List<Judgement.Failure> failures() {
+        return outcomes.entrySet().stream()
+                .flatMap(cell -> Judgement.failures(part.event(), cell.getKey(), cell.getValue()).stream())
+                .toList();
+    }
+
+    /** Returns whether a message is missing that may still come. A popped one can come after newer ones. */
+    boolean awaitsMessages() {
+        return outcomes.entrySet().stream()
+                .anyMatch(cell -> cell.getValue().values().stream()
+                        .anyMatch(outcome -> (cell.getKey().pops() ? outcome.lost() : outcome.unread()) > 0));
+    }
+
+    /** Returns the time within which the healthy broker has acknowledged this share of the counted sends. */
+    long sendMillis(double share) {
+        long[] times = trafficByGroup.values().stream()
+                .flatMap(traffic -> traffic.sends().stream())
+                .distinct()
+                .filter(send ->
+                        send.broker().equals(Deployment.HEALTHY) && send.startMillis() >= timeline.countFromMillis())
+                .mapToLong(send -> send.endMillis() - send.startMillis())
+                .sorted()
+                .toArray();
+        return times[(int) (share * times.length)];
+    }
+
+    void writeTable(Path file, List<String> remarks) throws IOException {
+        List<String> lines = new ArrayList<>(List.of("### " + part.label(), ""));
+        remarks.forEach(remark -> lines.add("- " + remark));
+        lines.add("");
+        lines.add(ROW.formatted(
+                "cell",
+                "side",
+                "acked",
+                "skipped",
+                "unread",
+                "old copies",
+                "delay a, s",
+                "delay b, s",
+                "failed sends",
+                "last fail, s"));
+        lines.add("|---".repeat(10) + "|");
+        outcomes.forEach((cell, sides) -> sides.forEach((side, outcome) -> lines.add(ROW.formatted(
+                cell,
+                side,
+                outcome.acknowledged(),
+                outcome.skipped(),
+                outcome.unread(),
+                outcome.oldCopies(),
+                seconds(outcome.healthyDelayMillis()),
+                seconds(outcome.affectedDelayMillis()),
+                outcome.failedSends(),
+                seconds(outcome.recoveryMillis())))));
+        Files.createDirectories(file.getParent());
+        Files.write(file, lines);
+    }
+
+    /** Writes a file for each group with its sends and reads, in seconds since the start of the event. */
+    void writeRecords(Path directory) throws IOException {
+        for (Map.Entry<String, Traffic> group : trafficByGroup.entrySet()) {
+            Stream<Map.Entry<Long, String>> sends =
+                    group.getValue().sends().stream().map(send -> Map.entry(send.startMillis(), describe(send)));
+            Stream<Map.Entry<Long, String>> reads = group.getValue().receipts().stream()
+                    .map(receipt ->
+                            Map.entry(receipt.millis(), String.join("\t", "read", receipt.id(), receipt.broker())));
+            Files.write(
+                    directory.resolve(group.getKey() + ".tsv"),
+                    Stream.concat(sends, reads)
+                            .sorted(Map.Entry.comparingByKey())
+                            .map(line -> timeline.sinceEvent(line.getKey()) + "\t" + line.getValue())
+                            .toList());
+        }
+    }
+
+    private String describe(Send send) {
+        return String.join(
+                "\t",
+                send.failed() ? "failed" : "sent",
+                send.id(),
+                send.broker(),
+                timeline.sinceEvent(send.endMillis()),
+                send.failure());
+    }
+
+    private static String seconds(long millis) {
+        return String.format(Locale.ROOT, "%.1f", millis / 1_000.0);
+    }
+}

@@ -1,0 +1,42 @@
+package io.github.raftns.e2e.applications;
+
+import io.github.raftns.lab.process.FormerRelease;
+import io.github.raftns.lab.rocketmq.ApplicationSpec;
+import java.util.Locale;
+
+/** Names the NameServer that an application uses, and the agent in its process or in its proxy. */
+record Side(Server server, Agent agent) {
+    static final Side STOCK = new Side(Server.STOCK, Agent.NONE);
+
+    /** Puts the node and the agent of 0.4.0 in place of this build's, to see that the comparison finds their faults. */
+    static final boolean RUNS_0_4_0 = Boolean.getBoolean("raftns.applications.former");
+
+    enum Server {
+        STOCK,
+        RAFTNS
+    }
+
+    enum Agent {
+        NONE,
+        CURRENT,
+        V0_4_0;
+
+        ApplicationSpec addTo(ApplicationSpec spec) throws InterruptedException {
+            return switch (this) {
+                case NONE -> spec;
+                case CURRENT -> RUNS_0_4_0 ? V0_4_0.addTo(spec) : spec.withAgent();
+                case V0_4_0 -> spec.withFlags("-javaagent:" + FormerRelease.V0_4_0.agentJar());
+            };
+        }
+    }
+
+    @Override
+    public String toString() {
+        return server.name().toLowerCase(Locale.ROOT)
+                + switch (agent) {
+                    case NONE -> "";
+                    case CURRENT -> "-agent";
+                    case V0_4_0 -> "-agent-0_4_0";
+                };
+    }
+}

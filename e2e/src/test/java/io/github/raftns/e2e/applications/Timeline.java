@@ -1,0 +1,58 @@
+package io.github.raftns.e2e.applications;
+
+import java.util.List;
+import java.util.Locale;
+
+/** Holds the times of one run, by the wall clock, which all its processes share. */
+record Timeline(long eventMillis, long eventEndMillis) {
+    /** The clients start and settle in this time before the event. */
+    static final long LEAD_MILLIS = 52_000;
+
+    private static final long POLL_PERIOD_MILLIS = 30_000;
+    private static final long FIRST_POLL_MILLIS = 12_000;
+    private static final long POLL_SPREAD_MILLIS = 9_000;
+    private static final long GRPC_FIRST_POLL_MILLIS = 10_000;
+
+    static Timeline beginningAt(long millis, Event event) {
+        return new Timeline(millis + LEAD_MILLIS, millis + LEAD_MILLIS + event.lengthMillis());
+    }
+
+    /**
+     * Returns when a cell starts on all sides. Its clients then poll their routes 12 to 21 s into the event, so none
+     * misses a fence. Starts take much processor time, so the cells start one after another, in three batches.
+     */
+    long startOf(Cell cell, List<Cell> all) {
+        List<Cell> batch = all.stream()
+                .filter(other -> ageAtPoll(other) == ageAtPoll(cell))
+                .toList();
+        return eventMillis
+                + FIRST_POLL_MILLIS
+                + POLL_SPREAD_MILLIS * batch.indexOf(cell) / batch.size()
+                - ageAtPoll(cell);
+    }
+
+    /** Some need time to divide or lock their queues, whereas a new group must have stored no offset before the event. */
+    private static long ageAtPoll(Cell cell) {
+        if (cell.client() == Client.GRPC) {
+            return GRPC_FIRST_POLL_MILLIS + POLL_PERIOD_MILLIS;
+        }
+        return switch (cell.workload()) {
+            case CLUSTERING, ORDERLY, KEYED_MARKED, TRANSACTIONAL -> 2 * POLL_PERIOD_MILLIS;
+            default -> POLL_PERIOD_MILLIS;
+        };
+    }
+
+    /** Returns from when on sends count. */
+    long countFromMillis() {
+        return eventMillis - 4_000;
+    }
+
+    /** Returns when the sends stop, which is after every client has polled the final route. */
+    long stopMillis() {
+        return eventEndMillis + POLL_PERIOD_MILLIS + 10_000;
+    }
+
+    String sinceEvent(long millis) {
+        return String.format(Locale.ROOT, "%+.2f", (millis - eventMillis) / 1_000.0);
+    }
+}
