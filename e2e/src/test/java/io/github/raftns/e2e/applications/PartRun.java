@@ -85,7 +85,7 @@ final class PartRun {
     private void feed(long fromMillis, long untilMillis, boolean affectedRuns) throws IOException {
         for (long due = fromMillis; due < untilMillis; due += STEP_MILLIS) {
             routes.look(deployment);
-            feed.step(affectedRuns && routes.anyServerListsAffected(), due >= timeline.eventEndMillis());
+            feed.step(affectedRuns && routes.anyServerListsAffected(), due >= timeline.idleUntilMillis());
             if (due >= timeline.countFromMillis()) {
                 loadAverage.accept(MACHINE.getSystemLoadAverage());
                 processorUse.accept(MACHINE.getCpuLoad());

@@ -47,6 +47,14 @@ record Timeline(long eventMillis, long eventEndMillis) {
         return eventMillis - 4_000;
     }
 
+    /**
+     * Returns when the idle topic gets messages again. A lite pull consumer whose first pull has timed out asks the
+     * resumed broker for the queue's end, so with either server it could skip a message that came at once.
+     */
+    long idleUntilMillis() {
+        return eventEndMillis + 5_000;
+    }
+
     /** Returns when the sends stop, which is after every client has polled the final route. */
     long stopMillis() {
         return eventEndMillis + POLL_PERIOD_MILLIS + 10_000;
