@@ -41,6 +41,8 @@ final class Plan {
         void start(Client client) throws Exception;
     }
 
+    private static final int STARTS_MAX = 5;
+
     private Plan() {}
 
     /** Takes the files in turn, and waits for each to appear. */
@@ -56,15 +58,26 @@ final class Plan {
         }
     }
 
-    @SuppressWarnings("checkstyle:IllegalCatch") // each client has exceptions of its own
     private static void start(Client client, Starter starter) {
         waitUntil(client.startMillis);
+        for (int attempt = 1; attempt <= STARTS_MAX; attempt++) {
+            if (starts(client, starter)) {
+                Report.status("start-of-" + client.role + "-" + client.instance, System.currentTimeMillis());
+                return;
+            }
+        }
+    }
+
+    /** A consumer's start fails if its first lookup times out, as it may while the JVM loads its classes. */
+    @SuppressWarnings("checkstyle:IllegalCatch") // each client has exceptions of its own
+    private static boolean starts(Client client, Starter starter) {
         try {
             starter.start(client);
+            return true;
         } catch (Exception failure) {
-            throw new IllegalStateException(client.instance + " did not start", failure);
+            new IllegalStateException(client.instance + " did not start", failure).printStackTrace();
+            return false;
         }
-        Report.status("start-of-" + client.role + "-" + client.instance, System.currentTimeMillis());
     }
 
     static void waitUntil(long millis) {

@@ -129,7 +129,7 @@ final class Applications {
     private List<PlannedClient> warmUpClients(Client client, Side side) {
         String name = warmUpName(client, side);
         return Stream.of(Role.WARM_UP_CONSUMER, Role.WARM_UP_PRODUCER)
-                .map(role -> new PlannedClient(0, role, name, name, server(client, side), name, Interval.NEVER, 0))
+                .map(role -> new PlannedClient(0, role, name, name + "-" + role, server(client, side), name, Interval.NEVER, 0))
                 .toList();
     }
 
