@@ -5,8 +5,8 @@ import java.util.List;
 /** Lists what happens to the affected broker. */
 enum Event {
     PAUSE(25),
-    /** The lease ends after about 120 s, and every client polls once more before the broker resumes. */
-    PAUSE_PAST_LEASE(145),
+    /** The lease ends after about 120 s, and every client polls and rebalances again before the broker resumes. */
+    PAUSE_PAST_LEASE(152),
     /** The broker's process is started again at the end. */
     KILL(20),
     /** All topics, which were on the healthy broker alone, are created on the other. */
