@@ -3,7 +3,9 @@ package io.github.raftns.application;
 import java.io.IOException;
 import java.lang.reflect.Method;
 import java.net.InetSocketAddress;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.TreeSet;
 import org.apache.rocketmq.client.ClientConfig;
 import org.apache.rocketmq.client.consumer.DefaultLitePullConsumer;
 import org.apache.rocketmq.client.consumer.DefaultMQPushConsumer;
@@ -11,6 +13,7 @@ import org.apache.rocketmq.client.consumer.listener.ConsumeConcurrentlyStatus;
 import org.apache.rocketmq.client.consumer.listener.ConsumeOrderlyStatus;
 import org.apache.rocketmq.client.consumer.listener.MessageListenerConcurrently;
 import org.apache.rocketmq.client.consumer.listener.MessageListenerOrderly;
+import org.apache.rocketmq.client.consumer.rebalance.AllocateMessageQueueAveragely;
 import org.apache.rocketmq.client.exception.MQClientException;
 import org.apache.rocketmq.client.impl.consumer.DefaultMQPushConsumerImpl;
 import org.apache.rocketmq.client.producer.LocalTransactionState;
@@ -20,6 +23,7 @@ import org.apache.rocketmq.client.producer.TransactionMQProducer;
 import org.apache.rocketmq.common.consumer.ConsumeFromWhere;
 import org.apache.rocketmq.common.message.Message;
 import org.apache.rocketmq.common.message.MessageExt;
+import org.apache.rocketmq.common.message.MessageQueue;
 
 /** Runs the {@link Plan}s in the given files with the remoting client, 4.7 or newer. */
 public final class PlanMain {
@@ -85,6 +89,7 @@ public final class PlanMain {
 
     private static void startLitePullConsumer(Plan.Client client) throws MQClientException {
         DefaultLitePullConsumer consumer = configured(new DefaultLitePullConsumer(client.group), client);
+        consumer.setAllocateMessageQueueStrategy(allocation());
         consumer.subscribe(client.topic, "*");
         consumer.start();
         new Thread(() -> {
@@ -100,6 +105,7 @@ public final class PlanMain {
     private static void startPushConsumer(Plan.Client client) throws MQClientException, ReflectiveOperationException {
         DefaultMQPushConsumer consumer = configured(new DefaultMQPushConsumer(client.group), client);
         consumer.setConsumeThreadMin(2);
+        consumer.setAllocateMessageQueueStrategy(allocation());
         consumer.setPostSubscriptionWhenPull(Boolean.getBoolean("lab.postSubscription"));
         consumer.subscribe(client.topic, "*");
         if (client.role.equals("BROADCASTING_CONSUMER")) {
@@ -140,11 +146,26 @@ public final class PlanMain {
         }
     }
 
+    private static AllocateMessageQueueAveragely allocation() {
+        return Boolean.getBoolean("lab.distinctMembers")
+                ? new AmongDistinctMembers()
+                : new AllocateMessageQueueAveragely();
+    }
+
     /** Names the broker by its port, because the queues of a static topic do not carry its name. */
     private static void report(Plan.Client client, List<MessageExt> messages) {
         for (MessageExt message : messages) {
             int port = ((InetSocketAddress) message.getStoreHost()).getPort();
             Report.received(message.getBody(), client.group, Integer.toString(port));
+        }
+    }
+
+    /** Counts a member once, although a resumed broker may also list it for a connection that has closed. */
+    private static final class AmongDistinctMembers extends AllocateMessageQueueAveragely {
+        @Override
+        public List<MessageQueue> allocate(
+                String group, String member, List<MessageQueue> queues, List<String> members) {
+            return super.allocate(group, member, queues, new ArrayList<>(new TreeSet<>(members)));
         }
     }
 

@@ -102,6 +102,7 @@ final class Applications {
     /**
      * Takes away races of RocketMQ that delay a consumer by 20 s or more with either server, and so would decide cells by
      * chance. A client closes its connection after a timeout, and the resumed broker may then list it twice or not at all.
+     * After two minutes the broker closes the connection itself, with the same result.
      * Where queues change hands, a consumer that asks too early waits for its next rebalance or lock. Its pulls are also
      * refused if it skips a heartbeat because another is under way, which the agent must prevent by itself.
      */
@@ -113,6 +114,7 @@ final class Applications {
         return connected.withFlags(
                 "-Drocketmq.client.rebalance.waitInterval=4000",
                 "-Drocketmq.client.rebalance.lockInterval=4000",
+                "-Dlab.distinctMembers=true",
                 "-Dlab.postSubscription=" + (agent == Side.Agent.NONE));
     }
 
@@ -129,7 +131,8 @@ final class Applications {
     private List<PlannedClient> warmUpClients(Client client, Side side) {
         String name = warmUpName(client, side);
         return Stream.of(Role.WARM_UP_CONSUMER, Role.WARM_UP_PRODUCER)
-                .map(role -> new PlannedClient(0, role, name, name + "-" + role, server(client, side), name, Interval.NEVER, 0))
+                .map(role -> new PlannedClient(
+                        0, role, name, name + "-" + role, server(client, side), name, Interval.NEVER, 0))
                 .toList();
     }
 
