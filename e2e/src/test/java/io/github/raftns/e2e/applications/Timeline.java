@@ -31,13 +31,16 @@ record Timeline(long eventMillis, long eventEndMillis) {
                 - ageAtPoll(cell);
     }
 
-    /** Some need time to divide or lock their queues, whereas a new group must have stored no offset before the event. */
+    /**
+     * Some need time to divide or lock their queues. A new lite pull group then also rebalances during the event, whereas
+     * a new push group must start late, because it soon stores its offsets.
+     */
     private static long ageAtPoll(Cell cell) {
         if (cell.client() == Client.GRPC) {
             return GRPC_FIRST_POLL_MILLIS + POLL_PERIOD_MILLIS;
         }
         return switch (cell.workload()) {
-            case CLUSTERING, ORDERLY, KEYED_MARKED, TRANSACTIONAL -> 2 * POLL_PERIOD_MILLIS;
+            case CLUSTERING, ORDERLY, KEYED_MARKED, TRANSACTIONAL, NEW_LITE_PULL -> 2 * POLL_PERIOD_MILLIS;
             default -> POLL_PERIOD_MILLIS;
         };
     }
