@@ -765,7 +765,7 @@
   </build>
 
   <profiles>
-    <!-- mvn verify -Pe2e [-Dgroups=compat|faults|scale|simulation|slow] runs the long tests, and no others. -->
+    <!-- mvn verify -Pe2e [-Dgroups=compat|faults|applications|scale|simulation|slow] runs the long tests, and no others. -->
     <profile>
       <id>e2e</id>
       <properties>
