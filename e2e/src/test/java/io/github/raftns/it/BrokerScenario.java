@@ -11,6 +11,7 @@ import io.github.raftns.lab.process.Lab;
 import io.github.raftns.lab.rocketmq.BrokerSpec;
 import io.github.raftns.lab.rocketmq.RocketmqVersion;
 import io.github.raftns.lab.rocketmq.StockBroker;
+import io.github.raftns.lab.rocketmq.UpdateTopicRequest;
 import io.github.raftns.lab.traffic.RawClient;
 import io.github.raftns.lab.traffic.RawResponse;
 import java.io.IOException;
@@ -23,7 +24,6 @@ public final class BrokerScenario {
     public static final int NODES = 3;
     public static final String TOPIC = "LabTopic";
 
-    private static final int UPDATE_AND_CREATE_TOPIC = 17;
     private static final Duration LEADER_TIMEOUT = Duration.ofSeconds(60);
     private static final Duration REGISTRATION_TIMEOUT = Duration.ofSeconds(90);
     private static final Duration ASK_TIMEOUT = Duration.ofSeconds(30);
@@ -52,31 +52,14 @@ public final class BrokerScenario {
 
     /** Creates a topic on a 5.x broker, for which a proxy accepts only messages with a message group. */
     public static void createFifoTopic(StockBroker broker, String topic) throws IOException {
-        updateTopic(broker, topic, true, "+message.type=FIFO");
+        updateTopic(broker, topic, true, UpdateTopicRequest.FIFO);
     }
 
     private static void updateTopic(StockBroker broker, String topic, boolean readable, String attributes)
             throws IOException {
-        Map<String, String> fields = Map.of(
-                "attributes",
-                attributes,
-                "topic",
-                topic,
-                "defaultTopic",
-                "TBW102",
-                "readQueueNums",
-                "4",
-                "writeQueueNums",
-                "4",
-                "perm",
-                readable ? "6" : "2",
-                "topicFilterType",
-                "SINGLE_TAG",
-                "topicSysFlag",
-                "0",
-                "order",
-                "false");
-        RawResponse response = RawClient.ask(broker.address(), UPDATE_AND_CREATE_TOPIC, fields, ASK_TIMEOUT);
+        int permission = readable ? UpdateTopicRequest.READ_AND_WRITE : UpdateTopicRequest.WRITE_ONLY;
+        Map<String, String> fields = UpdateTopicRequest.fields(topic, 4, permission, attributes);
+        RawResponse response = RawClient.ask(broker.address(), UpdateTopicRequest.CODE, fields, ASK_TIMEOUT);
         assertThat(response.code()).as("%s", response).isZero();
     }
 

@@ -10,6 +10,7 @@ import io.github.raftns.lab.rocketmq.BrokerSpec;
 import io.github.raftns.lab.rocketmq.RocketmqVersion;
 import io.github.raftns.lab.rocketmq.StockBroker;
 import io.github.raftns.lab.rocketmq.StockNameServer;
+import io.github.raftns.lab.rocketmq.UpdateTopicRequest;
 import io.github.raftns.lab.traffic.RawClient;
 import io.github.raftns.lab.traffic.RawResponse;
 import io.github.raftns.lab.traffic.RouteText;
@@ -30,7 +31,7 @@ import org.junit.jupiter.api.Timeout;
 final class ReadableQueuesIT {
 
     private static final Duration TIMEOUT = Duration.ofSeconds(90);
-    private static final int CREATE_TOPIC = 17;
+
     private static final String PLAIN = "plain";
     private static final String FIFO = "fifo";
 
@@ -76,16 +77,9 @@ final class ReadableQueuesIT {
 
     private static void createFifoTopic(StockBroker broker) throws IOException, InterruptedException {
         broker.awaitReady();
-        Map<String, String> fields = Map.of(
-                "topic", FIFO,
-                "defaultTopic", "TBW102",
-                "readQueueNums", "2",
-                "writeQueueNums", "2",
-                "perm", "6",
-                "topicFilterType", "SINGLE_TAG",
-                "order", "false",
-                "attributes", "+message.type=FIFO");
-        assertThat(RawClient.ask(broker.address(), CREATE_TOPIC, fields, TIMEOUT)
+        Map<String, String> fields =
+                UpdateTopicRequest.fields(FIFO, 2, UpdateTopicRequest.READ_AND_WRITE, UpdateTopicRequest.FIFO);
+        assertThat(RawClient.ask(broker.address(), UpdateTopicRequest.CODE, fields, TIMEOUT)
                         .code())
                 .isZero();
     }

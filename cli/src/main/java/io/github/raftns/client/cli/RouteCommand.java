@@ -118,7 +118,7 @@ final class RouteCommand implements Callable<Integer> {
             Json.print(ns.out(), json -> write(json, groups, silent));
         } else {
             print(groups);
-            marks.forEach(mark -> ExplainCommand.printOrderMark(ns, mark));
+            printOrderMarks(marks);
         }
         silent.forEach(problem -> ns.note("not compared: " + problem));
         if (groups.size() > 1) {
@@ -127,6 +127,15 @@ final class RouteCommand implements Callable<Integer> {
             ns.note("no topic '" + topic + "'" + hint());
         }
         return groups.size() == 1 && silent.isEmpty() && !groups.containsKey(Optional.empty()) ? 0 : 1;
+    }
+
+    private void printOrderMarks(Set<String> marks) {
+        if (marks.size() > 1) {
+            ns.note(
+                    "the nodes disagree on whether the topic is ordered; some may lag or run an older release, see: ns status");
+        } else {
+            marks.forEach(mark -> ExplainCommand.printOrderMark(ns, mark));
+        }
     }
 
     /** A route does not show fences, so the node is asked to explain it, unless it would explain a provisional one. */

@@ -20,6 +20,7 @@ import io.github.raftns.lab.rocketmq.SendMode;
 import io.github.raftns.lab.rocketmq.StockApplication;
 import io.github.raftns.lab.rocketmq.StockBroker;
 import io.github.raftns.lab.rocketmq.StockProxy;
+import io.github.raftns.lab.rocketmq.UpdateTopicRequest;
 import io.github.raftns.lab.traffic.RawClient;
 import io.github.raftns.lab.traffic.RawResponse;
 import io.github.raftns.testkit.Group;
@@ -43,7 +44,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 @Tag(Group.COMPAT)
 @Timeout(300)
 final class BrokerHeartbeatE2E {
-    private static final int UPDATE_AND_CREATE_TOPIC = 17;
+
     private static final int GET_ALL_PRODUCER_INFO = 328;
     private static final int READ_ONLY = 4;
     private static final int READ_AND_WRITE = 6;
@@ -184,18 +185,7 @@ final class BrokerHeartbeatE2E {
 
     private static void updateTopic(StockBroker broker, String topic, int permission, String attributes)
             throws IOException {
-        ask(
-                broker,
-                UPDATE_AND_CREATE_TOPIC,
-                Map.ofEntries(
-                        Map.entry("topic", topic),
-                        Map.entry("perm", Integer.toString(permission)),
-                        Map.entry("attributes", attributes),
-                        Map.entry("defaultTopic", "TBW102"),
-                        Map.entry("readQueueNums", "4"),
-                        Map.entry("writeQueueNums", "4"),
-                        Map.entry("topicFilterType", "SINGLE_TAG"),
-                        Map.entry("order", "false")));
+        ask(broker, UpdateTopicRequest.CODE, UpdateTopicRequest.fields(topic, 4, permission, attributes));
     }
 
     private static String ask(StockBroker broker, int code, Map<String, String> fields) throws IOException {

@@ -13,6 +13,7 @@ import io.github.raftns.lab.rocketmq.Receipt;
 import io.github.raftns.lab.rocketmq.SendRequest;
 import io.github.raftns.lab.rocketmq.StockBroker;
 import io.github.raftns.lab.rocketmq.StockNameServer;
+import io.github.raftns.lab.rocketmq.UpdateTopicRequest;
 import io.github.raftns.lab.traffic.RawClient;
 import io.github.raftns.lab.traffic.RawResponse;
 import io.github.raftns.rpc.message.RequestCode;
@@ -23,7 +24,6 @@ import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
-import java.util.TreeMap;
 
 /**
  * Runs a stock NameServer, a raftns node, and brokers that register with both, and makes a part's event happen.
@@ -37,7 +37,6 @@ final class Deployment {
     static final Duration START_TIMEOUT = Duration.ofMinutes(2);
 
     private static final Duration ASK_TIMEOUT = Duration.ofSeconds(20);
-    private static final int UPDATE_AND_CREATE_TOPIC = 17;
 
     private final Part part;
     private final StockNameServer stock;
@@ -48,7 +47,7 @@ final class Deployment {
     /** Starts all, and waits until both servers know the brokers. */
     Deployment(Lab lab, Part part) throws InterruptedException, IOException {
         this.part = part;
-        Map<String, String> settings = Map.of("orderMessageEnable", Boolean.toString(part.hasSlave()));
+        Map<String, String> settings = Map.of("orderMessageEnable", Boolean.toString(part.enablesOrderMessage()));
         stock = StockNameServer.start(
                 lab, OtherRelease.V5_5_1, List.of(), OtherRelease.V5_5_1.classPath(), List.of(), settings);
         raftns = Side.RUNS_0_4_0
@@ -112,7 +111,7 @@ final class Deployment {
                     address(server),
                     RequestCode.PUT_KV,
                     Map.of("namespace", "ORDER_TOPIC_CONFIG", "key", topic, "value", queues));
-            if (part.hasSlave()) {
+            if (part.enablesOrderMessage()) {
                 assertThat(route(server, topic))
                         .as("an ordered topic's route at %s", server)
                         .contains(queues);
@@ -140,14 +139,13 @@ final class Deployment {
 
     private void createTopics() throws IOException {
         List<String> fifo = part.groupsOf(Workload.FIFO::equals);
-        String queues = Integer.toString(BrokerFiles.QUEUES);
-        Map<String, String> fields =
-                new TreeMap<>(Map.of("readQueueNums", queues, "writeQueueNums", queues, "perm", "6"));
-        fields.putAll(Map.of("defaultTopic", "TBW102", "topicFilterType", "SINGLE_TAG", "order", "false"));
         for (String topic : part.topics()) {
-            fields.put("topic", topic);
-            fields.put("attributes", fifo.contains(topic) ? "+message.type=FIFO" : "");
-            ask(affected.address(), UPDATE_AND_CREATE_TOPIC, fields);
+            String attributes = fifo.contains(topic) ? UpdateTopicRequest.FIFO : "";
+            ask(
+                    affected.address(),
+                    UpdateTopicRequest.CODE,
+                    UpdateTopicRequest.fields(
+                            topic, BrokerFiles.QUEUES, UpdateTopicRequest.READ_AND_WRITE, attributes));
         }
     }
 

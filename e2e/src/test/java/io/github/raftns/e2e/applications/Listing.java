@@ -1,7 +1,6 @@
 package io.github.raftns.e2e.applications;
 
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
+import io.github.raftns.lab.traffic.RouteText;
 
 /** Says how a route shows a broker's queues. */
 enum Listing {
@@ -9,14 +8,15 @@ enum Listing {
     READ_ONLY,
     ABSENT;
 
-    private static final int WRITE_PERMISSION = 2;
-
+    /** @param route the body of the reply, which is empty if the topic has no route */
     static Listing of(String brokerName, String route) {
-        Matcher queues = Pattern.compile("\"brokerName\":\"" + brokerName + "\",\"perm\":(\\d)")
-                .matcher(route);
-        if (!queues.find()) {
+        if (route.isEmpty()) {
             return ABSENT;
         }
-        return (Integer.parseInt(queues.group(1)) & WRITE_PERMISSION) == 0 ? READ_ONLY : WRITABLE;
+        return RouteText.parse(route).queues().stream()
+                .filter(queues -> queues.broker().value().equals(brokerName))
+                .map(queues -> queues.permission().isWritable() ? WRITABLE : READ_ONLY)
+                .findFirst()
+                .orElse(ABSENT);
     }
 }

@@ -15,7 +15,7 @@ import java.util.stream.Stream;
  * Describes a part of the comparison, which has servers, brokers and applications of its own.
  *
  * @param agent what the sides with an agent run
- * @param hasSlave whether the affected master has a plain slave. Both NameServers then also have {@code orderMessageEnable}
+ * @param hasSlave whether the affected master has a plain slave
  */
 record Part(Event event, Releases releases, Side.Agent agent, boolean hasSlave) {
     /** Divides the clients into two sets, because all together would overload two cores. */
@@ -38,6 +38,11 @@ record Part(Event event, Releases releases, Side.Agent agent, boolean hasSlave) 
 
     Part withSlave() {
         return new Part(event, releases, agent, true);
+    }
+
+    /** One part runs with {@code orderMessageEnable} on both NameServers, so that both values are compared. */
+    boolean enablesOrderMessage() {
+        return hasSlave;
     }
 
     String label() {

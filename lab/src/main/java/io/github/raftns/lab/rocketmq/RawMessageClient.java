@@ -25,7 +25,7 @@ import java.util.regex.Pattern;
 public final class RawMessageClient implements AutoCloseable {
     private static final int SEND_MESSAGE = 10;
     private static final int PULL_MESSAGE = 11;
-    private static final int UPDATE_AND_CREATE_TOPIC = 17;
+
     private static final int GET_ALL_TOPIC_CONFIG = 21;
     private static final int GET_ROUTEINFO_BY_TOPIC = 105;
     private static final int DELETE_TOPIC_IN_BROKER = 215;
@@ -51,15 +51,9 @@ public final class RawMessageClient implements AutoCloseable {
 
     /** Returns whether the broker has created the topic. */
     public boolean createTopic(HostPort broker) throws IOException {
-        Map<String, String> fields = Map.of(
-                "defaultTopic", "TBW102",
-                "readQueueNums", "1",
-                "writeQueueNums", "1",
-                "perm", "6",
-                "topicFilterType", "SINGLE_TAG",
-                "topicSysFlag", "0",
-                "order", "false");
-        return ask(broker, UPDATE_AND_CREATE_TOPIC, fields, "").code() == SUCCESS;
+        return ask(broker, UpdateTopicRequest.CODE, UpdateTopicRequest.fields(topic, 1), "")
+                        .code()
+                == SUCCESS;
     }
 
     /** Returns whether the broker has deleted the topic, or did not have it. */

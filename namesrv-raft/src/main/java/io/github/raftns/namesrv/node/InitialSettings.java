@@ -29,6 +29,7 @@ import org.slf4j.LoggerFactory;
  * <ul>
  *   <li>If the state does not have it and this node leads, it is proposed, and takes effect unless it is set first.
  *   <li>If the state does not have it and this node follows, it waits for the leader's value or to become leader.
+ *   <li>The queue order is never proposed. A state without it counts as having the default.
  *   <li>If the state has the same value, nothing happens.
  *   <li>If the state has the other value, one warning is logged per start.
  * </ul>

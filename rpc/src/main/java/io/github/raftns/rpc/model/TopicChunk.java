@@ -198,7 +198,7 @@ public final class TopicChunk {
     }
 
     TopicChunk withFifoTypeCleared() {
-        return withFlag(TopicRecord.FIFO, false);
+        return hasFifoType() ? withFlag(TopicRecord.FIFO, false) : this;
     }
 
     private TopicChunk withFlag(int flag, boolean on) {

@@ -62,7 +62,7 @@ final class TopicReconciler {
             TopicSet equalTopics,
             boolean counting) {
 
-        boolean needsRepeat(RouteView view) {
+        boolean mustBeParsedAgain(RouteView view) {
             return counting || featureLevel != view.featureLevel();
         }
     }
@@ -132,7 +132,7 @@ final class TopicReconciler {
     /** Returns whether a report {@linkplain #isStored is stored}, and parsing it could change nothing either. */
     boolean isRecognised(RouteView view, BrokerName name, RegistrationFingerprint fingerprint) {
         return isStored(view, name, fingerprint)
-                && !last.needsRepeat(view)
+                && !last.mustBeParsedAgain(view)
                 && last.deletesOmitted() == deletesOmitted(view);
     }
 
@@ -145,7 +145,7 @@ final class TopicReconciler {
     boolean equalsTable(RouteView view, BrokerName name, DataVersion version) {
         return !lastMayBeUpdate
                 && equalsLastReport(view, name)
-                && !last.needsRepeat(view)
+                && !last.mustBeParsedAgain(view)
                 && last.version().equals(version);
     }
 

@@ -20,7 +20,7 @@ import io.github.raftns.rpc.wire.Finding;
 import java.util.List;
 import java.util.Optional;
 
-/** Words each cause that {@link TopicExplainer} finds for one topic, and says what to do about it. A command stands last, without a full stop, so that it can be copied. */
+/** Describes each cause that {@link TopicExplainer} finds for one topic, and says what to do about it. A command stands last, without a full stop, so that it can be copied. */
 final class Findings {
     private static final String SILENT_BROKER_ADVICE =
             "Check whether the broker hangs or is cut off. The fence ends as soon as it answers, or with its next"
@@ -58,7 +58,7 @@ final class Findings {
         return some == 0 ? "none" : Long.toString(some);
     }
 
-    /** Words that a failover group is held or has no master. */
+    /** Describes a failover group that is held or has no master. */
     Finding ofGroup(BrokerName name, GroupFinding problem) {
         long sinceMillis = problem.kind() == GroupFinding.Kind.HELD
                 ? facts.view.failoverGroup(name).status().sinceMillis()
@@ -175,7 +175,7 @@ final class Findings {
                 "If that was a mistake, run: " + createTopic());
     }
 
-    /** Words a broker name that has no live replica, and no master in the route. */
+    /** Describes a broker name that has no live replica, and no master in the route. */
     Finding fenced(ReplicaRecord replica, boolean routed) {
         return finding(
                 "fenced",

@@ -113,7 +113,8 @@ public final class FirstState {
         FailoverRows.holdAll(store, batch);
         for (ClusterSetting setting : ClusterSetting.values()) {
             if (setting.level() > level) {
-                batch.delete(RowKeys.setting(setting)); // a leader stores a configured one after the finalize
+                // After the finalize, a leader stores the configured ones other than the queue order.
+                batch.delete(RowKeys.setting(setting));
             }
         }
         for (RowKind kind : List.of(RowKind.SESSION, RowKind.UNREGISTER)) {

@@ -36,11 +36,15 @@ final class StoredTopics {
     }
 
     static boolean has(Reads rows, BrokerName name, TopicName topic) {
-        return read(rows, name, TopicChunk.bucketOf(topic)).get(topic) != null;
+        return find(rows, name, topic) != null;
     }
 
     /** Returns null if there is no such topic. */
     ReportedTopic get(TopicName topic) {
+        return find(rows, name, topic);
+    }
+
+    private static ReportedTopic find(Reads rows, BrokerName name, TopicName topic) {
         return read(rows, name, TopicChunk.bucketOf(topic)).get(topic);
     }
 

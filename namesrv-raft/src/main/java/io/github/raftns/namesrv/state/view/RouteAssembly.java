@@ -39,13 +39,17 @@ final class RouteAssembly {
 
     /**
      * @param summaries one for each report; null where the broker name is not listed
+     * @param ordered whether the topic has an {@link OrderMark}
      * @param zone null for the whole route
      */
     static TopicRoute route(
-            List<TopicReport> reports, BrokerGroupSummary[] summaries, RouteOptions options, String zone) {
+            List<TopicReport> reports,
+            BrokerGroupSummary[] summaries,
+            RouteOptions options,
+            boolean ordered,
+            String zone) {
         Predicate<BrokerGroupSummary> shown = summary -> zone == null || summary.servesZone(zone, options);
-        boolean fenceTakesWrite =
-                OrderMark.of(reports, options).isEmpty() && hasWritableMaster(reports, summaries, shown);
+        boolean fenceTakesWrite = !ordered && hasWritableMaster(reports, summaries, shown);
         List<RouteGroup> groups = new ArrayList<>(summaries.length);
         List<RouteQueues> queues = new ArrayList<>(summaries.length);
         SortedMap<BrokerAddress, List<String>> filterServers = new TreeMap<>();

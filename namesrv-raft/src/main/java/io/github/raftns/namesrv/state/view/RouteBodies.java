@@ -83,7 +83,7 @@ final class RouteBodies {
 
     /** @param zone null for the whole route */
     TopicRoute describe(String zone) {
-        return RouteAssembly.route(reports, summaries, options, zone);
+        return RouteAssembly.route(reports, summaries, options, orderMark.isPresent(), zone);
     }
 
     /** Empty when none of the topic's broker names has a replica. */
