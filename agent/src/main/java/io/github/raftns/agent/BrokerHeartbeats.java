@@ -92,6 +92,7 @@ final class BrokerHeartbeats {
                 Optional<?> connection = sender.send(address, groups);
                 if (connection.isPresent()) {
                     acceptedOn = connection;
+                    backoffSeconds = 0;
                 } else {
                     backOff();
                 }
@@ -100,10 +101,8 @@ final class BrokerHeartbeats {
         }
 
         private void backOff() {
-            Optional<?> open = sender.connection(address);
-            boolean isFirstFailure = backoffSeconds == 0 || !open.equals(failedOn);
-            backoffSeconds = isFirstFailure ? 1 : Math.min(2 * backoffSeconds, BACKOFF_MAX_SECONDS);
-            failedOn = open;
+            backoffSeconds = Math.min(Math.max(1, 2 * backoffSeconds), BACKOFF_MAX_SECONDS);
+            failedOn = sender.connection(address);
             nextAttempt.reset(Duration.ofSeconds(backoffSeconds));
         }
     }

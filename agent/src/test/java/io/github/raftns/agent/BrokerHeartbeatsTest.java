@@ -81,7 +81,7 @@ final class BrokerHeartbeatsTest {
     }
 
     @Test
-    void aFailedHeartbeatIsRepeatedWithABackoffThatANewConnectionResets() {
+    void aFailedHeartbeatIsRepeatedWithABackoffThatANewConnectionSkipsOnce() {
         routed.put("a", GROUPS);
         failing.add("a");
         assertThat(attemptsAfter(0)).containsExactly("a");
@@ -92,7 +92,27 @@ final class BrokerHeartbeatsTest {
 
         connections.put("a", new Object());
         assertThat(attemptsAfter(0)).containsExactly("a");
+        assertThat(attemptsAfter(29)).isEmpty();
+
+        failing.clear();
         assertThat(attemptsAfter(1)).containsExactly("a");
+        failing.add("a");
+        connections.put("a", new Object());
+        assertThat(attemptsAfter(0)).containsExactly("a");
+        assertThat(attemptsAfter(1)).as("after an accepted heartbeat").containsExactly("a");
+    }
+
+    /** From 5.2.0 on, each new connection to a hung broker holds the client's heartbeat lock for 3 s. */
+    @Test
+    void theBackoffGrowsAlthoughTheClientClosesEachConnection() {
+        routed.put("a", GROUPS);
+        failing.add("a");
+        assertThat(attemptsAfter(0)).containsExactly("a");
+        for (int seconds : new int[] {1, 2, 4}) {
+            connections.clear();
+            assertThat(attemptsAfter(seconds - 1)).isEmpty();
+            assertThat(attemptsAfter(1)).containsExactly("a");
+        }
     }
 
     @Test
