@@ -3,16 +3,22 @@ package io.github.raftns.application;
 import java.nio.charset.StandardCharsets;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import org.apache.rocketmq.client.apis.ClientConfiguration;
+import org.apache.rocketmq.client.apis.ClientException;
 import org.apache.rocketmq.client.apis.ClientServiceProvider;
+import org.apache.rocketmq.client.apis.message.Message;
 import org.apache.rocketmq.client.apis.message.MessageBuilder;
 import org.apache.rocketmq.client.apis.producer.Producer;
 import org.apache.rocketmq.client.apis.producer.ProducerBuilder;
+import org.apache.rocketmq.client.apis.producer.SendReceipt;
+import org.apache.rocketmq.client.apis.producer.TransactionResolution;
 
 /**
  * Does what {@code Main} does, with the gRPC client and through a proxy. Every consumer needs an earlier argument that
@@ -35,6 +41,7 @@ public final class GrpcMain {
         Report.endWithParent();
         ProducerBuilder builder = CLIENTS.newProducerBuilder()
                 .setClientConfiguration(PROXY)
+                .setTransactionChecker(message -> TransactionResolution.COMMIT)
                 .setMaxAttempts(Integer.getInteger("lab.attempts", 3));
         Optional.ofNullable(System.getProperty("lab.firstTopic")).ifPresent(builder::setTopics);
         Producer producer = GrpcStart.withRetries(builder::build);
@@ -63,12 +70,26 @@ public final class GrpcMain {
             message.setMessageGroup("group-" + Math.floorMod(id.hashCode(), MESSAGE_GROUPS));
         }
         long startMillis = System.currentTimeMillis();
-        producer.sendAsync(message.build()).whenComplete((receipt, failure) -> {
+        CompletableFuture<SendReceipt> result = mode.equals("TRANSACTIONAL")
+                ? sendWithoutCommit(producer, message.build())
+                : producer.sendAsync(message.build());
+        result.whenComplete((receipt, failure) -> {
             if (failure == null) {
                 Report.sent(id, topic, startMillis, "unknown");
                 FIRST_MESSAGE.get(topic).countDown();
             } else {
                 Report.failed(id, topic, startMillis, failure);
+            }
+        });
+    }
+
+    /** The transaction stays open until the broker checks it. */
+    private static CompletableFuture<SendReceipt> sendWithoutCommit(Producer producer, Message message) {
+        return CompletableFuture.supplyAsync(() -> {
+            try {
+                return producer.send(message, producer.beginTransaction());
+            } catch (ClientException failure) {
+                throw new CompletionException(failure);
             }
         });
     }

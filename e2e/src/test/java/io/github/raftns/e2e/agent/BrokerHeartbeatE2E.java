@@ -136,7 +136,7 @@ final class BrokerHeartbeatE2E {
     }
 
     @Test
-    void aNewBrokerKnowsATransactionalProducerBehindTheProxy() throws Exception {
+    void aNewBrokerChecksATransactionOfAProducerBehindTheProxy() throws Exception {
         String topic = "transactions";
         String nameServers = servers.cluster().nameServers();
         updateTopic(servers.a(), topic, READ_AND_WRITE, "+message.type=TRANSACTION");
@@ -149,11 +149,26 @@ final class BrokerHeartbeatE2E {
         startReady(lab, proxy.grpcApplicationWithTls(topic));
 
         StockBroker added = BrokerScenario.awaitRegistered(
-                StockBroker.start(lab, master("broker-c", nameServers)), servers.cluster());
+                StockBroker.start(
+                        lab,
+                        master("broker-c", nameServers)
+                                .with("transactionCheckInterval", "1000")
+                                .with("transactionTimeOut", "1000")),
+                servers.cluster());
 
         updateTopic(added, topic, READ_AND_WRITE, "+message.type=TRANSACTION");
 
         awaitKnown(topic, added); // the proxy names the group of a gRPC producer after its topic
+
+        StockApplication application = startReady(
+                lab,
+                proxy.grpcApplicationWithTls(topic)
+                        .sending(SendMode.TRANSACTIONAL, topic, PER_SECOND)
+                        .consuming(ConsumeMode.PUSH, topic, topic));
+        await("a message that a check has committed")
+                .atMost(Duration.ofMinutes(1))
+                .until(() -> application.receipts().stream()
+                        .anyMatch(receipt -> receipt.broker().equals("broker-c")));
         assertStartedOnce(proxy.process());
     }
 

@@ -60,11 +60,16 @@ final class Judgement {
         return event.isPause() && cell.workload() == Workload.FREE && agent != Side.Agent.NONE;
     }
 
+    /** Where stock has the fault too, the counts differ with the phases of the sends, so a quarter more is allowed. */
+    private static boolean exceeds(int count, int underStock) {
+        return count > Math.ceil(1.25 * underStock);
+    }
+
     private static void compare(Cell cell, Outcome raftns, Outcome stock, Map<Kind, Long> found) {
-        if (raftns.lost() > 0 && stock.lost() == 0) {
+        if (exceeds(raftns.lost(), stock.lost())) {
             found.put(Kind.LOST_MESSAGES, (long) raftns.lost());
         }
-        if (cell.workload().hasOrderedTopic() && raftns.oldCopies() > 0 && stock.oldCopies() == 0) {
+        if (cell.workload().hasOrderedTopic() && exceeds(raftns.oldCopies(), stock.oldCopies())) {
             found.put(Kind.OLD_COPIES, (long) raftns.oldCopies());
         }
         Map<Kind, Long> later = Map.of(

@@ -27,7 +27,7 @@ final class JudgementTest {
     private static final Traffic SKIPPING = reading(SENT.replace("b:1@126 ", ""));
 
     @Test
-    void aSkippedMessageFailsACellOnlyIfStockSkipsNone() {
+    void aSkippedMessageFailsACellUnlessStockSkipsOneToo() {
         assertThat(judge(Workload.BROADCASTING, PROMPT, SKIPPING)).containsExactly(Kind.LOST_MESSAGES);
         assertThat(judge(Workload.BROADCASTING, SKIPPING, SKIPPING)).isEmpty();
         assertThat(judge(Workload.BROADCASTING, SKIPPING, PROMPT)).isEmpty();
@@ -50,6 +50,12 @@ final class JudgementTest {
         assertThat(judge(Workload.FIFO, oldCopy, oldCopy)).isEmpty();
         assertThat(judge(Workload.FIFO, PROMPT, reading(SENT + " b:2@151"))).isEmpty();
         assertThat(judge(Workload.KEYED, PROMPT, oldCopy)).isEmpty();
+    }
+
+    @Test
+    void oneOldCopyUnderStockDoesNotExcuseThree() {
+        assertThat(judge(Workload.FIFO, reading(SENT + " b:1@151"), reading(SENT + " b:1@151".repeat(3))))
+                .containsExactly(Kind.OLD_COPIES);
     }
 
     @Test

@@ -9,7 +9,7 @@ record Timeline(long eventMillis, long eventEndMillis) {
     static final long LEAD_MILLIS = 52_000;
 
     private static final long POLL_PERIOD_MILLIS = 30_000;
-    private static final long FIRST_POLL_MILLIS = 12_000;
+    private static final long FIRST_POLL_MILLIS = Long.getLong("raftns.applications.pollMillis", 12_000);
     private static final long POLL_SPREAD_MILLIS = 9_000;
     private static final long GRPC_FIRST_POLL_MILLIS = 10_000;
 

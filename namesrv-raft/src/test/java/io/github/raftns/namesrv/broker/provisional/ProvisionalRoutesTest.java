@@ -6,6 +6,8 @@ import io.github.raftns.namesrv.broker.address.BrokerContacts;
 import io.github.raftns.namesrv.request.BrokerSender;
 import io.github.raftns.namesrv.state.command.DeleteTopic;
 import io.github.raftns.namesrv.state.command.ExpireBroker;
+import io.github.raftns.namesrv.state.command.FenceBroker;
+import io.github.raftns.namesrv.state.command.FenceCause;
 import io.github.raftns.namesrv.state.command.RegisterBroker;
 import io.github.raftns.namesrv.testing.Brokers;
 import io.github.raftns.namesrv.testing.InMemoryLog;
@@ -124,6 +126,27 @@ class ProvisionalRoutesTest {
         assertThat(routes.isInUse()).isTrue();
         pass(5, OLD, refused);
         assertThat(routes.isInUse()).isFalse();
+    }
+
+    @Test
+    void aBrokerPastItsLeaseDoesNotReturnWhileTheNewLeaderHasOnlyFencedIt() {
+        Brokers other = Brokers.broker("b").with("orders");
+        commit(other);
+        report(other);
+        pass(125, other);
+        assertThat(routes.viewThat(any -> true)
+                        .describeRoute(new TopicName("orders"), null)
+                        .groups())
+                .hasSize(1);
+
+        log.append(new FenceBroker(OLD.identity().key(), new Epoch(1), log.term(), FenceCause.MERELY_SILENT, 1));
+        catchUp();
+        pass(5, other);
+
+        assertThat(routes.viewThat(any -> true)
+                        .describeRoute(new TopicName("orders"), null)
+                        .groups())
+                .hasSize(1);
     }
 
     @Test
