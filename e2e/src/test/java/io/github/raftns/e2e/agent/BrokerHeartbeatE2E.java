@@ -152,6 +152,7 @@ final class BrokerHeartbeatE2E {
                 StockBroker.start(
                         lab,
                         master("broker-c", nameServers)
+                                .forPopConsumers()
                                 .with("transactionCheckInterval", "1000")
                                 .with("transactionTimeOut", "1000")),
                 servers.cluster());
