@@ -32,6 +32,7 @@ import java.util.stream.Stream;
  */
 final class Applications {
     private static final String PROXY_RELEASE = "5.5.1";
+    private static final boolean KEEPS_RACES = Boolean.getBoolean("raftns.applications.races");
     private static final long MEMBER_GAP_MILLIS = 700;
     private static final long START_DIFFERENCE_MAX_MILLIS = 3_000;
 
@@ -91,12 +92,19 @@ final class Applications {
         ProxySpec spec = ProxySpec.of(
                         PROXY_RELEASE, deployment.address(side.server()).toString())
                 .with("rocketmqMQClientNum", 1);
+        if (part.event() == Event.PAUSE_PAST_LEASE && !KEEPS_RACES) {
+            // Unless it happens to close their connection first, the resumed broker gives messages to pops that a proxy
+            // has given up. Those messages stay invisible, by default for a minute.
+            spec = spec.with("grpcClientConsumerMaxLongPollingTimeoutMillis", 5_000)
+                    .with("defaultInvisibleTimeMills", 3_000)
+                    .with("renewAheadTimeMillis", 1_000);
+        }
         return new ProxySpec(configured(spec.process(), side.agent()), spec.settings());
     }
 
     private ApplicationSpec configured(ApplicationSpec spec, Side.Agent agent) throws InterruptedException {
         ApplicationSpec quick = agent.addTo(spec.withFlags(QUICK_START));
-        return Boolean.getBoolean("raftns.applications.races") ? quick : withoutRaces(quick, agent);
+        return KEEPS_RACES ? quick : withoutRaces(quick, agent);
     }
 
     /**
