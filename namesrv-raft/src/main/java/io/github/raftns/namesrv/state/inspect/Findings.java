@@ -206,7 +206,7 @@ final class Findings {
             return "It stays in the route without its write permission, and consumers wait for it.";
         }
         return facts.view.orderMark(topic).isPresent()
-                ? "It keeps its write permission, because the topic is ordered and its keys must not move."
+                ? "It keeps its write permission, because the topic is ordered and its keys must not move. Sends to it fail."
                 : "It keeps its write permission, because no other writable master is left.";
     }
 
