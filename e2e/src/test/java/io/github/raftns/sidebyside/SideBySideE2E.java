@@ -83,7 +83,7 @@ final class SideBySideE2E {
                                         + shrunk(seed, differences.get(0).step() + 1)
                                 : ""));
             } else if (seed < FIRST_SEED + EVERYWHERE) {
-                assertThat(answersOfRandomNodes(seed))
+                assertThat(answersOfRandomNodes(seed, withSameHashCodes(alone)))
                         .as("seed " + seed + ", each request to a random node")
                         .isEqualTo(named(answers, alone));
             }
@@ -124,10 +124,9 @@ final class SideBySideE2E {
     }
 
     /** The final answers, the same from every node, with names that do not depend on the world. */
-    private static List<String> answersOfRandomNodes(long seed) {
+    private static List<String> answersOfRandomNodes(long seed, String world) {
         Random random = new Random(seed);
         List<Integer> nodes = all.nodes();
-        String world = world();
         List<Ask> sequence = RandomSequence.of(seed, LENGTH, world);
         all.playOurs(sequence, () -> nodes.get(random.nextInt(nodes.size())));
         all.settle();
@@ -188,6 +187,11 @@ final class SideBySideE2E {
 
     private static String world() {
         worlds++;
-        return "w%04d-".formatted(worlds);
+        return "w%04dAa-".formatted(worlds);
+    }
+
+    /** Returns another world whose routes have the same order, which follows the hash codes of the broker names. */
+    private static String withSameHashCodes(String world) {
+        return world.replace("Aa", "BB");
     }
 }
