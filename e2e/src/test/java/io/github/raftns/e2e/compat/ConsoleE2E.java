@@ -62,7 +62,8 @@ final class ConsoleE2E {
     /** The words that Chinese operators use as they are, and the commands, keys and files that the texts name. */
     private static final Pattern SAME_IN_CHINESE = Pattern.compile(
             "“ns [a-z ]+”|Broker|Topic|Master|Slave|Leader|Follower|Epoch|SyncStateSet|Controller|RocketMQ|Raft|Java"
-                    + "|[Aa]gent|raftns|[KM]iB|namesrvAddr|enableControllerInNamesrv=true|raft\\.controllerPort");
+                    + "|[Aa]gent|raftns|[KM]iB|namesrvAddr|enableControllerInNamesrv=true|raft\\.controllerPort"
+                    + "|ORDER_TOPIC_CONFIG");
 
     /** The visible text, without what users and the node have written. */
     private static final String OWN_TEXT = "[...document.body.querySelectorAll('*')]"
@@ -404,6 +405,7 @@ final class ConsoleE2E {
                 .isEqualTo("%RETRY%<wbr>ORDER_<wbr>SETTLEMENT_<wbr>CONSUMER_<wbr>GROUP");
         browser.resize(1366, 860);
         browser.awaitText("#explanation table", "read, write");
+        browser.awaitText("#explanation", "ordered (ORDER_TOPIC_CONFIG)");
         checkBothLanguages("long-name");
         browser.awaitTrue(
                 "[...document.querySelectorAll('#explanation .scroll')].every(box => box.scrollWidth <= box.clientWidth)");
