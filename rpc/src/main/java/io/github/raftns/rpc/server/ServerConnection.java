@@ -102,6 +102,8 @@ final class ServerConnection extends SimpleChannelInboundHandler<Frame> implemen
     private int inFlight;
     private Object attachment;
     private volatile boolean keptAtLimit;
+    private boolean hasBeenAnswered;
+    private volatile boolean awaitsFirstReply; // written on the event loop
     private List<String> certificateNames; // null until they are asked for
 
     ServerConnection(
@@ -182,6 +184,22 @@ final class ServerConnection extends SimpleChannelInboundHandler<Frame> implemen
 
     boolean isKeptAtLimit() {
         return keptAtLimit;
+    }
+
+    boolean awaitsFirstReply() {
+        return awaitsFirstReply;
+    }
+
+    /** Closes for a newer connection. Its first request may still be unread, so the event loop reads once more before. */
+    void closeAtLimit() {
+        Runnable close = () -> {
+            if (awaitsFirstReply) {
+                drain();
+            } else {
+                closeOurselves();
+            }
+        };
+        execute(() -> channel.eventLoop().schedule(close, 1, TimeUnit.MILLISECONDS));
     }
 
     @Override
@@ -377,6 +395,7 @@ final class ServerConnection extends SimpleChannelInboundHandler<Frame> implemen
         ServerCall call = new ServerCall(this, frame);
         if (!call.header().oneway()) {
             inFlight++;
+            awaitsFirstReply = !hasBeenAnswered;
         }
         dispatch(call);
         call.releaseFrame();
@@ -520,6 +539,8 @@ final class ServerConnection extends SimpleChannelInboundHandler<Frame> implemen
 
     private void settled() {
         inFlight--;
+        hasBeenAnswered = true;
+        awaitsFirstReply = false;
         if (overInFlight) {
             regulateReading();
         }

@@ -17,7 +17,7 @@ import org.slf4j.LoggerFactory;
  *
  * <p>At the limit, a new connection takes the place of a recent one. So established clients stay, and a newcomer has
  * time for a request. A connection that is {@linkplain Peer#keepAtConnectionLimit kept}, such as a broker's, never
- * loses its place.
+ * loses its place, nor does one that awaits its first reply.
  *
  * <p>Any thread. All of it is under one lock, which is taken a few times in a connection's life.
  */
@@ -90,10 +90,11 @@ final class ServerConnections {
         Optional<ServerConnection> recent = open.descendingSet().stream()
                 .filter(connection -> !connection.isKeptAtLimit())
                 .limit(Math.min(bound / RECENT_SHARE, RECENT_MAX))
+                .filter(connection -> !connection.awaitsFirstReply())
                 .reduce((newer, older) -> older);
         recent.ifPresent(connection -> {
             open.remove(connection);
-            connection.execute(connection::closeNow);
+            connection.closeAtLimit();
         });
         return recent.isPresent();
     }

@@ -545,6 +545,28 @@ class RpcServerIT {
     }
 
     @Test
+    void atTheLimitAConnectionKeepsItsPlaceUntilItsFirstReply() throws IOException {
+        start(ServerLimits.defaults().withConnectionsMax(16));
+        List<RawPeer> peers = new ArrayList<>();
+        for (int number = 0; number < 17; number++) {
+            peers.add(RawPeer.connect(server.port()));
+            await().until(() -> handler.opened.size() == peers.size());
+            if (number == 14) {
+                peers.get(number).send(lookup(1));
+                handler.calls(1);
+            }
+        }
+
+        assertThat(peers.get(15).readsEnd()).isTrue();
+        handler.calls(1).get(0).reply(Response.ok());
+
+        assertThat(peers.get(14).read().headerText()).contains("\"opaque\":1");
+        for (RawPeer peer : peers) {
+            peer.close();
+        }
+    }
+
+    @Test
     void afterTheBoundHasFallenTheNextConnectionClosesAllThatExceedIt() throws IOException {
         AtomicInteger bound = new AtomicInteger(12);
         InetSocketAddress address = new InetSocketAddress(InetAddress.getLoopbackAddress(), 0);
