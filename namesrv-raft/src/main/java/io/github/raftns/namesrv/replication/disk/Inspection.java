@@ -109,6 +109,10 @@ final class Inspection implements AutoCloseable {
         return identity;
     }
 
+    Optional<StoredSnapshot> snapshot() {
+        return snapshot;
+    }
+
     Optional<StoredLog> log() {
         return log;
     }

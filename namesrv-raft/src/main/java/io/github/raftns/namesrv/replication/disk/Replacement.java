@@ -3,10 +3,8 @@ package io.github.raftns.namesrv.replication.disk;
 import io.github.raftns.rpc.model.Printable;
 import io.github.raftns.store.Disk;
 import io.github.raftns.store.StoreFault;
-import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.time.Instant;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
@@ -39,6 +37,7 @@ final class Replacement {
     private final Path commit;
     private final Path install;
     private final Runnable afterStep;
+    private final ContentMover mover;
 
     /** @param afterStep runs after each change on disk; a test throws from it to imitate a crash */
     Replacement(Layout layout, Runnable afterStep) {
@@ -47,6 +46,7 @@ final class Replacement {
         this.commit = layout.staging().resolve("commit");
         this.install = layout.staging().resolve("install");
         this.afterStep = afterStep;
+        this.mover = new ContentMover(afterStep);
     }
 
     /** Returns the identity file that the directory will have after {@link #finish}. */
@@ -84,12 +84,14 @@ final class Replacement {
             Disk.deleteTree(layout.promise());
             Disk.sync(layout.root());
             afterStep.run();
-            move(commit, install);
+            mover.rename(commit, install);
         }
-        if (Files.exists(install)) {
-            List<Path> content = new ArrayList<>(staged.content());
+        // The identity arrives last, so without a staged one all is in place.
+        if (Files.exists(install) && Files.exists(staged.identity())) {
+            List<String> content = new ArrayList<>(Layout.CONTENT);
             Collections.reverse(content);
-            content.forEach(path -> move(path, layout.root().resolve(path.getFileName())));
+            content.forEach(name ->
+                    mover.moveIn(staged.root().resolve(name), layout.root().resolve(name)));
         }
         Disk.deleteTree(layout.staging());
         Disk.sync(layout.root());
@@ -108,9 +110,9 @@ final class Replacement {
         }
         Path folder = layout.setAside().resolve(values.get("folder"));
         for (Path path : layout.content()) {
-            ensureDirectory(layout.setAside());
-            ensureDirectory(folder);
-            move(path, folder.resolve(path.getFileName()));
+            mover.ensureDirectory(layout.setAside());
+            mover.ensureDirectory(folder);
+            mover.moveOut(path, folder.resolve(path.getFileName()));
         }
         if (Files.exists(folder)) {
             LOG.warn("event=set-aside path={} reason={}", Printable.field(folder), values.get("reason"));
@@ -123,24 +125,6 @@ final class Replacement {
             unused = name + "-" + number;
         }
         return unused;
-    }
-
-    private void ensureDirectory(Path directory) {
-        if (!Files.isDirectory(directory)) {
-            Disk.createDirectory(directory);
-            afterStep.run();
-        }
-    }
-
-    private void move(Path from, Path to) {
-        try {
-            Files.move(from, to, StandardCopyOption.ATOMIC_MOVE);
-        } catch (IOException failed) {
-            throw Disk.fault("move " + from + " to", to, failed);
-        }
-        Disk.sync(to.getParent());
-        Disk.sync(from.getParent());
-        afterStep.run();
     }
 
     private static void syncTree(Path path) {

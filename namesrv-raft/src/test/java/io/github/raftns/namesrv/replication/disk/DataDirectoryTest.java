@@ -27,8 +27,11 @@ import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class DataDirectoryTest {
     private static final Optional<Promise> PROMISE = Optional.of(new Promise(new NodeId("2"), UUID.randomUUID()));
@@ -231,6 +234,46 @@ class DataDirectoryTest {
             }
         }
         assertThat(steps).isGreaterThan(10);
+    }
+
+    @Test
+    void anEmptyFileThatASnapshotLacksIsCreatedAgain() throws Exception {
+        Directories.found(path, Founding.Source.NOTHING);
+        StoredSnapshot snapshot =
+                StoredSnapshot.verifyNewest(new Layout(path).snapshots(), true).orElseThrow();
+        Path empty = Disk.list(snapshot.checkpoint()).stream()
+                .filter(file -> Disk.bytesBelow(file) == 0)
+                .findFirst()
+                .orElseThrow();
+        Files.delete(empty);
+
+        assertThat(stateOf(path).condition()).isEqualTo(Condition.INTACT);
+        assertThat(empty).isEmptyFile();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"raft/log", "state raft raft/log"})
+    void aFolderOnAnotherDiskStaysThereWhereverAReplacementCrashes(String linked) throws Exception {
+        Path original = path.resolve("original");
+        Directories.join(original);
+        History next = History.first(UUID.randomUUID());
+
+        boolean crashed = true;
+        for (int steps = 1; crashed; steps++) {
+            Path copy = Directories.copy(original, path.resolve("crash-" + steps));
+            List<Path> links = Stream.of(linked.split(" ")).map(copy::resolve).toList();
+            for (Path link : links) {
+                Files.createSymbolicLink(link, Files.move(link, path.resolve(link.getFileName() + "-" + steps)));
+            }
+            crashed = joinUntilCrash(copy, next, steps);
+
+            DiskState after = stateOf(copy);
+            assertThat(after.condition()).isEqualTo(Condition.INTACT);
+            assertThat(after.history()).contains(next);
+            assertThat(links).allMatch(Files::isSymbolicLink);
+            assertThat(checksums(copy.resolve("set-aside/19700102T000000Z-replaced")))
+                    .isEqualTo(checksums(original));
+        }
     }
 
     @Test
