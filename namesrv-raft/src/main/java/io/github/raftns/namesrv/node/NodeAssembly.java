@@ -2,6 +2,7 @@ package io.github.raftns.namesrv.node;
 
 import io.github.raftns.namesrv.broker.address.AddressVerifier;
 import io.github.raftns.namesrv.broker.address.BrokerContacts;
+import io.github.raftns.namesrv.broker.address.ReplicaRoles;
 import io.github.raftns.namesrv.broker.failover.FailoverService;
 import io.github.raftns.namesrv.broker.liveness.LivenessService;
 import io.github.raftns.namesrv.broker.notify.BrokerNotifier;
@@ -74,6 +75,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.concurrent.Executor;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
@@ -220,6 +222,7 @@ final class NodeAssembly {
                         this::otherMembers,
                         replication.failoverPeers(),
                         new BrokerContacts(time, this::routedView),
+                        this::replicaRoles,
                         time),
                 ConfiguredLimits.liveness(config).timeout());
         notifier = new BrokerNotifier(
@@ -303,6 +306,10 @@ final class NodeAssembly {
                         livenessTime,
                         metrics),
                 ConfiguredLimits.liveness(config));
+    }
+
+    private ReplicaRoles replicaRoles() {
+        return failover.roles();
     }
 
     private FailoverService newFailoverService() {
@@ -428,14 +435,22 @@ final class NodeAssembly {
                 ConfiguredLimits.server(config),
                 loops,
                 security.remoting,
-                () -> OpenFiles.ofProcess().controllerConnections(views.view().brokerCount()));
+                () -> OpenFiles.ofProcess().controllerConnections(views.view().brokerCount(), failoverReplicas()));
     }
 
     /** Returns how many connections the remoting port may have now. */
     int connectionsMax() {
         return OpenFiles.ofProcess()
                 .remotingConnections(
-                        views.view().brokerCount(), config.failover().isOn());
+                        views.view().brokerCount(),
+                        config.failover().isOn() ? OptionalInt.of(failoverReplicas()) : OptionalInt.empty());
+    }
+
+    private int failoverReplicas() {
+        return views.view()
+                .failoverGroups()
+                .mapToInt(group -> group.replicas().size())
+                .sum();
     }
 
     private HandlerLimits handlerLimits() {

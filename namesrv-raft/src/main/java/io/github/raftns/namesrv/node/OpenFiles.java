@@ -5,26 +5,29 @@ import io.github.raftns.namesrv.server.http.HttpLimits;
 import io.github.raftns.rpc.server.ServerLimits;
 import java.lang.management.ManagementFactory;
 import java.lang.management.OperatingSystemMXBean;
+import java.util.OptionalInt;
 
 /**
  * Divides the process's limit on open files, so that clients cannot take the files that the disk, the peers and the
  * calls to brokers need.
  */
 record OpenFiles(long limit, int cores) {
-    /** For the jars, RocksDB's files, and the connections with peers. */
+    /** For the jars, RocksDB's files, the connections with peers, and the brief ones for notices and elections. */
     private static final int RESERVED = 256;
 
     /** An event loop has three files, and there are some loops for each core. */
     private static final int RESERVED_FOR_EACH_CORE = 16;
 
-    /** A node dials a broker for the probes of liveness and of failover, and for notifications. */
-    private static final int RESERVED_FOR_EACH_BROKER = 3;
+    /** A replica sends its heartbeats to the address that it was given, and its requests to the one that a node names. */
+    private static final int CONNECTIONS_OF_A_REPLICA = 2;
 
     /** However low the limit is, a node tries to serve. */
     private static final int FOR_PORTS_MIN = 128;
 
-    /** The HTTP port and the controller port each get one of this many parts. */
-    private static final int PARTS = 8;
+    /** The HTTP port gets one of this many parts, and so do the tools and new brokers at the controller port. */
+    private static final int PARTS = 80;
+
+    private static final int PART_MIN = 16;
 
     private static final OperatingSystemMXBean SYSTEM = ManagementFactory.getOperatingSystemMXBean();
     private static final int CORES = SYSTEM.getAvailableProcessors();
@@ -36,17 +39,28 @@ record OpenFiles(long limit, int cores) {
     }
 
     int httpConnections() {
-        return (int) Math.min(HttpLimits.DEFAULT.connections(), forPorts() / PARTS);
+        return (int) Math.min(HttpLimits.DEFAULT.connections(), part());
     }
 
-    int controllerConnections(int brokers) {
-        return withinDefault(forPorts() / PARTS + Math.min(brokers, forPorts() / 4));
+    /** @param replicas those of all failover groups. After a loss of all disks, brokers connect that are in none */
+    int controllerConnections(int brokers, int replicas) {
+        long ofBrokers = Math.max(brokers, (long) replicas * CONNECTIONS_OF_A_REPLICA);
+        return withinDefault(part() + Math.min(ofBrokers, forPorts() / 4));
     }
 
-    int remotingConnections(int brokers, boolean withControllerPort) {
-        long dials = Math.min((long) brokers * RESERVED_FOR_EACH_BROKER, forPorts() / 3);
-        return withinDefault(
-                forPorts() - dials - httpConnections() - (withControllerPort ? controllerConnections(brokers) : 0));
+    /**
+     * Leaves one file for each broker, because a node keeps at most one connection to probe it.
+     *
+     * @param replicas empty without a controller port
+     */
+    int remotingConnections(int brokers, OptionalInt replicas) {
+        long dials = Math.min(brokers, forPorts() / 3);
+        int controller = replicas.isPresent() ? controllerConnections(brokers, replicas.getAsInt()) : 0;
+        return withinDefault(forPorts() - dials - httpConnections() - controller);
+    }
+
+    private long part() {
+        return Math.max(PART_MIN, forPorts() / PARTS);
     }
 
     private long forPorts() {

@@ -206,6 +206,57 @@ class FailoverIT {
         }
     }
 
+    @Test
+    void aReplicaThatWaitsForItsRoleIsNeitherRoutedAsTheMasterNorShownTheSlave() throws IOException {
+        try (Cluster cluster = prepare(3, Map.of("raft.withoutQuorum", "follow-brokers"));
+                ListeningBroker master = new ListeningBroker();
+                ListeningBroker slave = new ListeningBroker();
+                ListeningBroker starting = new ListeningBroker()) {
+            cluster.numbers().forEach(cluster::start);
+            cluster.stabilise();
+            int follower = cluster.followers().get(0);
+            try (StockConnection controller = connect(follower);
+                    StockConnection ofSlave =
+                            new StockConnection(cluster.member(follower).remoting())) {
+                Cluster.await(Cluster.PATIENCE)
+                        .until(() -> ask(controller, ControllerCode.APPLY_BROKER_ID, 1, master.address())
+                                .isSuccess());
+                ask(controller, ControllerCode.APPLY_BROKER_ID, 2, slave.address());
+                ask(controller, ControllerCode.APPLY_BROKER_ID, 3, starting.address());
+                ask(controller, ControllerCode.ELECT_MASTER, 1, "");
+                ask(controller, RequestCode.HEARTBEAT, 2, slave.address());
+                cluster.broker("a").at(slave.address()).withId(2).register(follower);
+
+                ask(controller, ControllerCode.REGISTER_BROKER, 3, starting.address());
+                ask(controller, ControllerCode.ELECT_MASTER, 3, "");
+                assertIsKeptApart(cluster, follower, starting.address(), slave.address());
+                ask(ofSlave, RequestCode.HEARTBEAT, 2, slave.address());
+                assertThat(memberGroup(ofSlave)).contains(slave.address());
+
+                cluster.others(follower).forEach(cluster::stop);
+                Cluster.await(Cluster.PATIENCE)
+                        .until(() -> cluster.counter(follower, "raftns_routes_provisional") == 1);
+                assertIsKeptApart(cluster, follower, starting.address(), slave.address());
+                assertThat(memberGroup(ofSlave)).contains(slave.address()).doesNotContain(starting.address());
+            }
+        }
+    }
+
+    private static void assertIsKeptApart(Cluster cluster, int node, String starting, String slave) throws IOException {
+        try (StockConnection connection =
+                new StockConnection(cluster.member(node).remoting())) {
+            assertThat(ask(connection, RequestCode.REGISTER_BROKER, 0, starting).remark())
+                    .contains("is not routed as the master of a");
+            assertThat(memberGroup(connection)).doesNotContain(slave, starting);
+        }
+    }
+
+    private static String memberGroup(StockConnection connection) throws IOException {
+        return StandardCharsets.UTF_8
+                .decode(ask(connection, RequestCode.MEMBER_GROUP, 0, "").body().buffer())
+                .toString();
+    }
+
     private Cluster prepare(int size, Map<String, String> settings) {
         Cluster cluster = Cluster.prepare(directory, size, settings);
         for (int node : cluster.numbers()) {
@@ -226,7 +277,8 @@ class FailoverIT {
                 "clusterName", "LabCluster", "brokerName", "a", "masterEpoch", "1", "heartbeatTimeoutMills", "600000"));
         Stream.of("brokerId", "appliedBrokerId", "masterBrokerId")
                 .forEach(field -> fields.put(field, Long.toString(id)));
-        Stream.of("brokerAddr", "brokerAddress", "registerCheckCode").forEach(field -> fields.put(field, address));
+        Stream.of("brokerAddr", "haServerAddr", "brokerAddress", "registerCheckCode")
+                .forEach(field -> fields.put(field, address));
         String body =
                 code == ControllerCode.ALTER_SYNC_STATE_SET ? "{\"syncStateSet\":[1,2],\"syncStateSetEpoch\":1}" : "";
         return controller.ask(code, Release.V5_3.version(), fields, body.getBytes(StandardCharsets.UTF_8));

@@ -2,6 +2,7 @@ package io.github.raftns.namesrv.node;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.OptionalInt;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -12,20 +13,31 @@ class OpenFilesTest {
     void thePortsLeaveFilesForTheDiskThePeersAndTheBrokers(int limit, int cores, int brokers) {
         OpenFiles files = new OpenFiles(limit, cores);
 
-        int connections = files.remotingConnections(brokers, true)
-                + files.controllerConnections(brokers)
+        int connections = files.remotingConnections(brokers, OptionalInt.of(brokers))
+                + files.controllerConnections(brokers, brokers)
                 + files.httpConnections();
 
-        assertThat(connections).isBetween(limit / 3, limit - 256 - 3 * brokers);
+        assertThat(connections).isBetween(limit / 3, limit - 256 - brokers);
+    }
+
+    @Test
+    void nearlyAllOfACommonLimitGoesToTheRemotingPort() {
+        OpenFiles files = new OpenFiles(4_096, 2);
+
+        assertThat(files.remotingConnections(1, OptionalInt.of(0))).isGreaterThan(3_700);
+        assertThat(files.remotingConnections(300, OptionalInt.of(0))).isGreaterThan(3_100);
+        assertThat(files.controllerConnections(300, 0)).isGreaterThan(300);
     }
 
     @Test
     void theLimitOfTheSystemdUnitAllowsAllConnections() {
-        assertThat(new OpenFiles(65_536, 64).remotingConnections(1_000, true)).isEqualTo(20_000);
+        assertThat(new OpenFiles(65_536, 64).remotingConnections(1_000, OptionalInt.of(1_000)))
+                .isEqualTo(20_000);
     }
 
     @Test
     void neitherManyBrokersNorATinyLimitCloseTheRemotingPort() {
-        assertThat(new OpenFiles(200, 64).remotingConnections(10_000, true)).isGreaterThan(16);
+        assertThat(new OpenFiles(200, 64).remotingConnections(10_000, OptionalInt.of(10_000)))
+                .isGreaterThan(16);
     }
 }

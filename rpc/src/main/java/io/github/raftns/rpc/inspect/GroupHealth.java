@@ -94,7 +94,28 @@ public record GroupHealth(FailoverStatus group, Map<Long, String> routed) {
         return new GroupFinding(
                 GroupFinding.Kind.NO_MASTER,
                 group.getName() + " has no live master.",
-                unheardMaster().map(this::aboutUnheardMaster).orElseGet(this::howToGetAMaster));
+                aboutShrunkLogs()
+                        .or(() -> unheardMaster().map(this::aboutUnheardMaster))
+                        .orElseGet(this::howToGetAMaster));
+    }
+
+    private Optional<String> aboutShrunkLogs() {
+        List<Replica> members =
+                group.getReplicasList().stream().filter(Replica::getInSync).toList();
+        List<Replica> shrunk =
+                running(members).stream().filter(Replica::getLogShrunk).toList();
+        if (shrunk.isEmpty()) {
+            return Optional.empty();
+        }
+        List<String> sentences = howToBringBack(members);
+        sentences.add(
+                0,
+                "The commit log of " + named(shrunk, " and of ")
+                        + " has shrunk, so the election waits for a replica that has its messages.");
+        sentences.add("To accept their loss instead, run: " + ShellText.command("ns failover elect", group.getName())
+                + " "
+                + (running(members).size() == 1 ? Long.toString(shrunk.get(0).getId()) : "REPLICA"));
+        return Optional.of(String.join(" ", sentences));
     }
 
     /** Returns the address of a master that routes show although the controller does not hear it. */

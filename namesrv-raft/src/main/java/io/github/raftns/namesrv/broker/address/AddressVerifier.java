@@ -1,6 +1,7 @@
 package io.github.raftns.namesrv.broker.address;
 
 import io.github.raftns.namesrv.replication.leadership.FailoverPeers;
+import io.github.raftns.namesrv.request.BrokerSender;
 import io.github.raftns.namesrv.state.cluster.Member;
 import io.github.raftns.namesrv.state.cluster.NodeId;
 import io.github.raftns.namesrv.state.command.FailoverGroup;
@@ -8,7 +9,9 @@ import io.github.raftns.namesrv.state.command.ReplicaRecord;
 import io.github.raftns.namesrv.state.view.GroupView;
 import io.github.raftns.namesrv.state.view.RouteView;
 import io.github.raftns.rpc.model.BrokerAddress;
+import io.github.raftns.rpc.model.BrokerId;
 import io.github.raftns.rpc.model.BrokerIdentity;
+import io.github.raftns.rpc.model.BrokerKey;
 import io.github.raftns.rpc.model.BrokerName;
 import io.github.raftns.rpc.time.MonotonicClock;
 import io.github.raftns.rpc.wire.FailoverAnswer;
@@ -18,6 +21,8 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Semaphore;
@@ -36,14 +41,18 @@ import org.slf4j.LoggerFactory;
  */
 public final class AddressVerifier {
     private static final Logger LOG = LoggerFactory.getLogger(AddressVerifier.class);
-    private static final Duration QUERY_TIMEOUT = Duration.ofMillis(500);
+    public static final Duration QUERY_TIMEOUT = Duration.ofMillis(500);
 
     /** Beyond this many, a question is answered by what this node knows. */
     private static final int QUERIES_MAX = 256;
 
     /** The dependencies of the verifier. */
     public record Ports(
-            Supplier<List<Member>> otherMembers, FailoverPeers peers, BrokerContacts contacts, MonotonicClock clock) {}
+            Supplier<List<Member>> otherMembers,
+            FailoverPeers peers,
+            BrokerContacts contacts,
+            Supplier<ReplicaRoles> roles,
+            MonotonicClock clock) {}
 
     private final Ports ports;
     private final Duration defaultLease;
@@ -73,6 +82,44 @@ public final class AddressVerifier {
         }
         return verify(view, slave.name(), List.of(master.address()))
                 .thenApply(verified -> verified.isEmpty() ? Optional.empty() : Optional.of(master));
+    }
+
+    /** Returns whether a broker of a failover group wants the id 0, and has not registered with it yet. */
+    public static boolean claimsMasterId(RouteView view, BrokerIdentity broker) {
+        if (!broker.id().isMaster() || !view.failoverGroup(broker.name()).exists()) {
+            return false;
+        }
+        ReplicaRecord holder = view.replica(broker.key());
+        return holder == null || holder.isFencedAsGone() || !holder.address().equals(broker.address());
+    }
+
+    public ReplicaRoles roles() {
+        return ports.roles().get();
+    }
+
+    /**
+     * Returns those of a name's replicas that its member group shows on this connection. A starting broker tells the
+     * first of them to copy from it, and a slave obeys. The request does not name its sender. So unless a master runs,
+     * only the connection of a registered replica is shown any.
+     */
+    public CompletionStage<SortedMap<BrokerId, BrokerAddress>> memberGroup(
+            RouteView view, BrokerName name, SortedMap<BrokerId, BrokerAddress> replicas, long connection) {
+        return verify(view, name, replicas.values()).thenCompose(verified -> {
+            SortedMap<BrokerId, BrokerAddress> shown = new TreeMap<>(replicas);
+            shown.values().retainAll(verified);
+            Optional<BrokerAddress> master = Optional.ofNullable(view.replica(new BrokerKey(name, BrokerId.MASTER)))
+                    .map(ReplicaRecord::address)
+                    .filter(address -> address.equals(shown.get(BrokerId.MASTER)));
+            return shown.isEmpty() || isOfReplica(connection, name, shown.values())
+                    ? CompletableFuture.completedStage(shown)
+                    : roles().lacksRunningMaster(name, master).thenApply(lacks -> lacks ? new TreeMap<>() : shown);
+        });
+    }
+
+    private boolean isOfReplica(long connection, BrokerName name, Collection<BrokerAddress> replicas) {
+        return replicas.stream()
+                .flatMap(address -> ports.contacts().of(new BrokerSender(name, address)).stream())
+                .anyMatch(last -> last.connection() == connection);
     }
 
     /** Returns those of a name's addresses that are verified. It is complete at once if this node can verify all. */
@@ -115,10 +162,18 @@ public final class AddressVerifier {
                 ? replica.heartbeatTimeoutMillis()
                 : defaultLease.toMillis();
         return !isTaken(view, name, address)
+                && !isDoubtfulMaster(view, name, address)
                 && ports.contacts()
                         .at(address)
                         .filter(sender -> sender.ageMillis().orElse(Long.MAX_VALUE) < leaseMillis)
                         .isPresent();
+    }
+
+    /** A held group, which includes one in provisional routes, has no election to go by. */
+    private boolean isDoubtfulMaster(RouteView view, BrokerName name, BrokerAddress address) {
+        return view.failoverGroup(name).isHeld()
+                && isRoutedMaster(view, name, address)
+                && roles().mayLackMessages(new BrokerSender(name, address));
     }
 
     /** Another replica of the same name can be told from an elected master by its lasting id. */
@@ -146,11 +201,14 @@ public final class AddressVerifier {
      * may be deposed or have no role yet, and a slave that copied from it would delete acknowledged messages.
      */
     private static boolean claimsElectedRole(RouteView view, BrokerName name, BrokerAddress address) {
-        return electedAddress(view, name).isPresent()
-                && Optional.ofNullable(view.group(name))
-                        .map(GroupView::routedMaster)
-                        .filter(master -> master.address().equals(address))
-                        .isPresent();
+        return electedAddress(view, name).isPresent() && isRoutedMaster(view, name, address);
+    }
+
+    private static boolean isRoutedMaster(RouteView view, BrokerName name, BrokerAddress address) {
+        return Optional.ofNullable(view.group(name))
+                .map(GroupView::routedMaster)
+                .filter(master -> master.address().equals(address))
+                .isPresent();
     }
 
     private boolean mustFollowOtherMaster(RouteView view, BrokerIdentity slave, BrokerAddress routed) {

@@ -48,10 +48,12 @@ final class AddressProbes {
             ports.proven().answered(address);
             answeredNanos.put(address, askedNanos);
         }
+        if (result == ProbeResult.REFUSED && ports.proven().hasEverAnswered(address)) {
+            return MasterFailure.Probe.REFUSED;
+        }
         // A container's address vanishes with it, and a proxy without its broker closes at once.
-        boolean gone = result == ProbeResult.REFUSED || result == ProbeResult.UNREACHABLE;
-        if (gone && ports.proven().hasAnsweredSinceStart(address)) {
-            return MasterFailure.Probe.GONE;
+        if (result == ProbeResult.UNREACHABLE && ports.proven().hasAnsweredSinceStart(address)) {
+            return MasterFailure.Probe.UNREACHABLE;
         }
         Long answered = answeredNanos.get(address);
         boolean answers = answered != null && askedNanos - answered < ANSWER_COUNTS_FOR.toNanos();

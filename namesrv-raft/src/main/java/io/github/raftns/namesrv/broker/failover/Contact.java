@@ -1,17 +1,78 @@
 package io.github.raftns.namesrv.broker.failover;
 
 import io.github.raftns.rpc.model.BrokerAddress;
+import io.github.raftns.rpc.wire.FailoverAnswer;
 import io.github.raftns.rpc.wire.FailoverHeartbeat;
 import java.util.OptionalLong;
+import java.util.stream.LongStream;
 
 /**
- * Says what the nodes have last heard of one replica. A broker announces its timeout and not its interval, so every
- * time here follows from the timeout.
+ * Says what the nodes have last heard of one replica. A broker announces its timeout and not its interval.
  *
  * @param steadyMillis how long heartbeats had been arriving, each within the timeout, when this one did
  * @param disconnectedMillis how long ago the broker closed the connection, if it has since
  */
-record Contact(FailoverHeartbeat heartbeat, long ageMillis, long steadyMillis, OptionalLong disconnectedMillis) {
+record Contact(
+        FailoverHeartbeat heartbeat,
+        long ageMillis,
+        long steadyMillis,
+        OptionalLong disconnectedMillis,
+        HeartbeatHistory history,
+        ReachedOffset reached) {
+    /** Copies of one heartbeat reach the nodes within this time. */
+    private static final long SAME_HEARTBEAT_MILLIS = 500;
+
+    static Contact of(FailoverAnswer.Heard heard) {
+        long closedMillis = heard.hasDisconnectedMillis() ? heard.getDisconnectedMillis() : heard.getAgeMillis();
+        return new Contact(
+                heard.getHeartbeat(),
+                heard.getAgeMillis(),
+                heard.getSteadyMillis(),
+                heard.getDisconnected() ? OptionalLong.of(closedMillis) : OptionalLong.empty(),
+                new HeartbeatHistory(heard.getGapMillis(), heard.getLogHasGrown(), heard.getIdleUnregisteredMillis()),
+                new ReachedOffset(
+                        heard.getReachedInEpoch(), heard.getReachedOffset(), heard.getTruncatedFromOffset(), 0));
+    }
+
+    FailoverAnswer.Heard toReport() {
+        FailoverAnswer.Heard.Builder heard = FailoverAnswer.Heard.newBuilder()
+                .setHeartbeat(heartbeat)
+                .setAgeMillis(ageMillis)
+                .setSteadyMillis(steadyMillis)
+                .setDisconnected(isDisconnected())
+                .setGapMillis(history.gapMillis())
+                .setLogHasGrown(history.logHasGrown())
+                .setIdleUnregisteredMillis(history.idleUnregisteredMillis())
+                .setReachedInEpoch(reached.masterEpoch())
+                .setReachedOffset(reached.offset())
+                .setTruncatedFromOffset(reached.truncatedFrom());
+        disconnectedMillis.ifPresent(heard::setDisconnectedMillis);
+        return heard.build();
+    }
+
+    /** Combines what two nodes have heard. Of an older heartbeat, only the reached offset counts. */
+    Contact merge(Contact other) {
+        if (other.ageMillis < ageMillis) {
+            return other.merge(this);
+        }
+        if (other.ageMillis - ageMillis > SAME_HEARTBEAT_MILLIS) {
+            return new Contact(
+                    heartbeat, ageMillis, steadyMillis, disconnectedMillis, history, reached.merge(other.reached));
+        }
+        return new Contact(
+                heartbeat,
+                ageMillis,
+                Math.max(steadyMillis, other.steadyMillis),
+                LongStream.concat(disconnectedMillis.stream(), other.disconnectedMillis.stream())
+                        .min(),
+                history.merge(other.history),
+                reached.merge(other.reached));
+    }
+
+    long gapMillis() {
+        return history.gapMillis() > 0 ? history.gapMillis() : timeoutMillis();
+    }
+
     boolean isDisconnected() {
         return disconnectedMillis.isPresent();
     }

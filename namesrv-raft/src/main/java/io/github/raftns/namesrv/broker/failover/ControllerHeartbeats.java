@@ -2,6 +2,7 @@ package io.github.raftns.namesrv.broker.failover;
 
 import io.github.raftns.namesrv.broker.address.BoundedMap;
 import io.github.raftns.namesrv.state.cluster.NodeId;
+import io.github.raftns.namesrv.state.command.FailoverGroup;
 import io.github.raftns.rpc.model.BrokerAddress;
 import io.github.raftns.rpc.model.BrokerName;
 import io.github.raftns.rpc.time.MonotonicClock;
@@ -12,12 +13,12 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
-import java.util.stream.LongStream;
 
 /**
  * Keeps the latest heartbeat of each replica at this node, and on the leader also what the other nodes have told it.
@@ -26,15 +27,18 @@ import java.util.stream.LongStream;
 final class ControllerHeartbeats {
     private static final Duration KEPT_FOR = Duration.ofMinutes(10);
 
-    /** Copies of one heartbeat reach the nodes within this time. */
-    private static final long SAME_HEARTBEAT_MILLIS = 500;
-
     private static final long NO_CONNECTION = -1;
 
     private record Source(String name, String node, long id) {}
 
     private record Seen(
-            FailoverHeartbeat heartbeat, long atNanos, long steadyMillis, long connection, OptionalLong closedNanos) {}
+            FailoverHeartbeat heartbeat,
+            long atNanos,
+            long steadyMillis,
+            long connection,
+            OptionalLong closedNanos,
+            HeartbeatHistory history,
+            ReachedOffset reached) {}
 
     private final NodeId self;
     private final MonotonicClock clock;
@@ -55,25 +59,51 @@ final class ControllerHeartbeats {
     /**
      * Records a heartbeat at this node.
      *
-     * @param stored whether a row has the replica, so that the state's quota bounds the number of such
+     * @param registered whether the routes have the replica
      */
-    synchronized void add(FailoverHeartbeat heartbeat, long connection, boolean stored) {
+    synchronized void add(FailoverHeartbeat heartbeat, long connection, FailoverGroup row, boolean registered) {
+        boolean stored = row.replicas().containsKey(heartbeat.getId()); // the state's quota bounds the number of those
         Seen last = latest.get(sourceOf(self, heartbeat));
         if (last == null && !stored && group(heartbeat.getBroker()).size() >= RequestRules.REPLICAS_MAX) {
             return;
         }
         boolean goesOn = last != null && ageMillis(last) < last.heartbeat().getTimeoutMillis();
         long steadyMillis = goesOn ? last.steadyMillis() + ageMillis(last) : 0;
-        put(self, new Seen(heartbeat, clock.nanoTime(), steadyMillis, connection, OptionalLong.empty()));
+        Optional<FailoverHeartbeat> previous = Optional.ofNullable(last)
+                .filter(seen -> seen.connection() == connection)
+                .map(Seen::heartbeat);
+        Optional<FailoverHeartbeat> ofMaster = Optional.ofNullable(latest.get(new Source(
+                        heartbeat.getBroker(), self.value(), row.roles().master())))
+                .map(Seen::heartbeat);
+        HeartbeatHistory history = goesOn
+                ? last.history().next(heartbeat, previous, ageMillis(last), registered)
+                : HeartbeatHistory.first(heartbeat);
+        ReachedOffset reached =
+                (last == null ? ReachedOffset.NONE : last.reached()).next(heartbeat, previous, ofMaster, row.roles());
+        put(
+                self,
+                new Seen(
+                        heartbeat, clock.nanoTime(), steadyMillis, connection, OptionalLong.empty(), history, reached));
     }
 
-    /** Returns the addresses of the replicas whose last heartbeats came on that connection. */
-    synchronized List<BrokerAddress> disconnected(long connection) {
+    /**
+     * Returns the addresses of the replicas whose last heartbeats came on that connection.
+     *
+     * @param wasLate whether this node may have caused the close by a late reply. The replica then has its whole timeout
+     */
+    synchronized List<BrokerAddress> disconnected(long connection, boolean wasLate) {
         OptionalLong now = OptionalLong.of(clock.nanoTime());
         List<BrokerAddress> addresses = new ArrayList<>();
         latest.replaceIf(seen -> seen.connection() == connection, seen -> {
             addresses.add(new BrokerAddress(seen.heartbeat().getAddress()));
-            return new Seen(seen.heartbeat(), seen.atNanos(), seen.steadyMillis(), connection, now);
+            return new Seen(
+                    seen.heartbeat(),
+                    seen.atNanos(),
+                    seen.steadyMillis(),
+                    connection,
+                    now,
+                    wasLate ? seen.history().withGap(seen.heartbeat().getTimeoutMillis() / 2) : seen.history(),
+                    seen.reached());
         });
         return addresses;
     }
@@ -83,14 +113,7 @@ final class ControllerHeartbeats {
         List<FailoverAnswer.Heard> known = new ArrayList<>();
         asked.forEach(name -> group(name).forEach((source, seen) -> {
             if (source.node().equals(self.value())) {
-                Contact contact = contact(seen);
-                FailoverAnswer.Heard.Builder heard = FailoverAnswer.Heard.newBuilder()
-                        .setHeartbeat(contact.heartbeat())
-                        .setAgeMillis(contact.ageMillis())
-                        .setSteadyMillis(contact.steadyMillis())
-                        .setDisconnected(contact.isDisconnected());
-                contact.disconnectedMillis().ifPresent(heard::setDisconnectedMillis);
-                known.add(heard.build());
+                known.add(contact(seen).toReport());
             }
         }));
         return known;
@@ -98,38 +121,27 @@ final class ControllerHeartbeats {
 
     synchronized void reportedBy(NodeId node, List<FailoverAnswer.Heard> reports) {
         for (FailoverAnswer.Heard heard : reports) {
-            long closedMillis = heard.hasDisconnectedMillis() ? heard.getDisconnectedMillis() : heard.getAgeMillis();
+            Contact contact = Contact.of(heard);
             put(
                     node,
                     new Seen(
-                            heard.getHeartbeat(),
-                            nanosBefore(heard.getAgeMillis()),
-                            heard.getSteadyMillis(),
+                            contact.heartbeat(),
+                            nanosBefore(contact.ageMillis()),
+                            contact.steadyMillis(),
                             NO_CONNECTION,
-                            heard.getDisconnected()
-                                    ? OptionalLong.of(nanosBefore(closedMillis))
-                                    : OptionalLong.empty()));
+                            contact.disconnectedMillis().stream()
+                                    .map(this::nanosBefore)
+                                    .findFirst(),
+                            contact.history(),
+                            contact.reached()));
         }
     }
 
     /** Returns the latest heartbeat of each replica of a name, at whichever node. */
     synchronized SortedMap<Long, Contact> contacts(BrokerName name) {
         SortedMap<Long, Contact> contacts = new TreeMap<>();
-        group(name.value())
-                .forEach((source, seen) -> contacts.merge(source.id(), contact(seen), ControllerHeartbeats::later));
+        group(name.value()).forEach((source, seen) -> contacts.merge(source.id(), contact(seen), Contact::merge));
         return contacts;
-    }
-
-    private static Contact later(Contact one, Contact other) {
-        Contact later = one.ageMillis() <= other.ageMillis() ? one : other;
-        return Math.abs(one.ageMillis() - other.ageMillis()) > SAME_HEARTBEAT_MILLIS
-                ? later
-                : new Contact(
-                        later.heartbeat(),
-                        later.ageMillis(),
-                        Math.max(one.steadyMillis(), other.steadyMillis()),
-                        LongStream.concat(one.disconnectedMillis().stream(), other.disconnectedMillis().stream())
-                                .min());
     }
 
     synchronized void forgetOld() {
@@ -153,7 +165,9 @@ final class ControllerHeartbeats {
                 seen.heartbeat(),
                 ageMillis(seen),
                 seen.steadyMillis(),
-                seen.closedNanos().stream().map(this::millisSince).findFirst());
+                seen.closedNanos().stream().map(this::millisSince).findFirst(),
+                seen.history(),
+                seen.reached());
     }
 
     private long ageMillis(Seen seen) {

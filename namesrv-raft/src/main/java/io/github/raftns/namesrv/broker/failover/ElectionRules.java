@@ -51,7 +51,7 @@ final class ElectionRules {
         if (!isEligible(facts, id)) {
             return notInSync(facts, id);
         }
-        return election(facts, MasterFailure.Probe.SILENT)
+        return election(facts, MasterFailure.Probe.NOT_PROBED)
                 .filter(change -> winner(change) == id || !facts.isStarting(winner(change)))
                 .map(change -> changed(facts, change))
                 .orElseGet(() -> refused(
@@ -74,7 +74,17 @@ final class ElectionRules {
                 .flatMap(failure -> candidates.stream()
                         .min(Comparator.comparing(id -> lastHeartbeat(facts, id), BEST_FIRST))
                         .filter(best -> canTakeOver(facts, best) || hasShownItsLog(facts, best, failure))
+                        .filter(best -> !awaitsLongerLog(facts, best))
                         .map(best -> elect(facts, best, failure.reason())));
+    }
+
+    /** What a truncated replica has lost may still be on a member that is down, so that one is awaited without a limit. */
+    private static boolean awaitsLongerLog(GroupFacts facts, long id) {
+        return facts.logState(id).isShrunk()
+                && !facts.uncleanAllowed()
+                && !facts.row().roles().inSync().stream()
+                        .allMatch(member ->
+                                member == facts.master() ? facts.isStarting(member) : facts.isPresent(member));
     }
 
     /** A restarted master may have lost messages, so it is a candidate like the others. */
@@ -82,6 +92,7 @@ final class ElectionRules {
         Predicate<Long> mayFollow = id -> id != facts.master() || facts.isStarting(id);
         List<Long> replicas = facts.row().roles().inSync().stream()
                 .filter(mayFollow.and(facts::isPresent))
+                .filter(id -> facts.logState(id) != LogState.WIPED)
                 .toList();
         return replicas.isEmpty() && facts.uncleanAllowed()
                 ? facts.row().replicas().keySet().stream()
@@ -136,7 +147,8 @@ final class ElectionRules {
                     ControllerCode.ELECT_MASTER_FAILED,
                     "replica " + id + " of " + row.name() + " sends no heartbeats; start it first");
         }
-        if (id == row.roles().master()) {
+        if (id == row.roles().master()
+                && !(facts.isStarting(id) && facts.logState(id).isShrunk())) {
             return masterStays(facts); // a new epoch for a running master would break its replication
         }
         return isEligible(facts, id) ? changed(facts, elect(facts, id, "an operator chose it")) : notInSync(facts, id);
@@ -184,7 +196,11 @@ final class ElectionRules {
                         .with(new FailoverGroup.Status(
                                 false,
                                 row.status().adopted(),
-                                why + (unclean ? "; it was not in sync" : ""),
+                                why
+                                        + (unclean ? "; it was not in sync" : "")
+                                        + (facts.logState(winner) == LogState.WHOLE
+                                                ? ""
+                                                : "; its commit log is shorter than it was, so messages may be lost"),
                                 facts.nowMillis())));
     }
 }

@@ -1,6 +1,7 @@
 package io.github.raftns.namesrv.broker.failover;
 
 import io.github.raftns.namesrv.replication.leadership.ReadPolicy;
+import io.github.raftns.namesrv.request.BrokerSender;
 import io.github.raftns.namesrv.request.OutcomeReply;
 import io.github.raftns.namesrv.state.command.ChangeFailoverGroup;
 import io.github.raftns.namesrv.state.command.ClusterSetting;
@@ -47,16 +48,19 @@ final class FailoverLeader {
 
     private final FailoverService.Ports ports;
     private final GroupObserver observer;
+    private final RepeatableElections repeatable;
     private final long tableBytesMax;
 
     FailoverLeader(FailoverService.Ports ports, GroupObserver observer, long tableBytesMax) {
         this.ports = ports;
         this.observer = observer;
+        this.repeatable = new RepeatableElections(ports.views()::view);
         this.tableBytesMax = tableBytesMax;
     }
 
     CompletionStage<FailoverReply> handle(FailoverRequest request, String requester) {
         Term term = ports.leadership().current().term();
+        long beganNanos = ports.clock().nanoTime();
         observer.requested(request);
         CompletableFuture<Void> begun = new CompletableFuture<>();
         ports.thread()
@@ -69,8 +73,14 @@ final class FailoverLeader {
                         confirmed -> isListing(request)
                                 ? CompletableFuture.completedStage(list(request))
                                 : decide(request, requester, term, 1)
-                                        .thenApply(reply -> observer.replied(request, reply)),
+                                        .thenApply(reply ->
+                                                isTooLate(beganNanos) ? reply : observer.replied(request, reply)),
                         ports::execute);
+    }
+
+    /** The broker has had an error in place of such a reply, and so still lacks its role. */
+    private boolean isTooLate(long beganNanos) {
+        return ports.clock().nanoTime() - beganNanos > FailoverService.REPLY_TIMEOUT.toNanos();
     }
 
     private static boolean isListing(FailoverRequest request) {
@@ -101,7 +111,13 @@ final class FailoverLeader {
 
     private CompletionStage<FailoverReply> decide(FailoverRequest request, String requester, Term term, int attempt) {
         GroupFacts facts = observer.facts(new BrokerName(request.getBroker()));
-        RequestResult result = RequestRules.decide(facts, request);
+        if (request.getKind() == Kind.REGISTER) {
+            repeatable.registered(new BrokerSender(facts.row().name(), new BrokerAddress(request.getAddress())));
+        }
+        RequestResult result =
+                request.getKind() == Kind.ASK_FOR_ELECTION && repeatable.isRepeatable(facts, request.getId(), term)
+                        ? RequestResult.unchanged(facts)
+                        : RequestRules.decide(facts, request);
         if (result.change().isEmpty()) {
             return CompletableFuture.completedStage(result.reply());
         }
@@ -130,25 +146,37 @@ final class FailoverLeader {
     CompletionStage<Outcome> commit(
             GroupFacts facts, GroupChange change, String requester, Term term, Predicate<Long> notified) {
         Command command = new ChangeFailoverGroup(change.next().nextRevision(), change.event(), term);
+        if (change.event() == EventKind.MASTER_ELECTED) {
+            repeatable.proposed(change.next(), term);
+        }
         return ports.proposer()
                 .propose(command, new Origin(facts.nowMillis(), requester, change.reason()), term)
                 .thenApplyAsync(
                         outcome -> {
                             if (outcome.isSuccess() && change.event() == EventKind.MASTER_ELECTED) {
-                                if (facts.row().roles().masterEpoch() > 0) {
-                                    ports.metrics().masterReplaced();
-                                }
-                                if (ports.views()
-                                        .view()
-                                        .configuration()
-                                        .settings()
-                                        .isOn(ClusterSetting.NOTIFY_BROKER_ROLE_CHANGED)) {
-                                    sendNotices(facts, change.next(), notified);
-                                }
+                                elected(facts, change.next(), notified);
                             }
                             return outcome;
                         },
                         ports::execute);
+    }
+
+    private void elected(GroupFacts facts, FailoverGroup next, Predicate<Long> notified) {
+        long winner = next.roles().master();
+        if (facts.row().roles().masterEpoch() > 0) {
+            ports.metrics().masterReplaced();
+        }
+        if (facts.logState(winner) != LogState.WHOLE) {
+            LOG.warn(
+                    "event=shorter-log-elected broker={} replica={} offset={} former-offset={}",
+                    Printable.quoted(next.name().value()),
+                    winner,
+                    facts.offset(winner),
+                    facts.contact(winner).orElseThrow().reached().offset());
+        }
+        if (ports.views().view().configuration().settings().isOn(ClusterSetting.NOTIFY_BROKER_ROLE_CHANGED)) {
+            sendNotices(facts, next, notified);
+        }
     }
 
     /**

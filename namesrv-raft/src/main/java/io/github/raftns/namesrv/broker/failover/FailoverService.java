@@ -1,6 +1,7 @@
 package io.github.raftns.namesrv.broker.failover;
 
 import io.github.raftns.namesrv.broker.address.AddressVerifier;
+import io.github.raftns.namesrv.broker.address.ReplicaRoles;
 import io.github.raftns.namesrv.broker.probe.ProvenAddresses;
 import io.github.raftns.namesrv.broker.probe.SharedProber;
 import io.github.raftns.namesrv.metrics.NodeMetrics;
@@ -61,7 +62,7 @@ public final class FailoverService implements FailoverRequests, FailoverPeers.Ha
     private static final Duration PROOF_INTERVAL = Duration.ofSeconds(2);
 
     /** A broker closes its connection when a reply takes 3 s. */
-    private static final Duration REPLY_TIMEOUT = Duration.ofMillis(2_500);
+    static final Duration REPLY_TIMEOUT = Duration.ofMillis(2_500);
 
     private static final int REQUESTS_MAX = 512;
 
@@ -138,6 +139,10 @@ public final class FailoverService implements FailoverRequests, FailoverPeers.Ha
         }
     }
 
+    public ReplicaRoles roles() {
+        return new ObservedRoles(observer);
+    }
+
     public boolean isLevelReached() {
         return ports.views().view().featureLevel() >= FailoverGroup.FEATURE_LEVEL;
     }
@@ -172,7 +177,10 @@ public final class FailoverService implements FailoverRequests, FailoverPeers.Ha
         boolean foreign = (row.exists() && !row.cluster().value().equals(heartbeat.getCluster()))
                 || (stored != null && !row.isHeld() && !stored.address().value().equals(heartbeat.getAddress()));
         if (RequestRules.isValidId(heartbeat.getId()) && !foreign) {
-            heartbeats.add(heartbeat, connection, stored != null);
+            boolean registered =
+                    ports.views().view().replicaByAddress(row.name(), new BrokerAddress(heartbeat.getAddress()))
+                            != null;
+            heartbeats.add(heartbeat, connection, row, registered);
         }
     }
 
@@ -192,7 +200,8 @@ public final class FailoverService implements FailoverRequests, FailoverPeers.Ha
 
     /** A broker has closed a connection on which it sent heartbeats. */
     public void disconnected(long connection) {
-        heartbeats.disconnected(connection).forEach(ports.addresses().contacts()::disconnectedFromController);
+        boolean wasLate = ports.lag().wasBehindSince(ports.clock().nanoTime() - REPLY_TIMEOUT.toNanos());
+        heartbeats.disconnected(connection, wasLate).forEach(ports.addresses().contacts()::disconnectedFromController);
         if (checkScheduled.compareAndSet(false, true)) {
             ports.execute(() -> {
                 checkScheduled.set(false);

@@ -108,6 +108,20 @@ record GroupFacts(
                 .orElse(ControllerRequests.DEFAULT_TIMEOUT_MILLIS);
     }
 
+    LogState logState(long id) {
+        return contact(id)
+                .map(contact -> contact.reached()
+                        .stateOf(contact.heartbeat().getMaxOffset(), row.roles().masterEpoch()))
+                .orElse(LogState.WHOLE);
+    }
+
+    /** Returns whether the replica at an address has asked for a role more than once. Only the leader knows that. */
+    boolean lacksRoleAt(BrokerAddress address) {
+        return Optional.ofNullable(starts.get(address))
+                .filter(start -> start.repeated() && isStarting(start.id()))
+                .isPresent();
+    }
+
     /** Returns whether the elected master is not heard, although this node has had the time to hear it. */
     boolean isMasterMissing() {
         return !isPresent(master()) && (contact(master()).isPresent() || listenedMillis >= timeoutMillis(master()));
@@ -174,7 +188,9 @@ record GroupFacts(
                     .setAddress(replica.address().value())
                     .setInSync(group.roles().inSync().contains(id))
                     .setAlive(isAliveAt(id, replica.address()))
-                    .setStarting(isStarting(id));
+                    .setStarting(isStarting(id))
+                    .setLogShrunk(
+                            group.roles().equals(row.roles()) && logState(id).isShrunk());
             if (isAlive(id) && isAlive(master)) {
                 described.setLagBytes(Math.max(0, offset(master) - offset(id)));
             }
@@ -192,7 +208,8 @@ record GroupFacts(
                 && (sender == null || !sender.isOtherThan(row.name(), id));
     }
 
-    private long offset(long id) {
+    /** Returns the length of the commit log of a replica that has been heard. */
+    long offset(long id) {
         return heard.get(id).heartbeat().getMaxOffset();
     }
 

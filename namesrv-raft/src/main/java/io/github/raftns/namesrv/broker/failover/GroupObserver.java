@@ -1,5 +1,6 @@
 package io.github.raftns.namesrv.broker.failover;
 
+import io.github.raftns.namesrv.broker.address.AddressVerifier;
 import io.github.raftns.namesrv.broker.address.BrokerContacts;
 import io.github.raftns.namesrv.broker.address.Sender;
 import io.github.raftns.namesrv.request.BrokerSender;
@@ -21,6 +22,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
@@ -108,13 +110,40 @@ final class GroupObserver {
                 .askMembers(query, (member, answer) -> heartbeats.reportedBy(member, answer.getHeardList()));
     }
 
+    /** Only the leader is asked, because a former leader does not learn that the broker has got its role. */
+    CompletionStage<Boolean> askLeaderIfLacksRole(BrokerSender broker) {
+        FailoverCall query =
+                FailoverCall.newBuilder().addNames(broker.name().value()).build();
+        CompletionStage<Optional<FailoverAnswer>> answer = ports.leadership()
+                .current()
+                .leader()
+                .filter(leader -> !leader.id().equals(ports.self()))
+                .map(leader -> ports.peers().callFailover(leader, query, AddressVerifier.QUERY_TIMEOUT))
+                .orElseGet(() -> CompletableFuture.completedStage(Optional.of(report(query))));
+        return answer.thenApply(given -> given.filter(report -> report.getAddressesWithoutRoleList()
+                        .contains(broker.address().value()))
+                .isPresent());
+    }
+
     /** Answers another member's question. */
     FailoverAnswer report(FailoverCall query) {
         return FailoverAnswer.newBuilder()
                 .addAllHeard(heartbeats.report(query.getNamesList()))
+                .addAllAddressesWithoutRole(
+                        ports.leadership().current().isLeader()
+                                ? addressesWithoutRole(query.getNamesList())
+                                : List.of())
                 .setKnowsSenders(true)
                 .addAllSenders(contacts.report(query.getAddressesList()))
                 .build();
+    }
+
+    private List<String> addressesWithoutRole(List<String> names) {
+        return names.stream()
+                .map(name -> facts(new BrokerName(name)))
+                .flatMap(facts -> facts.starts().keySet().stream().filter(facts::lacksRoleAt))
+                .map(BrokerAddress::value)
+                .toList();
     }
 
     private Optional<BrokerSender> startingSender(FailoverRequest request) {

@@ -2,6 +2,7 @@ package io.github.raftns.namesrv.broker.failover;
 
 import io.github.raftns.namesrv.state.command.FailoverGroup;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * Says why a group needs a new master.
@@ -15,12 +16,22 @@ record MasterFailure(String reason, long ageMillis, boolean restarted) {
     /** No broker has its store open sooner than this after its former process ended. */
     private static final long START_MILLIS = 1_000;
 
+    /** A master takes messages while it unregisters, so its log counts as complete only after this long without one. */
+    private static final long IDLE_MILLIS = 500;
+
     /** What a probe has found at the master's address. */
     enum Probe {
         ANSWERS,
-        /** Nothing accepts a connection there, and it has answered this node before. */
-        GONE,
-        SILENT
+        /** Its host refuses connections, and it has answered this node before, if only before this node's restart. */
+        REFUSED,
+        /** No connection comes about, and it has answered since this node's start. */
+        UNREACHABLE,
+        SILENT,
+        NOT_PROBED;
+
+        boolean isGone() {
+            return this == REFUSED || this == UNREACHABLE;
+        }
     }
 
     /**
@@ -38,29 +49,104 @@ record MasterFailure(String reason, long ageMillis, boolean restarted) {
                     .filter(StartingReplicas.Start::repeated)
                     .map(start -> new MasterFailure("the master restarted", start.sinceMillis() + START_MILLIS, true));
         }
-        String former = "the former master " + facts.row().masterAddress().orElseThrow();
-        Optional<Contact> contact = facts.contact(master);
-        boolean disconnected = contact.filter(Contact::isDisconnected).isPresent();
-        boolean lostAddress = facts.hasLostAddress(master);
-        if (disconnected && (probe == Probe.GONE || lostAddress)) {
-            return Optional.of(new MasterFailure(
-                    former + " closed its connection and "
-                            + (lostAddress ? "another broker has its address" : "refuses new ones"),
-                    contact.get().disconnectedMillis().orElseThrow(),
-                    false));
+        return closed(facts, probe)
+                .or(() -> shuttingDown(facts, probe))
+                .or(() -> endedUnheard(facts, probe))
+                .or(() -> timedOut(facts, probe, witnessMillis));
+    }
+
+    /** A live broker also closes its connection, as does a proxy that reloads, so a close needs a second sign. */
+    private static Optional<MasterFailure> closed(GroupFacts facts, Probe probe) {
+        return facts.contact(facts.master()).filter(Contact::isDisconnected).flatMap(contact -> {
+            long closedMillis = contact.disconnectedMillis().orElseThrow();
+            return signOfEnd(facts, probe, closedMillis)
+                    .map(sign -> failure(facts, "closed its connection and " + sign, closedMillis));
+        });
+    }
+
+    private static Optional<String> signOfEnd(GroupFacts facts, Probe probe, long closedMillis) {
+        if (facts.hasLostAddress(facts.master())) {
+            return Optional.of("another broker has its address");
         }
+        if (probe.isGone()) {
+            return Optional.of("refuses new ones");
+        }
+        if (probe != Probe.SILENT) {
+            return Optional.empty();
+        }
+        if (hasUnregistered(facts)) {
+            return Optional.of("has unregistered");
+        }
+        // A long gap of a slave counts too, because whatever delayed it may still delay the master.
+        long gapMillis = facts.row().roles().inSync().stream()
+                .flatMap(id -> facts.contact(id).stream())
+                .mapToLong(Contact::gapMillis)
+                .max()
+                .orElseThrow();
+        return closedMillis >= 2 * gapMillis ? Optional.of("missed two heartbeats") : Optional.empty();
+    }
+
+    /**
+     * A master that shuts down unregisters and closes its port at once, but sends heartbeats and feeds its slaves for some
+     * seconds more. That is of use only until one of them has all its messages. No other slave can then have more,
+     * so heartbeats of any age decide.
+     */
+    private static Optional<MasterFailure> shuttingDown(GroupFacts facts, Probe probe) {
+        boolean handedOver = probe == Probe.REFUSED
+                && hasUnregistered(facts)
+                && runningSlaves(facts).anyMatch(id -> facts.offset(id) >= facts.offset(facts.master()));
+        return handedOver
+                ? Optional.of(failure(facts, "has unregistered and closed its port", Long.MAX_VALUE))
+                : Optional.empty();
+    }
+
+    /** Requires that a slave is still registered, because the brokers may otherwise just use other NameServers. */
+    private static boolean hasUnregistered(GroupFacts facts) {
+        return facts.contact(facts.master())
+                        .filter(contact -> contact.history().idleUnregisteredMillis() >= IDLE_MILLIS)
+                        .isPresent()
+                && runningSlaves(facts)
+                        .anyMatch(id -> facts.registeredAt(
+                                        facts.contact(id).orElseThrow().address())
+                                .isPresent());
+    }
+
+    private static Stream<Long> runningSlaves(GroupFacts facts) {
+        return facts.row().roles().inSync().stream().filter(id -> id != facts.master() && facts.isRunning(id));
+    }
+
+    /**
+     * Finds a master that ended while the nodes were down. This applies only to one with a single slave in sync, since
+     * several are compared by their heartbeats after the failure, whose time is not known here.
+     */
+    private static Optional<MasterFailure> endedUnheard(GroupFacts facts, Probe probe) {
+        return probe == Probe.REFUSED
+                        && facts.contact(facts.master()).isEmpty()
+                        && facts.row().roles().inSync().size() == 2
+                        && runningSlaves(facts).findAny().isPresent()
+                ? Optional.of(failure(facts, "has not been heard, and refuses connections", 0))
+                : Optional.empty();
+    }
+
+    private static Optional<MasterFailure> timedOut(GroupFacts facts, Probe probe, long witnessMillis) {
+        long master = facts.master();
+        boolean disconnected =
+                facts.contact(master).filter(Contact::isDisconnected).isPresent();
         // Its heartbeats may be waiting behind its registrations, with which they share threads.
-        boolean stillWorks = probe == Probe.ANSWERS && !disconnected && !lostAddress;
+        boolean stillWorks = probe == Probe.ANSWERS && !disconnected && !facts.hasLostAddress(master);
         long allowedMillis = facts.timeoutMillis(master) * (stillWorks ? 2 : 1);
         long silentMillis = silentMillis(facts, master, witnessMillis);
         // One that an operator has just chosen may not have asked for its role yet.
         boolean justChosen = Math.abs(facts.nowMillis() - facts.row().status().sinceMillis()) < allowedMillis;
         return !justChosen && hasTimedOut(facts, master, allowedMillis, witnessMillis)
-                ? Optional.of(new MasterFailure(
-                        former + " sent no heartbeat for " + silentMillis / 1_000 + " s",
-                        silentMillis - allowedMillis,
-                        false))
+                ? Optional.of(failure(
+                        facts, "sent no heartbeat for " + silentMillis / 1_000 + " s", silentMillis - allowedMillis))
                 : Optional.empty();
+    }
+
+    private static MasterFailure failure(GroupFacts facts, String what, long ageMillis) {
+        return new MasterFailure(
+                "the former master " + facts.row().masterAddress().orElseThrow() + " " + what, ageMillis, false);
     }
 
     /**

@@ -57,8 +57,8 @@ final class MasterWatch {
         }
         for (GroupFacts facts : groups) {
             BrokerName name = facts.row().name();
-            if (due(facts, Probe.GONE).isPresent() && changing.add(name)) {
-                confirm(facts.row())
+            if (due(facts, Probe.REFUSED).isPresent() && changing.add(name)) {
+                confirm(facts)
                         .thenComposeAsync(probe -> commitIfDue(facts.row(), probe, leadership.term()), ports::execute)
                         .whenCompleteAsync(
                                 (done, fault) -> {
@@ -96,13 +96,16 @@ final class MasterWatch {
      * Probes the master and asks the members. If the master of a pair has provably ended, no member can know of a better
      * successor, so a silent one delays nothing.
      */
-    private CompletionStage<Probe> confirm(FailoverGroup row) {
+    private CompletionStage<Probe> confirm(GroupFacts facts) {
+        FailoverGroup row = facts.row();
+        boolean closed =
+                facts.contact(facts.master()).filter(Contact::isDisconnected).isPresent();
         CompletionStage<Void> asked = observer.askMembers(List.of(row.name()));
         return row.masterAddress()
                 .filter(address -> !row.isHeld())
                 .map(probes::probe)
-                .orElseGet(() -> CompletableFuture.completedStage(Probe.SILENT))
-                .thenCompose(probe -> probe == Probe.GONE && row.replicas().size() <= 2
+                .orElseGet(() -> CompletableFuture.completedStage(Probe.NOT_PROBED))
+                .thenCompose(probe -> closed && probe.isGone() && row.replicas().size() <= 2
                         ? CompletableFuture.completedStage(probe)
                         : asked.thenApply(all -> probe));
     }

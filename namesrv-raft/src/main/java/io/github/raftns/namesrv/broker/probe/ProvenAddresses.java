@@ -35,6 +35,13 @@ public final class ProvenAddresses {
         return answeredSinceStart.contains(address);
     }
 
+    /** A stored proof counts here too. */
+    public synchronized boolean hasEverAnswered(BrokerAddress address) {
+        return hasAnsweredSinceStart(address)
+                || registrations.values().stream()
+                        .anyMatch(proof -> proof.address().equals(address));
+    }
+
     public synchronized void answered(BrokerAddress address) {
         answeredSinceStart.add(address);
     }

@@ -97,6 +97,12 @@ public final class ProvisionalRequests {
             }
             return false;
         }
+        if (request instanceof RegisterBrokerRequest claim
+                && AddressVerifier.claimsMasterId(routes.view(), claim.broker())
+                && addresses.roles().mayLackMessages(sender)) {
+            context.reply(RegistrationReplies.withoutRole(claim.broker()));
+            return true;
+        }
         routes.acknowledges(sender);
         if (request instanceof RegisterBrokerRequest register) {
             TopicReconciler.of(context, sender).nextNumber(); // for the committed topics, this report is a gap

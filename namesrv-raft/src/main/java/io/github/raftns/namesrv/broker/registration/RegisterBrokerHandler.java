@@ -1,5 +1,6 @@
 package io.github.raftns.namesrv.broker.registration;
 
+import io.github.raftns.namesrv.broker.address.AddressVerifier;
 import io.github.raftns.namesrv.broker.liveness.BrokerActivity;
 import io.github.raftns.namesrv.request.BrokerSender;
 import io.github.raftns.namesrv.request.OutcomeReply;
@@ -36,6 +37,7 @@ import org.slf4j.LoggerFactory;
  * 1. this class, on the event loop
  *      repeats the last report -----> success, without parsing                          RENEWAL_RECOGNISED
  *      no admission permit ---------> SYSTEM_BUSY                                       FAILED
+ *      id 0 without a role ---------> SYSTEM_ERROR                                      FAILED
  *    TableOffers, on a follower: offer a large table by its fingerprint
  *      the leader has stored it ----> success, without parsing                          RENEWAL_RECOGNISED
  * 2. RegistrationProcessor, on a worker: parse, and diff against the route view
@@ -70,6 +72,7 @@ public final class RegisterBrokerHandler {
     private final StaleRequestGuard staleRequests;
     private final DeletionGrace deletions;
     private final MonotonicClock clock;
+    private final AddressVerifier addresses;
     private final TableOffers offers;
     private final RegistrationReplies replies;
 
@@ -82,6 +85,7 @@ public final class RegisterBrokerHandler {
             StaleRequestGuard staleRequests,
             DeletionGrace deletions,
             MonotonicClock clock,
+            AddressVerifier addresses,
             TableOffers offers,
             RegistrationReplies replies) {
         this.contexts = contexts;
@@ -92,6 +96,7 @@ public final class RegisterBrokerHandler {
         this.staleRequests = staleRequests;
         this.deletions = deletions;
         this.clock = clock;
+        this.addresses = addresses;
         this.offers = offers;
         this.replies = replies;
     }
@@ -176,8 +181,33 @@ public final class RegisterBrokerHandler {
             giveUp(pending, OutcomeReply.overloaded());
         } else {
             staleRequests.check(
-                    context, () -> start(pending), () -> giveUp(pending, StaleRequestGuard.staleReply(context)));
+                    context,
+                    () -> startUnlessRoleIsMissing(pending),
+                    () -> giveUp(pending, StaleRequestGuard.staleReply(context)));
         }
+    }
+
+    /** A broker in controller mode may register as id 0 while it waits for its role. Slaves must not copy from it. */
+    private void startUnlessRoleIsMissing(PendingRegistration pending) {
+        BrokerIdentity broker = pending.broker();
+        if (!AddressVerifier.claimsMasterId(contexts.currentView(), broker)) {
+            start(pending);
+            return;
+        }
+        addresses
+                .roles()
+                .lacksRole(BrokerSender.of(broker))
+                .whenCompleteAsync(
+                        (lacksRole, fault) -> {
+                            if (fault != null) {
+                                finish(pending, fault);
+                            } else if (lacksRole) {
+                                giveUp(pending, RegistrationReplies.withoutRole(broker));
+                            } else {
+                                start(pending);
+                            }
+                        },
+                        pending.context().peer()::execute);
     }
 
     private void giveUp(PendingRegistration pending, Response response) {

@@ -45,6 +45,14 @@ public final class RegistrationReplies {
         this.addresses = addresses;
     }
 
+    /** The broker registers again as soon as it has a role. */
+    static Response withoutRole(BrokerIdentity broker) {
+        return Response.error(
+                ResponseCode.SYSTEM_ERROR,
+                broker.address() + " is not routed as the master of " + broker.name()
+                        + " until the controller has given it that role; see \"ns failover status\"");
+    }
+
     /** Acknowledges a repeat that was recognised by its fingerprint, without parsing. Runs on the event loop. */
     void recognised(RequestContext context, RegisterBrokerRequest request) {
         metrics.registration(RegistrationResult.RENEWAL_RECOGNISED);

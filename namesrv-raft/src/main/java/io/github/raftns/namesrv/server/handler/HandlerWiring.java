@@ -162,6 +162,7 @@ public final class HandlerWiring {
                 staleRequests,
                 node.deletions(),
                 node.clock(),
+                node.addresses(),
                 offers,
                 replies);
     }

@@ -2,7 +2,6 @@ package io.github.raftns.namesrv.server.handler;
 
 import io.github.raftns.namesrv.broker.address.AddressVerifier;
 import io.github.raftns.namesrv.request.RequestContext;
-import io.github.raftns.namesrv.state.view.RouteView;
 import io.github.raftns.rpc.codec.BodyDialect;
 import io.github.raftns.rpc.codec.MemberGroupBody;
 import io.github.raftns.rpc.codec.RouteBody;
@@ -16,7 +15,6 @@ import io.github.raftns.rpc.model.BrokerId;
 import io.github.raftns.rpc.model.BrokerName;
 import java.util.List;
 import java.util.SortedMap;
-import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.stream.Stream;
@@ -24,7 +22,7 @@ import java.util.stream.Stream;
 /**
  * Tells a broker the replicas of its group: by {@code GET_BROKER_MEMBER_GROUP} (code 901), or by default as the route
  * of a topic that is named after the group. A broker with {@code enableSlaveActingMaster} copies from the master that
- * it finds there, and a master invites the others to copy from it. So only verified addresses are shown.
+ * it finds there, and a master invites the others to copy from it. So the {@link AddressVerifier} decides what is shown.
  */
 final class MemberGroupHandler {
     private final AddressVerifier addresses;
@@ -34,10 +32,9 @@ final class MemberGroupHandler {
     }
 
     void handle(RequestContext context, MemberGroupRequest request) {
-        context.replyLater(
-                verified(context.view(), request.name(), context.view().memberGroup(request.name()))
-                        .thenApply(replicas ->
-                                Response.ok(MemberGroupBody.encode(request.cluster(), request.name(), replicas))));
+        context.replyLater(shown(context, request.name(), context.view().memberGroup(request.name()))
+                .thenApply(
+                        replicas -> Response.ok(MemberGroupBody.encode(request.cluster(), request.name(), replicas))));
     }
 
     /** Answers the lookup of a group's topic that has a route. */
@@ -46,7 +43,7 @@ final class MemberGroupHandler {
         CompletionStage<List<RouteGroup>> groups = CompletableFuture.completedStage(List.of());
         for (RouteGroup group : route.groups()) {
             groups = groups.thenCombine(
-                    verified(context.view(), group.name(), group.addresses()),
+                    shown(context, group.name(), group.addresses()),
                     (earlier, replicas) -> Stream.concat(
                                     earlier.stream(),
                                     Stream.of(new RouteGroup(
@@ -63,12 +60,9 @@ final class MemberGroupHandler {
                 BodyDialect.of(request.standardJson())))));
     }
 
-    private CompletionStage<SortedMap<BrokerId, BrokerAddress>> verified(
-            RouteView view, BrokerName name, SortedMap<BrokerId, BrokerAddress> replicas) {
-        return addresses.verify(view, name, replicas.values()).thenApply(verified -> {
-            SortedMap<BrokerId, BrokerAddress> shown = new TreeMap<>(replicas);
-            shown.values().retainAll(verified);
-            return shown;
-        });
+    private CompletionStage<SortedMap<BrokerId, BrokerAddress>> shown(
+            RequestContext context, BrokerName name, SortedMap<BrokerId, BrokerAddress> replicas) {
+        return addresses.memberGroup(
+                context.view(), name, replicas, context.peer().connectionId());
     }
 }

@@ -22,8 +22,8 @@ public record HttpLimits(int connections, int inFlight, long unsentBytes, Durati
 
     static final int BODY_BYTES = 64 << 10;
 
-    /** Returns these limits for another number of connections, with the requests in flight in the same proportion. */
+    /** Returns these limits for another number of connections, of which at most half have a request in flight. */
     public HttpLimits withConnections(int max) {
-        return new HttpLimits(max, Math.max(1, inFlight * max / connections), unsentBytes, clientTimeout);
+        return new HttpLimits(max, Math.max(1, Math.min(inFlight, max / 2)), unsentBytes, clientTimeout);
     }
 }

@@ -95,4 +95,16 @@ record BrokerSettings(
                 actsAsMaster,
                 takesNotices);
     }
+
+    BrokerSettings actingAsMaster() {
+        return new BrokerSettings(
+                replicas,
+                twoOfThreeAcknowledge,
+                heartbeatSeconds,
+                timeoutSeconds,
+                stateVersion,
+                skipsPreOnline,
+                true,
+                takesNotices);
+    }
 }

@@ -84,6 +84,7 @@ class BrokerSettingsTest extends GroupScenario {
         slave.state = State.PAUSED;
         world.pass(11_000);
         master.kill();
+        register(0, behind.address, 1); // before it has found the controller
         behind.state = State.RUNNING;
         world.pass(20_000);
         assertThat(group.routedMaster()).contains(behind.address);

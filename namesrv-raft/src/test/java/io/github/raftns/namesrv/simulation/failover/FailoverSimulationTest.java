@@ -108,6 +108,7 @@ class FailoverSimulationTest {
             }
         }
         world.lead(0);
+        world.commitMillis = 0;
         world.allBrokers().forEach(FailoverSimulationTest::heal);
         world.pass(QUIET_MILLIS);
         if (restoreAt < 40) {
@@ -134,7 +135,7 @@ class FailoverSimulationTest {
     private static void inflictAny(FailoverWorld world) {
         ModelGroup group = world.groups.get(world.random.nextInt(5) / 4);
         ModelBroker broker = anyOf(world, group);
-        switch (world.random.nextInt(24)) {
+        switch (world.random.nextInt(28)) {
             case 0, 1 -> broker.kill();
             case 2 -> broker.state = State.PAUSED;
             case 3 -> broker.cutFrom.add(world.random.nextInt(3));
@@ -147,6 +148,10 @@ class FailoverSimulationTest {
             case 11 -> restartAllWithAddressesExchanged(world);
             case 12 -> delayEachInTurn(world, group);
             case 13, 14 -> group.brokers.forEach(FailoverSimulationTest::heal);
+            case 15 -> world.dialsAreDropped = !world.dialsAreDropped;
+            case 16 -> startLaggingReplicaAsMasterDies(world, broker);
+            case 17 -> wipeSlaveAsMasterDies(world, broker);
+            case 18 -> world.commitMillis = world.random.nextBoolean() ? 0 : world.random.nextInt(5_000);
             default -> heal(broker);
         }
     }
@@ -186,6 +191,33 @@ class FailoverSimulationTest {
         brokers.get(2 % brokers.size()).kill();
         passAndCheck(world, world.random.nextInt(3_000));
         brokers.stream().limit(2).forEach(FailoverSimulationTest::heal);
+    }
+
+    private static void startLaggingReplicaAsMasterDies(FailoverWorld world, ModelBroker lagging) {
+        lagging.kill();
+        passAndCheck(world, 10_000);
+        lagging.group.brokers.stream().filter(ModelBroker::isElectedMaster).forEach(ModelBroker::kill);
+        if (world.random.nextBoolean()) {
+            world.restartNodes();
+        }
+        passAndCheck(world, world.random.nextInt(3_000));
+        heal(lagging);
+    }
+
+    /** The nodes know only from memory how long a log was, so no other fault comes until the slave has its copy again. */
+    private static void wipeSlaveAsMasterDies(FailoverWorld world, ModelBroker slave) {
+        ModelGroup group = slave.group;
+        world.lead(0);
+        group.brokers.forEach(FailoverSimulationTest::heal);
+        passAndCheck(world, QUIET_MILLIS);
+        if (!slave.isElectedMaster() && !group.row().isHeld()) {
+            group.brokers.forEach(ModelBroker::kill);
+            slave.log.keepFirst(0);
+            heal(slave);
+            passAndCheck(world, 30_000);
+            group.brokers.forEach(FailoverSimulationTest::heal);
+            passAndCheck(world, QUIET_MILLIS);
+        }
     }
 
     private static ModelBroker anyOf(FailoverWorld world, ModelGroup group) {

@@ -16,8 +16,12 @@ import io.github.raftns.namesrv.state.command.ChangeFailoverGroup;
 import io.github.raftns.namesrv.state.command.ChangeMembership;
 import io.github.raftns.namesrv.state.command.ChangeSettings;
 import io.github.raftns.namesrv.state.command.ClusterSetting;
+import io.github.raftns.namesrv.state.command.Command;
 import io.github.raftns.namesrv.state.command.EventKind;
 import io.github.raftns.namesrv.state.command.FailoverGroup;
+import io.github.raftns.namesrv.state.command.Origin;
+import io.github.raftns.namesrv.state.command.Outcome;
+import io.github.raftns.namesrv.state.command.Proposer;
 import io.github.raftns.namesrv.state.command.RegisterBroker;
 import io.github.raftns.namesrv.state.command.UnregisterBroker;
 import io.github.raftns.namesrv.state.view.RouteView;
@@ -31,9 +35,11 @@ import io.github.raftns.namesrv.testing.ScriptedEventLoopLag;
 import io.github.raftns.rpc.message.IncomingResponse;
 import io.github.raftns.rpc.message.OutgoingRequest;
 import io.github.raftns.rpc.model.BrokerAddress;
+import io.github.raftns.rpc.model.BrokerId;
 import io.github.raftns.rpc.model.BrokerName;
 import io.github.raftns.rpc.model.EncodedBody;
 import io.github.raftns.rpc.model.Registration;
+import io.github.raftns.rpc.model.Term;
 import io.github.raftns.rpc.wire.FailoverAnswer;
 import io.github.raftns.rpc.wire.FailoverCall;
 import io.github.raftns.rpc.wire.FailoverReply;
@@ -48,6 +54,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
+import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -88,6 +95,12 @@ final class FailoverWorld {
 
     boolean keptConnectionsAreSilent;
 
+    /** A firewall drops the nodes' probes and notices. */
+    boolean dialsAreDropped;
+
+    /** How long the commit of a change of a failover group takes. */
+    long commitMillis;
+
     /** Lets a test plant a fault in what brokers are told. */
     BiFunction<FailoverRequest, FailoverReply, FailoverReply> replies = (request, reply) -> reply;
 
@@ -97,6 +110,7 @@ final class FailoverWorld {
     private final List<Node> nodes = new ArrayList<>();
     private final Set<Member> hung = new HashSet<>();
     private final Map<BrokerSender, Long> registeredMillis = new HashMap<>();
+    private final Map<Member, RememberedPaths> storedProofs = new HashMap<>();
     private int leader;
     private int messages;
 
@@ -150,6 +164,7 @@ final class FailoverWorld {
                                 .toList(),
                         this::call,
                         new BrokerContacts(time, this::view),
+                        () -> node(MEMBERS.indexOf(member)).roles(),
                         time),
                 Duration.ofMinutes(2));
         Prober prober = new Prober() {
@@ -160,15 +175,19 @@ final class FailoverWorld {
 
             @Override
             public CompletionStage<ProbeResult> askOnNewConnection(BrokerAddress address, Duration timeout) {
-                return soon(() ->
-                        listeningAt(address.value()).map(ModelBroker::probed).orElse(ProbeResult.REFUSED));
+                return dialsAreDropped
+                        ? after(timeout, () -> ProbeResult.UNREACHABLE)
+                        : soon(() -> listeningAt(address.value())
+                                .map(ModelBroker::probed)
+                                .orElse(ProbeResult.REFUSED));
             }
 
             @Override
             public void keepOnly(Set<BrokerAddress> addresses) {}
         };
         SharedProber shared = new SharedProber(prober, new ScriptedEventLoopLag(time), time);
-        ProvenAddresses proven = new ProvenAddresses(new RememberedPaths());
+        ProvenAddresses proven =
+                new ProvenAddresses(storedProofs.computeIfAbsent(member, first -> new RememberedPaths()));
         FailoverService service = new FailoverService(
                 new FailoverService.Ports(
                         member.id(),
@@ -177,7 +196,7 @@ final class FailoverWorld {
                         () -> leadership.current().isLeader() ? 0 : followerAgeMillis,
                         this::call,
                         addresses,
-                        log,
+                        new DelayedLog(),
                         new ScriptedBarrier(),
                         shared,
                         proven,
@@ -205,7 +224,9 @@ final class FailoverWorld {
     private CompletionStage<IncomingResponse> notice(BrokerAddress address, OutgoingRequest notice, Duration timeout) {
         return soon(() -> {
             notified.add(address.value());
-            listeningAt(address.value()).ifPresent(broker -> broker.notified(notice.extFields()));
+            listeningAt(address.value())
+                    .filter(broker -> !dialsAreDropped)
+                    .ifPresent(broker -> broker.notified(notice.extFields()));
             return new IncomingResponse(0, null, new TreeMap<>(), EncodedBody.EMPTY);
         });
     }
@@ -258,27 +279,45 @@ final class FailoverWorld {
     CompletionStage<Optional<String>> register(ModelBroker broker, Registration registration) {
         List<Node> reached = reachableFrom(broker);
         BrokerSender sender = BrokerSender.of(registration.broker());
-        reached.forEach(node -> node.addresses().contacts().requested(sender, 1, false));
+        reached.forEach(node -> node.addresses().contacts().requested(sender, broker.connection(), false));
         if (!hasLeader() || reached.isEmpty()) {
             return CompletableFuture.completedStage(Optional.empty());
         }
-        registeredMillis.put(sender, time.millis());
+        AddressVerifier addresses = reached.get(random.nextInt(reached.size())).addresses();
+        CompletionStage<Boolean> lacksRole = AddressVerifier.claimsMasterId(view(), registration.broker())
+                ? addresses.roles().lacksRole(sender)
+                : CompletableFuture.completedStage(false);
+        return lacksRole.thenCompose(refused ->
+                refused ? CompletableFuture.completedStage(Optional.empty()) : store(registration, addresses));
+    }
+
+    private CompletionStage<Optional<String>> store(Registration registration, AddressVerifier addresses) {
+        registeredMillis.put(BrokerSender.of(registration.broker()), time.millis());
         log.append(new RegisterBroker(registration, null, true, 0));
-        return reached.get(random.nextInt(reached.size()))
-                .addresses()
+        return addresses
                 .masterOf(view(), registration.broker())
                 .thenApply(master -> master.map(found -> found.address().value()));
     }
 
+    void unregister(ModelBroker broker) {
+        Optional.ofNullable(view().replicaByAddress(broker.group.name, new BrokerAddress(broker.address)))
+                .filter(replica -> hasLeader())
+                .ifPresent(replica -> log.append(new UnregisterBroker(replica.identity(), replica.epoch())));
+    }
+
     CompletionStage<Optional<String>> masterInMemberGroup(ModelBroker broker) {
+        return memberGroup(broker)
+                .thenApply(members ->
+                        Optional.ofNullable(members.get(BrokerId.MASTER)).map(BrokerAddress::value));
+    }
+
+    /** Never completes if the broker reaches no node. */
+    CompletionStage<SortedMap<BrokerId, BrokerAddress>> memberGroup(ModelBroker broker) {
         List<Node> reached = reachableFrom(broker);
-        Optional<String> routed = broker.group.routedMaster();
-        return reached.isEmpty() || routed.isEmpty()
-                ? CompletableFuture.completedStage(Optional.empty())
-                : reached.get(0)
-                        .addresses()
-                        .verify(view(), broker.group.name, List.of(new BrokerAddress(routed.get())))
-                        .thenApply(verified -> routed.filter(any -> !verified.isEmpty()));
+        BrokerName name = broker.group.name;
+        return reached.isEmpty()
+                ? new CompletableFuture<>()
+                : reached.get(0).addresses().memberGroup(view(), name, view().memberGroup(name), broker.connection());
     }
 
     private void removeRowsOfDeadBrokers() {
@@ -343,5 +382,22 @@ final class FailoverWorld {
         return allBrokers()
                 .filter(broker -> broker.listens() && broker.address.equals(address))
                 .findFirst();
+    }
+
+    private final class DelayedLog implements Proposer {
+        private final InMemoryLog history = log;
+
+        @Override
+        public CompletionStage<Outcome> propose(Command command, Origin origin) {
+            return propose(command, origin, history.term());
+        }
+
+        @Override
+        public CompletionStage<Outcome> propose(Command command, Origin origin, Term term) {
+            return commitMillis == 0
+                    ? history.propose(command, origin, term)
+                    : after(Duration.ofMillis(commitMillis), () -> command)
+                            .thenCompose(late -> history.propose(late, origin, term));
+        }
     }
 }

@@ -60,6 +60,8 @@ final class ModelBroker {
     private long connection;
     private boolean listens;
     private boolean hasRegistered;
+    private boolean onlineWithoutRole;
+    private boolean shutsDown;
     private long master;
     private int epoch;
     private int inSyncEpoch;
@@ -88,9 +90,22 @@ final class ModelBroker {
         state = State.KILLED;
         listens = false;
         hasRegistered = false;
+        onlineWithoutRole = false;
+        shutsDown = false;
         master = 0;
         epoch = 0;
         inSyncEpoch = 0;
+    }
+
+    /** It unregisters and closes its port, but sends heartbeats and feeds its slaves until it is killed. */
+    void beginShutdown() {
+        world.unregister(this);
+        listens = false;
+        shutsDown = true;
+    }
+
+    long connection() {
+        return connection;
     }
 
     void closeConnections() {
@@ -140,6 +155,16 @@ final class ModelBroker {
             return;
         }
         seconds++;
+        if (shutsDown) {
+            caughtUpAtSecond.keySet().stream()
+                    .filter(slave -> !slave.copiesNothing)
+                    .forEach(slave -> slave.log.catchUpWith(log));
+            heartbeat();
+            return;
+        }
+        if (listens && master == 0 && !onlineWithoutRole) {
+            prepareToGoOnline();
+        }
         if (seconds % RETRY_AND_POLL_SECONDS == 0) {
             listens = true;
             if (master == 0) {
@@ -148,7 +173,7 @@ final class ModelBroker {
                 poll();
             }
         }
-        if (master != 0 || (settings.skipsPreOnline() && listens)) {
+        if (master != 0 || onlineWithoutRole) {
             if (seconds % settings.heartbeatSeconds() == 0 && id != 0) {
                 heartbeat();
             }
@@ -162,6 +187,32 @@ final class ModelBroker {
         } else if (master != 0) {
             followMaster();
         }
+    }
+
+    /** Without a role it has the id 0, and so offers itself as the source to the first of its member group. */
+    private void prepareToGoOnline() {
+        if (settings.skipsPreOnline()) {
+            goOnline();
+        } else if (settings.actsAsMaster()) {
+            long sentOn = connection;
+            world.memberGroup(this).thenAccept(members -> {
+                if (connection != sentOn || master != 0) {
+                    return;
+                }
+                if (members.isEmpty()) {
+                    goOnline();
+                } else {
+                    world.listeningAt(members.get(members.firstKey()).value())
+                            .filter(member -> member.state == State.RUNNING && member.master != 0 && !member.isMaster())
+                            .ifPresent(slave -> slave.copiesFrom = address);
+                }
+            });
+        }
+    }
+
+    private void goOnline() {
+        onlineWithoutRole = true;
+        registerRoute();
     }
 
     /** It registers once, and then asks for an election until it has a role. */

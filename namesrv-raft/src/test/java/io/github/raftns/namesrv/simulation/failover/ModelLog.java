@@ -30,6 +30,12 @@ final class ModelLog {
         messages.add(message);
     }
 
+    /** Loses messages, as by a power cut or a deletion of files. */
+    void keepFirst(int count) {
+        messages.subList(count, size()).clear();
+        epochStarts.values().removeIf(start -> start >= count);
+    }
+
     /** A master that is given an epoch again moves that epoch's start. */
     void beginEpoch(int epoch) {
         epochStarts.tailMap(epoch, true).clear();

@@ -60,6 +60,7 @@ class MovingAddressesTest extends GroupScenario {
     @Test
     void theBrokerAtTheAddressOfAHungMasterGetsNoNoticeAndDoesNotDoubleTheTimeout() {
         startWithAnotherGroup(2);
+        world.allowUnclean(); // the slave truncates its log for the broker at that address
         slave.copiesNothing = true;
         master.cutFrom.addAll(List.of(0, 1, 2));
         master.kill();

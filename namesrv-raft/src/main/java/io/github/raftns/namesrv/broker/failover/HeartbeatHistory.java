@@ -1,0 +1,45 @@
+package io.github.raftns.namesrv.broker.failover;
+
+import io.github.raftns.rpc.wire.FailoverHeartbeat;
+import java.util.Optional;
+
+/**
+ * Holds what a replica's last heartbeat shows together with its earlier ones.
+ *
+ * @param gapMillis the longest recent time between two heartbeats; 0 from a node of an earlier release
+ * @param logHasGrown whether the commit log has grown on this connection, which it cannot without a role
+ * @param idleUnregisteredMillis for how long its log has kept its length while the routes did not have the replica
+ */
+record HeartbeatHistory(long gapMillis, boolean logHasGrown, long idleUnregisteredMillis) {
+    /** Assumes a gap of half the timeout, so that a close does not shorten the wait before real gaps are known. */
+    static HeartbeatHistory first(FailoverHeartbeat heartbeat) {
+        return new HeartbeatHistory(heartbeat.getTimeoutMillis() / 2, false, 0);
+    }
+
+    /**
+     * Adds a heartbeat. The remembered gap falls by half the time that has passed. The last gap alone would not do,
+     * because a broker with {@code enableSlaveActingMaster} sends two heartbeats at once.
+     *
+     * @param previous the last heartbeat on the same connection
+     */
+    HeartbeatHistory next(
+            FailoverHeartbeat heartbeat, Optional<FailoverHeartbeat> previous, long afterMillis, boolean registered) {
+        Optional<Long> growth = previous.map(last -> heartbeat.getMaxOffset() - last.getMaxOffset());
+        return new HeartbeatHistory(
+                Math.max(afterMillis, gapMillis - afterMillis / 2),
+                growth.filter(bytes -> logHasGrown || bytes > 0).isPresent(),
+                !registered && growth.equals(Optional.of(0L)) ? idleUnregisteredMillis + afterMillis : 0);
+    }
+
+    HeartbeatHistory withGap(long millis) {
+        return new HeartbeatHistory(millis, logHasGrown, idleUnregisteredMillis);
+    }
+
+    /** Combines what two nodes know at the same heartbeat. */
+    HeartbeatHistory merge(HeartbeatHistory other) {
+        return new HeartbeatHistory(
+                Math.max(gapMillis, other.gapMillis),
+                logHasGrown || other.logHasGrown,
+                Math.max(idleUnregisteredMillis, other.idleUnregisteredMillis));
+    }
+}

@@ -1,0 +1,81 @@
+package io.github.raftns.namesrv.broker.failover;
+
+import io.github.raftns.namesrv.broker.address.ReplicaRoles;
+import io.github.raftns.namesrv.request.BrokerSender;
+import io.github.raftns.rpc.model.BrokerAddress;
+import io.github.raftns.rpc.model.BrokerName;
+import io.github.raftns.rpc.model.StockTiming;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+
+/** Answers the remoting port's questions about roles from the {@link GroupFacts}. Thread-safe. */
+final class ObservedRoles implements ReplicaRoles {
+    private final GroupObserver observer;
+
+    ObservedRoles(GroupObserver observer) {
+        this.observer = observer;
+    }
+
+    @Override
+    public CompletionStage<Boolean> lacksRole(BrokerSender broker) {
+        return observer.askLeaderIfLacksRole(broker);
+    }
+
+    /** A broker that cannot find a controller sends no heartbeats, so only the last elected master is trusted unheard. */
+    @Override
+    public boolean mayLackMessages(BrokerSender broker) {
+        GroupFacts facts = observer.facts(broker.name());
+        List<Contact> alive =
+                facts.heard().values().stream().filter(Contact::isAlive).toList();
+        return alive.stream()
+                .filter(contact -> contact.address().equals(broker.address()))
+                .findFirst()
+                .map(own -> alive.stream().anyMatch(other -> isBehind(own, other)))
+                .orElseGet(
+                        () -> !alive.isEmpty() && !facts.row().masterAddress().equals(Optional.of(broker.address())));
+    }
+
+    /** The heartbeat of a running master may be older than its slave's, and so show a shorter log. */
+    private static boolean isBehind(Contact own, Contact other) {
+        int epochs =
+                Integer.compare(own.heartbeat().getEpoch(), other.heartbeat().getEpoch());
+        return epochs < 0
+                || (epochs == 0
+                        && !own.history().logHasGrown()
+                        && own.heartbeat().getMaxOffset() < other.heartbeat().getMaxOffset());
+    }
+
+    @Override
+    public CompletionStage<Boolean> lacksRunningMaster(BrokerName name, Optional<BrokerAddress> registered) {
+        GroupFacts facts = observer.facts(name);
+        // The brokers may send their heartbeats only to other nodes.
+        return facts.row().exists() && facts.heard().values().stream().noneMatch(Contact::isCurrent)
+                ? observer.askMembers(List.of(name))
+                        .thenApply(asked -> lacksRunningMaster(observer.facts(name), registered))
+                : CompletableFuture.completedStage(lacksRunningMaster(facts, registered));
+    }
+
+    private static boolean lacksRunningMaster(GroupFacts facts, Optional<BrokerAddress> registered) {
+        return usesController(facts)
+                && registered.filter(address -> mayRun(facts, address)).isEmpty();
+    }
+
+    /**
+     * A stored group may have gone back to fixed roles. So it counts without heartbeats only in this node's first minute,
+     * while its brokers may still be connecting.
+     */
+    private static boolean usesController(GroupFacts facts) {
+        return facts.heard().values().stream().anyMatch(contact -> !contact.isDisconnected())
+                || (facts.row().exists() && facts.listenedMillis() < StockTiming.LONGEST_PERIOD.toMillis());
+    }
+
+    /** One that was never heard may not have found this node's controller port yet. */
+    private static boolean mayRun(GroupFacts facts, BrokerAddress address) {
+        List<Contact> heard = facts.heard().values().stream()
+                .filter(contact -> contact.address().equals(address))
+                .toList();
+        return !facts.lacksRoleAt(address) && (heard.isEmpty() || heard.stream().anyMatch(Contact::isAlive));
+    }
+}

@@ -1,0 +1,76 @@
+package io.github.raftns.namesrv.broker.failover;
+
+import io.github.raftns.namesrv.state.command.FailoverGroup.Roles;
+import io.github.raftns.rpc.wire.FailoverHeartbeat;
+import java.util.Optional;
+import java.util.stream.LongStream;
+
+/**
+ * Says how long a replica's commit log has been while it was in the SyncStateSet. Such a log only grows within a master
+ * epoch, so a shorter one has lost messages.
+ *
+ * @param offset the end of a message that the replica has had
+ * @param truncatedFrom what that offset was when the log was last wiped, or shrank without a restart; 0 if it never did
+ * @param pendingOffset the master's offset that a slave which lags is to reach next. Nodes do not exchange it
+ */
+record ReachedOffset(int masterEpoch, long offset, long truncatedFrom, long pendingOffset) {
+    static final ReachedOffset NONE = new ReachedOffset(0, 0, 0, 0);
+
+    /**
+     * Adds a heartbeat. A slave may hold the first part of a message, which it drops when its master fails. So it counts as
+     * having reached only offsets that its master has reported, if this node has heard that master.
+     *
+     * @param previous the last heartbeat on the same connection
+     */
+    ReachedOffset next(
+            FailoverHeartbeat heartbeat,
+            Optional<FailoverHeartbeat> previous,
+            Optional<FailoverHeartbeat> ofMaster,
+            Roles roles) {
+        boolean isMaster = heartbeat.getId() == roles.master();
+        if (!roles.inSync().contains(heartbeat.getId()) || (isMaster && heartbeat.getEpoch() < roles.masterEpoch())) {
+            return this;
+        }
+        long length = heartbeat.getMaxOffset();
+        long messageEnd = isMaster
+                ? length
+                : ofMaster.map(FailoverHeartbeat::getMaxOffset).orElse(length);
+        boolean cut = length <= 0
+                || previous.filter(last -> length < last.getMaxOffset()).isPresent();
+        ReachedOffset inEpoch =
+                masterEpoch == roles.masterEpoch() ? this : new ReachedOffset(roles.masterEpoch(), 0, 0, 0);
+        return inEpoch.withLength(length, messageEnd, cut);
+    }
+
+    private ReachedOffset withLength(long length, long messageEnd, boolean cut) {
+        return new ReachedOffset(
+                masterEpoch,
+                LongStream.of(pendingOffset, messageEnd)
+                        .filter(end -> end <= length)
+                        .reduce(offset, Math::max),
+                cut && length < offset ? offset : truncatedFrom,
+                pendingOffset > length ? pendingOffset : messageEnd);
+    }
+
+    ReachedOffset merge(ReachedOffset other) {
+        if (masterEpoch != other.masterEpoch) {
+            return masterEpoch > other.masterEpoch ? this : other;
+        }
+        return new ReachedOffset(
+                masterEpoch,
+                Math.max(offset, other.offset),
+                Math.max(truncatedFrom, other.truncatedFrom),
+                pendingOffset);
+    }
+
+    /** Compares the log's present length. A truncation after an election is no loss. */
+    LogState stateOf(long length, int presentEpoch) {
+        if (masterEpoch != presentEpoch || length >= offset) {
+            return LogState.WHOLE;
+        }
+        if (length <= 0) {
+            return LogState.WIPED;
+        }
+        return length < truncatedFrom ? LogState.TRUNCATED : LogState.TAIL_LOST;
+    }
+}

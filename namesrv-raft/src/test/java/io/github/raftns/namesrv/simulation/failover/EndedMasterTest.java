@@ -1,0 +1,145 @@
+package io.github.raftns.namesrv.simulation.failover;
+
+import io.github.raftns.namesrv.broker.probe.ProbeResult;
+import io.github.raftns.namesrv.broker.probe.ReachableAddress;
+import io.github.raftns.rpc.model.BrokerAddress;
+import io.github.raftns.rpc.model.BrokerId;
+import io.github.raftns.rpc.model.BrokerKey;
+import io.github.raftns.rpc.model.Epoch;
+import io.github.raftns.rpc.wire.FailoverRequest.Kind;
+import java.util.List;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Tests how soon a master that has ended is replaced, and that a live one is not taken for it. */
+class EndedMasterTest extends GroupScenario {
+    @BeforeEach
+    void startPair() {
+        start(BrokerSettings.defaults(2));
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {1, 3})
+    void oneThatNoNodeCanDialIsReplacedTwoHeartbeatGapsAfterItsClose(int gapSeconds) {
+        startBehindFirewall(gapSeconds);
+
+        master.kill();
+
+        assertReplacedBetween(gapSeconds * 2_000L - 100, gapSeconds * 2_000L + 800);
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {1, 4, 8})
+    void aLiveOneOutlastsTheReloadsOfAProxy(int gapSeconds) {
+        startBehindFirewall(gapSeconds);
+
+        for (int reload = 0; reload < 10; reload++) {
+            group.brokers.forEach(ModelBroker::closeConnections);
+            assertStaysFor(10_900);
+        }
+    }
+
+    @Test
+    void aLiveOneOutlastsAnOutageOfAProxyAfterWhichItsSlaveConnectsFirst() {
+        startBehindFirewall(1);
+        group.brokers.forEach(this::disconnect);
+        world.pass(3_000);
+        slave.cutFrom.clear();
+        world.pass(2_000);
+        master.cutFrom.clear();
+
+        assertStaysFor(10_000);
+    }
+
+    @Test
+    void oneThatAnswersProbesAfterItsCloseGetsItsTimeout() {
+        disconnect(master);
+
+        assertReplacedBetween(8_900, 11_000);
+    }
+
+    @Test
+    void aRequestForARoleDoesNotDeposeOneThatHasOnlyClosedItsConnection() {
+        disconnect(master);
+        world.pass(4_000);
+        code(Kind.ASK_FOR_ELECTION, slave.id);
+
+        assertStaysFor(1_000);
+    }
+
+    @Test
+    void afterARestartOfTheNodesARefusalCountsAtAStoredProvenAddress() {
+        storeProofOfMaster();
+        master.kill();
+        world.restartNodes();
+
+        assertReplacedBetween(0, 1_500);
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void neitherAnUnansweredDialThereNorARefusalElsewhereDoes(boolean proven) {
+        if (proven) {
+            storeProofOfMaster();
+        }
+        world.dialsAreDropped = proven;
+        master.kill();
+        world.restartNodes();
+
+        assertReplacedBetween(9_900, 12_500);
+    }
+
+    @Test
+    void oneThatShutsDownIsReplacedBeforeItsProcessEnds() {
+        master.beginShutdown();
+        world.pass(2_500);
+
+        assertServes(slave);
+    }
+
+    @Test
+    void itIsLeftToFeedASlaveThatIsBehind() {
+        slave.copiesNothing = true;
+        world.pass(3_000);
+        master.beginShutdown();
+        assertStaysFor(5_000);
+
+        slave.copiesNothing = false;
+
+        assertReplacedBetween(0, 2_500);
+    }
+
+    @Test
+    void behindAFirewallItIsReplacedAtItsClose() {
+        startBehindFirewall(1);
+        master.beginShutdown();
+        assertStaysFor(5_000);
+
+        master.kill();
+
+        assertReplacedBetween(0, 800);
+    }
+
+    private void startBehindFirewall(int gapSeconds) {
+        start(BrokerSettings.defaults(2).withHeartbeatSeconds(gapSeconds));
+        world.dialsAreDropped = true;
+        world.restartNodes();
+        world.pass(30_000);
+    }
+
+    private void disconnect(ModelBroker broker) {
+        broker.closeConnections();
+        broker.cutFrom.addAll(List.of(0, 1, 2));
+    }
+
+    private void storeProofOfMaster() {
+        ReachableAddress proof = new ReachableAddress(
+                new BrokerKey(group.name, BrokerId.MASTER),
+                new Epoch(1),
+                new BrokerAddress(master.address),
+                ProbeResult.ANSWERED);
+        world.reachableFrom(master).forEach(node -> node.proven().prove(proof));
+    }
+}
