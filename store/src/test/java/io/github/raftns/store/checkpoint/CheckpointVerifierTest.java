@@ -79,15 +79,13 @@ class CheckpointVerifierTest {
     }
 
     @Test
-    void aMissingFileIsNamedUnlessItIsEmpty() throws IOException {
+    void aMissingFileIsNamedWhicheverItIs() throws IOException {
         for (ManifestFile file : sealed.files()) {
             Path path = checkpoint.resolve(file.name());
             byte[] good = Files.readAllBytes(path);
             Files.delete(path);
-            if (good.length > 0) {
-                assertFault(path.toString(), "missing");
-                Files.write(path, good);
-            }
+            assertFault(path.toString(), "missing");
+            Files.write(path, good);
         }
         CheckpointVerifier.verify(checkpoint);
     }
@@ -101,13 +99,12 @@ class CheckpointVerifierTest {
     }
 
     @Test
-    void anExtraFileIsNamedOnlyIfAStoreMightReadIt() throws IOException {
+    void anythingExtraIsNamed() throws IOException {
         Path extra = Files.writeString(checkpoint.resolve("999999.sst"), "x");
         assertFault(extra.toString(), "does not belong");
         Files.delete(extra);
-        Files.createDirectory(checkpoint.resolve("__MACOSX"));
-        Files.writeString(checkpoint.resolve("._000009.sst"), "x");
-        assertThat(CheckpointVerifier.verify(checkpoint).manifest()).isEqualTo(sealed);
+        Path directory = Files.createDirectory(checkpoint.resolve("sub"));
+        assertFault(directory.toString(), "does not belong");
     }
 
     @Test

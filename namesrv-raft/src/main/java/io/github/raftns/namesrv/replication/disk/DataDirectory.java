@@ -171,7 +171,6 @@ public final class DataDirectory implements NodeStorage, AutoCloseable {
         }
         try (Inspection inspection = Inspection.of(layout)) {
             state = inspection.diskState(readPromise());
-            inspection.snapshot().ifPresent(StoredSnapshot::restoreEmptyFiles);
         }
     }
 

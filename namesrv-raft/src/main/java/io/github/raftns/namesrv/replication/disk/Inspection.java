@@ -109,10 +109,6 @@ final class Inspection implements AutoCloseable {
         return identity;
     }
 
-    Optional<StoredSnapshot> snapshot() {
-        return snapshot;
-    }
-
     Optional<StoredLog> log() {
         return log;
     }

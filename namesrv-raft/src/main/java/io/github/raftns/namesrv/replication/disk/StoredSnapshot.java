@@ -67,15 +67,6 @@ record StoredSnapshot(Path checkpoint, LogPosition position, Manifest manifest, 
         return new StoredSnapshot(checkpoint, position, manifest, meta.getPeersCount());
     }
 
-    /** A snapshot is whole without them, but JRaft could not send it to a follower. */
-    void restoreEmptyFiles() {
-        manifest.files().stream()
-                .filter(file -> file.length() == 0)
-                .map(file -> checkpoint.resolve(file.name()))
-                .filter(Files::notExists)
-                .forEach(path -> Disk.write(path, new byte[0]));
-    }
-
     private static long indexOf(Path snapshot) {
         return Long.parseLong(snapshot.getFileName().toString().substring(Snapshot.JRAFT_SNAPSHOT_PREFIX.length()));
     }

@@ -236,21 +236,6 @@ class DataDirectoryTest {
         assertThat(steps).isGreaterThan(10);
     }
 
-    @Test
-    void anEmptyFileThatASnapshotLacksIsCreatedAgain() throws Exception {
-        Directories.found(path, Founding.Source.NOTHING);
-        StoredSnapshot snapshot =
-                StoredSnapshot.verifyNewest(new Layout(path).snapshots(), true).orElseThrow();
-        Path empty = Disk.list(snapshot.checkpoint()).stream()
-                .filter(file -> Disk.bytesBelow(file) == 0)
-                .findFirst()
-                .orElseThrow();
-        Files.delete(empty);
-
-        assertThat(stateOf(path).condition()).isEqualTo(Condition.INTACT);
-        assertThat(empty).isEmptyFile();
-    }
-
     @ParameterizedTest
     @ValueSource(strings = {"raft/log", "state raft raft/log"})
     void aFolderOnAnotherDiskStaysThereWhereverAReplacementCrashes(String linked) throws Exception {
