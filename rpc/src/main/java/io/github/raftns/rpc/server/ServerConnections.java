@@ -88,9 +88,8 @@ final class ServerConnections {
                     open.size());
         }
         Optional<ServerConnection> recent = open.descendingSet().stream()
-                .filter(connection -> !connection.isKeptAtLimit())
+                .filter(connection -> !connection.isKeptAtLimit() && !connection.awaitsFirstReply())
                 .limit(Math.min(bound / RECENT_SHARE, RECENT_MAX))
-                .filter(connection -> !connection.awaitsFirstReply())
                 .reduce((newer, older) -> older);
         recent.ifPresent(connection -> {
             open.remove(connection);

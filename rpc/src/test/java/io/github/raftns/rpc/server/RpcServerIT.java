@@ -557,10 +557,33 @@ class RpcServerIT {
             }
         }
 
-        assertThat(peers.get(15).readsEnd()).isTrue();
+        assertThat(peers.get(13).readsEnd()).isTrue();
         handler.calls(1).get(0).reply(Response.ok());
 
         assertThat(peers.get(14).read().headerText()).contains("\"opaque\":1");
+        for (RawPeer peer : peers) {
+            peer.close();
+        }
+    }
+
+    @Test
+    void atTheLimitANewcomerIsAdmittedAlthoughAllRecentConnectionsAwaitTheirFirstReply() throws IOException {
+        start(ServerLimits.defaults().withConnectionsMax(8));
+        List<RawPeer> peers = new ArrayList<>();
+        for (int number = 0; number < 8; number++) {
+            peers.add(RawPeer.connect(server.port()));
+            await().until(() -> handler.opened.size() == peers.size());
+        }
+        peers.get(7).send(lookup(1));
+        handler.calls(1);
+
+        peers.add(RawPeer.connect(server.port()));
+        peers.get(8).send(lookup(2));
+        handler.calls(2).forEach(call -> call.reply(Response.ok()));
+
+        assertThat(peers.get(6).readsEnd()).isTrue();
+        assertThat(peers.get(7).read().headerText()).contains("\"opaque\":1");
+        assertThat(peers.get(8).read().headerText()).contains("\"opaque\":2");
         for (RawPeer peer : peers) {
             peer.close();
         }
