@@ -99,12 +99,10 @@ final class ContentMover {
         }
     }
 
-    /** A linked folder may be the root of a file system. */
+    /** A linked folder may be the root of a file system, whose other entries stay as they are. */
     private static List<Path> entriesOf(Path folder) {
         return Files.isDirectory(folder)
-                ? Disk.list(folder).stream()
-                        .filter(entry -> !entry.endsWith("lost+found"))
-                        .toList()
+                ? Disk.list(folder).stream().filter(Layout::isPartOfContent).toList()
                 : List.of();
     }
 

@@ -21,6 +21,8 @@ record Layout(Path root) {
     /** What belongs to one incarnation and is set aside with it. The identity leaves first and arrives last. */
     static final List<String> CONTENT = List.of(IDENTITY, "raft", "state", "leader-contact", "damaged");
 
+    private static final List<String> IN_RAFT = List.of("log", "meta", "snapshot", "saved-state");
+
     /** What says nothing about whether a directory is empty, or whose it is. */
     private static final Pattern NEUTRAL = Pattern.compile(DirectoryLock.FILE_NAME
             + "|lost\\+found|set-aside|staging|backup-export.*|raftns-rocksdb.*|libnetty_.*"
@@ -87,6 +89,13 @@ record Layout(Path root) {
                 .map(root::resolve)
                 .filter(path -> Files.exists(path, LinkOption.NOFOLLOW_LINKS))
                 .toList();
+    }
+
+    /** Returns whether an entry somewhere below {@link #CONTENT} is the node's own. */
+    static boolean isPartOfContent(Path entry) {
+        return entry.getParent().endsWith("raft")
+                ? IN_RAFT.stream().anyMatch(entry::endsWith)
+                : !entry.endsWith("lost+found");
     }
 
     static boolean isForeign(String name) {

@@ -262,6 +262,23 @@ class DataDirectoryTest {
     }
 
     @Test
+    void aReplacementLeavesOtherFilesOnTheDiskThatRaftIsLinkedTo() throws Exception {
+        Path node = path.resolve("node");
+        Directories.join(node);
+        Path disk = Files.move(node.resolve("raft"), path.resolve("disk"));
+        Files.createSymbolicLink(node.resolve("raft"), disk);
+        Path foreign =
+                Files.writeString(Files.createDirectory(disk.resolve("broker")).resolve("commitlog"), "x");
+
+        DiskState replaced = Directories.join(node);
+
+        assertThat(stateOf(node)).isEqualTo(replaced);
+        assertThat(foreign).hasContent("x");
+        assertThat(node.resolve("set-aside/19700102T000000Z-replaced/raft/broker"))
+                .doesNotExist();
+    }
+
+    @Test
     void twoReplacementsInOneSecondKeepBothFormerDirectories() throws Exception {
         DiskState first = Directories.join(path);
         DiskState second = Directories.join(path);
