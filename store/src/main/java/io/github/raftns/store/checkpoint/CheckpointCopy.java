@@ -19,7 +19,9 @@ final class CheckpointCopy {
         for (ManifestFile file : checkpoint.manifest().files()) {
             Path from = checkpoint.directory().resolve(file.name());
             Path to = target.resolve(file.name());
-            if (!opener.isWrittenOnce(file.name()) || !linked(from, to)) {
+            if (file.length() == 0 && Files.notExists(from)) {
+                Disk.write(to, new byte[0]);
+            } else if (!opener.isWrittenOnce(file.name()) || !linked(from, to)) {
                 copy(from, to);
             }
             Disk.sync(to);

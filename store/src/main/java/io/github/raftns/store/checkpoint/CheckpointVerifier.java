@@ -7,29 +7,36 @@ import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Set;
+import java.util.regex.Pattern;
 
 /** Compares a checkpoint that came from somewhere with its manifest. Any thread; reads every byte. */
 public final class CheckpointVerifier {
     private static final long MANIFEST_BYTES_MAX = 16 << 20;
 
+    /** A store reads such a file, as it does a write-ahead log, even if nothing names it. */
+    private static final Pattern NUMBERED_FILE = Pattern.compile("[0-9]+\\.[a-z]+");
+
     private CheckpointVerifier() {}
 
     /**
-     * The proof that each file is there with its length and checksum, and nothing else.
+     * The proof that each file is there with its length and checksum, and no other that a store would read. An
+     * empty file may be missing, since some tools do not copy those.
      *
      * @throws StoreFault that names the first file that is wrong, what was expected, and what was found
      */
     public static VerifiedCheckpoint verify(Path checkpoint) {
         Manifest manifest = read(checkpoint);
         Set<String> expected = new HashSet<>();
-        expected.add(Manifest.FILE_NAME);
+
         for (ManifestFile file : manifest.files()) {
             expected.add(file.name());
             check(checkpoint.resolve(file.name()), file);
         }
         for (Path entry : Disk.list(checkpoint)) {
-            if (!expected.contains(entry.getFileName().toString())) {
+            String name = entry.getFileName().toString();
+            if (!expected.contains(name) && NUMBERED_FILE.matcher(name).matches()) {
                 throw new StoreFault(entry + " does not belong to the checkpoint: its manifest does not name it");
             }
         }
@@ -58,8 +65,20 @@ public final class CheckpointVerifier {
         }
     }
 
+    /** Returns the empty files that the manifest names and the checkpoint lacks. */
+    public static List<Path> missingEmptyFiles(Path checkpoint) {
+        return read(checkpoint).files().stream()
+                .filter(file -> file.length() == 0)
+                .map(file -> checkpoint.resolve(file.name()))
+                .filter(Files::notExists)
+                .toList();
+    }
+
     private static void check(Path path, ManifestFile expected) {
         if (!Files.exists(path, LinkOption.NOFOLLOW_LINKS)) {
+            if (expected.length() == 0) {
+                return;
+            }
             throw new StoreFault(path + " is missing from the checkpoint: the manifest names it with "
                     + expected.length() + " bytes");
         }

@@ -7,6 +7,7 @@ import com.alipay.sofa.jraft.storage.snapshot.local.LocalSnapshotStorage;
 import com.alipay.sofa.jraft.storage.snapshot.local.LocalSnapshotWriter;
 import io.github.raftns.store.Disk;
 import io.github.raftns.store.StoreFault;
+import io.github.raftns.store.checkpoint.CheckpointVerifier;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -23,11 +24,22 @@ final class DurableSnapshots extends LocalSnapshotStorage {
     static final String META = Snapshot.JRAFT_SNAPSHOT_META_FILE;
     static final String META_CHECKSUM = "meta-checksum";
 
+    private final Path directory;
     private final RaftOptions options;
 
     DurableSnapshots(Path directory, RaftOptions options) {
         super(directory.toString(), null, options);
+        this.directory = directory;
         this.options = options;
+    }
+
+    /** A snapshot is whole without its empty files, but JRaft could not send it to a follower, so they are created again. */
+    @Override
+    public boolean init(Void nothing) {
+        StoredSnapshot.newest(directory)
+                .ifPresent(snapshot -> CheckpointVerifier.missingEmptyFiles(snapshot.resolve(CHECKPOINT))
+                        .forEach(file -> Disk.write(file, new byte[0])));
+        return super.init(nothing);
     }
 
     @Override

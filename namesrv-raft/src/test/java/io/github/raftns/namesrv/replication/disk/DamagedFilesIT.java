@@ -145,6 +145,24 @@ class DamagedFilesIT {
     }
 
     @Test
+    void anEmptyFileThatASnapshotLacksIsCreatedWhenRaftStarts() throws Exception {
+        Path snapshots = new Layout(Directories.copy(original, path)).snapshots();
+        Path empty = Disk.list(StoredSnapshot.verifyNewest(snapshots, true)
+                        .orElseThrow()
+                        .checkpoint())
+                .stream()
+                .filter(file -> Disk.bytesBelow(file) == 0)
+                .findFirst()
+                .orElseThrow();
+        Files.delete(empty);
+
+        assertThat(stateOf(path)).isEqualTo(whole);
+        SoloRuntime.start(path, whole).close();
+
+        assertThat(empty).isEmptyFile();
+    }
+
+    @Test
     void aLogWithoutStateAndSnapshotReachesNothing() throws Exception {
         Disk.deleteTree(Directories.copy(original, path).resolve("state"));
         Disk.deleteTree(path.resolve("raft/snapshot"));

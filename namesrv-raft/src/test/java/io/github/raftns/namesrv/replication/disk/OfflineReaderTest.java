@@ -22,6 +22,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -108,6 +109,25 @@ class OfflineReaderTest {
 
             assertThat(indexes).endsWith(70L, 71L);
             assertThat(directory.problems()).anyMatch(line -> line.matches("entries \\d+ to \\d+ cannot be read"));
+        }
+    }
+
+    @Test
+    void aCopyWithTheFilesOfAFileManagerAndWithoutTheSnapshotsEmptyFilesIsWhole() throws Exception {
+        try (Stream<Path> all = Files.walk(layout.root())) {
+            for (Path each : all.toList()) {
+                if (Files.isDirectory(each)) {
+                    Files.writeString(each.resolve(".DS_Store"), "x");
+                } else if (each.startsWith(layout.snapshots()) && Files.size(each) == 0) {
+                    Files.delete(each);
+                }
+            }
+        }
+
+        try (OfflineDirectory directory = open()) {
+            assertThat(rows(directory.state(Optional.of(StoreKind.SNAPSHOT), true), "kv/golden/tail"))
+                    .hasSize(5);
+            assertThat(directory.problems()).isEmpty();
         }
     }
 
