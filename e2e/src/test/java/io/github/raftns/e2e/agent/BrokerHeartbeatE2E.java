@@ -6,6 +6,7 @@ import static io.github.raftns.it.AgentScenario.awaitAllConsumed;
 import static io.github.raftns.it.AgentScenario.awaitSendsTo;
 import static io.github.raftns.it.AgentScenario.startReady;
 import static io.github.raftns.it.BrokerScenario.createTopic;
+import static io.github.raftns.lab.rocketmq.UpdateTopicRequest.READ_AND_WRITE;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -47,7 +48,7 @@ final class BrokerHeartbeatE2E {
 
     private static final int GET_ALL_PRODUCER_INFO = 328;
     private static final int READ_ONLY = 4;
-    private static final int READ_AND_WRITE = 6;
+
     private static final String GROUP = "lab-producer-0";
     private static final Pattern HEARTBEAT_TIME = Pattern.compile("\"lastUpdateTimestamp\":(\\d+)");
     private static final Duration HEARTBEAT_TIMEOUT = Duration.ofSeconds(10);
