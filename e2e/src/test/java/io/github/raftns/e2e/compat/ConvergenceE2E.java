@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.github.raftns.e2e.Figures;
+import io.github.raftns.lab.network.Haproxy;
 import io.github.raftns.lab.node.LogEvents;
 import io.github.raftns.lab.node.RaftnsCluster;
 import io.github.raftns.lab.node.RaftnsNode;
@@ -14,11 +15,10 @@ import io.github.raftns.lab.rocketmq.RocketmqVersion;
 import io.github.raftns.lab.rocketmq.StockBroker;
 import io.github.raftns.lab.rocketmq.StockNameServer;
 import io.github.raftns.lab.traffic.RawClient;
+import io.github.raftns.rpc.model.HostPort;
 import io.github.raftns.testkit.Group;
 import java.io.IOException;
 import java.net.Socket;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -114,14 +114,13 @@ final class ConvergenceE2E {
     }
 
     private void startHaproxy(List<StockBroker> brokers) throws IOException {
-        StringBuilder config =
-                new StringBuilder("defaults\n mode tcp\n timeout connect 1s\n timeout client 5m\n timeout server 5m\n");
-        for (StockBroker broker : brokers) {
-            config.append("listen b%1$d%n bind 127.0.0.2:%1$d%n server broker 127.0.0.1:%1$d%n"
-                    .formatted(broker.address().port()));
-        }
-        Path file = Files.writeString(lab.directory("haproxy").resolve("haproxy.cfg"), config);
-        lab.startCommand("haproxy", List.of("haproxy", "-db", "-n", "100", "-f", file.toString()));
+        Haproxy.start(
+                lab,
+                List.of(),
+                brokers.stream()
+                        .map(broker -> broker.address().port())
+                        .collect(Collectors.toMap(
+                                port -> new HostPort("127.0.0.2", port), port -> new HostPort("127.0.0.1", port))));
     }
 
     private List<StockBroker> startDledgerGroup() throws InterruptedException {

@@ -6,8 +6,10 @@ import static io.github.raftns.e2e.failover.Step.Part.SERVERS;
 import static io.github.raftns.e2e.failover.Step.Part.SLAVES;
 
 import io.github.raftns.e2e.failover.Step.Fault;
+import io.github.raftns.e2e.failover.Step.LaggingReplicaStarts;
 import io.github.raftns.e2e.failover.Step.Part;
 import io.github.raftns.e2e.failover.Step.Restart;
+import io.github.raftns.e2e.failover.Step.WithSlowSyncs;
 import io.github.raftns.lab.rocketmq.OtherRelease;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -30,20 +32,43 @@ record Schedule(OtherRelease release, int seed, Set<Setting> settings, List<Step
     /** A seed has each setting with a chance of one in so many. */
     private static final int SETTING_ODDS = 7;
 
-    private record Beginning(Setting setting, Step step) {}
+    /** About half of the longest wait of an election. */
+    private static final int START_DELAY_MILLIS_MAX = 5000;
 
-    /** For the seeds from 1 on. */
-    private static final List<Beginning> BEGINNINGS = List.of(
-            new Beginning(Setting.NO_NOTICES, new Restart(List.of(SLAVES, OTHER_GROUP, SERVERS, MASTER), true)),
-            new Beginning(Setting.TWO_IN_SYNC_REPLICAS, Fault.MASTER_KILLED_WHILE_BEST_SLAVE_PAUSES),
-            new Beginning(Setting.ROCKSDB_STORE, Fault.MASTER_KILLED),
-            new Beginning(Setting.SLOW_HEARTBEATS, Fault.MASTER_PAUSED),
-            new Beginning(Setting.SKIP_PRE_ONLINE, new Restart(List.of(MASTER, SERVERS, SLAVES, OTHER_GROUP), false)),
-            new Beginning(Setting.SPLIT_REGISTRATION, Fault.MASTER_KILLED),
-            new Beginning(Setting.THREE_SERVERS, Fault.MASTER_AND_LEADER_PAUSED),
-            new Beginning(Setting.THREE_REPLICAS, new Restart(List.of(OTHER_GROUP, SLAVES, MASTER), true)),
-            new Beginning(Setting.ACTING_MASTER, Fault.MASTER_AND_LEADER_KILLED),
-            new Beginning(Setting.ACCESS_CONTROL, Fault.MASTER_KILLED));
+    private record Beginning(Step step, Set<Setting> settings) {
+        Beginning(Step step, Setting... settings) {
+            this(step, Set.of(settings));
+        }
+    }
+
+    /** Returns the beginnings of the seeds from 1 on. */
+    private static List<Beginning> beginnings(Random random) {
+        return List.of(
+                new Beginning(new Restart(List.of(SLAVES, OTHER_GROUP, SERVERS, MASTER), true), Setting.NO_NOTICES),
+                new Beginning(Fault.MASTER_KILLED_WHILE_BEST_SLAVE_PAUSES, Setting.TWO_IN_SYNC_REPLICAS),
+                new Beginning(Fault.MASTER_KILLED, Setting.ROCKSDB_STORE),
+                new Beginning(Fault.MASTER_PAUSED, Setting.SLOW_HEARTBEATS),
+                new Beginning(
+                        new Restart(List.of(MASTER, SERVERS, SLAVES, OTHER_GROUP), false), Setting.SKIP_PRE_ONLINE),
+                new Beginning(Fault.MASTER_KILLED, Setting.SPLIT_REGISTRATION),
+                new Beginning(Fault.MASTER_AND_LEADER_PAUSED, Setting.THREE_SERVERS),
+                new Beginning(new Restart(List.of(OTHER_GROUP, SLAVES, MASTER), true), Setting.THREE_REPLICAS),
+                new Beginning(Fault.MASTER_AND_LEADER_KILLED, Setting.ACTING_MASTER),
+                new Beginning(Fault.MASTER_KILLED, Setting.ACCESS_CONTROL),
+                new Beginning(laggingReplica(Fault.MASTER_KILLED, random), Setting.ACTING_MASTER, Setting.FIREWALL),
+                new Beginning(Fault.SLAVE_WIPED),
+                new Beginning(Fault.PROXIES_RELOADED),
+                new Beginning(Fault.MASTER_FINDS_RESTARTED_SERVERS_LATE),
+                new Beginning(new WithSlowSyncs(new Restart(List.of(MASTER, SLAVES), false))),
+                new Beginning(Fault.PACKETS_FROM_SERVERS_TO_MASTER_DROPPED),
+                new Beginning(Fault.MASTER_KILLED, Setting.ASYNC_LEARNER, Setting.PROXY),
+                new Beginning(laggingReplica(Fault.MASTER_PAUSED, random), Setting.ACTING_MASTER),
+                new Beginning(Fault.PACKETS_FROM_MASTER_TO_LEADER_DROPPED, Setting.THREE_SERVERS),
+                new Beginning(Fault.MASTER_WIPED),
+                new Beginning(laggingReplica(Fault.MASTER_AND_LEADER_KILLED, random), Setting.SKIP_PRE_ONLINE),
+                new Beginning(Fault.MASTER_SHUT_DOWN, Setting.FIREWALL),
+                new Beginning(Fault.SLAVE_KILLED));
+    }
 
     static Schedule of(OtherRelease release, int seed) {
         // The first numbers of a Random hardly differ between neighbouring seeds.
@@ -51,29 +76,59 @@ record Schedule(OtherRelease release, int seed, Set<Setting> settings, List<Step
                 new Random(new SplittableRandom(31L * seed + release.number().hashCode()).nextLong());
         Set<Setting> settings = EnumSet.noneOf(Setting.class);
         List<Step> steps = new ArrayList<>();
-        if (seed >= 1 && seed <= BEGINNINGS.size()) {
-            settings.add(BEGINNINGS.get(seed - 1).setting());
-            steps.add(BEGINNINGS.get(seed - 1).step());
+        List<Beginning> beginnings = beginnings(random);
+        if (seed >= 1 && seed <= beginnings.size()) {
+            settings.addAll(beginnings.get(seed - 1).settings());
+            steps.add(beginnings.get(seed - 1).step());
         }
         for (Setting setting : Setting.values()) {
-            if (random.nextInt(SETTING_ODDS) == 0) {
+            if (random.nextInt(SETTING_ODDS) == 0 && !conflicts(setting, settings)) {
                 settings.add(setting);
             }
         }
-        if (settings.contains(Setting.TWO_IN_SYNC_REPLICAS)) {
-            settings.add(Setting.THREE_REPLICAS);
-        }
+
         List<Step> rest = new ArrayList<>();
         if (steps.stream().noneMatch(Restart.class::isInstance)) {
             rest.add(randomRestart(random));
         }
-        List<Fault> faults = List.of(Fault.values());
+
         while (steps.size() + rest.size() < STEPS) {
-            rest.add(faults.get(random.nextInt(faults.size())));
+            rest.add(randomFault(random));
         }
         Collections.shuffle(rest, random);
         steps.addAll(rest);
+        addRequired(settings, steps);
         return new Schedule(release, seed, Collections.unmodifiableSet(settings), List.copyOf(steps));
+    }
+
+    /** A learner does not count as one of two replicas in sync. */
+    private static boolean conflicts(Setting setting, Set<Setting> others) {
+        Set<Setting> exclusive = EnumSet.of(Setting.ASYNC_LEARNER, Setting.TWO_IN_SYNC_REPLICAS);
+        return exclusive.contains(setting) && !Collections.disjoint(exclusive, others);
+    }
+
+    private static void addRequired(Set<Setting> settings, List<Step> steps) {
+        if (settings.contains(Setting.TWO_IN_SYNC_REPLICAS)
+                || settings.contains(Setting.ASYNC_LEARNER)
+                || steps.stream().anyMatch(LaggingReplicaStarts.class::isInstance)) {
+            settings.add(Setting.THREE_REPLICAS);
+        }
+        if (steps.contains(Fault.PROXIES_RELOADED)) {
+            settings.add(Setting.PROXY);
+        }
+    }
+
+    private static Step randomFault(Random random) {
+        List<Step> faults = new ArrayList<>(List.of(Fault.values()));
+        faults.add(new WithSlowSyncs(Fault.MASTER_KILLED));
+        for (Fault during : List.of(Fault.MASTER_KILLED, Fault.MASTER_PAUSED, Fault.MASTER_AND_LEADER_KILLED)) {
+            faults.add(laggingReplica(during, random));
+        }
+        return faults.get(random.nextInt(faults.size()));
+    }
+
+    private static Step laggingReplica(Fault during, Random random) {
+        return new LaggingReplicaStarts(during, random.nextInt(START_DELAY_MILLIS_MAX));
     }
 
     private static Restart randomRestart(Random random) {

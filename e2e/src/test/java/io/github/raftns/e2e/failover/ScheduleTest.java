@@ -16,9 +16,9 @@ final class ScheduleTest {
 
     @ParameterizedTest
     @FieldSource(RELEASES)
-    void theFirstFifteenSeedsRunWithAndWithoutEverySetting(OtherRelease release) {
+    void theDefaultSeedsRunWithAndWithoutEverySetting(OtherRelease release) {
         for (Setting setting : Setting.values()) {
-            assertThat(firstFifteen(release))
+            assertThat(defaultSeeds(release))
                     .as("%s", setting)
                     .anyMatch(schedule -> schedule.settings().contains(setting))
                     .anyMatch(schedule -> !schedule.settings().contains(setting));
@@ -27,8 +27,8 @@ final class ScheduleTest {
 
     @ParameterizedTest
     @FieldSource(RELEASES)
-    void theFirstFifteenSeedsHaveEveryKindOfStep(OtherRelease release) {
-        List<Step> steps = firstFifteen(release).stream()
+    void theDefaultSeedsHaveEveryKindOfStep(OtherRelease release) {
+        List<Step> steps = defaultSeeds(release).stream()
                 .flatMap(schedule -> schedule.steps().stream())
                 .toList();
         List<Restart> restarts = steps.stream()
@@ -36,7 +36,10 @@ final class ScheduleTest {
                 .map(Restart.class::cast)
                 .toList();
 
-        assertThat(steps).contains(Fault.values());
+        assertThat(steps)
+                .contains(Fault.values())
+                .hasAtLeastOneElementOfType(Step.LaggingReplicaStarts.class)
+                .hasAtLeastOneElementOfType(Step.WithSlowSyncs.class);
         assertThat(restarts).extracting(restart -> restart.order().get(0)).contains(Part.values());
         assertThat(restarts)
                 .extracting(restart ->
@@ -47,11 +50,11 @@ final class ScheduleTest {
     @ParameterizedTest
     @FieldSource(RELEASES)
     void aSeedAlwaysGivesTheSameSchedule(OtherRelease release) {
-        assertThat(firstFifteen(release)).isEqualTo(firstFifteen(release));
+        assertThat(defaultSeeds(release)).isEqualTo(defaultSeeds(release));
     }
 
-    private static List<Schedule> firstFifteen(OtherRelease release) {
-        return IntStream.rangeClosed(1, 15)
+    private static List<Schedule> defaultSeeds(OtherRelease release) {
+        return IntStream.rangeClosed(1, 23)
                 .mapToObj(seed -> Schedule.of(release, seed))
                 .toList();
     }

@@ -18,19 +18,26 @@ enum Setting {
     SKIP_PRE_ONLINE,
     ACTING_MASTER,
     NO_NOTICES,
-    ACCESS_CONTROL;
+    ACCESS_CONTROL,
+    /** The servers cannot open connections to the brokers. */
+    FIREWALL,
+    /** Each broker has a proxy on its host, through which it is called and calls the servers that its file lists. */
+    PROXY,
+    /** The third replica copies the log, but never joins the SyncStateSet. */
+    ASYNC_LEARNER;
 
     /** Returns the keys for a broker of a group with that many replicas. */
     Map<String, String> brokerProperties(int replicas) {
         return switch (this) {
-            case THREE_SERVERS, THREE_REPLICAS, NO_NOTICES -> Map.of();
+            case THREE_SERVERS, THREE_REPLICAS, NO_NOTICES, FIREWALL, ASYNC_LEARNER -> Map.of();
+            case PROXY -> Map.of("bindAddress", SideNetwork.BEHIND_PROXY);
             case TWO_IN_SYNC_REPLICAS ->
                 replicas == 1 ? Map.of() : Map.of("allAckInSyncStateSet", "false", "inSyncReplicas", "2");
             case SLOW_HEARTBEATS -> Map.of("brokerHeartbeatInterval", "4000");
             case ROCKSDB_STORE -> Map.of("storeType", "defaultRocksDB");
             case SPLIT_REGISTRATION -> Map.of("enableSplitRegistration", "true");
             case SKIP_PRE_ONLINE -> Map.of("skipPreOnline", "true", "brokerId", "0");
-            case ACTING_MASTER -> Map.of("enableSlaveActingMaster", "true");
+            case ACTING_MASTER -> Map.of("enableSlaveActingMaster", "true", "brokerId", "0");
             case ACCESS_CONTROL ->
                 Map.of(
                         "authenticationEnabled", "true",

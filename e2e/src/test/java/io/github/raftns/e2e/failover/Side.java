@@ -5,6 +5,7 @@ import static org.awaitility.Awaitility.await;
 
 import io.github.raftns.e2e.failover.GroupProducer.Acknowledgement;
 import io.github.raftns.e2e.failover.Step.Part;
+import io.github.raftns.lab.network.LabNetwork.Host;
 import io.github.raftns.lab.process.Lab;
 import io.github.raftns.lab.process.RestartableProcess;
 import io.github.raftns.lab.rocketmq.BrokerSpec;
@@ -59,8 +60,15 @@ final class Side implements AutoCloseable {
     /** By the group of the broker that gave it. */
     private final Map<String, Acknowledgement> latest = new ConcurrentHashMap<>();
 
+    /** A learner comes last. */
+    private final List<StockBroker> replicas = new ArrayList<>();
+
+    private SideNetwork network;
     private Servers servers;
+
+    /** The replicas that can be in sync. */
     private ControlledGroup group;
+
     private StockBroker other;
 
     /** The broker that was the master when the present step began. */
@@ -72,23 +80,34 @@ final class Side implements AutoCloseable {
         this.lab = Lab.open("comparison-" + schedule.name().replace(' ', '-') + "-" + kind, Duration.ofMinutes(30));
     }
 
-    void startServers() throws InterruptedException {
-        servers = Servers.start(lab, kind, schedule);
+    void startServers() throws IOException, InterruptedException {
+        network = new SideNetwork(lab, schedule.settings());
+        network.addServerHosts(schedule.servers());
+        servers = Servers.start(lab, kind, schedule, network.serverHosts());
     }
 
-    void startBrokers() throws InterruptedException {
-        List<StockBroker> replicas = new ArrayList<>();
-        for (int i = 0; i < schedule.replicas(); i++) {
-            replicas.add(StockBroker.start(lab, spec(GROUP, schedule.replicas())));
+    void startBrokers() throws IOException, InterruptedException {
+        boolean hasLearner = schedule.settings().contains(Setting.ASYNC_LEARNER);
+        BrokerSpec replica = spec(GROUP, schedule.replicas());
+        while (replicas.size() < schedule.replicas() - (hasLearner ? 1 : 0)) {
+            replicas.add(network.startBroker(replica, servers));
         }
-        group = new ControlledGroup(GROUP, replicas, servers.controllers());
-        other = StockBroker.start(lab, spec(OTHER_GROUP, 1));
+        group = new ControlledGroup(GROUP, List.copyOf(replicas), servers.controllers());
+        other = network.startBroker(spec(OTHER_GROUP, 1), servers);
+        if (hasLearner) {
+            awaitFirstMaster(); // a new group elects the first broker that asks, even a learner
+            replicas.add(network.startBroker(replica.with("asyncLearner", "true"), servers));
+        }
         brokers().forEach(broker -> brokerAt.put(broker.address(), broker));
+    }
+
+    private void awaitFirstMaster() {
+        group.awaitStatus("a master", status -> !status.getMasterAddress().isEmpty());
     }
 
     /** The topic is created by a request, because that makes a broker with the RocksDB store reset its state version. */
     void startProducers() throws InterruptedException {
-        group.awaitStatus("a master", status -> !status.getMasterAddress().isEmpty());
+        awaitFirstMaster();
         for (StockBroker broker : brokers()) {
             broker.awaitReady();
             await("the topic on " + broker.address())
@@ -113,13 +132,12 @@ final class Side implements AutoCloseable {
                         name, interval, servers.nameServers(), newClient(), numbers, sent -> record(name, sent)));
     }
 
-    private BrokerSpec spec(String name, int replicas) throws InterruptedException {
+    private BrokerSpec spec(String name, int size) throws InterruptedException {
         Map<String, String> properties = new TreeMap<>(Map.of(
-                "bindAddress", "127.0.0.1",
                 "enableControllerMode", "true",
-                "controllerAddr", ControlledGroup.joined(servers.controllers()),
+                "controllerAddr", network.listedByBrokers(servers.controllers()),
                 "allAckInSyncStateSet", "true",
-                "totalReplicas", Integer.toString(replicas),
+                "totalReplicas", Integer.toString(size),
                 "registerNameServerPeriod", "10000",
                 "slaveReadEnable", "true"));
         // These only lower the CPU time of an idle broker. A broker of 5.3.3 spins for its first flush interval.
@@ -127,13 +145,13 @@ final class Side implements AutoCloseable {
         properties.put("messageDelayLevel", "1s");
         properties.put("reviveQueueNum", "1");
         properties.put("transactionMetricFlushInterval", schedule.release() == OtherRelease.V5_3_3 ? "500" : "60000");
-        schedule.settings().forEach(setting -> properties.putAll(setting.brokerProperties(replicas)));
+        schedule.settings().forEach(setting -> properties.putAll(setting.brokerProperties(size)));
         BrokerSpec spec = new BrokerSpec(
                 schedule.release(),
                 "LabCluster",
                 name,
                 -1,
-                ControlledGroup.joined(servers.nameServers()),
+                network.listedByBrokers(servers.nameServers()),
                 properties,
                 Map.of(),
                 QuickStart.flags(schedule.release()));
@@ -165,6 +183,10 @@ final class Side implements AutoCloseable {
         return last != null && last.sentNanos() - nanos > 0;
     }
 
+    boolean hasSuccessor() {
+        return !latest.get(GROUP).broker().equals(master.address());
+    }
+
     String lastFailure(String name) {
         return producers.get(name).lastFailure();
     }
@@ -191,8 +213,7 @@ final class Side implements AutoCloseable {
         return switch (part) {
             case SERVERS -> List.of();
             case MASTER -> List.of(master);
-            case SLAVES ->
-                group.brokers().stream().filter(broker -> broker != master).toList();
+            case SLAVES -> replicas.stream().filter(broker -> broker != master).toList();
             case OTHER_GROUP -> List.of(other);
         };
     }
@@ -203,15 +224,25 @@ final class Side implements AutoCloseable {
                 : brokersOf(part).stream().map(StockBroker::process).toList();
     }
 
+    List<Host> hostsOf(Part part) {
+        return part == Part.SERVERS
+                ? network.serverHosts()
+                : brokersOf(part).stream().map(network::hostOf).toList();
+    }
+
+    Host leaderHost() {
+        return network.serverHosts().get(servers.processes().indexOf(servers.awaitLeader()));
+    }
+
     List<StockBroker> brokers() {
-        return Stream.concat(group.brokers().stream(), Stream.of(other)).toList();
+        return Stream.concat(replicas.stream(), Stream.of(other)).toList();
     }
 
     /** Gives the stopped master and the stopped broker of the other group each other's address. */
     void exchangeAddresses() {
         HostPort ofMaster = master.address();
-        master.moveTo(other.address());
-        other.moveTo(ofMaster);
+        network.move(master, other.address());
+        network.move(other, ofMaster);
         brokers().forEach(broker -> brokerAt.put(broker.address(), broker));
     }
 
@@ -261,6 +292,10 @@ final class Side implements AutoCloseable {
         return acknowledged.getOrDefault(name, 0L);
     }
 
+    SideNetwork network() {
+        return network;
+    }
+
     Servers servers() {
         return servers;
     }
@@ -277,7 +312,9 @@ final class Side implements AutoCloseable {
     public void close() throws IOException {
         GroupProducer first = producers.get(GROUP);
         GroupProducer second = producers.get(OTHER_GROUP);
+        SideNetwork hosts = network;
         try (lab;
+                hosts;
                 first;
                 second) {
             LOG.info("{}: the logs of {} are in {}", schedule.name(), kind, logs());

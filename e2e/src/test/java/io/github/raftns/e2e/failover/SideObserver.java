@@ -62,15 +62,22 @@ final class SideObserver {
     /** Waits until these groups have acknowledged a new message on every side, and records how long each side took. */
     void awaitMasters(List<String> groups) {
         long began = System.nanoTime();
-        Map<Side, Duration> times =
-                awaitAll(side -> groups.stream().allMatch(group -> side.hasMasterSince(group, began)));
+        record(awaitAll(side -> groups.stream().allMatch(group -> side.hasMasterSince(group, began))));
         for (Side side : sides) {
-            waits.get(side).add(new Wait(step, Optional.ofNullable(times.get(side))));
             groups.stream()
                     .filter(group -> !side.hasMasterSince(group, began))
                     .forEach(group -> LOG.warn(
                             "{}: {} has no master under {}: {}", name, group, side.kind(), side.lastFailure(group)));
         }
+    }
+
+    /** Waits until another replica than the step's master acknowledges on every side, and records how long each took. */
+    void awaitSuccessors() {
+        record(awaitAll(Side::hasSuccessor));
+    }
+
+    private void record(Map<Side, Duration> times) {
+        sides.forEach(side -> waits.get(side).add(new Wait(step, Optional.ofNullable(times.get(side)))));
     }
 
     /** A side that does not get in sync fails nothing by that. The next fault shows whether it matters. */

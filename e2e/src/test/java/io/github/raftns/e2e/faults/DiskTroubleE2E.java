@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.github.raftns.e2e.Lifecycle;
 import io.github.raftns.lab.network.RootAccess;
+import io.github.raftns.lab.network.SlowSyncs;
 import io.github.raftns.lab.node.NodePlace;
 import io.github.raftns.lab.node.Ns;
 import io.github.raftns.lab.node.RaftnsNode;
@@ -34,6 +35,7 @@ final class DiskTroubleE2E {
     private static final Map<String, String> FREQUENT_SNAPSHOTS = Map.of("raft.snapshotInterval", "3s");
 
     private final Lab lab = Lab.open("disk-trouble");
+    private SlowSyncs syncs;
 
     @AfterEach
     void close() throws IOException {
@@ -180,21 +182,14 @@ final class DiskTroubleE2E {
     }
 
     private ObservedCluster startWithDelayableSyncs(String profile, String snapshotInterval) throws Exception {
-        Path library = lab.directory("syncs").resolve("slow-sync.so");
-        Path source = Path.of(DiskTroubleE2E.class.getResource("/slow-sync.c").toURI());
-        Command.run(
-                "cc", "-Wall", "-Wextra", "-Werror", "-shared", "-fPIC", "-o", library.toString(), source.toString());
+        syncs = SlowSyncs.compile(lab);
         return new ObservedCluster(
                 lab,
-                id -> NodePlace.LOOPBACK.within("env", "LD_PRELOAD=" + library, "SLOW_SYNC=" + delayFile(id)),
+                id -> NodePlace.LOOPBACK.with(syncs, id),
                 Map.of("raft.profile", profile, "raft.snapshotInterval", snapshotInterval));
     }
 
     private void delaySyncs(RaftnsNode node, int millis) throws IOException {
-        Files.write(delayFile(node.id()), new byte[millis]);
-    }
-
-    private Path delayFile(int node) {
-        return lab.directory("syncs").resolve("delay-" + node);
+        syncs.delay(node.id(), Duration.ofMillis(millis));
     }
 }

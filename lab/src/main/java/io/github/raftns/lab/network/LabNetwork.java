@@ -217,7 +217,7 @@ public final class LabNetwork implements AutoCloseable {
             }
         }
 
-        private void run(String... words) throws InterruptedException {
+        void run(String... words) throws InterruptedException {
             runIn(namespace, words);
         }
     }

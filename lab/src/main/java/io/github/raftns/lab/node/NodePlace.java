@@ -2,9 +2,11 @@ package io.github.raftns.lab.node;
 
 import io.github.raftns.lab.network.LabNetwork;
 import io.github.raftns.lab.network.LoopDisk;
+import io.github.raftns.lab.network.SlowSyncs;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * Says where a node runs: its address, host name, namespace and data directory.
@@ -29,6 +31,15 @@ public record NodePlace(String host, String name, List<String> wrapper, Optional
     /** On loopback, with a disk of its own. */
     public static NodePlace with(LoopDisk disk) {
         return new NodePlace(LOOPBACK.host(), LOOPBACK.name(), disk.wrapper(), Optional.of(disk.directory()));
+    }
+
+    /** The same place, where the syncs of the server of this number can be delayed. */
+    public NodePlace with(SlowSyncs syncs, int server) {
+        return new NodePlace(
+                host,
+                name,
+                Stream.concat(wrapper.stream(), syncs.wrapper(server).stream()).toList(),
+                data);
     }
 
     /** The same place, with the JVM run by this command. */

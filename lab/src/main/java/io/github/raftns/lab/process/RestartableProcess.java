@@ -2,6 +2,7 @@ package io.github.raftns.lab.process;
 
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
 
@@ -55,6 +56,11 @@ public final class RestartableProcess {
     /** Uses another class path from the next launch on. */
     public void useClassPath(String classPath) {
         program = program.withClassPath(classPath);
+    }
+
+    /** Runs the JVM by another command from the next launch on. */
+    public void useWrapper(List<String> wrapper) {
+        program = program.within(wrapper);
     }
 
     /** SIGKILL. */

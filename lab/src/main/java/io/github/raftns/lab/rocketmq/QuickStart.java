@@ -1,5 +1,6 @@
 package io.github.raftns.lab.rocketmq;
 
+import io.github.raftns.lab.node.NodePlace;
 import io.github.raftns.lab.process.BuildCache;
 import io.github.raftns.lab.process.Command;
 import io.github.raftns.lab.process.Lab;
@@ -80,7 +81,11 @@ public final class QuickStart {
         Path ofServer = lists.resolve("server");
         Path ofBroker = lists.resolve("broker");
         EmbeddedControllers servers = EmbeddedControllers.start(
-                lab, release, 1, Map.of(), List.of(logging, "-XX:DumpLoadedClassList=" + ofServer));
+                lab,
+                release,
+                List.of(NodePlace.LOOPBACK),
+                Map.of(),
+                List.of(logging, "-XX:DumpLoadedClassList=" + ofServer));
         StockNameServer server = servers.nameServers().get(0);
         BrokerSpec spec = BrokerSpec.master(
                         release, "recorded", server.address().toString())

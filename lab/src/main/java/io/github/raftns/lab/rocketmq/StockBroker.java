@@ -17,6 +17,7 @@ import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -202,6 +203,18 @@ public final class StockBroker {
     public void moveTo(HostPort other) {
         address = other;
         PropertiesFile.write(home.resolve(CONFIG), properties(spec, address, home));
+    }
+
+    /** Deletes the messages and epochs of the stopped broker. It keeps its topics and its id in its failover group. */
+    public void wipeMessages() throws IOException {
+        Path store = home.resolve("store");
+        try (Stream<Path> all = Files.walk(store)) {
+            for (Path path : all.skip(1).sorted(Comparator.reverseOrder()).toList()) {
+                if (!path.startsWith(store.resolve("config")) && !path.endsWith("brokerIdentity")) {
+                    Files.delete(path);
+                }
+            }
+        }
     }
 
     /** Waits until a broker of 5.x has logged such a text since it was first started. */

@@ -54,7 +54,7 @@ public final class StockNameServer {
             String classPath,
             List<String> wrapper,
             Map<String, String> more) {
-        HostPort address = new HostPort("127.0.0.1", lab.freePort());
+        HostPort address = new HostPort(more.getOrDefault("bindAddress", "127.0.0.1"), lab.freePort());
         String name = "namesrv-" + version.number() + "-" + address.port();
         Path home = lab.directory(name);
         StockHome.addLogbackFiles(home);

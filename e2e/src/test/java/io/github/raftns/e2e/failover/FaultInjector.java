@@ -1,0 +1,324 @@
+package io.github.raftns.e2e.failover;
+
+import static io.github.raftns.e2e.Lifecycle.PATIENCE;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import io.github.raftns.e2e.failover.Step.Fault;
+import io.github.raftns.e2e.failover.Step.LaggingReplicaStarts;
+import io.github.raftns.e2e.failover.Step.Part;
+import io.github.raftns.e2e.failover.Step.Restart;
+import io.github.raftns.e2e.failover.Step.WithSlowSyncs;
+import io.github.raftns.lab.network.PacketFilter;
+import io.github.raftns.lab.process.RestartableProcess;
+import io.github.raftns.lab.rocketmq.StockBroker;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.FutureTask;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
+import java.util.regex.Pattern;
+
+/**
+ * Causes the fault of a step on all sides together, and ends it again. Owned by the thread that plays the schedule.
+ */
+final class FaultInjector {
+    /** Together they are more than the sockets to a paused slave hold. */
+    private static final int LARGE_MESSAGES = 40;
+
+    private static final int LARGE_MESSAGE_BYTES = 200_000;
+
+    /** Longer than a broker's timeout of 10 s. */
+    private static final Duration LONG_PAUSE = Duration.ofSeconds(12);
+
+    /** Longer than twice a broker's timeout, which raftns gives a master that answers its probes. */
+    private static final Duration PARTITION = Duration.ofSeconds(25);
+
+    /** After this time the last heartbeat of a paused slave is too old for raftns to elect it. */
+    private static final Duration HEARTBEATS_AGE = Duration.ofSeconds(4);
+
+    private static final Duration MASTER_LATE_BY = Duration.ofSeconds(20);
+
+    /** The slowest that the guarantees allow. */
+    private static final Duration SLOW_SYNC = Duration.ofSeconds(2);
+
+    /** A starting broker logs this before it calls any server. */
+    private static final Pattern STORE_OPENS = Pattern.compile("AllocateMappedFileService service started");
+
+    private final Schedule schedule;
+    private final List<Side> sides;
+    private final SideObserver observer;
+
+    FaultInjector(Schedule schedule, List<Side> sides, SideObserver observer) {
+        this.schedule = schedule;
+        this.sides = sides;
+        this.observer = observer;
+    }
+
+    void inject(Step step) throws IOException, InterruptedException {
+        if (step instanceof Restart restart) {
+            restart(restart);
+        } else if (step instanceof LaggingReplicaStarts start) {
+            startLaggingReplica(start);
+        } else if (step instanceof WithSlowSyncs slow) {
+            delaySyncs(SLOW_SYNC);
+            inject(slow.step());
+            awaitWritableGroup();
+            delaySyncs(Duration.ZERO);
+        } else {
+            inflict((Fault) step);
+        }
+    }
+
+    private void inflict(Fault fault) throws IOException, InterruptedException {
+        List<RestartableProcess> masters = onAllSides(side -> side.processesOf(Part.MASTER));
+        switch (fault) {
+            case MASTER_KILLED -> killUntilGroupIsWritable(masters);
+            case MASTER_PAUSED -> {
+                pause(masters);
+                awaitWritableGroup();
+                resume(masters);
+            }
+            case SLAVE_KILLED -> killUntilGroupIsWritable(firstSlaves());
+            case MASTER_KILLED_WHILE_BEST_SLAVE_PAUSES -> killWhileBestSlavePauses(masters);
+            case MASTER_AND_LEADER_KILLED -> killWithLeader(masters);
+            case MASTER_AND_LEADER_PAUSED -> pauseWithLeader(masters);
+            case MASTER_SHUT_DOWN -> shutDown(masters);
+            case MASTER_WIPED -> restartWithOneWiped(Part.MASTER);
+            case SLAVE_WIPED -> restartWithOneWiped(Part.SLAVES);
+            case PROXIES_RELOADED -> reloadProxies();
+            case PACKETS_FROM_MASTER_TO_LEADER_DROPPED ->
+                removeAfter(
+                        PARTITION,
+                        filter(side -> PacketFilter.dropAll(side.hostsOf(Part.MASTER), List.of(side.leaderHost()))));
+            case PACKETS_FROM_SERVERS_TO_MASTER_DROPPED ->
+                removeAfter(
+                        PARTITION,
+                        filter(side -> PacketFilter.dropAll(side.hostsOf(Part.SERVERS), side.hostsOf(Part.MASTER))));
+            case MASTER_FINDS_RESTARTED_SERVERS_LATE -> restartServersWithoutMaster();
+        }
+    }
+
+    /** The replica's start is paused early, so that the machine's load hardly changes when it calls the servers. */
+    private void startLaggingReplica(LaggingReplicaStarts step) throws IOException, InterruptedException {
+        List<StockBroker> lagging =
+                onAllSides(side -> side.brokersOf(Part.SLAVES).subList(1, 2));
+        List<RestartableProcess> processes =
+                lagging.stream().map(StockBroker::process).toList();
+        kill(processes);
+        for (StockBroker broker : lagging) {
+            long starts = broker.linesLogged(STORE_OPENS);
+            broker.process().restart();
+            broker.awaitLogged(STORE_OPENS, starts + 1, PATIENCE);
+            broker.process().pause();
+        }
+        observer.awaitNewMessages();
+        FutureTask<Void> resumed = new FutureTask<>(() -> {
+            resume(processes);
+            return null;
+        });
+        CompletableFuture.delayedExecutor(step.delayMillis(), TimeUnit.MILLISECONDS)
+                .execute(resumed);
+        inflict(step.during());
+        assertThat(resumed).succeedsWithin(PATIENCE);
+    }
+
+    private void shutDown(List<RestartableProcess> masters) throws InterruptedException {
+        masters.forEach(RestartableProcess::askToEnd);
+        observer.awaitSuccessors();
+        for (RestartableProcess master : masters) {
+            master.awaitEnd(PATIENCE);
+            master.restart();
+        }
+    }
+
+    /** The wiped replica runs alone for long enough to be elected. */
+    private void restartWithOneWiped(Part part) throws IOException, InterruptedException {
+        List<RestartableProcess> replicas = processesOf(List.of(Part.MASTER, Part.SLAVES));
+        pause(replicas);
+        letPass(HEARTBEATS_AGE);
+        kill(replicas);
+        List<StockBroker> wiped = onAllSides(side -> side.brokersOf(part).subList(0, 1));
+        for (StockBroker broker : wiped) {
+            broker.wipeMessages();
+            broker.process().restart();
+        }
+        for (StockBroker broker : wiped) {
+            broker.awaitReady();
+        }
+        letPass(LONG_PAUSE);
+        replicas.stream().filter(replica -> !replica.isRunning()).forEach(RestartableProcess::restart);
+    }
+
+    /** The traffic goes on until a needless election would have lost messages. */
+    private void reloadProxies() throws InterruptedException {
+        for (Side side : sides) {
+            side.network().reloadProxies();
+        }
+        awaitWritableGroup();
+        letPass(LONG_PAUSE);
+    }
+
+    private void restartServersWithoutMaster() throws InterruptedException {
+        List<PacketFilter> filters =
+                filter(side -> PacketFilter.dropDials(side.hostsOf(Part.MASTER), side.hostsOf(Part.SERVERS)));
+        restart(new Restart(List.of(Part.SERVERS), false));
+        removeAfter(MASTER_LATE_BY, filters);
+    }
+
+    private interface FilterOfSide {
+        PacketFilter install(Side side) throws InterruptedException;
+    }
+
+    private List<PacketFilter> filter(FilterOfSide filter) throws InterruptedException {
+        List<PacketFilter> filters = new ArrayList<>();
+        for (Side side : sides) {
+            filters.add(filter.install(side));
+        }
+        return filters;
+    }
+
+    private static void removeAfter(Duration length, List<PacketFilter> filters) throws InterruptedException {
+        letPass(length);
+        for (PacketFilter filter : filters) {
+            filter.remove();
+        }
+    }
+
+    private void delaySyncs(Duration each) throws IOException {
+        for (Side side : sides) {
+            side.servers().delaySyncs(each);
+        }
+    }
+
+    private void killUntilGroupIsWritable(List<RestartableProcess> brokers) throws InterruptedException {
+        kill(brokers);
+        awaitWritableGroup();
+        brokers.forEach(RestartableProcess::restart);
+    }
+
+    /** The best slave pauses for 6 s, which is within its timeout, and the master dies after 4 s of that. */
+    private void killWhileBestSlavePauses(List<RestartableProcess> masters) throws InterruptedException {
+        List<RestartableProcess> best = firstSlaves();
+        List<RestartableProcess> lagging = onAllSides(
+                side -> side.processesOf(Part.SLAVES).stream().skip(1).toList());
+        pause(lagging);
+        if (schedule.settings().contains(Setting.TWO_IN_SYNC_REPLICAS)) {
+            sides.forEach(side -> side.sendLarge(LARGE_MESSAGES, LARGE_MESSAGE_BYTES));
+        }
+        letPass(Duration.ofMillis(1500));
+        pause(masters);
+        pause(best);
+        resume(lagging);
+        letPass(Duration.ofSeconds(4));
+        kill(masters);
+        letPass(Duration.ofSeconds(2));
+        resume(best);
+        awaitWritableGroup();
+        masters.forEach(RestartableProcess::restart);
+    }
+
+    /** A single server returns at once, because nothing is elected without it. */
+    private void killWithLeader(List<RestartableProcess> masters) throws InterruptedException {
+        List<RestartableProcess> leaders = leaders();
+        kill(leaders);
+        if (schedule.servers() == 1) {
+            kill(masters);
+            leaders.forEach(RestartableProcess::restart);
+            awaitServers();
+            awaitWritableGroup();
+            masters.forEach(RestartableProcess::restart);
+        } else {
+            killUntilGroupIsWritable(masters);
+            leaders.forEach(RestartableProcess::restart);
+            awaitServers();
+        }
+    }
+
+    private void pauseWithLeader(List<RestartableProcess> masters) throws InterruptedException {
+        List<RestartableProcess> leaders = leaders();
+        pause(leaders);
+        pause(masters);
+        letPass(LONG_PAUSE);
+        resume(leaders);
+        awaitWritableGroup();
+        resume(masters);
+    }
+
+    private void restart(Restart restart) throws InterruptedException {
+        List<RestartableProcess> all = processesOf(restart.order());
+        // Without the pause, a slave could be elected between the master's death and its own.
+        pause(all);
+        if (!restart.order().contains(Part.SERVERS)) {
+            letPass(HEARTBEATS_AGE);
+        }
+        kill(all);
+        if (restart.addressesMove()) {
+            sides.forEach(Side::exchangeAddresses);
+        }
+        for (Part part : restart.order()) {
+            if (part == Part.MASTER
+                    && restart.order().indexOf(part) == restart.order().size() - 1) {
+                awaitWritableGroup();
+            }
+            onAllSides(side -> side.processesOf(part)).forEach(RestartableProcess::restart);
+            if (part == Part.SERVERS) {
+                awaitServers();
+            }
+            for (StockBroker broker : onAllSides(side -> side.brokersOf(part))) {
+                broker.awaitReady();
+            }
+        }
+    }
+
+    private void awaitWritableGroup() {
+        observer.awaitMasters(List.of(Side.GROUP));
+    }
+
+    private void awaitServers() {
+        sides.forEach(side -> side.servers().awaitLeader());
+    }
+
+    private List<RestartableProcess> processesOf(List<Part> parts) {
+        return onAllSides(side -> parts.stream()
+                .sorted()
+                .flatMap(part -> side.processesOf(part).stream())
+                .toList());
+    }
+
+    private List<RestartableProcess> leaders() {
+        return onAllSides(side -> List.of(side.servers().awaitLeader()));
+    }
+
+    private List<RestartableProcess> firstSlaves() {
+        return onAllSides(side -> side.processesOf(Part.SLAVES).subList(0, 1));
+    }
+
+    private <T> List<T> onAllSides(Function<Side, List<T>> choice) {
+        return sides.stream().flatMap(side -> choice.apply(side).stream()).toList();
+    }
+
+    private static void kill(List<RestartableProcess> processes) throws InterruptedException {
+        for (RestartableProcess process : processes) {
+            process.kill();
+        }
+    }
+
+    private static void pause(List<RestartableProcess> processes) {
+        processes.forEach(RestartableProcess::pause);
+    }
+
+    private static void resume(List<RestartableProcess> processes) throws InterruptedException {
+        for (RestartableProcess process : processes) {
+            process.resume();
+        }
+    }
+
+    /** Only for the length of a fault. */
+    private static void letPass(Duration length) {
+        await().forever().pollInSameThread().pollDelay(length).until(() -> true);
+    }
+}

@@ -1,0 +1,49 @@
+package io.github.raftns.lab.network;
+
+import java.util.List;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.Collectors;
+
+/**
+ * Silently drops packets that some hosts of a {@link LabNetwork} send to others, until it is removed. The other direction
+ * stays open. The rules are nftables tables in the receivers' namespaces, so they end with those.
+ */
+public final class PacketFilter {
+    private static final AtomicInteger TABLES = new AtomicInteger();
+
+    private final String table = "ip filter" + TABLES.incrementAndGet();
+    private final List<LabNetwork.Host> receivers;
+
+    private PacketFilter(List<LabNetwork.Host> receivers) {
+        this.receivers = List.copyOf(receivers);
+    }
+
+    /** Drops every packet, as a one-way partition does. */
+    public static PacketFilter dropAll(List<LabNetwork.Host> senders, List<LabNetwork.Host> receivers)
+            throws InterruptedException {
+        return new PacketFilter(receivers).drop(senders, "");
+    }
+
+    /** Keeps the senders from opening connections, as a firewall does. They can still reply on those of the receivers. */
+    public static PacketFilter dropDials(List<LabNetwork.Host> senders, List<LabNetwork.Host> receivers)
+            throws InterruptedException {
+        return new PacketFilter(receivers).drop(senders, "tcp flags & (syn | ack) == syn");
+    }
+
+    private PacketFilter drop(List<LabNetwork.Host> senders, String condition) throws InterruptedException {
+        String addresses = senders.stream().map(LabNetwork.Host::address).collect(Collectors.joining(", "));
+        runAtReceivers("add table %s { chain input { type filter hook input priority 0; ip saddr { %s } %s drop; }; }"
+                .formatted(table, addresses, condition));
+        return this;
+    }
+
+    public void remove() throws InterruptedException {
+        runAtReceivers("delete table " + table);
+    }
+
+    private void runAtReceivers(String command) throws InterruptedException {
+        for (LabNetwork.Host receiver : receivers) {
+            receiver.run("nft", command);
+        }
+    }
+}
