@@ -98,6 +98,9 @@ final class Applications {
             spec = spec.with("grpcClientConsumerMaxLongPollingTimeoutMillis", 5_000)
                     .with("defaultInvisibleTimeMills", 3_000)
                     .with("renewAheadTimeMillis", 1_000);
+            // By default a proxy would refresh its routes just as the lease ends, which the servers notice a second
+            // apart.
+            spec = spec.with("topicRouteServiceCacheRefreshSeconds", 32);
         }
         return new ProxySpec(configured(spec.process(), side.agent()), spec.settings());
     }
