@@ -25,7 +25,7 @@ import java.util.function.Predicate;
  * Thread-safe; the lock is held only for work in memory.
  */
 final class ControllerHeartbeats {
-    private static final Duration KEPT_FOR = Duration.ofMinutes(10);
+    private static final Duration COUNTS_FOR = Duration.ofMinutes(10);
 
     private static final long NO_CONNECTION = -1;
 
@@ -42,12 +42,14 @@ final class ControllerHeartbeats {
 
     private final NodeId self;
     private final MonotonicClock clock;
+    private final Predicate<FailoverHeartbeat> isKnown;
     private final BoundedMap<Source, Seen> latest; // guarded by this
 
     /** @param isKnown whether the state has the sender of a heartbeat, which is then kept however full the map is */
     ControllerHeartbeats(NodeId self, MonotonicClock clock, Predicate<FailoverHeartbeat> isKnown) {
         this.self = self;
         this.clock = clock;
+        this.isKnown = isKnown;
         this.latest = new BoundedMap<>(
                 Comparator.comparing(Source::name).thenComparing(Source::node).thenComparingLong(Source::id),
                 (source, seen) -> (long) source.name().length()
@@ -74,6 +76,7 @@ final class ControllerHeartbeats {
                 .map(Seen::heartbeat);
         Optional<FailoverHeartbeat> ofMaster = Optional.ofNullable(latest.get(new Source(
                         heartbeat.getBroker(), self.value(), row.roles().master())))
+                .filter(seen -> !isOld(seen))
                 .map(Seen::heartbeat);
         HeartbeatHistory history = goesOn
                 ? last.history().next(heartbeat, previous, ageMillis(last), registered)
@@ -144,8 +147,14 @@ final class ControllerHeartbeats {
         return contacts;
     }
 
+    /** Keeps this node's record of a stored replica, which may come back with a shorter log after any time. */
     synchronized void forgetOld() {
-        latest.removeIf((source, seen) -> ageMillis(seen) > KEPT_FOR.toMillis());
+        latest.removeIf((source, seen) ->
+                isOld(seen) && !(source.node().equals(self.value()) && isKnown.test(seen.heartbeat())));
+    }
+
+    private boolean isOld(Seen seen) {
+        return ageMillis(seen) > COUNTS_FOR.toMillis();
     }
 
     private void put(NodeId node, Seen seen) {
@@ -153,7 +162,10 @@ final class ControllerHeartbeats {
     }
 
     private Map<Source, Seen> group(String name) {
-        return latest.range(new Source(name, "", 0), source -> source.name().equals(name));
+        Map<Source, Seen> found =
+                latest.range(new Source(name, "", 0), source -> source.name().equals(name));
+        found.values().removeIf(this::isOld);
+        return found;
     }
 
     private static Source sourceOf(NodeId node, FailoverHeartbeat heartbeat) {

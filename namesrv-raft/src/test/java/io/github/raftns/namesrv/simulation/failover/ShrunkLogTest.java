@@ -60,6 +60,15 @@ class ShrunkLogTest extends GroupScenario {
     }
 
     @Test
+    void aSlaveThatComesBackWipedAfterALongRepairIsNotElected() {
+        group.brokers.forEach(ModelBroker::kill);
+        world.pass(15 * 60_000);
+        restartWith(slave, 0);
+
+        assertStaysFor(30_000);
+    }
+
+    @Test
     void aWipedSlaveThatHasCopiedAPartAgainIsNotElected() {
         slave.copiesNothing = true;
         restartWith(slave, 0);
