@@ -17,14 +17,15 @@ import org.slf4j.LoggerFactory;
  *
  * <p>At the limit, a new connection takes the place of a recent one. So established clients stay, and a newcomer has
  * time for a request. A connection that is {@linkplain Peer#keepAtConnectionLimit kept}, such as a broker's, never
- * loses its place, nor does one that awaits its first reply.
+ * loses its place, nor does one that awaits its first reply. A burst of newcomers therefore closes some older
+ * connections, whose clients connect again, and is not refused.
  *
  * <p>Any thread. All of it is under one lock, which is taken a few times in a connection's life.
  */
 final class ServerConnections {
     private static final Logger LOG = LoggerFactory.getLogger(ServerConnections.class);
 
-    /** The newest eighth of the connections counts as recent. */
+    /** Of the connections that may be closed, the newest count as recent, up to an eighth of the limit. */
     private static final int RECENT_SHARE = 8;
 
     private static final int RECENT_MAX = 256;

@@ -10,6 +10,7 @@ import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
 import java.util.Set;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /** Names the files of a data directory. */
 record Layout(Path root) {
@@ -20,8 +21,6 @@ record Layout(Path root) {
 
     /** What belongs to one incarnation and is set aside with it. The identity leaves first and arrives last. */
     static final List<String> CONTENT = List.of(IDENTITY, "raft", "state", "leader-contact", "damaged");
-
-    private static final List<String> IN_RAFT = List.of("log", "meta", "snapshot", "saved-state");
 
     /** What says nothing about whether a directory is empty, or whose it is. */
     private static final Pattern NEUTRAL = Pattern.compile(DirectoryLock.FILE_NAME
@@ -91,11 +90,14 @@ record Layout(Path root) {
                 .toList();
     }
 
-    /** Returns whether an entry somewhere below {@link #CONTENT} is the node's own. */
+    /** Returns whether an entry somewhere below {@link #CONTENT} is the node's own. A replacement leaves any other in a linked folder. */
     static boolean isPartOfContent(Path entry) {
-        return entry.getParent().endsWith("raft")
-                ? IN_RAFT.stream().anyMatch(entry::endsWith)
-                : !entry.endsWith("lost+found");
+        if (!entry.getParent().endsWith("raft")) {
+            return !entry.endsWith("lost+found");
+        }
+        Layout relative = new Layout(Path.of(""));
+        return Stream.of(relative.log(), relative.meta(), relative.snapshots(), relative.savedState())
+                .anyMatch(entry::endsWith);
     }
 
     static boolean isForeign(String name) {
