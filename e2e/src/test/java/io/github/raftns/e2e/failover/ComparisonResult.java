@@ -9,7 +9,7 @@ import java.util.Set;
 import java.util.stream.IntStream;
 
 /**
- * Decides from the outcomes of a schedule whether raftns was worse than stock's controller.
+ * Decides from the outcomes of a schedule whether raftns was worse than stock's controller, or broke a rule of its own.
  *
  * @param replays further runs of the schedule under stock's controller alone
  */
@@ -53,6 +53,14 @@ record ComparisonResult(Schedule schedule, Outcome stock, Outcome raftns, List<O
         }
         if (!causesOnlyOfRaftns().isEmpty()) {
             return new Finding(Status.FAILED, "only raftns lost messages that were " + causesOnlyOfRaftns());
+        }
+        // Stock does no better in these two cases, so it cannot be the measure.
+        if (raftns.losses().keySet().stream()
+                .anyMatch(cause -> cause.sentBefore() && schedule.wipesAReplica(cause.step()))) {
+            return new Finding(Status.FAILED, "raftns lost messages although only one replica was wiped");
+        }
+        if (raftns.failovers().stream().anyMatch(schedule::needsNoElection)) {
+            return new Finding(Status.FAILED, "raftns replaced a master that it could hear");
         }
         if (missedWait(true).isPresent()) {
             return new Finding(

@@ -12,14 +12,16 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 final class ComparisonResultTest {
     private static final Schedule SCHEDULE = Schedule.of(OtherRelease.V5_5_1, 1);
     private static final List<Wait> IN_TIME = List.of(new Wait(1, Optional.of(Duration.ofSeconds(5))));
-    private static final Outcome HEALTHY = new Outcome(500, 500, Map.of(), IN_TIME);
-    private static final Outcome NO_MASTER = new Outcome(500, 500, Map.of(), List.of(new Wait(1, Optional.empty())));
+    private static final Outcome HEALTHY = new Outcome(500, 500, Map.of(), IN_TIME, List.of());
+    private static final Outcome NO_MASTER =
+            new Outcome(500, 500, Map.of(), List.of(new Wait(1, Optional.empty())), List.of());
 
     @Test
     void aLossThatOnlyRaftnsHasFailsAndIsPrintedWithTheSchedule() {
@@ -45,6 +47,16 @@ final class ComparisonResultTest {
     }
 
     @Test
+    void stockExcusesNeitherALossByAWipedReplicaNorTheReplacementOfAMasterThatIsHeard() {
+        Outcome replaced = new Outcome(500, 500, Map.of(), IN_TIME, List.of(1));
+
+        assertThat(statusIfBothHave(losing(1, true), Step.Fault.SLAVE_WIPED)).isEqualTo(Status.FAILED);
+        assertThat(statusIfBothHave(replaced, Step.Fault.PROXY_OF_MASTER_RELOADED))
+                .isEqualTo(Status.FAILED);
+        assertThat(statusIfBothHave(replaced, Step.Fault.MASTER_KILLED)).isEqualTo(Status.PASSED);
+    }
+
+    @Test
     void aMissingMasterFailsOnlyIfStockHasOne() {
         assertThat(result(HEALTHY, NO_MASTER).status()).isEqualTo(Status.FAILED);
         assertThat(result(NO_MASTER, HEALTHY).status()).isEqualTo(Status.PASSED);
@@ -53,7 +65,7 @@ final class ComparisonResultTest {
 
     @Test
     void aRunWithHardlyAnyAcknowledgedMessageIsAnError() {
-        Outcome few = new Outcome(ComparisonResult.ACKNOWLEDGED_MIN - 1, 500, Map.of(), IN_TIME);
+        Outcome few = new Outcome(ComparisonResult.ACKNOWLEDGED_MIN - 1, 500, Map.of(), IN_TIME, List.of());
 
         assertThat(result(HEALTHY, few).status()).isEqualTo(Status.ERROR);
         assertThat(result(few, HEALTHY).status()).isEqualTo(Status.ERROR);
@@ -77,10 +89,15 @@ final class ComparisonResultTest {
     }
 
     private static Outcome losing(int step, boolean sentBefore) {
-        return new Outcome(500, 500, Map.of(new Cause(step, sentBefore), 7), IN_TIME);
+        return new Outcome(500, 500, Map.of(new Cause(step, sentBefore), 7), IN_TIME, List.of());
     }
 
     private static ComparisonResult result(Outcome stock, Outcome raftns, Outcome... replays) {
         return new ComparisonResult(SCHEDULE, stock, raftns, List.of(replays));
+    }
+
+    private static Status statusIfBothHave(Outcome outcome, Step step) {
+        Schedule schedule = new Schedule(OtherRelease.V5_5_1, 1, Set.of(), List.of(step));
+        return new ComparisonResult(schedule, outcome, outcome, List.of()).status();
     }
 }

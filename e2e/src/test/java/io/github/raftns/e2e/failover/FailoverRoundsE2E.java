@@ -75,7 +75,7 @@ final class FailoverRoundsE2E {
             GroupTraffic traffic = GroupTraffic.start(lab, cluster, release, size, cluster.controllers());
             for (Fault fault : faults) {
                 LOG.info("{}: {}", name, fault);
-                inflict(fault, traffic);
+                injectFault(fault, traffic);
                 Stream.concat(
                                 cluster.nodes().stream().map(RaftnsNode::process),
                                 traffic.group().brokers().stream().map(StockBroker::process))
@@ -96,7 +96,7 @@ final class FailoverRoundsE2E {
         }
     }
 
-    private static void inflict(Fault fault, GroupTraffic traffic) throws InterruptedException {
+    private static void injectFault(Fault fault, GroupTraffic traffic) throws InterruptedException {
         ControlledGroup group = traffic.group();
         RaftnsCluster cluster = traffic.cluster();
         FailoverStatus before = group.awaitInSync();

@@ -32,7 +32,7 @@ final class FaultInjector {
     private static final int LARGE_MESSAGE_BYTES = 200_000;
 
     /** Longer than a broker's timeout of 10 s. */
-    private static final Duration LONG_PAUSE = Duration.ofSeconds(12);
+    private static final Duration PAST_TIMEOUT = Duration.ofSeconds(12);
 
     /** Longer than twice a broker's timeout, which raftns gives a master that answers its probes. */
     private static final Duration PARTITION = Duration.ofSeconds(25);
@@ -42,8 +42,8 @@ final class FaultInjector {
 
     private static final Duration MASTER_LATE_BY = Duration.ofSeconds(20);
 
-    /** The slowest that the guarantees allow. */
-    private static final Duration SLOW_SYNC = Duration.ofSeconds(2);
+    /** With such syncs a commit outlasts the request of a starting master. */
+    private static final Duration SLOW_SYNC = Duration.ofMillis(2400);
 
     /** A starting broker logs this before it calls any server. */
     private static final Pattern STORE_OPENS = Pattern.compile("AllocateMappedFileService service started");
@@ -69,11 +69,11 @@ final class FaultInjector {
             awaitWritableGroup();
             delaySyncs(Duration.ZERO);
         } else {
-            inflict((Fault) step);
+            injectFault((Fault) step);
         }
     }
 
-    private void inflict(Fault fault) throws IOException, InterruptedException {
+    private void injectFault(Fault fault) throws IOException, InterruptedException {
         List<RestartableProcess> masters = onAllSides(side -> side.processesOf(Part.MASTER));
         switch (fault) {
             case MASTER_KILLED -> killUntilGroupIsWritable(masters);
@@ -89,16 +89,14 @@ final class FaultInjector {
             case MASTER_SHUT_DOWN -> shutDown(masters);
             case MASTER_WIPED -> restartWithOneWiped(Part.MASTER);
             case SLAVE_WIPED -> restartWithOneWiped(Part.SLAVES);
-            case PROXIES_RELOADED -> reloadProxies();
+            case PROXY_OF_MASTER_RELOADED -> reloadProxies();
             case PACKETS_FROM_MASTER_TO_LEADER_DROPPED ->
-                removeAfter(
-                        PARTITION,
+                holdPartition(
                         filter(side -> PacketFilter.dropAll(side.hostsOf(Part.MASTER), List.of(side.leaderHost()))));
             case PACKETS_FROM_SERVERS_TO_MASTER_DROPPED ->
-                removeAfter(
-                        PARTITION,
+                holdPartition(
                         filter(side -> PacketFilter.dropAll(side.hostsOf(Part.SERVERS), side.hostsOf(Part.MASTER))));
-            case MASTER_FINDS_RESTARTED_SERVERS_LATE -> restartServersWithoutMaster();
+            case MASTER_FINDS_RESTARTED_SERVERS_LATE -> restartServersAndDelayMaster();
         }
     }
 
@@ -115,6 +113,7 @@ final class FaultInjector {
             broker.awaitLogged(STORE_OPENS, starts + 1, PATIENCE);
             broker.process().pause();
         }
+        awaitWritableGroup();
         observer.awaitNewMessages();
         FutureTask<Void> resumed = new FutureTask<>(() -> {
             resume(processes);
@@ -122,7 +121,7 @@ final class FaultInjector {
         });
         CompletableFuture.delayedExecutor(step.delayMillis(), TimeUnit.MILLISECONDS)
                 .execute(resumed);
-        inflict(step.during());
+        injectFault(step.during());
         assertThat(resumed).succeedsWithin(PATIENCE);
     }
 
@@ -149,24 +148,31 @@ final class FaultInjector {
         for (StockBroker broker : wiped) {
             broker.awaitReady();
         }
-        letPass(LONG_PAUSE);
+        letPass(PAST_TIMEOUT);
         replicas.stream().filter(replica -> !replica.isRunning()).forEach(RestartableProcess::restart);
     }
 
-    /** The traffic goes on until a needless election would have lost messages. */
     private void reloadProxies() throws InterruptedException {
         for (Side side : sides) {
-            side.network().reloadProxies();
+            side.network().proxyOf(side.brokersOf(Part.MASTER).get(0)).reload();
         }
         awaitWritableGroup();
-        letPass(LONG_PAUSE);
+        letPass(PAST_TIMEOUT);
     }
 
-    private void restartServersWithoutMaster() throws InterruptedException {
+    private void restartServersAndDelayMaster() throws InterruptedException {
         List<PacketFilter> filters =
                 filter(side -> PacketFilter.dropDials(side.hostsOf(Part.MASTER), side.hostsOf(Part.SERVERS)));
         restart(new Restart(List.of(Part.SERVERS), false));
-        removeAfter(MASTER_LATE_BY, filters);
+        letPass(MASTER_LATE_BY);
+        remove(filters);
+    }
+
+    /** The group must take messages before the partition ends. */
+    private void holdPartition(List<PacketFilter> filters) throws InterruptedException {
+        letPass(PARTITION);
+        awaitWritableGroup();
+        remove(filters);
     }
 
     private interface FilterOfSide {
@@ -181,8 +187,7 @@ final class FaultInjector {
         return filters;
     }
 
-    private static void removeAfter(Duration length, List<PacketFilter> filters) throws InterruptedException {
-        letPass(length);
+    private static void remove(List<PacketFilter> filters) throws InterruptedException {
         for (PacketFilter filter : filters) {
             filter.remove();
         }
@@ -242,7 +247,7 @@ final class FaultInjector {
         List<RestartableProcess> leaders = leaders();
         pause(leaders);
         pause(masters);
-        letPass(LONG_PAUSE);
+        letPass(PAST_TIMEOUT);
         resume(leaders);
         awaitWritableGroup();
         resume(masters);

@@ -15,8 +15,14 @@ import java.util.stream.Collectors;
  * @param acknowledgedByOther the same for the other group
  * @param losses how many acknowledged messages each cause has lost
  * @param waits for a writable master. All sides of a run have the same waits in the same order.
+ * @param failovers the steps after which another replica was the master
  */
-record Outcome(long acknowledged, long acknowledgedByOther, Map<Cause, Integer> losses, List<Wait> waits) {
+record Outcome(
+        long acknowledged,
+        long acknowledgedByOther,
+        Map<Cause, Integer> losses,
+        List<Wait> waits,
+        List<Integer> failovers) {
     /**
      * Says which step, counted from 1, lost messages; 0 is the start. A loss of messages that were sent before that step began has
      * another cause than a loss of those that were sent during its fault.
@@ -41,7 +47,8 @@ record Outcome(long acknowledged, long acknowledgedByOther, Map<Cause, Integer> 
                 .collect(Collectors.groupingBy(
                         Wait::step, TreeMap::new, Collectors.mapping(Outcome::seconds, Collectors.joining("+"))));
         return "acknowledged " + acknowledged + "+" + acknowledgedByOther + ", lost " + lost()
-                + (losses.isEmpty() ? "" : " " + losses) + ", seconds without a master by step " + byStep;
+                + (losses.isEmpty() ? "" : " " + losses) + ", seconds without a master by step " + byStep
+                + ", another master after the steps " + failovers;
     }
 
     private static String seconds(Wait wait) {

@@ -55,9 +55,13 @@ record Schedule(OtherRelease release, int seed, Set<Setting> settings, List<Step
                 new Beginning(new Restart(List.of(OTHER_GROUP, SLAVES, MASTER), true), Setting.THREE_REPLICAS),
                 new Beginning(Fault.MASTER_AND_LEADER_KILLED, Setting.ACTING_MASTER),
                 new Beginning(Fault.MASTER_KILLED, Setting.ACCESS_CONTROL),
-                new Beginning(laggingReplica(Fault.MASTER_KILLED, random), Setting.ACTING_MASTER, Setting.FIREWALL),
+                new Beginning(
+                        new LaggingReplicaStarts(Fault.MASTER_KILLED, 0),
+                        Setting.ACTING_MASTER,
+                        Setting.SLOW_HEARTBEATS,
+                        Setting.FIREWALL),
                 new Beginning(Fault.SLAVE_WIPED),
-                new Beginning(Fault.PROXIES_RELOADED),
+                new Beginning(Fault.PROXY_OF_MASTER_RELOADED),
                 new Beginning(Fault.MASTER_FINDS_RESTARTED_SERVERS_LATE),
                 new Beginning(new WithSlowSyncs(new Restart(List.of(MASTER, SLAVES), false))),
                 new Beginning(Fault.PACKETS_FROM_SERVERS_TO_MASTER_DROPPED),
@@ -66,7 +70,7 @@ record Schedule(OtherRelease release, int seed, Set<Setting> settings, List<Step
                 new Beginning(Fault.PACKETS_FROM_MASTER_TO_LEADER_DROPPED, Setting.THREE_SERVERS),
                 new Beginning(Fault.MASTER_WIPED),
                 new Beginning(laggingReplica(Fault.MASTER_AND_LEADER_KILLED, random), Setting.SKIP_PRE_ONLINE),
-                new Beginning(Fault.MASTER_SHUT_DOWN, Setting.FIREWALL),
+                new Beginning(Fault.MASTER_SHUT_DOWN, Setting.TWO_IN_SYNC_REPLICAS),
                 new Beginning(Fault.SLAVE_KILLED));
     }
 
@@ -113,7 +117,7 @@ record Schedule(OtherRelease release, int seed, Set<Setting> settings, List<Step
                 || steps.stream().anyMatch(LaggingReplicaStarts.class::isInstance)) {
             settings.add(Setting.THREE_REPLICAS);
         }
-        if (steps.contains(Fault.PROXIES_RELOADED)) {
+        if (steps.contains(Fault.PROXY_OF_MASTER_RELOADED)) {
             settings.add(Setting.PROXY);
         }
     }
@@ -146,6 +150,21 @@ record Schedule(OtherRelease release, int seed, Set<Setting> settings, List<Step
 
     int replicas() {
         return settings.contains(Setting.THREE_REPLICAS) ? 3 : 2;
+    }
+
+    /** Returns whether this step, which counts from 1, wipes one replica while the others keep their messages. */
+    boolean wipesAReplica(int step) {
+        return has(step, Fault.MASTER_WIPED) || has(step, Fault.SLAVE_WIPED);
+    }
+
+    /** Returns whether some server hears the master throughout this step. */
+    boolean needsNoElection(int step) {
+        return has(step, Fault.PROXY_OF_MASTER_RELOADED)
+                || (has(step, Fault.PACKETS_FROM_MASTER_TO_LEADER_DROPPED) && servers() > 1);
+    }
+
+    private boolean has(int step, Fault fault) {
+        return step > 0 && steps.get(step - 1) == fault;
     }
 
     /** Returns the same schedule without the steps after this one, which counts from 1. */

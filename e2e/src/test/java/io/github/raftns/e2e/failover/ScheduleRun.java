@@ -65,6 +65,6 @@ final class ScheduleRun {
         }
         observer.awaitMasters(BOTH_GROUPS);
         observer.awaitInSync();
-        observer.countLosses();
+        observer.endStep();
     }
 }

@@ -30,7 +30,7 @@ final class SideNetwork implements AutoCloseable {
     private final LabNetwork network;
     private final List<Host> serverHosts = new ArrayList<>();
     private final Map<HostPort, Host> brokerHosts = new HashMap<>();
-    private final List<Haproxy> proxies = new ArrayList<>();
+    private final Map<HostPort, Haproxy> proxies = new HashMap<>();
 
     SideNetwork(Lab lab, Set<Setting> settings) throws InterruptedException {
         this.lab = lab;
@@ -65,7 +65,7 @@ final class SideNetwork implements AutoCloseable {
             targets.put(broker.address(), behindProxy(broker.address()));
             servers.nameServers().forEach(server -> targets.put(behindProxy(server), server));
             servers.controllers().forEach(server -> targets.put(behindProxy(server), server));
-            proxies.add(Haproxy.start(lab, host.wrapper(), targets));
+            proxies.put(broker.address(), Haproxy.start(lab, host.wrapper(), targets));
         }
         return broker;
     }
@@ -80,10 +80,8 @@ final class SideNetwork implements AutoCloseable {
         broker.process().useWrapper(hostOf(broker).wrapper());
     }
 
-    void reloadProxies() throws InterruptedException {
-        for (Haproxy proxy : proxies) {
-            proxy.reload();
-        }
+    Haproxy proxyOf(StockBroker broker) {
+        return proxies.get(broker.address());
     }
 
     Host hostOf(StockBroker broker) {

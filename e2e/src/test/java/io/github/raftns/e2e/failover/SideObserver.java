@@ -42,6 +42,8 @@ final class SideObserver {
     private final Map<Side, List<Wait>> waits = new HashMap<>();
     private final Map<Side, Map<Cause, Integer>> losses = new HashMap<>();
 
+    private final Map<Side, List<Integer>> failovers = new HashMap<>();
+
     private int step;
     private long stepBeganNanos;
 
@@ -49,6 +51,7 @@ final class SideObserver {
         this.name = name;
         this.sides = sides;
         for (Side side : sides) {
+            failovers.put(side, new ArrayList<>());
             waits.put(side, new ArrayList<>());
             losses.put(side, new LinkedHashMap<>());
         }
@@ -57,6 +60,13 @@ final class SideObserver {
     void beginStep() {
         step++;
         stepBeganNanos = System.nanoTime();
+    }
+
+    void endStep() {
+        countLosses();
+        sides.stream()
+                .filter(Side::hasSuccessor)
+                .forEach(side -> failovers.get(side).add(step));
     }
 
     /** Waits until these groups have acknowledged a new message on every side, and records how long each side took. */
@@ -162,7 +172,8 @@ final class SideObserver {
                 side.acknowledgedBy(Side.GROUP),
                 side.acknowledgedBy(Side.OTHER_GROUP),
                 losses.get(side),
-                waits.get(side));
+                waits.get(side),
+                failovers.get(side));
     }
 
     private static Duration since(long nanos) {

@@ -18,7 +18,7 @@ sealed interface Step {
         MASTER_WIPED,
         /** All replicas die, and a slave comes back first, without its messages. */
         SLAVE_WIPED,
-        PROXIES_RELOADED,
+        PROXY_OF_MASTER_RELOADED,
         PACKETS_FROM_MASTER_TO_LEADER_DROPPED,
         PACKETS_FROM_SERVERS_TO_MASTER_DROPPED,
         /** All servers restart, and the master can connect to them 20 s later than its slaves. */

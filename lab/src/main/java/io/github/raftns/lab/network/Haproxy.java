@@ -6,12 +6,16 @@ import io.github.raftns.rpc.model.HostPort;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 
 /** Runs HAProxy as a TCP proxy with its default retries. It ends with the thread that started it, which owns it. */
 public final class Haproxy {
+    private static final Duration RELOAD_TIMEOUT = Duration.ofMinutes(1);
+
     private final Lab lab;
     private final List<String> command;
     private ChildProcess process;
@@ -39,9 +43,13 @@ public final class Haproxy {
         return new Haproxy(lab, command);
     }
 
-    /** Replaces the process, which closes all its connections. */
+    /** Starts a new process, which takes over the ports and then ends the former one with all its connections. */
     public void reload() throws InterruptedException {
-        process.kill();
-        process = lab.startCommand("haproxy", command);
+        ChildProcess former = process;
+        process = lab.startCommand(
+                "haproxy",
+                Stream.concat(command.stream(), Stream.of("-st", Long.toString(former.pid())))
+                        .toList());
+        former.awaitExit(RELOAD_TIMEOUT);
     }
 }
