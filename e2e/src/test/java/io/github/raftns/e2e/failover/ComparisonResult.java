@@ -54,7 +54,7 @@ record ComparisonResult(Schedule schedule, Outcome stock, Outcome raftns, List<O
         if (!causesOnlyOfRaftns().isEmpty()) {
             return new Finding(Status.FAILED, "only raftns lost messages that were " + causesOnlyOfRaftns());
         }
-        // Stock does no better in these two cases, so it cannot be the measure.
+        // Stock may do no better in these two cases, so it cannot be the measure.
         if (raftns.losses().keySet().stream()
                 .anyMatch(cause -> cause.sentBefore() && schedule.wipesAReplica(cause.step()))) {
             return new Finding(Status.FAILED, "raftns lost messages although only one replica was wiped");

@@ -45,8 +45,8 @@ final class FaultInjector {
     /** With such syncs a commit outlasts the request of a starting master. */
     private static final Duration SLOW_SYNC = Duration.ofMillis(2400);
 
-    /** A starting broker logs this before it calls any server. */
-    private static final Pattern STORE_OPENS = Pattern.compile("AllocateMappedFileService service started");
+    /** A starting broker logs its settings before it loads its store and calls any server. */
+    private static final Pattern FIRST_LOG_LINES = Pattern.compile("brokerElectionPriority=");
 
     private final Schedule schedule;
     private final List<Side> sides;
@@ -108,9 +108,9 @@ final class FaultInjector {
                 lagging.stream().map(StockBroker::process).toList();
         kill(processes);
         for (StockBroker broker : lagging) {
-            long starts = broker.linesLogged(STORE_OPENS);
+            long starts = broker.linesLogged(FIRST_LOG_LINES);
             broker.process().restart();
-            broker.awaitLogged(STORE_OPENS, starts + 1, PATIENCE);
+            broker.awaitLogged(FIRST_LOG_LINES, starts + 1, PATIENCE);
             broker.process().pause();
         }
         awaitWritableGroup();
