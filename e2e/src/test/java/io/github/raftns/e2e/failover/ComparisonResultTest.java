@@ -19,9 +19,9 @@ import org.junit.jupiter.api.io.TempDir;
 final class ComparisonResultTest {
     private static final Schedule SCHEDULE = Schedule.of(OtherRelease.V5_5_1, 1);
     private static final List<Wait> IN_TIME = List.of(new Wait(1, Optional.of(Duration.ofSeconds(5))));
-    private static final Outcome HEALTHY = new Outcome(500, 500, Map.of(), IN_TIME, List.of());
+    private static final Outcome HEALTHY = new Outcome(500, 500, Map.of(), IN_TIME, List.of(), List.of());
     private static final Outcome NO_MASTER =
-            new Outcome(500, 500, Map.of(), List.of(new Wait(1, Optional.empty())), List.of());
+            new Outcome(500, 500, Map.of(), List.of(new Wait(1, Optional.empty())), List.of(), List.of());
 
     @Test
     void aLossThatOnlyRaftnsHasFailsAndIsPrintedWithTheSchedule() {
@@ -48,7 +48,7 @@ final class ComparisonResultTest {
 
     @Test
     void stockExcusesNeitherALossByAWipedReplicaNorTheReplacementOfAMasterThatIsHeard() {
-        Outcome replaced = new Outcome(500, 500, Map.of(), IN_TIME, List.of(1));
+        Outcome replaced = new Outcome(500, 500, Map.of(), IN_TIME, List.of(1), List.of());
 
         assertThat(statusIfBothHave(losing(1, true), Step.Fault.SLAVE_WIPED)).isEqualTo(Status.FAILED);
         assertThat(statusIfBothHave(replaced, Step.Fault.PROXY_OF_MASTER_RELOADED))
@@ -65,7 +65,7 @@ final class ComparisonResultTest {
 
     @Test
     void aRunWithHardlyAnyAcknowledgedMessageIsAnError() {
-        Outcome few = new Outcome(ComparisonResult.ACKNOWLEDGED_MIN - 1, 500, Map.of(), IN_TIME, List.of());
+        Outcome few = new Outcome(ComparisonResult.ACKNOWLEDGED_MIN - 1, 500, Map.of(), IN_TIME, List.of(), List.of());
 
         assertThat(result(HEALTHY, few).status()).isEqualTo(Status.ERROR);
         assertThat(result(few, HEALTHY).status()).isEqualTo(Status.ERROR);
@@ -89,7 +89,7 @@ final class ComparisonResultTest {
     }
 
     private static Outcome losing(int step, boolean sentBefore) {
-        return new Outcome(500, 500, Map.of(new Cause(step, sentBefore), 7), IN_TIME, List.of());
+        return new Outcome(500, 500, Map.of(new Cause(step, sentBefore), 7), IN_TIME, List.of(), List.of());
     }
 
     private static ComparisonResult result(Outcome stock, Outcome raftns, Outcome... replays) {

@@ -16,13 +16,15 @@ import java.util.stream.Collectors;
  * @param losses how many acknowledged messages each cause has lost
  * @param waits for a writable master. All sides of a run have the same waits in the same order.
  * @param failovers the steps after which another replica was the master
+ * @param outages for each step, the longest time between two sends that the group with replicas acknowledged
  */
 record Outcome(
         long acknowledged,
         long acknowledgedByOther,
         Map<Cause, Integer> losses,
         List<Wait> waits,
-        List<Integer> failovers) {
+        List<Integer> failovers,
+        List<Duration> outages) {
     /**
      * Says which step, counted from 1, lost messages; 0 is the start. A loss of messages that were sent before that step began has
      * another cause than a loss of those that were sent during its fault.
@@ -48,12 +50,15 @@ record Outcome(
                         Wait::step, TreeMap::new, Collectors.mapping(Outcome::seconds, Collectors.joining("+"))));
         return "acknowledged " + acknowledged + "+" + acknowledgedByOther + ", lost " + lost()
                 + (losses.isEmpty() ? "" : " " + losses) + ", seconds without a master by step " + byStep
-                + ", another master after the steps " + failovers;
+                + ", another master after the steps " + failovers + ", longest outages "
+                + outages.stream().map(Outcome::seconds).toList();
     }
 
     private static String seconds(Wait wait) {
-        return wait.time()
-                .map(time -> String.format(Locale.ROOT, "%.1f", time.toMillis() / 1000.0))
-                .orElse("never");
+        return wait.time().map(Outcome::seconds).orElse("never");
+    }
+
+    private static String seconds(Duration time) {
+        return String.format(Locale.ROOT, "%.1f", time.toMillis() / 1000.0);
     }
 }

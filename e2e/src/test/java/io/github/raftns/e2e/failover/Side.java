@@ -48,6 +48,7 @@ final class Side implements AutoCloseable {
     private final Lab lab;
     private final Map<String, GroupProducer> producers = new TreeMap<>();
     private final AtomicLong numbers = new AtomicLong();
+    private final AtomicLong longestOutageNanos = new AtomicLong();
 
     /** How many messages each group has acknowledged. */
     private final Map<String, Long> acknowledged = new ConcurrentHashMap<>();
@@ -173,7 +174,10 @@ final class Side implements AutoCloseable {
         acknowledged.merge(actualGroup, 1L, Long::sum);
         expected.put(acknowledgement.number(), acknowledgement.sentNanos());
         if (actualGroup.equals(routedGroup)) {
-            latest.put(routedGroup, acknowledgement);
+            Acknowledgement former = latest.put(routedGroup, acknowledgement);
+            if (former != null && routedGroup.equals(GROUP)) {
+                longestOutageNanos.accumulateAndGet(acknowledgement.sentNanos() - former.sentNanos(), Math::max);
+            }
         }
     }
 
@@ -181,6 +185,12 @@ final class Side implements AutoCloseable {
     boolean hasMasterSince(String name, long nanos) {
         Acknowledgement last = latest.get(name);
         return last != null && last.sentNanos() - nanos > 0;
+    }
+
+    /** Returns the longest time in this step without an acknowledged send, which may still last. */
+    Duration longestOutage() {
+        return Duration.ofNanos(Math.max(
+                longestOutageNanos.get(), System.nanoTime() - latest.get(GROUP).sentNanos()));
     }
 
     boolean hasSuccessor() {
@@ -206,6 +216,7 @@ final class Side implements AutoCloseable {
 
     /** Takes the broker that last acknowledged a message as the master, until the next call. */
     void beginStep() {
+        longestOutageNanos.set(0);
         master = brokerAt.get(latest.get(GROUP).broker());
     }
 

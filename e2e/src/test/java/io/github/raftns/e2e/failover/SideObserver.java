@@ -43,6 +43,7 @@ final class SideObserver {
     private final Map<Side, Map<Cause, Integer>> losses = new HashMap<>();
 
     private final Map<Side, List<Integer>> failovers = new HashMap<>();
+    private final Map<Side, List<Duration>> outages = new HashMap<>();
 
     private int step;
     private long stepBeganNanos;
@@ -52,6 +53,7 @@ final class SideObserver {
         this.sides = sides;
         for (Side side : sides) {
             failovers.put(side, new ArrayList<>());
+            outages.put(side, new ArrayList<>());
             waits.put(side, new ArrayList<>());
             losses.put(side, new LinkedHashMap<>());
         }
@@ -63,6 +65,7 @@ final class SideObserver {
     }
 
     void endStep() {
+        sides.forEach(side -> outages.get(side).add(side.longestOutage()));
         countLosses();
         sides.stream()
                 .filter(Side::hasSuccessor)
@@ -173,7 +176,8 @@ final class SideObserver {
                 side.acknowledgedBy(Side.OTHER_GROUP),
                 losses.get(side),
                 waits.get(side),
-                failovers.get(side));
+                failovers.get(side),
+                outages.get(side));
     }
 
     private static Duration since(long nanos) {
