@@ -54,8 +54,12 @@ public final class BrokerContacts {
         }
 
         boolean usesController() {
+            return usesControllerAt(lastNanos().getAsLong());
+        }
+
+        boolean usesControllerAt(long nanos) {
             return isBefore(closedNanos, controllerNanos)
-                    && lastNanos().getAsLong() - controllerNanos.getAsLong() < StockTiming.ROLE_REQUEST_GAP.toNanos();
+                    && nanos - controllerNanos.getAsLong() < StockTiming.ROLE_REQUEST_GAP.toNanos();
         }
 
         private OptionalLong lastNanos() {
@@ -114,6 +118,15 @@ public final class BrokerContacts {
                             seen.controllerNanos(),
                             OptionalLong.of(clock.nanoTime())));
         }
+    }
+
+    /** Returns whether a replica has come back to the controller port after its last close, and still uses it. */
+    public synchronized boolean hasReconnectedToController(BrokerSender broker) {
+        Seen seen = addresses.get(broker.address());
+        return seen != null
+                && seen.name().equals(broker.name())
+                && seen.closedNanos().isPresent()
+                && seen.usesControllerAt(clock.nanoTime());
     }
 
     /** Records that stock brokers have closed a connection to the remoting port. */

@@ -4,6 +4,7 @@ import io.github.raftns.namesrv.broker.probe.ProbeResult;
 import io.github.raftns.namesrv.replication.leadership.LivenessQuery;
 import io.github.raftns.namesrv.replication.leadership.LivenessQueryHandler;
 import io.github.raftns.namesrv.replication.leadership.LivenessReply;
+import io.github.raftns.namesrv.request.BrokerSender;
 import io.github.raftns.rpc.model.Epoch;
 import java.time.Duration;
 import java.util.LinkedHashMap;
@@ -84,7 +85,21 @@ final class LivenessQueryResponder implements LivenessQueryHandler {
                 .thenApply(dialled -> reachability.interpret(broker, dialled))
                 .thenCombine(
                         channels.ask(broker.broker(), broker.epoch(), probeTimeout),
-                        (dialled, asked) -> asked == ChannelProbe.Result.ANSWERED ? ProbeResult.ANSWERED : dialled);
+                        (dialled, asked) -> asked == ChannelProbe.Result.ANSWERED || isHeardOnlyAtControllerPort(broker)
+                                ? ProbeResult.ANSWERED
+                                : dialled);
+    }
+
+    /**
+     * After a proxy has closed its connections, a replica behind a firewall cannot be probed until it next registers. Its
+     * controller heartbeats then count as an answer, or a master that stays elected would leave the routes.
+     */
+    private boolean isHeardOnlyAtControllerPort(BrokerDirectory.Registered broker) {
+        return channels.open(broker.broker(), broker.epoch()) == 0
+                && !ports.proven().hasAnsweredSinceStart(broker.address())
+                && ports.contacts()
+                        .hasReconnectedToController(
+                                new BrokerSender(broker.broker().name(), broker.address()));
     }
 
     /**

@@ -6,6 +6,7 @@ import io.github.raftns.namesrv.broker.probe.ProbeResult;
 import io.github.raftns.namesrv.metrics.Transition;
 import io.github.raftns.namesrv.replication.leadership.HeartbeatReport;
 import io.github.raftns.namesrv.replication.leadership.HeartbeatReportResult;
+import io.github.raftns.namesrv.request.BrokerSender;
 import io.github.raftns.namesrv.state.command.ExpireBroker;
 import io.github.raftns.namesrv.state.command.Outcome;
 import io.github.raftns.namesrv.state.command.UnregisterBroker;
@@ -16,6 +17,8 @@ import io.github.raftns.rpc.model.LogIndex;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests when a broker that closed its channels is removed. */
 class DisconnectTest {
@@ -63,6 +66,29 @@ class DisconnectTest {
         world.pass(39_000);
 
         assertThat(world.livenessCommands()).isEmpty();
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void oneBehindAFirewallStaysOnlyIfItReconnectsToTheControllerPort(boolean reconnects) {
+        BrokerSender sender =
+                new BrokerSender(a.name(), LivenessWorld.of("a").identity().address());
+        world.behaves("a", ProbeResult.SILENT);
+        world.service.opened(a, world.registered("a"), 1, LivenessWorld.UNUSABLE_CHANNEL);
+        world.contacts.requestedAtController(sender, 1);
+        world.pass(1_000);
+
+        world.service.closed(1, true);
+        world.contacts.disconnectedFromController(sender.address());
+        for (int second = 0; second < 30; second++) {
+            world.pass(1_000);
+            if (reconnects) {
+                world.contacts.requestedAtController(sender, 1);
+            }
+        }
+
+        assertThat(world.isRegistered("a")).isEqualTo(reconnects);
+        assertThat(world.livenessCommands()).hasSize(reconnects ? 0 : 1);
     }
 
     @Test
