@@ -39,7 +39,7 @@ final class DurableSnapshots extends LocalSnapshotStorage {
         StoredSnapshot.newest(directory)
                 .ifPresent(snapshot -> CheckpointVerifier.missingEmptyFiles(snapshot.resolve(CHECKPOINT))
                         .forEach(file -> Disk.write(file, new byte[0])));
-        return super.init(nothing);
+        return super.init(null);
     }
 
     @Override
