@@ -15,7 +15,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 @Timeout(1800)
 final class FaultComparisonE2E {
     @ParameterizedTest
-    @CsvSource({"V5_5_1, 1", "V5_3_3, 2", "V5_3_3, 3", "V5_3_3, 11", "V5_5_1, 12"})
+    @CsvSource({"V5_5_1, 1", "V5_3_3, 2", "V5_3_3, 3", "V5_5_1, 11", "V5_5_1, 12"})
     void raftnsLosesNoMessageThatStockKeepsAndHasAMasterSoonAfterIt(OtherRelease release, int seed) throws Exception {
         ComparisonResult result = FaultComparison.run(Schedule.of(release, seed));
 
