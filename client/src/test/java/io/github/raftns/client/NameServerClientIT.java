@@ -12,7 +12,7 @@ import io.github.raftns.client.api.Route;
 import io.github.raftns.client.api.Standing;
 import io.github.raftns.client.leader.AddressSource;
 import io.github.raftns.client.registration.BrokerProfile;
-import io.github.raftns.client.testing.ManualTime;
+import io.github.raftns.rpc.testing.ManualTime;
 import io.github.raftns.client.testing.ScriptedNode;
 import io.github.raftns.client.testing.ScriptedRoutes;
 import io.github.raftns.client.testing.ScriptedSessions;

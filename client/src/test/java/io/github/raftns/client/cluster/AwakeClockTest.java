@@ -2,7 +2,7 @@ package io.github.raftns.client.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.github.raftns.client.testing.ManualTime;
+import io.github.raftns.rpc.testing.ManualTime;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
 

@@ -2,7 +2,7 @@ package io.github.raftns.client.proxy;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.github.raftns.client.testing.ManualTime;
+import io.github.raftns.rpc.testing.ManualTime;
 import io.github.raftns.rpc.message.LookupRouteRequest;
 import io.github.raftns.rpc.model.EncodedBody;
 import io.github.raftns.rpc.model.LogIndex;

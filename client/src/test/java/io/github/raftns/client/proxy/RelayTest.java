@@ -9,7 +9,7 @@ import io.github.raftns.client.call.Call;
 import io.github.raftns.client.call.Call.Kind;
 import io.github.raftns.client.call.Caller;
 import io.github.raftns.client.call.Reply;
-import io.github.raftns.client.testing.ManualTime;
+import io.github.raftns.rpc.testing.ManualTime;
 import io.github.raftns.rpc.message.ExtensionFields;
 import io.github.raftns.rpc.message.FrameworkReplies;
 import io.github.raftns.rpc.message.IncomingResponse;

@@ -8,7 +8,7 @@ import io.github.raftns.client.api.NameServerException.Reason;
 import io.github.raftns.client.call.Call;
 import io.github.raftns.client.call.Reply;
 import io.github.raftns.client.registration.RegistrationStatus.Phase;
-import io.github.raftns.client.testing.ManualTime;
+import io.github.raftns.rpc.testing.ManualTime;
 import io.github.raftns.rpc.message.ExtensionFields;
 import io.github.raftns.rpc.message.RequestCode;
 import io.github.raftns.rpc.message.ResponseCode;

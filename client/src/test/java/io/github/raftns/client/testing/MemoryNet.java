@@ -1,5 +1,6 @@
 package io.github.raftns.client.testing;
 
+import io.github.raftns.rpc.testing.ManualTime;
 import io.github.raftns.client.cluster.Dialer;
 import io.github.raftns.client.cluster.Transport;
 import io.github.raftns.rpc.client.RequestAnswerer;

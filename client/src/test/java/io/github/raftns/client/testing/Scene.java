@@ -1,5 +1,6 @@
 package io.github.raftns.client.testing;
 
+import io.github.raftns.rpc.testing.ManualTime;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.github.raftns.client.api.ClusterListener;

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.github.raftns.client.api.RouteListener;
 import io.github.raftns.client.api.RouteUpdate;
 import io.github.raftns.client.api.RouteWatch;
-import io.github.raftns.client.testing.ManualTime;
+import io.github.raftns.rpc.testing.ManualTime;
 import io.github.raftns.rpc.message.ResponseCode;
 import io.github.raftns.rpc.model.TopicName;
 import java.time.Duration;

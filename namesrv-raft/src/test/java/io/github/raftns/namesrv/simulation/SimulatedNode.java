@@ -51,7 +51,7 @@ import io.github.raftns.namesrv.state.machine.AppliedBatch;
 import io.github.raftns.namesrv.state.machine.Batch;
 import io.github.raftns.namesrv.state.machine.StateMachine;
 import io.github.raftns.namesrv.state.view.RouteViewHolder;
-import io.github.raftns.namesrv.testing.ManualTime;
+import io.github.raftns.rpc.testing.ManualTime;
 import io.github.raftns.namesrv.testing.Nodes;
 import io.github.raftns.namesrv.testing.RememberedPaths;
 import io.github.raftns.namesrv.testing.TestNode;

@@ -1,5 +1,6 @@
 package io.github.raftns.namesrv.testing;
 
+import io.github.raftns.rpc.testing.ManualTime;
 import io.github.raftns.namesrv.broker.probe.ProbeResult;
 import io.github.raftns.namesrv.broker.probe.Prober;
 import io.github.raftns.rpc.model.BrokerAddress;

@@ -1,5 +1,6 @@
 package io.github.raftns.namesrv.testing;
 
+import io.github.raftns.rpc.testing.ManualTime;
 import io.github.raftns.namesrv.broker.address.BrokerContacts;
 import io.github.raftns.namesrv.broker.liveness.LivenessLimits;
 import io.github.raftns.namesrv.broker.liveness.LivenessService;

@@ -17,7 +17,7 @@ import io.github.raftns.namesrv.state.command.Outcome;
 import io.github.raftns.namesrv.state.command.Proposer;
 import io.github.raftns.namesrv.state.command.Refusal;
 import io.github.raftns.namesrv.state.view.RouteViewHolder;
-import io.github.raftns.namesrv.testing.ManualTime;
+import io.github.raftns.rpc.testing.ManualTime;
 import io.github.raftns.namesrv.testing.Nodes;
 import io.github.raftns.namesrv.testing.RememberedPaths;
 import io.github.raftns.namesrv.testing.ScriptedBarrier;

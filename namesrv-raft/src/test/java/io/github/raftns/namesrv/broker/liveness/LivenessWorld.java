@@ -20,7 +20,7 @@ import io.github.raftns.namesrv.state.command.UnfenceBroker;
 import io.github.raftns.namesrv.testing.Addresses;
 import io.github.raftns.namesrv.testing.Brokers;
 import io.github.raftns.namesrv.testing.InMemoryLog;
-import io.github.raftns.namesrv.testing.ManualTime;
+import io.github.raftns.rpc.testing.ManualTime;
 import io.github.raftns.namesrv.testing.Nodes;
 import io.github.raftns.namesrv.testing.RememberedPaths;
 import io.github.raftns.namesrv.testing.ScriptedBarrier;

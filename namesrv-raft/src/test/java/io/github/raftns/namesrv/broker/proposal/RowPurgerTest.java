@@ -18,7 +18,7 @@ import io.github.raftns.namesrv.state.command.ReplicaRecord;
 import io.github.raftns.namesrv.state.view.RouteView;
 import io.github.raftns.namesrv.testing.Brokers;
 import io.github.raftns.namesrv.testing.InMemoryLog;
-import io.github.raftns.namesrv.testing.ManualTime;
+import io.github.raftns.rpc.testing.ManualTime;
 import io.github.raftns.namesrv.testing.Nodes;
 import io.github.raftns.rpc.model.BrokerName;
 import io.github.raftns.rpc.model.TopicName;

@@ -11,7 +11,7 @@ import io.github.raftns.namesrv.state.command.FenceCause;
 import io.github.raftns.namesrv.state.command.RegisterBroker;
 import io.github.raftns.namesrv.testing.Brokers;
 import io.github.raftns.namesrv.testing.InMemoryLog;
-import io.github.raftns.namesrv.testing.ManualTime;
+import io.github.raftns.rpc.testing.ManualTime;
 import io.github.raftns.rpc.model.Epoch;
 import io.github.raftns.rpc.model.TopicName;
 import java.time.Duration;

@@ -9,7 +9,7 @@ import io.github.raftns.namesrv.replication.leadership.ReadNotPossible;
 import io.github.raftns.namesrv.replication.leadership.ReadPolicy;
 import io.github.raftns.namesrv.state.command.AppliedPoint;
 import io.github.raftns.namesrv.state.machine.StateRows;
-import io.github.raftns.namesrv.testing.ManualTime;
+import io.github.raftns.rpc.testing.ManualTime;
 import io.github.raftns.rpc.wire.AdminReply;
 import io.github.raftns.rpc.wire.AdminResult;
 import io.github.raftns.rpc.wire.BackupHandle;

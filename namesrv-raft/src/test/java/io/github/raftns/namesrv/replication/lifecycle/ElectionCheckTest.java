@@ -5,7 +5,7 @@ import static io.github.raftns.namesrv.replication.lifecycle.TestNode.leader;
 import static io.github.raftns.namesrv.replication.lifecycle.TestNode.voters;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.github.raftns.namesrv.testing.ManualTime;
+import io.github.raftns.rpc.testing.ManualTime;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
 

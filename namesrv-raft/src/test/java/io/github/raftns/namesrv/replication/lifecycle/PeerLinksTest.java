@@ -4,7 +4,7 @@ import static io.github.raftns.namesrv.replication.lifecycle.TestNode.follower;
 import static io.github.raftns.namesrv.replication.lifecycle.TestNode.leader;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.github.raftns.namesrv.testing.ManualTime;
+import io.github.raftns.rpc.testing.ManualTime;
 import io.github.raftns.testkit.CapturedLog;
 import java.time.Duration;
 import java.util.stream.IntStream;

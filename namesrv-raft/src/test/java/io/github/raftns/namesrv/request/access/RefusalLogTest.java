@@ -2,7 +2,7 @@ package io.github.raftns.namesrv.request.access;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.github.raftns.namesrv.testing.ManualTime;
+import io.github.raftns.rpc.testing.ManualTime;
 import io.github.raftns.testkit.CapturedLog;
 import org.junit.jupiter.api.Test;
 

@@ -2,7 +2,7 @@ package io.github.raftns.namesrv.request.health;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.github.raftns.namesrv.testing.ManualTime;
+import io.github.raftns.rpc.testing.ManualTime;
 import io.github.raftns.namesrv.testing.ManualWorkers;
 import java.time.Duration;
 import java.util.List;

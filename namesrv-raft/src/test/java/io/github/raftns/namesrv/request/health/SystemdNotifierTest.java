@@ -3,7 +3,7 @@ package io.github.raftns.namesrv.request.health;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.github.raftns.namesrv.metrics.Health;
-import io.github.raftns.namesrv.testing.ManualTime;
+import io.github.raftns.rpc.testing.ManualTime;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

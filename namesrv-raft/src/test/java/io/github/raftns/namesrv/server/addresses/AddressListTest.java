@@ -3,7 +3,7 @@ package io.github.raftns.namesrv.server.addresses;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.github.raftns.namesrv.state.cluster.Member;
-import io.github.raftns.namesrv.testing.ManualTime;
+import io.github.raftns.rpc.testing.ManualTime;
 import io.github.raftns.namesrv.testing.Nodes;
 import java.time.Duration;
 import java.util.ArrayList;

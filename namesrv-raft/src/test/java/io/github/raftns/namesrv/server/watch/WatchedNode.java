@@ -9,7 +9,7 @@ import io.github.raftns.namesrv.state.command.RouteChange;
 import io.github.raftns.namesrv.state.view.RouteView;
 import io.github.raftns.namesrv.testing.Brokers;
 import io.github.raftns.namesrv.testing.InMemoryLog;
-import io.github.raftns.namesrv.testing.ManualTime;
+import io.github.raftns.rpc.testing.ManualTime;
 import io.github.raftns.rpc.transport.HostShares;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.time.Duration;

@@ -1,4 +1,4 @@
-package io.github.raftns.namesrv.testing;
+package io.github.raftns.rpc.testing;
 
 import io.github.raftns.rpc.time.MonotonicClock;
 import io.github.raftns.rpc.time.Timers;
