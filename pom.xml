@@ -16,7 +16,7 @@
     </license>
   </licenses>
 
-  <!-- Maven Central requires these. bin/release gives the values from its settings. -->
+  <!-- Maven Central requires these. tools/release gives the values from its settings. -->
   <url>${release.url}</url>
   <scm child.scm.url.inherit.append.path="false" child.scm.connection.inherit.append.path="false">
     <url>${release.url}</url>
@@ -129,6 +129,7 @@
     <it.forks>5</it.forks>
     <!-- The same for the module e2e, in which each class starts several JVMs. -->
     <e2e.it.forks>3</e2e.it.forks>
+    <it.reports>${project.build.directory}/failsafe-reports</it.reports>
     <excludedGroups>slow</excludedGroups>
     <!-- true skips the unit tests and leaves the integration tests; skipTests skips both -->
     <skipUnitTests>${skipTests}</skipUnitTests>
@@ -500,6 +501,7 @@
           <version>${maven-surefire-plugin.version}</version>
           <configuration>
             <forkCount>${it.forks}</forkCount>
+            <reportsDirectory>${it.reports}</reportsDirectory>
             <!-- The same on every machine, and it starts the long tests of replication first. -->
             <runOrder>reversealphabetical</runOrder>
             <!-- Child JVMs get this class path, so it names the classes and not the jar. -->
@@ -795,7 +797,7 @@
         </plugins>
       </build>
     </profile>
-    <!-- Adds what Maven Central requires. bin/release builds with it. -->
+    <!-- Adds what Maven Central requires. tools/release builds with it. -->
     <profile>
       <id>release</id>
       <build>

@@ -17,6 +17,17 @@ jobs:
       fail-fast: false
       matrix:
         group: [applications, compat, faults, scale, simulation, slow]
+        form: [short]
+        # These add every RocketMQ version and kind of broker, and repeat the faults.
+        include:
+          - { group: compat, form: long, options: -Draftns.full=true -Draftns.sidebyside.seeds=200 }
+          - { group: faults, form: long, options: -Draftns.full=true }
+          - { group: scale, form: long, options: -Draftns.full=true }
+          - { group: faults, form: liveness, options: -Draftns.rounds=20 -Dit.test=LivenessE2E }
+          - { group: faults, form: lifecycle, options: -Draftns.rounds=100 -Dit.test=LifecycleRoundsE2E }
+          - group: faults
+            form: clients
+            options: -Draftns.rounds=10 -Dit.test=ClientFaultsE2E,LinearizableKvE2E,NodeKillE2E
     steps:
       - uses: actions/checkout@v5
         with:
@@ -27,20 +38,20 @@ jobs:
           distribution: temurin
           java-version: 17
       - uses: mamba-org/setup-micromamba@v2
-      - run: sudo env "PATH=$PATH" bin/install-test-tools
+      - run: sudo env "PATH=$PATH" tools/install-test-tools
       - name: Run the group as root, for network namespaces and loop mounts
         run: >
           sudo env "PATH=/opt/raftns-test-tools/bin:$PATH" "JAVA_HOME=$JAVA_HOME"
-          ./mvnw verify -Pe2e -Dgroups=${{ matrix.group }}
+          tools/test-group ${{ matrix.group }} ${{ matrix.options }}
       - name: Make root's logs readable
         if: failure()
         run: sudo chown -R "$USER" .
       - if: failure()
         uses: actions/upload-artifact@v6
         with:
-          name: reports-${{ matrix.group }}
+          name: reports-${{ matrix.group }}-${{ matrix.form }}
           path: |
-            */target/*-reports
+            target/test-groups
             */target/lab/**/*.log
             */target/lab/**/*.tsv
             */target/figures

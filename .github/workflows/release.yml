@@ -1,4 +1,4 @@
-# "bin/release --help" describes the steps and their settings.
+# "tools/release --help" describes the steps and their settings.
 name: Release
 
 on:
@@ -37,20 +37,20 @@ jobs:
         with:
           distribution: temurin
           java-version: 17
-      - run: bin/release check
+      - run: tools/release check
         env:
           RELEASE_GPG_KEY: ${{ secrets.RELEASE_GPG_KEY }}
           RELEASE_CENTRAL_TOKEN: ${{ secrets.RELEASE_CENTRAL_TOKEN }}
           RELEASE_REGISTRY_PASSWORD: ${{ secrets.RELEASE_REGISTRY_PASSWORD }}
           GH_TOKEN: ${{ github.token }}
       # The steps that run Maven get no secret.
-      - run: bin/release build image
-      - run: bin/release sign
+      - run: tools/release build image
+      - run: tools/release sign
         env:
           RELEASE_GPG_KEY: ${{ secrets.RELEASE_GPG_KEY }}
           RELEASE_GPG_PASSPHRASE: ${{ secrets.RELEASE_GPG_PASSPHRASE }}
-      - run: bin/release example
-      - run: bin/release publish-maven publish-image publish-github
+      - run: tools/release example
+      - run: tools/release publish-maven publish-image publish-github
         env:
           RELEASE_CENTRAL_TOKEN: ${{ secrets.RELEASE_CENTRAL_TOKEN }}
           RELEASE_REGISTRY_PASSWORD: ${{ secrets.RELEASE_REGISTRY_PASSWORD }}

@@ -16,10 +16,10 @@ jobs:
       fail-fast: false
       matrix:
         command:
-          - bin/sim --seeds "$FIRST..$LAST"
-          - bin/sim --seeds "$FIRST..$LAST" --native
-          - bin/sim --seeds "$FIRST..$LAST" --groups
-          - bin/sim --seeds "$FIRST..$LAST" --lifecycle
+          - tools/sim --seeds "$FIRST..$LAST"
+          - tools/sim --seeds "$FIRST..$LAST" --native
+          - tools/sim --seeds "$FIRST..$LAST" --groups
+          - tools/sim --seeds "$FIRST..$LAST" --lifecycle
           - ./mvnw verify -Pe2e -pl namesrv-raft -am -Dit.test=FailoverSimulationTest "-Draftns.seed=$FIRST"
           - ./mvnw test "-Draftns.seed=$FIRST" # the jqwik properties
     # Run 12 has the seeds from 120000 to 124999, also when it is repeated.

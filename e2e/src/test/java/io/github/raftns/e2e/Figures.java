@@ -16,7 +16,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Records what a test measured: one line for each round, and at the end the median and maximum of each figure. Both are
- * printed and written to a file that {@code bin/prove} includes in its report. Owned by the test thread.
+ * printed and written to a file in {@code target/figures}. Owned by the test thread.
  */
 public final class Figures {
     private static final Logger LOG = LoggerFactory.getLogger(Figures.class);

@@ -7,21 +7,21 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.params.provider.Arguments;
 
-/** Supplies the rounds and RocketMQ versions of parameterized tests: few by default, many under {@code bin/prove}. */
+/** Supplies the rounds and RocketMQ versions of parameterized tests: few by default, many in the nightly long form. */
 public final class Rounds {
     private Rounds() {}
 
-    /** From 1: one in a build, {@code -Draftns.rounds} in a proof. */
+    /** From 1: one by default, or {@code -Draftns.rounds}. */
     public static IntStream numbers() {
         return IntStream.rangeClosed(1, TestJvm.rounds());
     }
 
-    /** The latest in a build, every one in a proof ({@code -Draftns.full}). */
+    /** The latest by default, and every one in the long form ({@code -Draftns.full}). */
     static List<RocketmqVersion> latestVersion() {
         return TestJvm.isFullForm() ? List.of(RocketmqVersion.values()) : List.of(RocketmqVersion.V5_5_0);
     }
 
-    /** The eldest in a build, every one in a proof ({@code -Draftns.full}). */
+    /** The eldest by default, and every one in the long form ({@code -Draftns.full}). */
     static List<RocketmqVersion> eldestVersion() {
         return TestJvm.isFullForm() ? List.of(RocketmqVersion.values()) : List.of(RocketmqVersion.V4_9_7);
     }

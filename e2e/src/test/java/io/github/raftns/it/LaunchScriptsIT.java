@@ -30,7 +30,8 @@ class LaunchScriptsIT {
     @BeforeEach
     void copyTheScripts() throws IOException, InterruptedException {
         home = Files.createDirectory(scratch.toRealPath().resolve("raft ns"));
-        Command.run("cp", "-R", System.getProperty("raftns.basedir") + "/bin", home.toString());
+        String project = System.getProperty("raftns.basedir");
+Command.run("cp", "-R", project + "/bin", project + "/tools", home.toString());
         javaHome = scratch.resolve("java");
         installJava("17.0.15");
     }
@@ -125,7 +126,7 @@ class LaunchScriptsIT {
                 "cluster",
                 "record-classes",
                 "bench",
-                "prove",
+                "test-group",
                 "sim",
                 "fuzz",
                 "release",
@@ -135,12 +136,14 @@ class LaunchScriptsIT {
     void everyScriptRunsUnderShInItsOwnDirectory(String script) throws IOException, InterruptedException {
         create("lib/raftns-namesrv-1.2.jar");
 
-        assertThat(Command.run("env", "-C", home + "/bin", "JAVA_HOME=" + javaHome, "sh", script, "--help"))
+        assertThat(Command.run("env", "-C", folderOf(script).toString(), "JAVA_HOME=" + javaHome, "sh", script, "--help"))
                 .isNotEmpty()
                 .isEqualTo(run(script, "--help").out());
     }
 
-    private void installJava(String version) throws IOException {
+    private Path folderOf(String script) { return home.resolve(Files.exists(home.resolve("bin/" + script)) ? "bin" : "tools"); }
+
+private void installJava(String version) throws IOException {
         Path java = Files.createDirectories(javaHome.resolve("bin")).resolve("java");
         Files.writeString(java, """
                 #!/bin/sh
@@ -162,7 +165,7 @@ class LaunchScriptsIT {
 
     private Scripts.Result run(Map<String, String> variables, String script, String... arguments)
             throws IOException, InterruptedException {
-        List<String> command = new ArrayList<>(List.of(home + "/bin/" + script));
+        List<String> command = new ArrayList<>(List.of(folderOf(script) + "/" + script));
         command.addAll(List.of(arguments));
         ProcessBuilder builder = new ProcessBuilder(command);
         builder.environment().put("JAVA_HOME", javaHome.toString());

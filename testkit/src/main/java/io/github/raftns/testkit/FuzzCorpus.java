@@ -11,7 +11,7 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /**
- * Collects the inputs of a fuzz target, for its unit test and for {@code bin/fuzz}. A target is a public class with the
+ * Collects the inputs of a fuzz target, for its unit test and for {@code tools/fuzz}. A target is a public class with the
  * public static methods {@code void fuzzerTestOneInput(byte[])} and {@code List<byte[]> seeds()}. Its saved findings
  * are the files in the test resource directory {@code fuzz/<simple name of the class>}.
  */

@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Checks GitHub's workflows, and that they fit the test groups and {@code bin/release}. */
+/** Checks GitHub's workflows, and that they fit the test groups and {@code tools/release}. */
 @Tag(Group.COMPAT)
 final class WorkflowsE2E {
     private static final Path PROJECT = TestJvm.projectDirectory();
@@ -60,7 +60,7 @@ final class WorkflowsE2E {
     }
 
     private Scripts.Result release(String... arguments) throws IOException, InterruptedException {
-        ProcessBuilder script = new ProcessBuilder(PROJECT + "/bin/release");
+        ProcessBuilder script = new ProcessBuilder(PROJECT + "/tools/release");
         script.command().addAll(List.of(arguments));
         script.environment().keySet().removeIf(SETTING.asPredicate());
         return new Scripts(scratch).run(script);

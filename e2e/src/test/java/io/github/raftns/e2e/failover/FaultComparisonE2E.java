@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Compares raftns with stock's controller under the faults of five seeds. {@code bin/compare-failover} runs more. */
+/** Compares raftns with stock's controller under the faults of five seeds. {@code tools/compare-failover} runs more. */
 @Tag(Group.FAULTS)
 @Timeout(1800)
 final class FaultComparisonE2E {

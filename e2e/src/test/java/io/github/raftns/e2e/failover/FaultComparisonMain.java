@@ -17,7 +17,7 @@ import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Runs a batch of comparisons for {@code bin/compare-failover}, which checks the arguments. */
+/** Runs a batch of comparisons for {@code tools/compare-failover}, which checks the arguments. */
 public final class FaultComparisonMain {
     private static final Logger LOG = LoggerFactory.getLogger(FaultComparisonMain.class);
 

@@ -26,7 +26,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Checks those workarounds for JRaft that no other test needs. CONTRIBUTING.md lists all of them. */
+/** Checks those workarounds for JRaft that no other test needs. docs/design/jraft.md lists all of them. */
 @Timeout(180)
 class JRaftWorkaroundsIT {
     private static TestRaftGroup single;

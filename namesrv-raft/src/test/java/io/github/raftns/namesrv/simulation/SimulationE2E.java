@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
- * Checks the invariants of liveness under a hundred thousand faults. A failure names its seed, which {@code bin/sim
+ * Checks the invariants of liveness under a hundred thousand faults. A failure names its seed, which {@code tools/sim
  * --seed N --trace} replays.
  */
 @Tag(Group.SIMULATION)

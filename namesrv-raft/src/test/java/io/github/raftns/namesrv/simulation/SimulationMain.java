@@ -4,7 +4,7 @@ import io.github.raftns.namesrv.simulation.lifecycle.LifecycleSeeds;
 import java.util.List;
 import java.util.OptionalInt;
 
-/** Implements the command line of {@code bin/sim}. */
+/** Implements the command line of {@code tools/sim}. */
 final class SimulationMain {
     private static final String USAGE =
             "Usage: sim --seed N | --seeds A..B [--nodes 1|3|5] [--native | --groups] [--lifecycle] [--trace]";

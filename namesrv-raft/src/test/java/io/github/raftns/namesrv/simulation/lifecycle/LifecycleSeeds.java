@@ -38,7 +38,7 @@ public final class LifecycleSeeds {
                             .map(result -> "seed " + result.seed() + ": "
                                     + result.violation().orElseThrow() + "\n")
                             .collect(Collectors.joining())
-                    + "Replay with: bin/sim --lifecycle --trace --seed "
+                    + "Replay with: tools/sim --lifecycle --trace --seed "
                     + failed.get(0).seed() + "\n" + failed.get(0).story());
         }
         Map<Occurrence, Long> counts = new EnumMap<>(Occurrence.class);

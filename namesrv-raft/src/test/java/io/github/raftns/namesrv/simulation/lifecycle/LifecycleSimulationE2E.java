@@ -10,7 +10,7 @@ import java.util.stream.LongStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** Checks the invariants of the lifecycle. {@code bin/sim --lifecycle --seed N --trace} replays a failing seed. */
+/** Checks the invariants of the lifecycle. {@code tools/sim --lifecycle --seed N --trace} replays a failing seed. */
 @Tag(Group.SIMULATION)
 class LifecycleSimulationE2E {
     private static final int SEEDS = 400;
