@@ -52,8 +52,8 @@
     <maven.compiler.release>17</maven.compiler.release>
     <!-- true: the tests are not even compiled; bin/ builds that way what it runs -->
     <tests.uncompiled>false</tests.uncompiled>
-    <!-- bin/ builds without these checks, which take most of the compiler's time -->
-    <compiler.checks>-Xplugin:ErrorProne -XepDisableWarningsInGeneratedCode -XepExcludedPaths:.*/target/generated-.* -Xep:MissingSummary:OFF</compiler.checks>
+    <!-- When the linters run. The profile ci turns them on. -->
+    <lint.phase>none</lint.phase>
 
     <!-- Raft, and what it needs in versions that were seen working together -->
     <jraft.version>1.4.1</jraft.version>
@@ -129,14 +129,15 @@
     <it.forks>5</it.forks>
     <!-- The same for the module e2e, in which each class starts several JVMs. -->
     <e2e.it.forks>3</e2e.it.forks>
+    <!-- The integration tests of the main promises. The profile ci runs all. -->
+    <it.classes>AgentIT,LeaderKillIT,MasterKillIT,ReadableQueuesIT,StockComparisonIT</it.classes>
     <it.reports>${project.build.directory}/failsafe-reports</it.reports>
     <excludedGroups>slow</excludedGroups>
     <!-- true skips the unit tests and leaves the integration tests; skipTests skips both -->
     <skipUnitTests>${skipTests}</skipUnitTests>
     <skipTests>false</skipTests>
-    <!-- The output has the failures and a total for each module. true adds each test class with its time. -->
-    <surefire.printSummary>false</surefire.printSummary>
-    <failsafe.printSummary>false</failsafe.printSummary>
+    <!-- The output has the failures and a total for each module. false adds each test class with its time. -->
+    <tests.quiet>true</tests.quiet>
 
     <!-- What a node's JVM needs, in tests as in production; see docs/operations/install.md. -->
     <node.jvm.flags>-Dcom.google.protobuf.use_unsafe_pre22_gencode=true --add-opens=java.base/java.lang=ALL-UNNAMED --enable-native-access=ALL-UNNAMED</node.jvm.flags>
@@ -468,17 +469,7 @@
             <compilerArgs>
               <arg>-Xlint:all,-processing,-serial,-classfile,-options</arg>
               <arg>-Werror</arg>
-              <arg>-XDcompilePolicy=simple</arg>
-              <arg>--should-stop=ifError=FLOW</arg>
-              <arg>${compiler.checks}</arg>
             </compilerArgs>
-            <annotationProcessorPaths>
-              <path>
-                <groupId>com.google.errorprone</groupId>
-                <artifactId>error_prone_core</artifactId>
-                <version>${errorprone.version}</version>
-              </path>
-            </annotationProcessorPaths>
           </configuration>
         </plugin>
         <plugin>
@@ -489,7 +480,11 @@
             <skipTests>${skipUnitTests}</skipTests>
             <forkCount>${test.forks}</forkCount>
             <argLine>${test.jvm.flags} ${test.jvm.tuning}</argLine>
-            <failIfNoTests>${surefire.failIfNoSpecifiedTests}</failIfNoTests>
+            <!-- A selection usually matches in one module only. -->
+            <failIfNoSpecifiedTests>false</failIfNoSpecifiedTests>
+            <statelessTestsetInfoReporter>
+              <disable>${tests.quiet}</disable>
+            </statelessTestsetInfoReporter>
             <trimStackTrace>false</trimStackTrace>
             <useManifestOnlyJar>false</useManifestOnlyJar>
             <redirectTestOutputToFile>true</redirectTestOutputToFile>
@@ -501,13 +496,20 @@
           <version>${maven-surefire-plugin.version}</version>
           <configuration>
             <forkCount>${it.forks}</forkCount>
+            <includes>
+              <include>${it.classes}</include>
+            </includes>
             <reportsDirectory>${it.reports}</reportsDirectory>
             <!-- The same on every machine, and it starts the long tests of replication first. -->
             <runOrder>reversealphabetical</runOrder>
             <!-- Child JVMs get this class path, so it names the classes and not the jar. -->
             <classesDirectory>${project.build.outputDirectory}</classesDirectory>
             <argLine>${test.jvm.flags} ${test.jvm.tuning}</argLine>
-            <failIfNoTests>${failsafe.failIfNoSpecifiedTests}</failIfNoTests>
+            <!-- A selection usually matches in one module only. -->
+            <failIfNoSpecifiedTests>false</failIfNoSpecifiedTests>
+            <statelessTestsetInfoReporter>
+              <disable>${tests.quiet}</disable>
+            </statelessTestsetInfoReporter>
             <trimStackTrace>false</trimStackTrace>
             <useManifestOnlyJar>false</useManifestOnlyJar>
             <redirectTestOutputToFile>true</redirectTestOutputToFile>
@@ -614,43 +616,6 @@
         </executions>
       </plugin>
       <plugin>
-        <groupId>org.codehaus.mojo</groupId>
-        <artifactId>build-helper-maven-plugin</artifactId>
-        <version>${build-helper-maven-plugin.version}</version>
-        <executions>
-          <execution>
-            <id>selected-tests</id>
-            <phase>validate</phase>
-            <goals>
-              <goal>bsh-property</goal>
-            </goals>
-            <configuration>
-              <source>source("${maven.multiModuleProjectDirectory}/etc/test-reports.bsh"); requireSelectedTests();</source>
-            </configuration>
-          </execution>
-          <execution>
-            <id>unit-test-total</id>
-            <phase>test</phase>
-            <goals>
-              <goal>bsh-property</goal>
-            </goals>
-            <configuration>
-              <source>source("${maven.multiModuleProjectDirectory}/etc/test-reports.bsh"); printTotal("surefire");</source>
-            </configuration>
-          </execution>
-          <execution>
-            <id>integration-test-total</id>
-            <phase>post-integration-test</phase>
-            <goals>
-              <goal>bsh-property</goal>
-            </goals>
-            <configuration>
-              <source>source("${maven.multiModuleProjectDirectory}/etc/test-reports.bsh"); printTotal("failsafe");</source>
-            </configuration>
-          </execution>
-        </executions>
-      </plugin>
-      <plugin>
         <groupId>com.diffplug.spotless</groupId>
         <artifactId>spotless-maven-plugin</artifactId>
         <version>${spotless-maven-plugin.version}</version>
@@ -668,7 +633,7 @@
         <executions>
           <execution>
             <id>lint</id>
-            <phase>pre-integration-test</phase>
+            <phase>${lint.phase}</phase>
             <goals>
               <goal>check</goal>
             </goals>
@@ -699,7 +664,7 @@
         <executions>
           <execution>
             <id>lint</id>
-            <phase>pre-integration-test</phase>
+            <phase>${lint.phase}</phase>
             <goals>
               <goal>check</goal>
             </goals>
@@ -728,7 +693,7 @@
         <executions>
           <execution>
             <id>used-is-declared</id>
-            <phase>pre-integration-test</phase>
+            <phase>${lint.phase}</phase>
             <goals>
               <goal>analyze-only</goal>
             </goals>
@@ -767,6 +732,65 @@
   </build>
 
   <profiles>
+    <!-- mvn verify -Pci adds the linters, Error Prone on the source, and the other integration tests. -->
+    <profile>
+      <id>ci</id>
+      <properties>
+        <lint.phase>pre-integration-test</lint.phase>
+        <it.classes>*IT</it.classes>
+      </properties>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-clean-plugin</artifactId>
+            <executions>
+              <!-- Error Prone has not seen the classes of another build, so they must be compiled again. -->
+              <execution>
+                <id>unchecked-classes</id>
+                <phase>initialize</phase>
+                <goals>
+                  <goal>clean</goal>
+                </goals>
+                <configuration>
+                  <excludeDefaultDirectories>true</excludeDefaultDirectories>
+                  <filesets>
+                    <fileset>
+                      <directory>${project.build.outputDirectory}</directory>
+                    </fileset>
+                  </filesets>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-compiler-plugin</artifactId>
+            <configuration>
+              <annotationProcessorPaths>
+                <path>
+                  <groupId>com.google.errorprone</groupId>
+                  <artifactId>error_prone_core</artifactId>
+                  <version>${errorprone.version}</version>
+                </path>
+              </annotationProcessorPaths>
+            </configuration>
+            <executions>
+              <execution>
+                <id>default-compile</id>
+                <configuration>
+                  <compilerArgs combine.children="append">
+                    <arg>-XDcompilePolicy=simple</arg>
+                    <arg>--should-stop=ifError=FLOW</arg>
+                    <arg>-Xplugin:ErrorProne -XepDisableWarningsInGeneratedCode -XepExcludedPaths:.*/target/generated-.* -Xep:MissingSummary:OFF</arg>
+                  </compilerArgs>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
     <!-- mvn verify -Pe2e [-Dgroups=compat|faults|applications|scale|simulation|slow] runs the long tests, and no others. -->
     <profile>
       <id>e2e</id>
@@ -778,24 +802,10 @@
         <test.jvm.tuning/>
         <groups>any()</groups>
         <excludedGroups/>
-        <failsafe.printSummary>true</failsafe.printSummary>
+        <tests.quiet>false</tests.quiet>
+        <!-- Of the last two, only the group slow has a tag. -->
+        <it.classes>*E2E,*IT,*Test</it.classes>
       </properties>
-      <build>
-        <plugins>
-          <plugin>
-            <groupId>org.apache.maven.plugins</groupId>
-            <artifactId>maven-failsafe-plugin</artifactId>
-            <configuration>
-              <includes>
-                <include>**/*E2E.java</include>
-                <!-- Of these, only the group slow has a tag. -->
-                <include>**/*IT.java</include>
-                <include>**/*Test.java</include>
-              </includes>
-            </configuration>
-          </plugin>
-        </plugins>
-      </build>
     </profile>
     <!-- Adds what Maven Central requires. tools/release builds with it. -->
     <profile>

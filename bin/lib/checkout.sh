@@ -99,11 +99,8 @@ raftns_build() {
     for module in "${built_modules[@]}"; do
       set_aside "$module"
     done
-    (cd "$RAFTNS_HOME" && exec "$mvn" -B -q -DskipTests -Dtests.uncompiled=true -Dcheckstyle.skip -Dspotless.check.skip \
-      -Dmdep.analyze.skip -Dcompiler.checks=-proc:none -pl "$projects" -am package) \
+    (cd "$RAFTNS_HOME" && exec "$mvn" -B -q -DskipTests -Dtests.uncompiled=true -pl "$projects" -am package) \
       > "$RAFTNS_HOME/target/bin-build.log" 2>&1 {lock}>&- || failed=yes
-    # Error Prone has not seen these classes, so the next ordinary build must compile them again.
-    rm -rf "$RAFTNS_HOME"/*/target/maven-status
     if [[ -n $failed ]]; then
       for module in "${built_modules[@]}"; do
         bring_back "$module"

@@ -54,11 +54,12 @@ final class GuaranteeTestsPageTest {
         assertThat(files).as("the source of %s", test).hasSize(1);
 
         String source = Files.readString(files.get(0));
-        String classHeader = source.substring(0, source.indexOf("class " + className));
+        String pom = Files.readString(TestJvm.projectDirectory().resolve("pom.xml"));
+String classHeader = source.substring(0, source.indexOf("class " + className));
         // A method's annotations and declaration stand together, after an empty line.
         List<List<String>> tiersOfMethods = Arrays.stream(source.split("\n\n", -1))
                 .filter(block -> TEST_ANNOTATION.matcher(block).find() && block.contains(declaration))
-                .map(block -> tiers(className, classHeader + block))
+                .map(block -> tiers(className, classHeader + block, pom))
                 .toList();
         assertThat(tiersOfMethods)
                 .as("the tiers of each method of %s", test)
@@ -66,13 +67,15 @@ final class GuaranteeTestsPageTest {
                 .allMatch(found -> found.contains(tier), tier);
     }
 
-    /** Follows the parent POM, in which {@code mvn verify} leaves out the classes named E2E and the slow tests. */
-    private static List<String> tiers(String className, String annotations) {
+    /** Follows the parent POM, which lists the integration tests of {@code mvn verify}. */
+    private static List<String> tiers(String className, String annotations, String pom) {
         List<String> groups = TAG.matcher(annotations)
                 .results()
                 .map(tag -> tag.group(1).toLowerCase(Locale.ROOT))
                 .toList();
-        return (className.endsWith("E2E") || groups.contains(Group.SLOW)) ? groups : List.of("verify");
+        if (className.endsWith("E2E") || groups.contains(Group.SLOW)) { return groups; }
+boolean listed = Pattern.compile("<it.classes>.*\\b" + className + "\\b").matcher(pom).find();
+return listed || className.endsWith("Test") ? List.of("verify", "ci") : List.of("ci");
     }
 
     private static List<Path> testSources() throws IOException {
