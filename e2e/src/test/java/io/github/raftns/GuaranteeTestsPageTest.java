@@ -55,7 +55,7 @@ final class GuaranteeTestsPageTest {
 
         String source = Files.readString(files.get(0));
         String pom = Files.readString(TestJvm.projectDirectory().resolve("pom.xml"));
-String classHeader = source.substring(0, source.indexOf("class " + className));
+        String classHeader = source.substring(0, source.indexOf("class " + className));
         // A method's annotations and declaration stand together, after an empty line.
         List<List<String>> tiersOfMethods = Arrays.stream(source.split("\n\n", -1))
                 .filter(block -> TEST_ANNOTATION.matcher(block).find() && block.contains(declaration))
@@ -73,9 +73,13 @@ String classHeader = source.substring(0, source.indexOf("class " + className));
                 .results()
                 .map(tag -> tag.group(1).toLowerCase(Locale.ROOT))
                 .toList();
-        if (className.endsWith("E2E") || groups.contains(Group.SLOW)) { return groups; }
-boolean listed = Pattern.compile("<it.classes>.*\\b" + className + "\\b").matcher(pom).find();
-return listed || className.endsWith("Test") ? List.of("verify", "ci") : List.of("ci");
+        if (className.endsWith("E2E") || groups.contains(Group.SLOW)) {
+            return groups;
+        }
+        boolean listed = Pattern.compile("<it.classes>.*\\b" + className + "\\b")
+                .matcher(pom)
+                .find();
+        return listed || className.endsWith("Test") ? List.of("verify", "ci") : List.of("ci");
     }
 
     private static List<Path> testSources() throws IOException {

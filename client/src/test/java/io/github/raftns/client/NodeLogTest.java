@@ -3,8 +3,8 @@ package io.github.raftns.client;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.github.raftns.client.api.Standing;
-import io.github.raftns.rpc.testing.ManualTime;
 import io.github.raftns.rpc.model.HostPort;
+import io.github.raftns.rpc.testing.ManualTime;
 import io.github.raftns.testkit.CapturedLog;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;

@@ -31,7 +31,7 @@ class LaunchScriptsIT {
     void copyTheScripts() throws IOException, InterruptedException {
         home = Files.createDirectory(scratch.toRealPath().resolve("raft ns"));
         String project = System.getProperty("raftns.basedir");
-Command.run("cp", "-R", project + "/bin", project + "/tools", home.toString());
+        Command.run("cp", "-R", project + "/bin", project + "/tools", home.toString());
         javaHome = scratch.resolve("java");
         installJava("17.0.15");
     }
@@ -136,14 +136,17 @@ Command.run("cp", "-R", project + "/bin", project + "/tools", home.toString());
     void everyScriptRunsUnderShInItsOwnDirectory(String script) throws IOException, InterruptedException {
         create("lib/raftns-namesrv-1.2.jar");
 
-        assertThat(Command.run("env", "-C", folderOf(script).toString(), "JAVA_HOME=" + javaHome, "sh", script, "--help"))
+        assertThat(Command.run(
+                        "env", "-C", folderOf(script).toString(), "JAVA_HOME=" + javaHome, "sh", script, "--help"))
                 .isNotEmpty()
                 .isEqualTo(run(script, "--help").out());
     }
 
-    private Path folderOf(String script) { return home.resolve(Files.exists(home.resolve("bin/" + script)) ? "bin" : "tools"); }
+    private Path folderOf(String script) {
+        return home.resolve(Files.exists(home.resolve("bin/" + script)) ? "bin" : "tools");
+    }
 
-private void installJava(String version) throws IOException {
+    private void installJava(String version) throws IOException {
         Path java = Files.createDirectories(javaHome.resolve("bin")).resolve("java");
         Files.writeString(java, """
                 #!/bin/sh

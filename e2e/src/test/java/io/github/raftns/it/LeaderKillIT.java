@@ -1,5 +1,11 @@
 package io.github.raftns.it;
 
+import static io.github.raftns.it.AgentScenario.TIMEOUT;
+import static io.github.raftns.it.AgentScenario.awaitAllConsumed;
+import static io.github.raftns.it.AgentScenario.awaitLeft;
+import static io.github.raftns.it.AgentScenario.awaitSendsTo;
+import static io.github.raftns.it.AgentScenario.sendsSince;
+import static io.github.raftns.it.AgentScenario.startReady;
 import static io.github.raftns.it.BrokerScenario.NODES;
 import static io.github.raftns.it.BrokerScenario.TOPIC;
 import static io.github.raftns.it.BrokerScenario.allNodesHoldTheSame;
@@ -15,20 +21,22 @@ import io.github.raftns.lab.node.RaftnsCluster;
 import io.github.raftns.lab.node.RaftnsNode;
 import io.github.raftns.lab.node.ReadyzLeaderLookup;
 import io.github.raftns.lab.process.Lab;
-import io.github.raftns.lab.rocketmq.Producer;
-import io.github.raftns.lab.rocketmq.PushConsumer;
+import io.github.raftns.lab.rocketmq.ApplicationSpec;
+import io.github.raftns.lab.rocketmq.ConsumeMode;
 import io.github.raftns.lab.rocketmq.RocketmqVersion;
+import io.github.raftns.lab.rocketmq.Send;
+import io.github.raftns.lab.rocketmq.SendMode;
+import io.github.raftns.lab.rocketmq.StockApplication;
 import io.github.raftns.lab.rocketmq.StockBroker;
-import java.time.Duration;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /**
- * Runs a stock 5.5.0 broker, producer and consumer on three node processes while the leader is killed and restarted.
+ * Runs a stock broker and application on three node processes while the leader, which the application uses, is killed
+ * and restarted.
  * {@code NodeKillE2E} does so with every version, more messages and {@code mqadmin}.
  */
 @Timeout(600)
@@ -37,11 +45,6 @@ final class LeaderKillIT {
     private static final String LATER_TOPIC = "CreatedAfterTheKill";
 
     private static final int PER_SECOND = 20;
-
-    /** Takes two seconds, in which the producer asks for its route at least once. */
-    private static final int MESSAGES_PER_STAGE = 2 * PER_SECOND;
-
-    private static final Duration TIMEOUT = Duration.ofMinutes(2);
 
     /** How a send fails when a busy machine keeps the broker from answering in time. */
     private static final Pattern SLOW_BROKER =
@@ -56,39 +59,38 @@ final class LeaderKillIT {
             StockBroker broker =
                     awaitRegistered(StockBroker.startWithTopics(lab, spec(VERSION, cluster), List.of(TOPIC)), cluster);
             awaitTopic(cluster.nodes(), TOPIC);
-            PushConsumer consumer = PushConsumer.start(lab, VERSION, cluster.nameServers(), TOPIC, "lab-group");
-            consumer.awaitReady();
-            Producer producer =
-                    Producer.start(lab, VERSION, cluster.nameServers(), TOPIC, Integer.MAX_VALUE, PER_SECOND);
-            producer.awaitReady();
-            awaitMoreSends(producer);
+            RaftnsNode first = cluster.awaitLeader(TIMEOUT);
+            StockApplication application = startReady(lab, applicationOn(first, cluster));
+            awaitSendsTo(application, TOPIC, "broker-a");
 
+            long killedMillis = System.currentTimeMillis();
             RaftnsNode killed = killLeader(cluster);
             createTopic(broker, LATER_TOPIC);
-            awaitTopic(
-                    cluster.nodes().stream()
-                            .filter(node -> node.id() != killed.id())
-                            .toList(),
-                    LATER_TOPIC);
-            awaitMoreSends(producer);
+            awaitSendsTo(application, LATER_TOPIC, "broker-a");
+            awaitLeft(application, killed.address().toString());
 
             killed.process().restart();
             cluster.awaitReady(TIMEOUT);
             awaitTopic(List.of(killed), LATER_TOPIC);
-            awaitMoreSends(producer);
+            awaitSendsTo(application, TOPIC, "broker-a");
 
-            assertThat(producer.failures().values())
-                    .filteredOn(failure -> !SLOW_BROKER.matcher(failure).find())
-                    .isEmpty();
-            Set<Integer> sent = producer.sent();
-            consumer.awaitAll(sent, TIMEOUT);
-            assertThat(consumer.missing(sent)).isEmpty();
+            assertThat(sendsSince(application, TOPIC, killedMillis))
+                    .filteredOn(Send::failed)
+                    .allMatch(send -> SLOW_BROKER.matcher(send.failure()).find());
+            awaitAllConsumed(application, application);
             everyNodeHasTheRoute(cluster, broker);
             allNodesHoldTheSame(lab, cluster);
         }
     }
 
-    private static void awaitMoreSends(Producer producer) throws InterruptedException {
-        producer.awaitSent(producer.sent().size() + MESSAGES_PER_STAGE, TIMEOUT);
+    /** Its sends to the later topic fail until it has got that route from a surviving node. */
+    private static ApplicationSpec applicationOn(RaftnsNode node, RaftnsCluster cluster) {
+        return ApplicationSpec.of("5.5.1", cluster.nameServers())
+                .startingOn(node.address().toString())
+                .withFlags("-Dlab.timerMillis=1000", "-Drocketmq.client.rebalance.waitInterval=1000")
+                .sending(SendMode.SYNC, TOPIC, PER_SECOND)
+                .sending(SendMode.SYNC, LATER_TOPIC, PER_SECOND)
+                .consuming(ConsumeMode.PUSH, TOPIC, "first")
+                .consuming(ConsumeMode.PUSH, LATER_TOPIC, "later");
     }
 }

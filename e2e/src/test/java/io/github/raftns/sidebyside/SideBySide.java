@@ -1,5 +1,7 @@
 package io.github.raftns.sidebyside;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import io.github.raftns.lab.process.Lab;
 import io.github.raftns.lab.rocketmq.RocketmqVersion;
 import io.github.raftns.lab.rocketmq.StockNameServer;
@@ -23,6 +25,7 @@ import java.util.function.IntSupplier;
  * requests. Used by the test thread, which calls each server on a separate thread.
  */
 public final class SideBySide implements AutoCloseable {
+    private static final int SAMPLE_SECTIONS_MIN = 34;
     static final int FIRST_NODE = 1;
     /**
      * Of our nodes. No fences: a scripted broker answers probes only while it asks something itself, so on a slow machine it
@@ -86,7 +89,11 @@ public final class SideBySide implements AutoCloseable {
 
     /** Does the same with {@link Corpus#sample()}. */
     public List<String> playCorpusSample() throws InterruptedException {
-        return playSections(Corpus.sample());
+        List<Section> sample = Corpus.sample();
+        assertThat(sample)
+                .as("the sections that were chosen by their names")
+                .hasSizeGreaterThanOrEqualTo(SAMPLE_SECTIONS_MIN);
+        return playSections(sample);
     }
 
     /** Runs a {@link BrokerScenario} with this many pairs of broker names, and this many steps for each pair. */

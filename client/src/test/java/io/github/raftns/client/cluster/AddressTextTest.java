@@ -6,11 +6,11 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.github.raftns.client.leader.AddressSource;
 import io.github.raftns.client.testing.AddressPage;
-import io.github.raftns.rpc.testing.ManualTime;
 import io.github.raftns.client.testing.Waits;
 import io.github.raftns.rpc.client.HostResolver;
 import io.github.raftns.rpc.client.WebClient;
 import io.github.raftns.rpc.model.HostPort;
+import io.github.raftns.rpc.testing.ManualTime;
 import io.github.raftns.rpc.transport.EventLoops;
 import java.io.IOException;
 import java.net.InetAddress;

@@ -2,11 +2,11 @@ package io.github.raftns.client.proxy;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.github.raftns.rpc.testing.ManualTime;
 import io.github.raftns.rpc.message.LookupRouteRequest;
 import io.github.raftns.rpc.model.EncodedBody;
 import io.github.raftns.rpc.model.LogIndex;
 import io.github.raftns.rpc.model.TopicName;
+import io.github.raftns.rpc.testing.ManualTime;
 import org.junit.jupiter.api.Test;
 
 class LastRoutesTest {

@@ -1,6 +1,5 @@
 package io.github.raftns.client.testing;
 
-import io.github.raftns.rpc.testing.ManualTime;
 import io.github.raftns.client.cluster.Dialer;
 import io.github.raftns.client.cluster.Transport;
 import io.github.raftns.rpc.client.RequestAnswerer;
@@ -11,6 +10,7 @@ import io.github.raftns.rpc.message.IncomingResponse;
 import io.github.raftns.rpc.message.OutgoingRequest;
 import io.github.raftns.rpc.message.Response;
 import io.github.raftns.rpc.model.HostPort;
+import io.github.raftns.rpc.testing.ManualTime;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,6 +1,5 @@
 package io.github.raftns.client.testing;
 
-import io.github.raftns.rpc.testing.ManualTime;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.github.raftns.client.api.ClusterListener;
@@ -17,6 +16,7 @@ import io.github.raftns.client.leader.AddressSource;
 import io.github.raftns.rpc.message.RequestCode;
 import io.github.raftns.rpc.model.HostPort;
 import io.github.raftns.rpc.model.Term;
+import io.github.raftns.rpc.testing.ManualTime;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

@@ -8,13 +8,13 @@ import io.github.raftns.rpc.wire.FailoverStatus;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/** Kills the master of two stock brokers under a producer. {@link FailoverRoundsE2E} has the other faults and releases. */
+/** Kills the master of two stock brokers under three nodes and a producer. {@link FailoverRoundsE2E} has the other faults and releases. */
 @Timeout(600)
 final class MasterKillIT {
     @Test
     void theSlaveBecomesTheMasterAndHasEveryAcknowledgedMessage() throws Exception {
         try (Lab lab = Lab.open("master-kill")) {
-            RaftnsCluster cluster = GroupTraffic.startNodes(lab, 1);
+            RaftnsCluster cluster = GroupTraffic.startNodes(lab, 3);
             GroupTraffic traffic = GroupTraffic.start(lab, cluster, RocketmqVersion.V5_5_0, 2, cluster.controllers());
             ControlledGroup group = traffic.group();
             FailoverStatus before = group.awaitInSync();

@@ -1,9 +1,9 @@
 package io.github.raftns.namesrv.testing;
 
-import io.github.raftns.rpc.testing.ManualTime;
 import io.github.raftns.namesrv.broker.probe.ProbeResult;
 import io.github.raftns.namesrv.broker.probe.Prober;
 import io.github.raftns.rpc.model.BrokerAddress;
+import io.github.raftns.rpc.testing.ManualTime;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;

@@ -1,6 +1,5 @@
 package io.github.raftns.namesrv.testing;
 
-import io.github.raftns.rpc.testing.ManualTime;
 import io.github.raftns.namesrv.broker.address.BrokerContacts;
 import io.github.raftns.namesrv.broker.liveness.LivenessLimits;
 import io.github.raftns.namesrv.broker.liveness.LivenessService;
@@ -41,6 +40,7 @@ import io.github.raftns.rpc.message.HeaderForm;
 import io.github.raftns.rpc.message.RegisterBrokerRequest;
 import io.github.raftns.rpc.message.Request;
 import io.github.raftns.rpc.message.RequestHeader;
+import io.github.raftns.rpc.testing.ManualTime;
 import io.github.raftns.rpc.transport.HostShares;
 import io.github.raftns.rpc.wire.FailoverStatus;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;

@@ -5,10 +5,10 @@ import static org.awaitility.Awaitility.await;
 
 import io.github.raftns.namesrv.testing.BlackHole;
 import io.github.raftns.namesrv.testing.ListeningBroker;
-import io.github.raftns.rpc.testing.ManualTime;
 import io.github.raftns.rpc.client.ClientLimits;
 import io.github.raftns.rpc.client.RpcClient;
 import io.github.raftns.rpc.model.BrokerAddress;
+import io.github.raftns.rpc.testing.ManualTime;
 import io.github.raftns.rpc.transport.EventLoops;
 import java.io.IOException;
 import java.net.InetAddress;

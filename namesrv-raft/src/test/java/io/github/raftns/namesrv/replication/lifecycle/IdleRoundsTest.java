@@ -6,8 +6,8 @@ import static io.github.raftns.namesrv.replication.lifecycle.TestNode.member;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.github.raftns.namesrv.state.cluster.Bootstrap;
-import io.github.raftns.rpc.testing.ManualTime;
 import io.github.raftns.rpc.model.HostPort;
+import io.github.raftns.rpc.testing.ManualTime;
 import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.Proxy;
 import java.time.Duration;

@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.alipay.sofa.jraft.util.Endpoint;
 import io.github.raftns.namesrv.replication.config.ReplicationTiming;
-import io.github.raftns.rpc.testing.ManualTime;
 import io.github.raftns.namesrv.testing.ManualWorkers;
+import io.github.raftns.rpc.testing.ManualTime;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

@@ -2,8 +2,8 @@ package io.github.raftns.namesrv.request.health;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.github.raftns.rpc.testing.ManualTime;
 import io.github.raftns.namesrv.testing.ManualWorkers;
+import io.github.raftns.rpc.testing.ManualTime;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;

@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.github.raftns.namesrv.state.cluster.Member;
-import io.github.raftns.rpc.testing.ManualTime;
 import io.github.raftns.namesrv.testing.Nodes;
 import io.github.raftns.rpc.client.ClientLimits;
 import io.github.raftns.rpc.client.RpcClient;
@@ -15,6 +14,7 @@ import io.github.raftns.rpc.server.Call;
 import io.github.raftns.rpc.server.Peer;
 import io.github.raftns.rpc.server.RpcServer;
 import io.github.raftns.rpc.server.ServerLimits;
+import io.github.raftns.rpc.testing.ManualTime;
 import io.github.raftns.rpc.transport.EventLoops;
 import io.github.raftns.rpc.wire.NodeStatus;
 import java.io.IOException;
