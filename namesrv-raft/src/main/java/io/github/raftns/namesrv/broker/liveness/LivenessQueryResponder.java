@@ -92,7 +92,7 @@ final class LivenessQueryResponder implements LivenessQueryHandler {
 
     /**
      * After a proxy has closed its connections, a replica behind a firewall cannot be probed until it next registers. Its
-     * controller heartbeats then count as an answer, or a master that stays elected would leave the routes.
+     * requests at the controller port then count as an answer, or a master that stays elected would leave the routes.
      */
     private boolean isHeardOnlyAtControllerPort(BrokerDirectory.Registered broker) {
         return channels.open(broker.broker(), broker.epoch()) == 0
