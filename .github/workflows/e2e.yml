@@ -27,7 +27,7 @@ jobs:
           - { group: faults, form: lifecycle, options: -Draftns.rounds=100 -Dit.test=LifecycleRoundsE2E }
           - group: faults
             form: clients
-            options: -Draftns.rounds=10 -Dit.test=ClientFaultsE2E,LinearizableKvE2E,NodeKillE2E
+            options: -Draftns.full=true -Draftns.rounds=10 -Dit.test=ClientFaultsE2E,LinearizableKvE2E,NodeKillE2E
     steps:
       - uses: actions/checkout@v5
         with:
@@ -40,6 +40,7 @@ jobs:
       - uses: mamba-org/setup-micromamba@v2
       - run: sudo env "PATH=$PATH" tools/install-test-tools
       - name: Run the group as root, for network namespaces and loop mounts
+        if: matrix.form == 'short' || github.ref_type != 'tag' # A release does not wait for the long forms.
         run: >
           sudo env "PATH=/opt/raftns-test-tools/bin:$PATH" "JAVA_HOME=$JAVA_HOME"
           tools/test-group ${{ matrix.group }} ${{ matrix.options }}
