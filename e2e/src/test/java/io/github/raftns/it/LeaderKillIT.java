@@ -16,6 +16,7 @@ import static io.github.raftns.it.BrokerScenario.everyNodeHasTheRoute;
 import static io.github.raftns.it.BrokerScenario.killLeader;
 import static io.github.raftns.it.BrokerScenario.spec;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import io.github.raftns.lab.node.RaftnsCluster;
 import io.github.raftns.lab.node.RaftnsNode;
@@ -30,6 +31,7 @@ import io.github.raftns.lab.rocketmq.StockApplication;
 import io.github.raftns.lab.rocketmq.StockBroker;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -63,6 +65,7 @@ final class LeaderKillIT {
             StockApplication application = startReady(lab, applicationOn(first, cluster));
             awaitSendsTo(application, TOPIC, "broker-a");
 
+            leadFromNodeOf(application, cluster);
             long killedMillis = System.currentTimeMillis();
             RaftnsNode killed = killLeader(cluster);
             createTopic(broker, LATER_TOPIC);
@@ -80,6 +83,23 @@ final class LeaderKillIT {
             awaitAllConsumed(application, application);
             everyNodeHasTheRoute(cluster, broker);
             allNodesHoldTheSame(lab, cluster);
+        }
+    }
+
+    /** On a busy machine, the leadership or the application may have moved since the start. */
+    private static void leadFromNodeOf(StockApplication application, RaftnsCluster cluster) {
+        RaftnsNode used = await("a node that the application uses")
+                .atMost(TIMEOUT)
+                .until(
+                        () -> cluster.nodes().stream()
+                                .filter(node -> application
+                                        .nameServers()
+                                        .contains(node.address().toString()))
+                                .findFirst(),
+                        Optional::isPresent)
+                .orElseThrow();
+        if (cluster.awaitLeader(TIMEOUT).id() != used.id()) {
+            cluster.transferLeadership(used, TIMEOUT);
         }
     }
 
