@@ -112,7 +112,7 @@ public record GroupHealth(FailoverStatus group, Map<Long, String> routed) {
                 0,
                 "The commit log of " + named(shrunk, " and of ")
                         + " has shrunk, so the election waits for a replica that has its messages.");
-        sentences.add("To accept their loss instead, run: " + ShellText.command("ns failover elect", group.getName())
+        sentences.add("To lose those messages instead, run: " + ShellText.command("ns failover elect", group.getName())
                 + " "
                 + (running(members).size() == 1 ? Long.toString(shrunk.get(0).getId()) : "REPLICA"));
         return Optional.of(String.join(" ", sentences));
