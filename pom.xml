@@ -799,7 +799,7 @@
         <!-- Some of these tests measure how soon a process reacts, so nothing else may run beside them. -->
         <it.forks>1</it.forks>
         <e2e.it.forks>1</e2e.it.forks>
-        <test.jvm.tuning/>
+        <test.jvm.tuning>-Draftns.classArchives=true</test.jvm.tuning>
         <groups>any()</groups>
         <excludedGroups/>
         <tests.quiet>false</tests.quiet>

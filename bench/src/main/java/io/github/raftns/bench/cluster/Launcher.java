@@ -142,6 +142,7 @@ public record Launcher(Installation installation, RocketmqVersion stockVersion, 
     private static List<String> flags(String heap, List<String> shipped) {
         Stream<String> common = Stream.of(
                 "-XX:TieredStopAtLevel=4",
+                "-XX:+BytecodeVerificationRemote",
                 "-XX:-UseSerialGC",
                 "-XX:MaxDirectMemorySize=" + heap,
                 "-Xms" + heap,

@@ -29,7 +29,7 @@ public final class FaultComparisonMain {
                 .filter(release -> arguments[2].equals("all") || arguments[2].equals(release.number()))
                 .toList();
         for (OtherRelease release : releases) {
-            LOG.info("RocketMQ {} starts with {}", release.number(), QuickStart.flags(release));
+            LOG.info("RocketMQ {} starts with {}", release.number(), QuickStart.flags());
         }
         ResultsFile results = new ResultsFile(Path.of(arguments[4]));
         List<Callable<Boolean>> seeds = new ArrayList<>();

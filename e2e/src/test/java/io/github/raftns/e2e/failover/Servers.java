@@ -42,8 +42,8 @@ record Servers(
         Map<String, String> properties = new TreeMap<>(RaftnsNode.WITH_CONTROLLER);
         schedule.settings().forEach(setting -> properties.putAll(setting.serverProperties()));
         if (kind == Kind.STOCK) {
-            EmbeddedControllers stock = EmbeddedControllers.start(
-                    lab, schedule.release(), places, properties, QuickStart.flags(schedule.release()));
+            EmbeddedControllers stock =
+                    EmbeddedControllers.start(lab, schedule.release(), places, properties, QuickStart.flags());
             return new Servers(
                     stock.nameServers().stream().map(StockNameServer::process).toList(),
                     stock.nameServers().stream().map(StockNameServer::address).toList(),

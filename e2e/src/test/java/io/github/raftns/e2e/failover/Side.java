@@ -155,7 +155,7 @@ final class Side implements AutoCloseable {
                 network.listedByBrokers(servers.nameServers()),
                 properties,
                 Map.of(),
-                QuickStart.flags(schedule.release()));
+                QuickStart.flags());
         return hasAccessControl() ? spec.withLocalUsers() : spec;
     }
 

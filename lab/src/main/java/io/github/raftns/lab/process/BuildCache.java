@@ -23,10 +23,14 @@ public final class BuildCache {
         T in(Path directory) throws IOException, InterruptedException;
     }
 
+    static Path directory() {
+        return TestJvm.projectDirectory().resolve("lab/target/cache");
+    }
+
     public static <T> T alone(Step<T> step) throws InterruptedException {
         WITHIN_THIS_JVM.lock();
         try {
-            Path directory = Files.createDirectories(TestJvm.projectDirectory().resolve("lab/target/cache"));
+            Path directory = Files.createDirectories(directory());
             try (FileChannel file = FileChannel.open(
                             directory.resolve(".lock"), StandardOpenOption.CREATE, StandardOpenOption.WRITE);
                     FileLock held = file.lock()) {

@@ -5,6 +5,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 
 /**
  * Describes a Java main class to run as a child process.
@@ -19,7 +20,12 @@ import java.util.List;
 public record JavaProgram(
         List<String> wrapper, String classPath, List<String> flags, String mainClass, List<String> arguments) {
     /** Children are many, small and short-lived, on few cores: quick to start counts, peak speed does not. */
-    public static final List<String> SMALL = List.of("-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC", "-Xshare:auto");
+    public static final List<String> SMALL = List.of(
+            "-XX:TieredStopAtLevel=1",
+            "-XX:+UseSerialGC",
+            "-Xshare:auto",
+            "-XX:+UnlockDiagnosticVMOptions",
+            "-XX:-BytecodeVerificationRemote");
 
     public JavaProgram {
         wrapper = List.copyOf(wrapper);
@@ -34,6 +40,15 @@ public record JavaProgram(
     /** The same, with other classes. */
     public JavaProgram withClassPath(String other) {
         return new JavaProgram(wrapper, other, flags, mainClass, arguments);
+    }
+
+    JavaProgram withFlags(String... more) {
+        return new JavaProgram(
+                wrapper,
+                classPath,
+                Stream.concat(flags.stream(), Stream.of(more)).toList(),
+                mainClass,
+                arguments);
     }
 
     /** The same, run by that command. */

@@ -8,6 +8,7 @@ import java.nio.file.Path;
 import java.nio.file.attribute.UserPrincipal;
 import java.time.Duration;
 import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.Deque;
 import java.util.List;
@@ -31,6 +32,7 @@ public final class Lab implements AutoCloseable {
     private final PortBlock ports;
     private final Duration lifetimeMax;
     private final Deque<ChildProcess> children = new ArrayDeque<>();
+    private final List<ClassArchive> archives = new ArrayList<>();
     private int childrenStarted;
 
     /** Null while the directories belong to the user of this JVM. */
@@ -157,7 +159,13 @@ public final class Lab implements AutoCloseable {
     }
 
     private List<String> words(JavaProgram program) {
-        return program.words(lifeGuardJar, directory("tmp"), lifetimeMax);
+        JavaProgram started = program;
+        if (owner == null && TestJvm.usesClassArchives()) { // another user could not write into the cache
+            ClassArchive archive = new ClassArchive(program);
+            archives.add(archive);
+            started = archive.applyTo(program);
+        }
+        return started.words(lifeGuardJar, directory("tmp"), lifetimeMax);
     }
 
     private Path nextLog(String name) {
@@ -172,6 +180,9 @@ public final class Lab implements AutoCloseable {
         try {
             for (ChildProcess child : children) {
                 child.kill();
+            }
+            for (ClassArchive archive : archives) {
+                archive.makeIfRecorded();
             }
         } catch (InterruptedException interrupted) {
             Thread.currentThread().interrupt();

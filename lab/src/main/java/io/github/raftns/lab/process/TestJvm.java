@@ -94,6 +94,11 @@ public final class TestJvm {
         return !full.equals("false");
     }
 
+    /** Whether children start from class-data archives, which only a run of many tests repays. */
+    static boolean usesClassArchives() {
+        return Boolean.getBoolean("raftns.classArchives");
+    }
+
     /** A local repository named on the command line of the build; Maven hands it on as a system property. */
     public static Optional<String> mavenRepository() {
         return Optional.ofNullable(System.getProperty("maven.repo.local"));

@@ -95,8 +95,7 @@ public final class StockBroker {
         Path home = lab.directory(name);
         Path config = writeFiles(home, spec, address, configFiles);
         List<String> flags = new ArrayList<>(StockHome.serverFlags(spec.version(), home, "384m"));
-        // Nothing changes a broker's classes, and no benchmark times its start.
-        flags.addAll(List.of("-XX:+UnlockDiagnosticVMOptions", "-XX:-BytecodeVerificationRemote"));
+
         flags.addAll(spec.flags());
         JavaProgram program = new JavaProgram(
                 wrapper,
