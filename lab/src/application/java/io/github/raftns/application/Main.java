@@ -21,22 +21,17 @@ import org.apache.rocketmq.client.impl.factory.MQClientInstance;
 import org.apache.rocketmq.common.consumer.ConsumeFromWhere;
 import org.apache.rocketmq.common.message.MessageExt;
 import org.apache.rocketmq.common.message.MessageQueue;
-import org.apache.rocketmq.remoting.netty.NettyClientConfig;
-import org.apache.rocketmq.remoting.netty.NettyRemotingClient;
-import org.apache.rocketmq.remoting.protocol.RemotingCommand;
 
 /** Starts a client for each argument, which is {@code send:MODE:TOPIC:PER_SECOND} or {@code consume:MODE:TOPIC:GROUP}. */
 public final class Main {
-    private static final int GET_BROKER_CLUSTER_INFO = 106;
+    private static final List<DefaultMQPushConsumer> PUSH_CONSUMERS = new ArrayList<>();
 
     private Main() {}
 
     public static void main(String[] roles) throws Exception {
         Report.endWithParent();
         String firstNameServer = System.getProperty("lab.firstNameServer");
-        if (firstNameServer != null) {
-            warmUp(firstNameServer);
-        }
+        WarmUp.run();
         List<Sender> senders = new ArrayList<>();
         for (String role : roles) {
             String[] parts = role.split(":");
@@ -67,18 +62,19 @@ public final class Main {
         while (true) {
             LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(50));
             reported = reportNameServers(reported);
+            PUSH_CONSUMERS.forEach(Main::reportAssignedBrokers);
             if (Boolean.getBoolean("lab.readMBean")) {
                 Report.agentBean();
             }
         }
     }
 
-    /** Loads the network classes, so that a busy machine does not make the first lookup time out and the client move. */
-    private static void warmUp(String nameServer) throws Exception {
-        NettyRemotingClient client = new NettyRemotingClient(new NettyClientConfig());
-        client.start();
-        client.invokeSync(nameServer, RemotingCommand.createRequestCommand(GET_BROKER_CLUSTER_INFO, null), 60_000);
-        client.shutdown();
+    private static void reportAssignedBrokers(DefaultMQPushConsumer consumer) {
+        Set<String> brokers = new TreeSet<>();
+        consumer.getDefaultMQPushConsumerImpl().getRebalanceImpl().getProcessQueueTable().keySet().stream()
+                .filter(queue -> !queue.getTopic().startsWith("%RETRY%"))
+                .forEach(queue -> brokers.add(queue.getBrokerName()));
+        Report.status("brokers-of-" + consumer.getConsumerGroup(), brokers);
     }
 
     private static void awaitPushes() throws JMException {
@@ -115,6 +111,7 @@ public final class Main {
             });
         }
         consumer.start();
+        PUSH_CONSUMERS.add(consumer);
     }
 
     private static void report(List<MessageExt> messages, String topic, MessageQueue queue) {

@@ -13,7 +13,8 @@ final class Settings {
 
     static void apply(ClientConfig client) throws ReflectiveOperationException {
         client.setNamesrvAddr(System.getProperty("lab.firstNameServer", NAME_SERVERS));
-        client.setPollNameServerInterval(Integer.getInteger("lab.timerMillis", client.getPollNameServerInterval()));
+        client.setPollNameServerInterval(Integer.getInteger(
+                "lab.pollMillis", Integer.getInteger("lab.timerMillis", client.getPollNameServerInterval())));
         client.setHeartbeatBrokerInterval(Integer.getInteger("lab.timerMillis", client.getHeartbeatBrokerInterval()));
         String namespace = System.getProperty("lab.namespace");
         if (namespace != null) {
