@@ -43,22 +43,27 @@ import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * Injects every {@link NodeFault} into the node that a client uses. The native client makes 500 lookups a second, and
- * must miss none and lose no write. What stock clients miss is printed for comparison.
+ * Injects every {@link NodeFault} into the node that a client uses. The native client must miss no lookup and lose
+ * no write. What stock clients miss is printed for comparison.
  *
- * <p>{@code -Draftns.rounds} sets the number of rounds. The bound on the 99.9th percentile of lookups applies only with
- * {@code -Draftns.full}. Needs root.
+ * <p>{@code -Draftns.rounds} sets the number of rounds. With {@code -Draftns.full} it is a benchmark, with 500
+ * lookups a second and a bound on their 99.9th percentile. A client that gets a tenth of a core cannot keep up with that
+ * rate, and answers from its cache. Needs root.
  */
 @Tag(Group.FAULTS)
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 @Timeout(300)
 final class ClientFaultsE2E {
-    private static final int LOOKUPS_PER_SECOND = 500;
-    private static final int CHANGES_PER_SECOND = 50;
-    private static final int REGISTRATIONS_PER_SECOND = 4;
-    private static final int STOCK_LOOKUPS_PER_SECOND = 100;
+    private static final int LOOKUPS_PER_SECOND = TestJvm.isFullForm() ? 500 : 50;
+    private static final int CHANGES_PER_SECOND = LOOKUPS_PER_SECOND / 10;
+    private static final int REGISTRATIONS_PER_SECOND = TestJvm.isFullForm() ? 4 : 1;
+    private static final int STOCK_LOOKUPS_PER_SECOND = LOOKUPS_PER_SECOND / 5;
     private static final int ITEMS = 20;
+
+    /** The cache answers after a third of it. The benchmark has the default, and the test allows as long as stock does. */
+    private static final Duration CALL_TIMEOUT = Duration.ofSeconds(TestJvm.isFullForm() ? 3 : 9);
+
     private static final Duration LOOKUP_P999_MAX = Duration.ofMillis(150);
     /** What stock clients miss is much the same each time, and only there to compare with. */
     private static final int STOCK_ROUNDS_MAX = 2;
@@ -79,8 +84,9 @@ final class ClientFaultsE2E {
     @BeforeAll
     void start() throws Exception {
         lab = FaultLab.open("client-faults");
-        client = NameServerClient.start(
-                ClientOptions.of(lab.cluster().nameServers()).withCallbacks(Runnable::run));
+        client = NameServerClient.start(ClientOptions.of(lab.cluster().nameServers())
+                .withTimeout(CALL_TIMEOUT)
+                .withCallbacks(Runnable::run));
         broker = SteadyBroker.register(client, "steady", lab.spareBrokerAddress());
     }
 
