@@ -26,10 +26,20 @@ public final class Rounds {
         return TestJvm.isFullForm() ? List.of(RocketmqVersion.values()) : List.of(RocketmqVersion.V4_9_7);
     }
 
-    /** Every version, in every round. */
-    static Stream<Arguments> ofEveryVersion() {
+    /** Returns the releases of the first list, and in the long form also those of the second. Spaces separate them. */
+    public static Stream<String> releases(String always, String inLongForm) {
+        return Stream.of((TestJvm.isFullForm() ? always + " " + inLongForm : always).split(" "));
+    }
+
+    /** Returns the first cases, or all in the long form. */
+    public static Stream<Arguments> first(int count, Arguments... cases) {
+        return Stream.of(cases).limit(TestJvm.isFullForm() ? cases.length : count);
+    }
+
+    /** The {@link #eldestVersion()}, in every round. */
+    static Stream<Arguments> ofEldestVersion() {
         return numbers()
                 .boxed()
-                .flatMap(round -> Stream.of(RocketmqVersion.values()).map(version -> Arguments.of(version, round)));
+                .flatMap(round -> eldestVersion().stream().map(version -> Arguments.of(version, round)));
     }
 }

@@ -5,21 +5,30 @@ import static org.awaitility.Awaitility.await;
 
 import io.github.raftns.lab.process.Lab;
 import io.github.raftns.lab.rocketmq.ApplicationSpec;
+import io.github.raftns.lab.rocketmq.Receipt;
 import io.github.raftns.lab.rocketmq.Send;
 import io.github.raftns.lab.rocketmq.StockApplication;
 import java.time.Duration;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Holds the waits that the tests of the agent share. */
+/** Holds the waits that the tests with a {@link StockApplication} share. */
 public final class AgentScenario {
     public static final Duration TIMEOUT = Duration.ofMinutes(2);
 
     /** So many sends in a row do not all miss one of two brokers by chance. */
     private static final int SENDS_IN_A_ROW = 30;
+
+    /** The agent promises to leave a silent NameServer within this time. */
+    public static final Duration MOVE_TIME = Duration.ofSeconds(3);
+
+    /** A broker may hold a pull for 5 s too long. A consumer that waits for its own timer or timeout needs 20 s or more. */
+    private static final Duration READ_DELAY_MAX = Duration.ofSeconds(10);
 
     private static final Duration POLL = Duration.ofMillis(100);
 
@@ -54,19 +63,70 @@ public final class AgentScenario {
                 .toList();
     }
 
-    /** Waits until one of the consumers has received each message that the producer has had acknowledged so far. */
-    public static void awaitAllConsumed(StockApplication producer, StockApplication... consumers) {
-        Set<String> missing = new HashSet<>();
-        producer.sends().stream().filter(send -> !send.failed()).forEach(send -> missing.add(send.id()));
-        assertThat(missing).isNotEmpty();
-        // A broker that resumes can count a consumer twice for two minutes, with or without the agent.
+    /** Waits until the consumer has each message that is acknowledged by now, and asserts that none came late. */
+    public static void awaitAllConsumed(StockApplication producer, StockApplication consumer) {
+        awaitAllConsumed(producer, consumer, 0);
+    }
+
+    /** @param readableMillis when the consumer could first read, before which no delay counts */
+    public static void awaitAllConsumed(StockApplication producer, StockApplication consumer, long readableMillis) {
+        List<Send> sends = acknowledged(producer);
+        awaitState(consumer, "all messages", () -> {
+            SendClock clock = new SendClock(producer);
+            Map<String, Long> readAt = firstReads(consumer);
+            for (Send send : sends) {
+                long delay = clock.millisBetween(
+                        Math.max(send.endMillis(), readableMillis), readAt.getOrDefault(send.id(), Long.MAX_VALUE));
+                if (delay > READ_DELAY_MAX.toMillis()) {
+                    throw new IllegalStateException(send + " was unread for " + delay + " ms by " + consumer.child());
+                }
+            }
+            return sends.stream().map(Send::id).allMatch(readAt::containsKey);
+        });
+    }
+
+    /**
+     * Waits until one of the consumers has each message that is acknowledged by now, however late. A broker that resumes
+     * can count a consumer twice for two minutes, with or without the agent.
+     */
+    public static void awaitNothingLost(StockApplication producer, StockApplication... consumers) {
+        Set<String> missing =
+                acknowledged(producer).stream().map(Send::id).collect(Collectors.toCollection(HashSet::new));
         await().atMost(TIMEOUT.multipliedBy(2)).pollInterval(POLL).untilAsserted(() -> {
             Stream.of(consumers)
-                    .flatMap(consumer -> consumer.receipts().stream())
-                    .forEach(receipt -> missing.remove(receipt.id()));
+                    .forEach(consumer -> missing.removeAll(firstReads(consumer).keySet()));
             assertThat(missing)
                     .as("unconsumed messages of %s", producer.child())
                     .isEmpty();
+        });
+    }
+
+    /** Returns when the consumer first got each message, by its id. */
+    public static Map<String, Long> firstReads(StockApplication consumer) {
+        return consumer.receipts().stream().collect(Collectors.toMap(Receipt::id, Receipt::millis, Math::min));
+    }
+
+    private static List<Send> acknowledged(StockApplication producer) {
+        List<Send> sends =
+                producer.sends().stream().filter(send -> !send.failed()).toList();
+        assertThat(sends).isNotEmpty();
+        return sends;
+    }
+
+    /** Waits for the condition, and fails if that takes longer than the limit by the {@link SendClock} of the producer. */
+    public static void awaitWithin(Duration limit, StockApplication producer, String what, BooleanSupplier condition) {
+        awaitWithin(limit, System.currentTimeMillis(), producer, what, condition);
+    }
+
+    public static void awaitWithin(
+            Duration limit, long sinceMillis, StockApplication producer, String what, BooleanSupplier condition) {
+        awaitState(producer, what, () -> {
+            long waited = new SendClock(producer).millisSince(sinceMillis);
+            boolean met = condition.getAsBoolean();
+            if (!met && waited > limit.toMillis()) {
+                throw new IllegalStateException(what + " has taken over " + waited + " ms: " + producer.agentLog());
+            }
+            return met;
         });
     }
 
@@ -86,6 +146,7 @@ public final class AgentScenario {
                 () -> !application.nameServers().contains(nameServer));
     }
 
+    /** An exception of the condition ends the wait. */
     public static void awaitState(StockApplication application, String what, BooleanSupplier condition) {
         await(what)
                 .atMost(TIMEOUT)

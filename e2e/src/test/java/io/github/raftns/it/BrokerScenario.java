@@ -8,9 +8,14 @@ import io.github.raftns.lab.node.RaftnsCluster;
 import io.github.raftns.lab.node.RaftnsNode;
 import io.github.raftns.lab.process.ChildExit;
 import io.github.raftns.lab.process.Lab;
+import io.github.raftns.lab.rocketmq.ApplicationSpec;
 import io.github.raftns.lab.rocketmq.BrokerSpec;
+import io.github.raftns.lab.rocketmq.ConsumeMode;
 import io.github.raftns.lab.rocketmq.RocketmqVersion;
+import io.github.raftns.lab.rocketmq.SendMode;
+import io.github.raftns.lab.rocketmq.StockApplication;
 import io.github.raftns.lab.rocketmq.StockBroker;
+import io.github.raftns.lab.rocketmq.StockRelease;
 import io.github.raftns.lab.rocketmq.UpdateTopicRequest;
 import io.github.raftns.lab.traffic.RawClient;
 import io.github.raftns.lab.traffic.RawResponse;
@@ -19,10 +24,11 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 
-/** Holds the steps that {@link LeaderKillIT} and {@code NodeKillE2E} share: a stock broker on three node processes. */
+/** Holds the steps that the tests with stock brokers on node processes share. */
 public final class BrokerScenario {
     public static final int NODES = 3;
     public static final String TOPIC = "LabTopic";
+    public static final int SENDS_PER_SECOND = 20;
 
     private static final Duration LEADER_TIMEOUT = Duration.ofSeconds(60);
     private static final Duration REGISTRATION_TIMEOUT = Duration.ofSeconds(90);
@@ -61,6 +67,40 @@ public final class BrokerScenario {
         Map<String, String> fields = UpdateTopicRequest.fields(topic, 4, permission, attributes);
         RawResponse response = RawClient.ask(broker.address(), UpdateTopicRequest.CODE, fields, ASK_TIMEOUT);
         assertThat(response.code()).as("%s", response).isZero();
+    }
+
+    /** Describes an application without the agent that soon notices whatever happens to its NameServers. */
+    public static ApplicationSpec client(StockRelease release, String nameServers) {
+        return ApplicationSpec.of(release.number(), nameServers).pollingEverySecond();
+    }
+
+    /** Starts the application with a producer, and waits for its first acknowledgement. */
+    public static StockApplication startProducer(Lab lab, ApplicationSpec spec, String topic)
+            throws InterruptedException {
+        StockApplication producer = AgentScenario.startReady(lab, spec.sending(SendMode.SYNC, topic, SENDS_PER_SECOND));
+        producer.awaitMoreSends(1);
+        return producer;
+    }
+
+    /** Sends and reads messages on each topic with an application, and ends it. */
+    public static void exchangeMessages(Lab lab, ApplicationSpec client, List<String> topics)
+            throws InterruptedException {
+        ApplicationSpec spec = client;
+        for (String topic : topics) {
+            spec = spec.sending(SendMode.SYNC, topic, 10).consuming(ConsumeMode.PUSH, topic, "of-" + topic);
+        }
+        StockApplication application = AgentScenario.startReady(lab, spec);
+        for (String topic : topics) {
+            AgentScenario.awaitState(
+                    application,
+                    "ten messages of " + topic,
+                    () -> application.receipts().stream()
+                                    .filter(receipt -> receipt.topic().equals(topic))
+                                    .count()
+                            >= 10);
+        }
+        AgentScenario.awaitNothingLost(application, application);
+        application.child().kill();
     }
 
     /** Kills the leader with SIGKILL, waits for a successor, and returns the killed node. */

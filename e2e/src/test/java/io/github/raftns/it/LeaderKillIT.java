@@ -4,7 +4,6 @@ import static io.github.raftns.it.AgentScenario.TIMEOUT;
 import static io.github.raftns.it.AgentScenario.awaitAllConsumed;
 import static io.github.raftns.it.AgentScenario.awaitLeft;
 import static io.github.raftns.it.AgentScenario.awaitSendsTo;
-import static io.github.raftns.it.AgentScenario.sendsSince;
 import static io.github.raftns.it.AgentScenario.startReady;
 import static io.github.raftns.it.BrokerScenario.NODES;
 import static io.github.raftns.it.BrokerScenario.TOPIC;
@@ -25,7 +24,6 @@ import io.github.raftns.lab.process.Lab;
 import io.github.raftns.lab.rocketmq.ApplicationSpec;
 import io.github.raftns.lab.rocketmq.ConsumeMode;
 import io.github.raftns.lab.rocketmq.RocketmqVersion;
-import io.github.raftns.lab.rocketmq.Send;
 import io.github.raftns.lab.rocketmq.SendMode;
 import io.github.raftns.lab.rocketmq.StockApplication;
 import io.github.raftns.lab.rocketmq.StockBroker;
@@ -39,7 +37,7 @@ import org.junit.jupiter.api.Timeout;
 /**
  * Runs a stock broker and application on three node processes while the leader, which the application uses, is killed
  * and restarted.
- * {@code NodeKillE2E} does so with every version, more messages and {@code mqadmin}.
+ * {@code NodeKillE2E} does so with the other version and {@code mqadmin}.
  */
 @Timeout(600)
 final class LeaderKillIT {
@@ -66,7 +64,7 @@ final class LeaderKillIT {
             awaitSendsTo(application, TOPIC, "broker-a");
 
             leadFromNodeOf(application, cluster);
-            long killedMillis = System.currentTimeMillis();
+
             RaftnsNode killed = killLeader(cluster);
             createTopic(broker, LATER_TOPIC);
             awaitSendsTo(application, LATER_TOPIC, "broker-a");
@@ -77,8 +75,8 @@ final class LeaderKillIT {
             awaitTopic(List.of(killed), LATER_TOPIC);
             awaitSendsTo(application, TOPIC, "broker-a");
 
-            assertThat(sendsSince(application, TOPIC, killedMillis))
-                    .filteredOn(Send::failed)
+            assertThat(application.failedSends())
+                    .filteredOn(send -> send.topic().equals(TOPIC))
                     .allMatch(send -> SLOW_BROKER.matcher(send.failure()).find());
             awaitAllConsumed(application, application);
             everyNodeHasTheRoute(cluster, broker);

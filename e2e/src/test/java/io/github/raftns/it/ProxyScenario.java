@@ -95,6 +95,10 @@ public final class ProxyScenario {
         return proxy;
     }
 
+    public StockApplication application() {
+        return application;
+    }
+
     /** This is the first step. */
     public void aNewTopicAndANewBrokerReachTheProxy() throws IOException {
         awaitFailures(ORDINARY);

@@ -138,7 +138,7 @@ public record Launcher(Installation installation, RocketmqVersion stockVersion, 
         });
     }
 
-    /** The first three restore the JVM's defaults, which the lab changes for its small test processes. */
+    /** The first four restore the JVM's defaults, which the lab changes for its small test processes. */
     private static List<String> flags(String heap, List<String> shipped) {
         Stream<String> common = Stream.of(
                 "-XX:TieredStopAtLevel=4",

@@ -11,11 +11,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.github.raftns.e2e.Jdks;
+import io.github.raftns.e2e.Rounds;
 import io.github.raftns.it.AgentScenario;
 import io.github.raftns.it.BrokerScenario;
+import io.github.raftns.it.SendClock;
 import io.github.raftns.lab.node.RaftnsNode;
 import io.github.raftns.lab.process.Lab;
-import io.github.raftns.lab.process.TestJvm;
 import io.github.raftns.lab.rocketmq.ApplicationSpec;
 import io.github.raftns.lab.rocketmq.BrokerSpec;
 import io.github.raftns.lab.rocketmq.ConsumeMode;
@@ -93,8 +94,9 @@ final class AgentClientsE2E {
 
     /** The long form has each minor release, and both sides of each change that matters to the agent. */
     static Stream<String> clients() {
-        String more = " 4.3.0 4.4.0 4.5.2 4.6.1 4.8.0 4.9.0 4.9.1 4.9.2 5.0.0 5.1.0 5.1.4 5.2.0 5.3.0 5.3.3 5.4.0";
-        return Stream.of(("4.3.2 4.7.1 4.9.7 5.5.1" + (TestJvm.isFullForm() ? more : "")).split(" "));
+        return Rounds.releases(
+                "4.7.1 5.5.1",
+                "4.3.0 4.3.2 4.4.0 4.5.2 4.6.1 4.8.0 4.9.0 4.9.1 4.9.2 4.9.7 5.0.0 5.1.0 5.1.4 5.2.0 5.3.0 5.3.3 5.4.0");
     }
 
     @ParameterizedTest
@@ -120,7 +122,7 @@ final class AgentClientsE2E {
         servers.addBrokerAndAwaitSends(application, growing);
 
         awaitAllConsumed(application, application);
-        assertThat(System.currentTimeMillis() - warm)
+        assertThat(new SendClock(application).millisSince(warm))
                 .as("milliseconds, far fewer than until a poll")
                 .isLessThan(15_000);
         assertThat(sendsSince(application, halfBusy, warm)).isNotEmpty().noneMatch(Send::failed);
@@ -143,11 +145,11 @@ final class AgentClientsE2E {
                 startReady(lab, servers.application(client).sending(SendMode.SYNC, topic, PER_SECOND));
         awaitOffsetsWritten(offsets);
 
-        BrokerScenario.updateTopic(servers.b(), topic, false);
+        takeQueuesOfBrokerB(consumer, topic);
         awaitOffsetsWritten(offsets);
         BrokerScenario.updateTopic(servers.b(), topic, true);
 
-        awaitAllConsumed(producer, consumer);
+        awaitAllConsumed(producer, consumer, System.currentTimeMillis());
     }
 
     /** The client first writes its offsets after 10 s, and a broker holds the first pull of an empty queue for 15 s. */
@@ -159,14 +161,23 @@ final class AgentClientsE2E {
         StockApplication consumer = startBroadcasting(client, topic, offsets);
         awaitOffsetsWritten(offsets);
 
-        BrokerScenario.updateTopic(servers.b(), topic, false);
+        takeQueuesOfBrokerB(consumer, topic);
         StockApplication producer =
                 startReady(lab, servers.application(client).sending(SendMode.SYNC, topic, PER_SECOND));
         awaitSendsTo(producer, topic, "broker-a", "broker-b");
         BrokerScenario.updateTopic(servers.b(), topic, true);
 
-        awaitAllConsumed(producer, consumer);
+        awaitAllConsumed(producer, consumer, System.currentTimeMillis());
         assertStartedOnce(consumer);
+    }
+
+    private static void takeQueuesOfBrokerB(StockApplication consumer, String topic) throws IOException {
+        awaitState(consumer, "all queues", () -> consumer.assignedBrokers(topic).equals("[broker-a, broker-b]"));
+        BrokerScenario.updateTopic(servers.b(), topic, false);
+        awaitState(
+                consumer,
+                "the queues to leave",
+                () -> consumer.assignedBrokers(topic).equals("[broker-a]"));
     }
 
     private StockApplication startBroadcasting(String client, String topic, Path offsets) throws InterruptedException {
@@ -283,7 +294,7 @@ final class AgentClientsE2E {
         String checks = "raftns_request_duration_seconds_count{request=\"kv_read\"}";
         long before = node.meters().of(checks);
         await("six more checks")
-                .between(Duration.ofSeconds(4), Duration.ofSeconds(15))
+                .between(Duration.ofSeconds(4), AgentScenario.TIMEOUT)
                 .until(() -> node.meters().of(checks) >= before + 6);
     }
 }

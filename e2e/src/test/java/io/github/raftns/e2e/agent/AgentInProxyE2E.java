@@ -1,12 +1,14 @@
 package io.github.raftns.e2e.agent;
 
+import static io.github.raftns.it.AgentScenario.MOVE_TIME;
 import static io.github.raftns.it.AgentScenario.TIMEOUT;
 import static io.github.raftns.it.AgentScenario.assertStartedOnce;
 import static io.github.raftns.it.AgentScenario.awaitState;
+import static io.github.raftns.it.AgentScenario.awaitWithin;
 import static io.github.raftns.it.AgentScenario.startReady;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
+import io.github.raftns.e2e.Rounds;
 import io.github.raftns.it.ProxyScenario;
 import io.github.raftns.lab.node.RaftnsCluster;
 import io.github.raftns.lab.node.RaftnsNode;
@@ -23,15 +25,15 @@ import io.github.raftns.lab.rocketmq.StockBroker;
 import io.github.raftns.lab.rocketmq.StockProxy;
 import io.github.raftns.testkit.Group;
 import java.io.IOException;
-import java.time.Duration;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /** Runs the agent in the releases and modes of RocketMQ's proxy. */
 @Tag(Group.COMPAT)
@@ -49,18 +51,27 @@ final class AgentInProxyE2E {
         lab.close();
     }
 
+    /** {@code AgentInProxyIT} has 5.5.0. */
+    static Stream<String> inClusterMode() {
+        return Rounds.releases("5.2.0", "5.3.3 5.4.0 5.5.1");
+    }
+
     @ParameterizedTest
-    @ValueSource(strings = {"5.2.0", "5.3.3", "5.4.0", "5.5.1"})
+    @MethodSource("inClusterMode")
     void inClusterModeItGetsPushedRoutesAvoidsAPausedBrokerAndLeavesAHungNode(String release) throws Exception {
         ProxyScenario scenario = new ProxyScenario(lab, release, 3);
         scenario.aNewTopicAndANewBrokerReachTheProxy();
         scenario.onlyOrdinarySendsAvoidAPausedBroker();
         assertStartedOnce(scenario.proxy().process());
-        assertLeavesItsHungNode(scenario.proxy(), scenario.cluster());
+        assertLeavesItsHungNode(scenario.proxy(), scenario.cluster(), scenario.application());
+    }
+
+    static Stream<String> inLocalMode() {
+        return Rounds.releases("5.5.1", "5.2.0");
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"5.2.0", "5.5.1"})
+    @MethodSource("inLocalMode")
     void inLocalModeItGetsPushedRoutesAndLeavesAHungNode(String release) throws Exception {
         RaftnsCluster cluster = TwoBrokers.startCluster(lab, 3);
         StockProxy proxy = StockProxy.startWithBroker(
@@ -80,7 +91,7 @@ final class AgentInProxyE2E {
 
         awaitState(proxy.process(), "the new broker", () -> proxy.route(TOPIC).contains("broker-b"));
         assertStartedOnce(proxy.process(), "RocketMQ proxy " + release + " in local mode");
-        assertLeavesItsHungNode(proxy, cluster);
+        assertLeavesItsHungNode(proxy, cluster, application);
     }
 
     @Test
@@ -101,15 +112,17 @@ final class AgentInProxyE2E {
                 .forPopConsumers();
     }
 
-    private static void assertLeavesItsHungNode(StockProxy proxy, RaftnsCluster cluster) {
+    private static void assertLeavesItsHungNode(StockProxy proxy, RaftnsCluster cluster, StockApplication application) {
         Set<String> former = proxy.process().nameServers();
         RaftnsNode used = cluster.nodes().stream()
                 .filter(node -> former.contains(node.address().toString()))
                 .findAny()
                 .orElseThrow();
         used.process().pause();
-        await("the move")
-                .atMost(Duration.ofSeconds(3))
-                .until(() -> !proxy.process().nameServers().equals(former));
+        awaitWithin(
+                MOVE_TIME,
+                application,
+                "the move",
+                () -> !proxy.process().nameServers().equals(former));
     }
 }

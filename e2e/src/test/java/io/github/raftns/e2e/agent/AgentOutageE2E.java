@@ -1,14 +1,18 @@
 package io.github.raftns.e2e.agent;
 
-import static io.github.raftns.it.AgentScenario.awaitAllConsumed;
+import static io.github.raftns.it.AgentScenario.MOVE_TIME;
+import static io.github.raftns.it.AgentScenario.awaitNothingLost;
 import static io.github.raftns.it.AgentScenario.awaitSendsTo;
 import static io.github.raftns.it.AgentScenario.awaitState;
+import static io.github.raftns.it.AgentScenario.awaitWithin;
 import static io.github.raftns.it.AgentScenario.startReady;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.github.raftns.e2e.Jdks;
 import io.github.raftns.it.AgentScenario;
+import io.github.raftns.it.SendClock;
+import io.github.raftns.lab.network.TcpRelay;
 import io.github.raftns.lab.node.RaftnsNode;
 import io.github.raftns.lab.process.Lab;
 import io.github.raftns.lab.process.TestJvm;
@@ -26,6 +30,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -41,6 +46,9 @@ final class AgentOutageE2E {
     private static final List<SendMode> MODES =
             List.of(SendMode.SYNC, SendMode.ASYNC, SendMode.ORDERED, SendMode.TRANSACTIONAL);
 
+    @AutoClose
+    private TcpRelay toHealthyNode;
+
     @Test
     void everyClientLeavesTheNodeStopsFailingAtTheFenceAndLosesNoMessage() throws Exception {
         try (Lab lab = Lab.open("agent-outage")) {
@@ -53,11 +61,15 @@ final class AgentOutageE2E {
             RaftnsNode hung = servers.cluster().awaitLeader(AgentScenario.TIMEOUT);
             RaftnsNode healthy = servers.cluster().without(hung).nodes().get(0);
             String shared = servers.newTopic(servers.a(), servers.b());
+            // While the applications start, a node can be slow enough for the agent to leave it, or to lose its
+            // leadership.
+            // So their other address opens only with the fault.
+            int port = lab.freePort();
             List<StockApplication> applications = List.of(
-                    start(servers, "4.3.2", Jdks.java8(), hung, shared),
-                    start(servers, "4.7.1", Jdks.java8(), hung, shared),
-                    start(servers, "4.9.7", TestJvm.javaHome(), hung, shared),
-                    start(servers, "5.5.1", Jdks.newest(), hung, shared));
+                    start(servers, "4.3.2", Jdks.java8(), hung, port, shared),
+                    start(servers, "4.7.1", Jdks.java8(), hung, port, shared),
+                    start(servers, "4.9.7", TestJvm.javaHome(), hung, port, shared),
+                    start(servers, "5.5.1", Jdks.newest(), hung, port, shared));
             StockApplication withoutAgent = startReady(
                     lab,
                     ApplicationSpec.of("4.7.1", servers.cluster().nameServers())
@@ -68,28 +80,31 @@ final class AgentOutageE2E {
                     withoutAgent,
                     "its share of the group's messages",
                     () -> !withoutAgent.receipts().isEmpty());
-            assertThat(applications)
-                    .allSatisfy(application -> assertThat(application.nameServers())
-                            .contains(hung.address().toString()));
+            if (servers.cluster().awaitLeader(AgentScenario.TIMEOUT) != hung) {
+                servers.cluster().transferLeadership(hung, AgentScenario.TIMEOUT);
+            }
+            applications.forEach(application -> awaitState(
+                    application,
+                    "the leader",
+                    () -> uses(application, hung.address().toString())));
+            toHealthyNode = new TcpRelay(port, healthy.address());
 
             servers.b().process().pause();
             hung.process().pause();
-            await("every client to leave the node")
-                    .atMost(Duration.ofSeconds(3))
-                    .until(() -> applications.stream()
-                            .noneMatch(application -> application
-                                    .nameServers()
-                                    .contains(hung.address().toString())));
+            long paused = System.currentTimeMillis();
+            applications.forEach(application -> awaitWithin(
+                    MOVE_TIME, paused, application, "the move", () -> uses(application, toHealthyNode.address())));
             await("the fence")
                     .atMost(AgentScenario.TIMEOUT)
                     .until(() -> !TwoBrokers.isWritable(healthy, shared, servers.b()));
             long fence = System.currentTimeMillis();
             awaitSendsOfAll(applications, "broker-a");
             for (StockApplication application : applications) {
+                SendClock clock = new SendClock(application);
                 assertThat(application.sends())
                         .filteredOn(Send::failed)
                         .isNotEmpty() // keyed sends fail until the fence
-                        .allMatch(send -> send.startMillis() < fence + 2_000);
+                        .allMatch(send -> clock.millisBetween(fence, send.startMillis()) < 2_000);
             }
 
             hung.process().resume();
@@ -97,14 +112,15 @@ final class AgentOutageE2E {
             awaitSendsOfAll(applications, "broker-a", "broker-b");
             StockApplication[] consumers = Stream.concat(applications.stream(), Stream.of(withoutAgent))
                     .toArray(StockApplication[]::new);
-            applications.forEach(producer -> awaitAllConsumed(producer, consumers));
+            applications.forEach(producer -> awaitNothingLost(producer, consumers));
         }
     }
 
     /** Each kind of send has a topic and a group of its own, except that all share those of the synchronous sends. */
-    private static StockApplication start(TwoBrokers servers, String client, Path java, RaftnsNode node, String shared)
+    private static StockApplication start(
+            TwoBrokers servers, String client, Path java, RaftnsNode node, int otherPort, String shared)
             throws Exception {
-        ApplicationSpec spec = ApplicationSpec.of(client, servers.cluster().nameServers())
+        ApplicationSpec spec = ApplicationSpec.of(client, node.address() + ";127.0.0.1:" + otherPort)
                 .onJava(java)
                 .withAgent()
                 .startingOn(node.address().toString());
@@ -130,6 +146,10 @@ final class AgentOutageE2E {
                     () -> topics(application).size() == MODES.size());
             topics(application).forEach(topic -> awaitSendsTo(application, topic, since, brokers));
         }
+    }
+
+    private static boolean uses(StockApplication application, String nameServer) {
+        return application.nameServers().equals(Set.of(nameServer));
     }
 
     private static Set<String> topics(StockApplication application) {

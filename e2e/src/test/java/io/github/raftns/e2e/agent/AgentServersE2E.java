@@ -1,17 +1,19 @@
 package io.github.raftns.e2e.agent;
 
+import static io.github.raftns.it.AgentScenario.MOVE_TIME;
+import static io.github.raftns.it.AgentScenario.TIMEOUT;
 import static io.github.raftns.it.AgentScenario.assertStartedOnce;
 import static io.github.raftns.it.AgentScenario.awaitAllConsumed;
 import static io.github.raftns.it.AgentScenario.awaitLeft;
 import static io.github.raftns.it.AgentScenario.awaitSendsTo;
 import static io.github.raftns.it.AgentScenario.awaitState;
+import static io.github.raftns.it.AgentScenario.awaitWithin;
 import static io.github.raftns.it.AgentScenario.startReady;
 import static io.github.raftns.it.BrokerScenario.createTopic;
-import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.github.raftns.e2e.Jdks;
-import io.github.raftns.it.AgentScenario;
+import io.github.raftns.e2e.Rounds;
 import io.github.raftns.lab.network.TcpRelay;
 import io.github.raftns.lab.node.NsProxy;
 import io.github.raftns.lab.node.RaftnsCluster;
@@ -29,6 +31,7 @@ import io.github.raftns.lab.rocketmq.StockBroker;
 import io.github.raftns.lab.rocketmq.StockCredentials;
 import io.github.raftns.lab.rocketmq.StockHome;
 import io.github.raftns.lab.rocketmq.StockNameServer;
+import io.github.raftns.lab.traffic.RawClient;
 import io.github.raftns.rpc.auth.Credentials;
 import io.github.raftns.rpc.model.HostPort;
 import io.github.raftns.testkit.Group;
@@ -38,6 +41,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.BooleanSupplier;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -71,16 +75,31 @@ final class AgentServersE2E {
                 lab, TwoBrokers.master("broker-b", other.address().toString()));
         a.awaitKnownTo(hung.address());
         b.awaitKnownTo(other.address());
+        RawClient.route(other.address(), TOPIC, TIMEOUT); // its first lookup is slow, and would count as silence
+        // The agent also leaves a server that is slow for a moment, so the other one is unreachable until the fault.
+        int port = lab.freePort();
         StockApplication application = startReady(
-                lab, oldClient(both).startingOn(hung.address().toString()).sending(SendMode.SYNC, TOPIC, PER_SECOND));
+                lab,
+                oldClient(hung.address() + ";127.0.0.1:" + port)
+                        .startingOn(hung.address().toString())
+                        .sending(SendMode.SYNC, TOPIC, PER_SECOND));
         awaitSendsTo(application, TOPIC, "broker-a");
-        assertThat(application.nameServers()).containsExactly(hung.address().toString());
+        awaitState(
+                application,
+                "the first server",
+                () -> application.nameServers().equals(Set.of(hung.address().toString())));
 
-        hung.process().pause();
-        awaitLeft(application, hung.address().toString());
-        createTopic(b, TOPIC);
+        try (TcpRelay toOther = new TcpRelay(port, other.address())) {
+            hung.process().pause();
 
-        awaitSendsTo(application, TOPIC, "broker-a", "broker-b");
+            awaitWithin(
+                    MOVE_TIME,
+                    application,
+                    "the move",
+                    () -> application.nameServers().equals(Set.of(toOther.address())));
+            createTopic(b, TOPIC);
+            awaitSendsTo(application, TOPIC, "broker-a", "broker-b");
+        }
     }
 
     @Test
@@ -117,10 +136,15 @@ final class AgentServersE2E {
                             .consuming(ConsumeMode.PUSH, TOPIC, "lab-group"));
 
             cluster.without(alone).killAll();
+            BooleanSupplier staysThere = () ->
+                    application.nameServers().equals(Set.of(alone.address().toString()));
+            awaitState(application, "the only node that answers", staysThere);
+
             // This outlasts the moment at which the isolated node closes its connections.
             await().during(Duration.ofSeconds(16))
-                    .atMost(Duration.ofSeconds(18))
-                    .until(application::nameServers, Set.of(alone.address().toString())::equals);
+                    .atMost(TIMEOUT)
+                    .failFast(() -> !staysThere.getAsBoolean())
+                    .until(staysThere::getAsBoolean);
 
             withLeader.process().resume();
             awaitState(
@@ -192,7 +216,7 @@ final class AgentServersE2E {
                 new ReadyzLeaderLookup(),
                 Map.of("raft.accessPolicy", policy.toString()),
                 List.of("-Dtls.server.mode=enforcing"));
-        cluster.awaitReady(AgentScenario.TIMEOUT);
+        cluster.awaitReady(TIMEOUT);
         StockBroker broker = StockBroker.start(
                 lab,
                 BrokerSpec.master(RocketmqVersion.V5_5_0, "broker-a", cluster.nameServers())
@@ -202,7 +226,7 @@ final class AgentServersE2E {
                         .withFlag("-Dtls.server.mode=permissive"));
         broker.awaitReady();
 
-        for (String client : List.of("4.7.1", "4.9.7", "5.5.1")) {
+        for (String client : Rounds.releases("4.7.1 5.5.1", "4.9.7").toList()) {
             String namespace = "tenant" + client.replace(".", "");
             ApplicationSpec secured = ApplicationSpec.of(client, cluster.nameServers())
                     .onJava(Jdks.java8())
@@ -221,9 +245,11 @@ final class AgentServersE2E {
             createTopic(broker, namespace + "%" + TOPIC);
 
             awaitSendsTo(producer, TOPIC, "broker-a");
-            await("a message before the agent's first poll")
-                    .atMost(Duration.ofSeconds(10))
-                    .until(() -> !consumer.receipts().isEmpty());
+            awaitWithin(
+                    Duration.ofSeconds(10),
+                    producer,
+                    "a message before the agent's first poll",
+                    () -> !consumer.receipts().isEmpty());
             assertStartedOnce(consumer);
             producer.child().kill();
             consumer.child().kill();

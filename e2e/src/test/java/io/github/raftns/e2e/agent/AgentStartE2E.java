@@ -4,12 +4,14 @@ import static io.github.raftns.it.AgentScenario.assertStartedOnce;
 import static io.github.raftns.it.AgentScenario.awaitAllConsumed;
 import static io.github.raftns.it.AgentScenario.awaitSendsTo;
 import static io.github.raftns.it.AgentScenario.awaitState;
+import static io.github.raftns.it.AgentScenario.awaitWithin;
 import static io.github.raftns.it.AgentScenario.startReady;
 import static io.github.raftns.it.BrokerScenario.createTopic;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.github.raftns.e2e.Jdks;
+import io.github.raftns.e2e.Rounds;
 import io.github.raftns.it.AgentScenario;
 import io.github.raftns.lab.node.RaftnsNode;
 import io.github.raftns.lab.process.Lab;
@@ -22,6 +24,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
@@ -30,7 +33,9 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Starts the agent in each of its three ways, and checks that it leaves nothing behind and stays out when it must. */
@@ -74,8 +79,13 @@ final class AgentStartE2E {
         assertStartedOnce(application);
     }
 
+    /** {@link SpringExampleE2E} has Spring Boot 3 in every run. */
+    static Stream<Arguments> springReleases() {
+        return Rounds.first(1, Arguments.of("2.3.12.RELEASE", "2.1.1"), Arguments.of("3.5.16", "2.3.5"));
+    }
+
     @ParameterizedTest
-    @CsvSource({"2.3.12.RELEASE, 2.1.1", "3.5.16, 2.3.5"})
+    @MethodSource("springReleases")
     void aSpringBootJarHasItByTheFlagByADependencyOrByBoth(String boot, String rocketmqSpring) throws Exception {
         ApplicationSpec spec =
                 servers.application("spring").onJava(boot.startsWith("2.") ? Jdks.java8() : Jdks.newest());
@@ -106,9 +116,11 @@ final class AgentStartE2E {
 
         createTopic(servers.b(), growing);
 
-        await("a message from the new broker, long before any poll")
-                .atMost(Duration.ofSeconds(5))
-                .until(() -> application.receipts().stream()
+        awaitWithin(
+                Duration.ofSeconds(5),
+                application,
+                "a message from the new broker, long before any poll",
+                () -> application.receipts().stream()
                         .anyMatch(receipt -> receipt.broker().equals("broker-b")));
         awaitAllConsumed(application, application);
         assertStartedOnce(application, "poll=30s", "exclude=only-in-spring");
@@ -191,7 +203,9 @@ final class AgentStartE2E {
     @ValueSource(booleans = {true, false})
     void aClassLoaderIsCollectedOnceItsClientsHaveShutDown(boolean byFlag) throws Exception {
         RaftnsNode node = servers.cluster().nodes().get(0);
-        await("no watch").until(() -> node.meters().of("raftns_watched_topics") == 0);
+        await("no watch")
+                .atMost(AgentScenario.TIMEOUT)
+                .until(() -> node.meters().of("raftns_watched_topics") == 0);
         Path undeploy = lab.directory("container").resolve("undeploy");
         // The thread of RocketMQ's own logger would keep the loader alive.
         ApplicationSpec spec = servers.application("4.9.7")

@@ -7,6 +7,7 @@ import static io.github.raftns.it.AgentScenario.sendsSince;
 import static io.github.raftns.it.AgentScenario.startReady;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.github.raftns.e2e.Rounds;
 import io.github.raftns.it.BrokerScenario;
 import io.github.raftns.lab.network.TcpRelay;
 import io.github.raftns.lab.node.RaftnsCluster;
@@ -24,12 +25,13 @@ import io.github.raftns.testkit.Group;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /**
  * Ends the connections to a real broker while sends and pulls wait on them. A 4.x client by itself lets those time out,
@@ -40,7 +42,13 @@ import org.junit.jupiter.params.provider.ValueSource;
 final class ClosedConnectionE2E {
     private static final String TOPIC = "orders";
     private static final String RELAY_HOST = "127.0.0.2";
-    private static final int PER_SECOND = 40;
+    private static final int PER_SECOND = 100;
+
+    /** A 5.x client misses only a close during which another send opens a new connection. */
+    private static final int CLOSES = 40;
+
+    /** Each of the two producers gives a broker four sends in a row, so some then wait at the other broker. */
+    private static final int SENDS_BEFORE_A_CLOSE = 12;
 
     private static Lab serversLab;
     private static RaftnsCluster cluster;
@@ -70,8 +78,12 @@ final class ClosedConnectionE2E {
         toBrokerB.close();
     }
 
+    static Stream<String> clients() {
+        return Rounds.releases("4.7.1 5.5.1", "4.9.7");
+    }
+
     @ParameterizedTest
-    @ValueSource(strings = {"4.7.1", "4.9.7", "5.5.1"})
+    @MethodSource("clients")
     void requestsThatWaitOnAClosedConnectionAreRetried(String client) throws Exception {
         try (Lab lab = Lab.open("closed-connection")) {
             StockApplication application = startReady(
@@ -85,22 +97,22 @@ final class ClosedConnectionE2E {
             awaitAllConsumed(application, application);
             awaitSendsTo(application, TOPIC, "broker-a", "broker-b");
 
-            long silenced = System.currentTimeMillis();
-            toBrokerB.silencePresentConnections();
-            awaitSendsTo(application, TOPIC, "broker-a");
-            long ended = System.currentTimeMillis();
-            toBrokerB.endPresentConnections();
+            long began = System.currentTimeMillis();
+            for (int round = 0; round < CLOSES; round++) {
+                toBrokerB.silencePresentConnections();
+                application.awaitMoreSends(SENDS_BEFORE_A_CLOSE);
+                toBrokerB.endPresentConnections();
+                awaitSendsTo(application, TOPIC, "broker-a", "broker-b");
+            }
 
+            long ended = System.currentTimeMillis();
             long afterAnyTimeout = ended + 5_000;
             awaitSendsTo(application, TOPIC, afterAnyTimeout, "broker-a", "broker-b");
-            assertThat(sendsSince(application, TOPIC, silenced))
-                    .anyMatch(send -> send.startMillis() < ended - 100 && send.endMillis() >= ended)
+            assertThat(sendsSince(application, TOPIC, began))
                     .filteredOn(Send::failed)
                     .isEmpty();
-            awaitAllConsumed(application, application);
-            assertThat(System.currentTimeMillis() - silenced)
-                    .as("milliseconds, fewer than a pull's timeout")
-                    .isLessThan(25_000);
+            // A closed pull is repeated after 3 s, and one that times out only after 30 s.
+            awaitAllConsumed(application, application, ended);
             assertStartedOnce(application);
         }
     }

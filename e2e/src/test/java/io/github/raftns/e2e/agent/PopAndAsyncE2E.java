@@ -1,7 +1,7 @@
 package io.github.raftns.e2e.agent;
 
 import static io.github.raftns.it.AgentScenario.TIMEOUT;
-import static io.github.raftns.it.AgentScenario.awaitAllConsumed;
+import static io.github.raftns.it.AgentScenario.awaitNothingLost;
 import static io.github.raftns.it.AgentScenario.awaitSendsTo;
 import static io.github.raftns.it.AgentScenario.sendsSince;
 import static io.github.raftns.it.AgentScenario.startReady;
@@ -99,7 +99,7 @@ final class PopAndAsyncE2E {
     private static void awaitBothBrokersInUse(Map<String, StockApplication> applications) {
         applications.forEach((side, application) -> {
             awaitSendsTo(application, side, "broker-a", "broker-b");
-            awaitAllConsumed(application, application);
+            awaitNothingLost(application, application); // two of the three wait for their timers
         });
     }
 }

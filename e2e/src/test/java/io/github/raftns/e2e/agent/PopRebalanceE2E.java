@@ -6,6 +6,7 @@ import static io.github.raftns.it.AgentScenario.startReady;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.github.raftns.e2e.Rounds;
 import io.github.raftns.it.BrokerScenario;
 import io.github.raftns.lab.node.RaftnsCluster;
 import io.github.raftns.lab.process.Lab;
@@ -21,10 +22,11 @@ import io.github.raftns.testkit.Group;
 import java.time.Duration;
 import java.util.List;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /**
  * Adds a broker under pop consumers with the agent. The first broker never polls its routes and the client has no timers,
@@ -39,8 +41,12 @@ final class PopRebalanceE2E {
 
     private static final Duration READ_TIMEOUT = Duration.ofMinutes(1);
 
+    static Stream<String> clients() {
+        return Rounds.releases("5.5.1", "5.1.4");
+    }
+
     @ParameterizedTest
-    @ValueSource(strings = {"5.1.4", "5.5.1"})
+    @MethodSource("clients")
     void popConsumersReadANewBrokerThatTheOtherBrokerDoesNotKnow(String client) throws Exception {
         try (Lab lab = Lab.open("pop-rebalance")) {
             RaftnsCluster cluster = TwoBrokers.startCluster(lab, 1);

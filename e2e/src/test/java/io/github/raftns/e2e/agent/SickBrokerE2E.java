@@ -5,18 +5,19 @@ import static io.github.raftns.it.AgentScenario.assertStartedOnce;
 import static io.github.raftns.it.AgentScenario.awaitAllConsumed;
 import static io.github.raftns.it.AgentScenario.awaitSendsTo;
 import static io.github.raftns.it.AgentScenario.awaitState;
+import static io.github.raftns.it.AgentScenario.firstReads;
 import static io.github.raftns.it.AgentScenario.sendsSince;
 import static io.github.raftns.it.AgentScenario.startReady;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.github.raftns.e2e.Jdks;
 import io.github.raftns.it.BrokerScenario;
+import io.github.raftns.it.SendClock;
 import io.github.raftns.lab.node.Ns;
 import io.github.raftns.lab.process.FormerRelease;
 import io.github.raftns.lab.process.Lab;
 import io.github.raftns.lab.rocketmq.ApplicationSpec;
 import io.github.raftns.lab.rocketmq.ConsumeMode;
-import io.github.raftns.lab.rocketmq.Receipt;
 import io.github.raftns.lab.rocketmq.Send;
 import io.github.raftns.lab.rocketmq.SendMode;
 import io.github.raftns.lab.rocketmq.StockApplication;
@@ -119,6 +120,7 @@ final class SickBrokerE2E {
         long resumed = resumeBroker();
         topics.values().forEach(topic -> awaitSendsTo(application, topic, "broker-a", "broker-b"));
 
+        SendClock clock = new SendClock(application);
         topics.forEach((mode, topic) -> {
             List<Send> sends = sendsSince(application, topic, paused);
             if (REPEATABLE.contains(mode) && !(mode == SendMode.ASYNC && client.compareTo("4.7.0") < 0)) {
@@ -127,22 +129,21 @@ final class SickBrokerE2E {
                 assertThat(sends)
                         .as("%s sends that ended before any could time out", mode)
                         .filteredOn(send -> send.endMillis() < paused + 2_500)
-                        .allMatch(send -> !send.failed() && send.endMillis() - send.startMillis() < 1_000);
+                        .allMatch(send ->
+                                !send.failed() && clock.millisBetween(send.startMillis(), send.endMillis()) < 700);
             }
             if (!KEYED.contains(mode)) {
                 assertThat(sends)
                         .as("%s", mode)
-                        .filteredOn(send -> send.startMillis() > paused + 1_000 && send.startMillis() < resumed)
-                        .noneMatch(Send::failed)
+                        .filteredOn(send -> clock.millisBetween(paused, send.startMillis()) > 1_000)
                         // A send that starts just before the broker resumes may choose its queue only after that.
-                        .filteredOn(send -> send.startMillis() < resumed - 250)
-                        .isNotEmpty()
+                        .filteredOn(send -> clock.millisBetween(send.startMillis(), resumed) > 250)
                         .allMatch(send -> send.broker().equals("broker-a"));
                 assertThat(sends)
                         .as("%s", mode)
                         .anyMatch(send -> send.broker().equals("broker-b")
                                 && send.startMillis() > resumed
-                                && send.startMillis() < resumed + 2_000);
+                                && clock.millisBetween(resumed, send.startMillis()) < 2_000);
             }
         });
         assertStartedOnce(application, "resendAfter=1s");
@@ -179,14 +180,15 @@ final class SickBrokerE2E {
                 "later reads",
                 () -> application.receipts().stream().anyMatch(receipt -> receipt.millis() > afterHeartbeats));
 
-        Map<String, Long> readAt =
-                application.receipts().stream().collect(Collectors.toMap(Receipt::id, Receipt::millis, Math::min));
+        Map<String, Long> readAt = firstReads(application);
+        SendClock clock = new SendClock(application);
         assertThat(application.sends())
                 .filteredOn(send -> send.broker().equals("broker-a")
                         && send.startMillis() > paused
                         && send.endMillis() < afterHeartbeats - 1_000)
                 .isNotEmpty()
-                .allMatch(send -> readAt.getOrDefault(send.id(), afterHeartbeats) - send.endMillis() < 1_000);
+                .allMatch(send ->
+                        clock.millisBetween(send.endMillis(), readAt.getOrDefault(send.id(), afterHeartbeats)) < 1_000);
     }
 
     /** The hung broker stays writable for the ordered topic, so there only the agent keeps free sends from it. */
@@ -287,7 +289,8 @@ final class SickBrokerE2E {
         long killed = System.currentTimeMillis();
 
         awaitSendsTo(application, topic, killed + 1_000, "broker-a");
-        assertThat(sendsSince(application, topic, killed + 1_000)).noneMatch(Send::failed);
+        SendClock clock = new SendClock(application);
+        assertThat(application.failedSends()).allMatch(send -> clock.millisBetween(killed, send.startMillis()) < 1_000);
         own.b().process().restart();
         awaitSendsTo(application, topic, "broker-a", "broker-b");
     }

@@ -1,5 +1,10 @@
 package io.github.raftns.e2e.compat;
 
+import static io.github.raftns.it.AgentScenario.awaitNothingLost;
+import static io.github.raftns.it.AgentScenario.startReady;
+import static io.github.raftns.it.BrokerScenario.SENDS_PER_SECOND;
+import static io.github.raftns.it.BrokerScenario.client;
+import static io.github.raftns.it.BrokerScenario.startProducer;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -9,10 +14,10 @@ import io.github.raftns.lab.node.RaftnsCluster;
 import io.github.raftns.lab.node.RaftnsNode;
 import io.github.raftns.lab.node.ReadyzLeaderLookup;
 import io.github.raftns.lab.process.Lab;
+import io.github.raftns.lab.rocketmq.ConsumeMode;
 import io.github.raftns.lab.rocketmq.MqAdmin;
-import io.github.raftns.lab.rocketmq.Producer;
-import io.github.raftns.lab.rocketmq.PushConsumer;
 import io.github.raftns.lab.rocketmq.RocketmqVersion;
+import io.github.raftns.lab.rocketmq.StockApplication;
 import io.github.raftns.lab.rocketmq.StockBroker;
 import io.github.raftns.lab.rocketmq.StockCredentials;
 import io.github.raftns.rpc.auth.Credentials;
@@ -51,7 +56,6 @@ final class AccessRolloutE2E {
     private static final Logger LOG = LoggerFactory.getLogger(AccessRolloutE2E.class);
 
     private static final int NODES = 3;
-    private static final int SENDS_PER_SECOND = 20;
     private static final String TOPIC = "LabTopic";
     private static final String LATER_TOPIC = "AfterRotation";
     private static final String BROKER_KEY_PROPERTY = "innerClientAuthenticationCredentials";
@@ -87,8 +91,8 @@ final class AccessRolloutE2E {
     private RaftnsCluster cluster;
     private StockBroker signing;
     private StockBroker certified;
-    private Producer producer;
-    private PushConsumer consumer;
+    private StockApplication producer;
+    private StockApplication consumer;
     private MqAdmin admin;
 
     @BeforeEach
@@ -153,12 +157,13 @@ final class AccessRolloutE2E {
                 List.of(TOPIC));
         awaitInRoutes(signing);
         awaitInRoutes(certified);
-        Path key = files.credentials(APP);
-        producer =
-                Producer.startSigning(lab, RocketmqVersion.V5_5_0, cluster.nameServers(), TOPIC, SENDS_PER_SECOND, key);
-        consumer = PushConsumer.startSigning(lab, RocketmqVersion.V4_9_7, cluster.nameServers(), TOPIC, "rollout", key);
-        producer.awaitReady();
-        consumer.awaitReady();
+        producer = startProducer(
+                lab, client(RocketmqVersion.V5_5_0, cluster.nameServers()).signingWith(APP), TOPIC);
+        consumer = startReady(
+                lab,
+                client(RocketmqVersion.V4_9_7, cluster.nameServers())
+                        .signingWith(APP)
+                        .consuming(ConsumeMode.PUSH, TOPIC, "rollout"));
     }
 
     private void restartWithAuditAndPermissiveRaftTls() throws Exception {
@@ -282,11 +287,9 @@ final class AccessRolloutE2E {
 
     private void everyMessageWasSentAndConsumed() throws InterruptedException {
         producer.child().kill();
-        assertThat(producer.failures()).isEmpty();
-        consumer.awaitAll(producer.sent(), TIMEOUT);
-        LOG.info(
-                "{} messages were sent and consumed, and no send failed",
-                producer.sent().size());
+        assertThat(producer.failedSends()).isEmpty();
+        awaitNothingLost(producer, consumer);
+        LOG.info("{} messages were sent and consumed, and no send failed", producer.acknowledgedCount());
     }
 
     private void noNodeHasLoggedASecret() throws IOException, InterruptedException {
@@ -305,11 +308,11 @@ final class AccessRolloutE2E {
 
     /** Waits for three seconds' worth of sends, during which the producer looks its route up again. */
     private void stillSends(String stage) throws InterruptedException {
-        producer.awaitSent(producer.sent().size() + 3 * SENDS_PER_SECOND, TIMEOUT);
-        assertThat(producer.failures())
+        producer.awaitMoreSends(3 * SENDS_PER_SECOND);
+        assertThat(producer.failedSends())
                 .as("failed sends up to the stage '%s'", stage)
                 .isEmpty();
-        LOG.info("{}: {} sends", stage, producer.sent().size());
+        LOG.info("{}: {} sends", stage, producer.acknowledgedCount());
     }
 
     private void usePolicy(String mode, String anonymous, Keys... generations)

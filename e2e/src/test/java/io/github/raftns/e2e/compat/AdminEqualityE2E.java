@@ -27,10 +27,11 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /**
  * Runs every {@code mqadmin} command that talks to a NameServer against stock and against raftns, each with its own
- * broker, in both versions. Output and outcome must be equal, apart from addresses, times and lines printed once for
+ * broker. Output and outcome must be equal, apart from addresses, times and lines printed once for
  * each NameServer.
  */
 @Tag(Group.COMPAT)
@@ -76,7 +77,7 @@ final class AdminEqualityE2E {
     }
 
     @ParameterizedTest
-    @EnumSource(RocketmqVersion.class)
+    @MethodSource("io.github.raftns.e2e.Rounds#latestVersion")
     void everyCommandThatTalksToANameServerPrintsTheSame(RocketmqVersion version) throws Exception {
         try (Lab lab = Lab.open("mqadmin-" + version.number())) {
             StockNameServer stock = StockNameServer.start(lab, version);

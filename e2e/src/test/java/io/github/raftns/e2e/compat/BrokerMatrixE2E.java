@@ -1,5 +1,7 @@
 package io.github.raftns.e2e.compat;
 
+import static io.github.raftns.it.BrokerScenario.client;
+import static io.github.raftns.it.BrokerScenario.exchangeMessages;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -12,7 +14,6 @@ import io.github.raftns.lab.process.ChildExit;
 import io.github.raftns.lab.process.Lab;
 import io.github.raftns.lab.process.TestJvm;
 import io.github.raftns.lab.rocketmq.MatrixBroker;
-import io.github.raftns.lab.rocketmq.MessageRoundTrip;
 import io.github.raftns.lab.rocketmq.RocketmqVersion;
 import io.github.raftns.lab.rocketmq.StockBroker;
 import io.github.raftns.lab.traffic.RawClient;
@@ -56,7 +57,6 @@ final class BrokerMatrixE2E {
     private static final Duration ADMIN_TIMEOUT = Duration.ofMinutes(5);
     private static final Duration REGISTRATION_TIMEOUT = Duration.ofSeconds(45);
     private static final Duration POLL = Duration.ofMillis(200);
-    private static final Duration TRAFFIC_TIMEOUT = Duration.ofMinutes(3);
     private static final Duration QUIET_TIMEOUT = Duration.ofMinutes(3);
     private static final Duration ASK_TIMEOUT = Duration.ofSeconds(5);
     private static final Pattern LISTED = Pattern.compile("\"([^\"]+)\"(?=[,\\]])");
@@ -102,8 +102,7 @@ final class BrokerMatrixE2E {
                         .filter(kind -> kind.version() == version)
                         .map(kind -> KEPT + kind.name())
                         .toList();
-                MessageRoundTrip.start(lab, version, cluster.nameServers(), topics)
-                        .awaitDone(TRAFFIC_TIMEOUT);
+                exchangeMessages(lab, client(version, cluster.nameServers()), topics);
             }
             LOG.info("messages arrive");
 

@@ -1,5 +1,7 @@
 package io.github.raftns.e2e.compat;
 
+import static io.github.raftns.it.BrokerScenario.client;
+import static io.github.raftns.it.BrokerScenario.exchangeMessages;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -8,7 +10,6 @@ import io.github.raftns.lab.node.RaftnsCluster;
 import io.github.raftns.lab.node.ReadyzLeaderLookup;
 import io.github.raftns.lab.process.Lab;
 import io.github.raftns.lab.rocketmq.BrokerSpec;
-import io.github.raftns.lab.rocketmq.MessageRoundTrip;
 import io.github.raftns.lab.rocketmq.OtherRelease;
 import io.github.raftns.lab.rocketmq.RocketmqVersion;
 import io.github.raftns.lab.rocketmq.StockBroker;
@@ -45,7 +46,6 @@ final class BrokerReleasesE2E {
     private static final int PERIODS = 3;
     private static final String NO_FENCE = "cannot be fenced early";
     private static final Duration READY_TIMEOUT = Duration.ofSeconds(90);
-    private static final Duration TRAFFIC_TIMEOUT = Duration.ofMinutes(2);
 
     /** No address is exempt, so the broker refuses every request that is not signed. */
     private static final String ACCOUNTS = """
@@ -123,8 +123,7 @@ final class BrokerReleasesE2E {
                 .map(BrokerReleasesE2E::topicOf)
                 .toList();
 
-        MessageRoundTrip.start(lab, RocketmqVersion.V4_9_7, cluster.nameServers(), topics)
-                .awaitDone(TRAFFIC_TIMEOUT);
+        exchangeMessages(lab, client(RocketmqVersion.V4_9_7, cluster.nameServers()), topics);
     }
 
     /** Without this, the first test would also pass on log files that it cannot read. */

@@ -48,14 +48,12 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /** Uses the web console of real nodes in Chromium. It leaves pictures in {@code target/screenshots}. */
 @Tag(Group.COMPAT)
 @Timeout(400)
 final class ConsoleE2E {
-    private static final Logger LOG = LoggerFactory.getLogger(ConsoleE2E.class);
+
     private static final Duration PATIENCE = Duration.ofSeconds(90);
     private static final String NO_SIDEWAYS_SCROLLING = "document.documentElement.scrollWidth <= innerWidth";
 
@@ -476,12 +474,9 @@ final class ConsoleE2E {
         checkBothLanguages("large");
 
         String calls = "performance.getEntriesByType('resource').filter(call => call.name.includes('/api/'))";
-        LOG.info(
-                "calls in ms: {}",
-                browser.evaluate(
-                        calls + ".map(call => call.name.split('/api/')[1] + ' ' + Math.round(call.duration))"));
-        assertThat(Double.parseDouble(browser.evaluate("Math.max(..." + calls + ".map(call => call.duration))")))
-                .isLessThan(3_000);
+        assertThat(Double.parseDouble(browser.evaluate("Math.max(..." + calls + ".map(call => call.decodedBodySize))")))
+                .as("the bytes of the largest reply, where the names of all topics take over a million")
+                .isBetween(1.0, 500_000.0);
     }
 
     private void startCluster(int size) throws InterruptedException {

@@ -1,6 +1,13 @@
 package io.github.raftns.e2e.compat;
 
 import static io.github.raftns.e2e.Lifecycle.PATIENCE;
+import static io.github.raftns.it.AgentScenario.awaitNothingLost;
+import static io.github.raftns.it.AgentScenario.awaitSendsTo;
+import static io.github.raftns.it.AgentScenario.sendsSince;
+import static io.github.raftns.it.AgentScenario.startReady;
+import static io.github.raftns.it.BrokerScenario.SENDS_PER_SECOND;
+import static io.github.raftns.it.BrokerScenario.client;
+import static io.github.raftns.it.BrokerScenario.startProducer;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -15,10 +22,11 @@ import io.github.raftns.lab.process.FormerRelease;
 import io.github.raftns.lab.process.Lab;
 import io.github.raftns.lab.process.TestJvm;
 import io.github.raftns.lab.rocketmq.BrokerSpec;
+import io.github.raftns.lab.rocketmq.ConsumeMode;
 import io.github.raftns.lab.rocketmq.MqAdmin;
-import io.github.raftns.lab.rocketmq.Producer;
-import io.github.raftns.lab.rocketmq.PushConsumer;
 import io.github.raftns.lab.rocketmq.RocketmqVersion;
+import io.github.raftns.lab.rocketmq.Send;
+import io.github.raftns.lab.rocketmq.StockApplication;
 import io.github.raftns.lab.rocketmq.StockBroker;
 import io.github.raftns.lab.traffic.RawClient;
 import io.github.raftns.testkit.Group;
@@ -45,7 +53,6 @@ final class FenceUpgradeE2E {
     private static final FormerRelease FORMER = FormerRelease.V0_4_0;
     private static final RocketmqVersion STOCK = RocketmqVersion.V5_5_0;
     private static final Duration REGISTRATION_PERIOD = Duration.ofSeconds(10);
-    private static final int SENDS_PER_SECOND = 20;
     private static final String UNMARKED = "Unmarked";
     private static final String WITH_ITEM = "WithItem";
     private static final String WITH_TYPE = "WithType";
@@ -60,25 +67,27 @@ final class FenceUpgradeE2E {
     private StockBroker healthy;
     private StockBroker silent;
     private StockBroker compressing;
-    private Producer producer;
-    private PushConsumer consumer;
+    private StockApplication producer;
+    private StockApplication consumer;
     private int createdTopics;
 
     @Test
     void aFenceOutlastsTheUpgradeAndFifoTypesAndStocksQueueOrderWaitForTheFinalize() throws Exception {
         startFormerRelease();
+
+        long pausedMillis = System.currentTimeMillis();
         silent.process().pause();
         Routes.awaitOnAllNodes(cluster, UNMARKED, "without broker-b", route -> !Routes.hasReplica(route, silent));
-        awaitSends();
-        Map<Integer, String> failedBeforeTheFence = producer.failures();
+        awaitSendsTo(producer, UNMARKED, pausedMillis, "broker-a");
+        long fencedMillis = System.currentTimeMillis();
 
         rollDuringTheFence();
         assertThat(turnOnStocksQueueOrder()).contains("raft.stockQueueOrder needs feature level 4");
         silent.process().resume();
         awaitQueues(UNMARKED, "broker-a=6", "broker-b=6");
         finalizeAndLearnTypes();
-        consumer.awaitAll(producer.sent(), PATIENCE);
-        assertThat(producer.failures()).isEqualTo(failedBeforeTheFence);
+        awaitNothingLost(producer, consumer);
+        assertThat(sendsSince(producer, UNMARKED, fencedMillis)).noneMatch(Send::failed);
 
         silent.process().pause();
         awaitQueues(UNMARKED, "broker-a=6", "broker-b=4");
@@ -89,7 +98,7 @@ final class FenceUpgradeE2E {
         assertThat(turnOnStocksQueueOrder()).contains("success");
         awaitQueues(UNMARKED, "broker-b=6", "broker-a=6");
         awaitSends();
-        consumer.awaitAll(producer.sent(), PATIENCE);
+        awaitNothingLost(producer, consumer);
         Lifecycle.verifyDeep(lab, cluster);
         assertThat(cluster.events(begunNanos))
                 .extracting(LogEvents.Event::name)
@@ -116,10 +125,11 @@ final class FenceUpgradeE2E {
         Lifecycle.ns(lab, cluster, "kv", "put", "ORDER_TOPIC_CONFIG", WITH_ITEM, "broker-a:4;broker-b:4");
         awaitQueues(WITH_TYPE, "broker-a=6", "broker-b=6");
 
-        producer = Producer.start(lab, STOCK, cluster.nameServers(), UNMARKED, Integer.MAX_VALUE, SENDS_PER_SECOND);
-        consumer = PushConsumer.start(lab, STOCK, cluster.nameServers(), UNMARKED, "readers");
+        producer = startProducer(lab, client(STOCK, cluster.nameServers()), UNMARKED);
+        consumer =
+                startReady(lab, client(STOCK, cluster.nameServers()).consuming(ConsumeMode.PUSH, UNMARKED, "readers"));
         awaitSends();
-        consumer.awaitAll(producer.sent(), PATIENCE);
+        awaitNothingLost(producer, consumer);
     }
 
     private BrokerSpec master(String name) {
@@ -238,7 +248,7 @@ final class FenceUpgradeE2E {
 
     /** Two seconds of sends include a poll of the route. */
     private void awaitSends() throws InterruptedException {
-        producer.awaitSent(producer.sent().size() + 2 * SENDS_PER_SECOND, PATIENCE);
+        producer.awaitMoreSends(2 * SENDS_PER_SECOND);
     }
 
     private void awaitQueues(String topic, String... wanted) {

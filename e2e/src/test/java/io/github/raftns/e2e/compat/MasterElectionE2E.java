@@ -1,5 +1,7 @@
 package io.github.raftns.e2e.compat;
 
+import static io.github.raftns.it.BrokerScenario.client;
+import static io.github.raftns.it.BrokerScenario.exchangeMessages;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -8,7 +10,6 @@ import io.github.raftns.lab.node.RaftnsNode;
 import io.github.raftns.lab.node.ReadyzLeaderLookup;
 import io.github.raftns.lab.process.Lab;
 import io.github.raftns.lab.rocketmq.BrokerSpec;
-import io.github.raftns.lab.rocketmq.MessageRoundTrip;
 import io.github.raftns.lab.rocketmq.RocketmqVersion;
 import io.github.raftns.lab.rocketmq.StockBroker;
 import io.github.raftns.lab.rocketmq.StockController;
@@ -39,7 +40,6 @@ final class MasterElectionE2E {
     private static final int NODES = 3;
     private static final int PERIODS = 2;
     private static final Duration READY_TIMEOUT = Duration.ofSeconds(90);
-    private static final Duration TRAFFIC_TIMEOUT = Duration.ofMinutes(2);
 
     /** Some or all brokers of one name, and the topic that they alone have. */
     private record BrokerGroup(String topic, List<StockBroker> replicas) {
@@ -95,8 +95,7 @@ final class MasterElectionE2E {
 
             // Only the broker that really is the master accepts messages.
             List<String> topics = groups.stream().map(BrokerGroup::topic).toList();
-            MessageRoundTrip.start(lab, RocketmqVersion.V5_5_0, nameServers(), topics)
-                    .awaitDone(TRAFFIC_TIMEOUT);
+            exchangeMessages(lab, client(RocketmqVersion.V5_5_0, nameServers()), topics);
             for (RaftnsCluster cluster : clusters) {
                 cluster.verify(lab);
             }

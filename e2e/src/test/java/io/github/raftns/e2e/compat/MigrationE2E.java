@@ -1,5 +1,8 @@
 package io.github.raftns.e2e.compat;
 
+import static io.github.raftns.it.BrokerScenario.SENDS_PER_SECOND;
+import static io.github.raftns.it.BrokerScenario.client;
+import static io.github.raftns.it.BrokerScenario.startProducer;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -12,8 +15,8 @@ import io.github.raftns.lab.process.Lab;
 import io.github.raftns.lab.rocketmq.BrokerSpec;
 import io.github.raftns.lab.rocketmq.MqAdmin;
 import io.github.raftns.lab.rocketmq.OtherRelease;
-import io.github.raftns.lab.rocketmq.Producer;
 import io.github.raftns.lab.rocketmq.RocketmqVersion;
+import io.github.raftns.lab.rocketmq.StockApplication;
 import io.github.raftns.lab.rocketmq.StockBroker;
 import io.github.raftns.lab.rocketmq.StockNameServer;
 import io.github.raftns.lab.rocketmq.StockRelease;
@@ -44,11 +47,8 @@ final class MigrationE2E {
     private static final String STEP = "## Step ";
 
     private static final String TOPIC = "Orders";
-    private static final int PER_SECOND = 20;
-    /** More than any run takes. */
-    private static final int ENDLESS = 1_000_000;
     /** Some seconds' worth: its producer has asked for routes meanwhile. */
-    private static final int SOME_MESSAGES = 3 * PER_SECOND;
+    private static final int SOME_MESSAGES = 3 * SENDS_PER_SECOND;
 
     private static final Duration READY_TIMEOUT = Duration.ofSeconds(90);
     private static final Duration STOP_TIMEOUT = Duration.ofSeconds(60);
@@ -56,7 +56,6 @@ final class MigrationE2E {
     private static final Duration ROUTE_TIMEOUT = Duration.ofMinutes(3);
 
     private static final Duration EQUAL_TIMEOUT = Duration.ofSeconds(60);
-    private static final Duration SEND_TIMEOUT = Duration.ofSeconds(60);
     private static final Duration ASK_TIMEOUT = Duration.ofSeconds(5);
     private static final Duration POLL = Duration.ofMillis(200);
 
@@ -74,19 +73,19 @@ final class MigrationE2E {
         try (Lab opened = Lab.open("migration")) {
             lab = opened;
             aStockClusterAtWork();
-            Producer unmoved = produce(stock.address().toString());
+            StockApplication unmoved = produce(stock.address().toString());
 
             startTheCluster();
             takeOverTheKeyValueConfiguration();
             addTheNodesToTheBrokersList(unmoved);
             compare();
-            Producer moved = moveTheClients(unmoved);
+            StockApplication moved = moveTheClients(unmoved);
             stopTheStockNameServers(moved);
             takeThemOffTheBrokersList(moved);
 
             moved.child().kill();
-            for (Producer producer : List.of(unmoved, moved)) {
-                assertThat(producer.failures()).isEmpty();
+            for (StockApplication producer : List.of(unmoved, moved)) {
+                assertThat(producer.failedSends()).isEmpty();
             }
             assertThat(steps).isEqualTo(headings());
             theNewListOutlastsARestart();
@@ -130,7 +129,7 @@ final class MigrationE2E {
         assertThat(different.output()).contains("broker-a", "broker-b", TOPIC).doesNotContain(" kv ");
     }
 
-    private void addTheNodesToTheBrokersList(Producer producer) throws InterruptedException {
+    private void addTheNodesToTheBrokersList(StockApplication producer) throws InterruptedException {
         step("3: add the nodes to the brokers' list");
         String both = stock.address() + ";" + cluster.nameServers();
         for (StockBroker broker : brokers) {
@@ -149,16 +148,16 @@ final class MigrationE2E {
         awaitEqual();
     }
 
-    private Producer moveTheClients(Producer unmoved) throws InterruptedException {
+    private StockApplication moveTheClients(StockApplication unmoved) throws InterruptedException {
         step("5: move the clients");
-        Producer moved = produce(cluster.nameServers());
+        StockApplication moved = produce(cluster.nameServers());
         keepsSending(moved);
         keepsSending(unmoved);
         unmoved.child().kill();
         return moved;
     }
 
-    private void stopTheStockNameServers(Producer moved) throws InterruptedException {
+    private void stopTheStockNameServers(StockApplication moved) throws InterruptedException {
         step("6: stop the stock NameServers");
         stock.process().terminate(STOP_TIMEOUT);
         keepsSending(moved);
@@ -170,16 +169,16 @@ final class MigrationE2E {
             awaitRoute(stock.address(), broker);
         }
         awaitEqual();
-        Producer back = produce(stock.address().toString());
+        StockApplication back = produce(stock.address().toString());
         keepsSending(back);
         back.child().kill();
-        assertThat(back.failures()).isEmpty();
+        assertThat(back.failedSends()).isEmpty();
 
         stock.process().terminate(STOP_TIMEOUT);
         keepsSending(moved);
     }
 
-    private void takeThemOffTheBrokersList(Producer moved) throws InterruptedException {
+    private void takeThemOffTheBrokersList(StockApplication moved) throws InterruptedException {
         step("7: take them off the brokers' list");
         for (StockBroker broker : newerBrokers) {
             updateList(broker, cluster.nameServers(), cluster.nameServers());
@@ -246,15 +245,14 @@ final class MigrationE2E {
                 "update broker config success");
     }
 
-    private Producer produce(String nameServers) throws InterruptedException {
-        Producer producer = Producer.start(lab, RocketmqVersion.V5_5_0, nameServers, TOPIC, ENDLESS, PER_SECOND);
-        producer.awaitReady();
+    private StockApplication produce(String nameServers) throws InterruptedException {
+        StockApplication producer = startProducer(lab, client(RocketmqVersion.V5_5_0, nameServers), TOPIC);
         return producer;
     }
 
-    private static void keepsSending(Producer producer) throws InterruptedException {
-        producer.awaitSent(producer.sent().size() + SOME_MESSAGES, SEND_TIMEOUT);
-        assertThat(producer.failures()).isEmpty();
+    private static void keepsSending(StockApplication producer) throws InterruptedException {
+        producer.awaitMoreSends(SOME_MESSAGES);
+        assertThat(producer.failedSends()).isEmpty();
     }
 
     private static void restartWith(StockBroker broker, String nameServers) throws InterruptedException {

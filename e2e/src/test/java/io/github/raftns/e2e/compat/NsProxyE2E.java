@@ -1,5 +1,8 @@
 package io.github.raftns.e2e.compat;
 
+import static io.github.raftns.it.BrokerScenario.SENDS_PER_SECOND;
+import static io.github.raftns.it.BrokerScenario.client;
+import static io.github.raftns.it.BrokerScenario.startProducer;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -10,8 +13,8 @@ import io.github.raftns.lab.node.ReadyzLeaderLookup;
 import io.github.raftns.lab.process.Lab;
 import io.github.raftns.lab.rocketmq.BrokerSpec;
 import io.github.raftns.lab.rocketmq.MqAdmin;
-import io.github.raftns.lab.rocketmq.Producer;
 import io.github.raftns.lab.rocketmq.RocketmqVersion;
+import io.github.raftns.lab.rocketmq.StockApplication;
 import io.github.raftns.lab.rocketmq.StockBroker;
 import io.github.raftns.testkit.Group;
 import java.time.Duration;
@@ -26,7 +29,7 @@ import org.junit.jupiter.api.Timeout;
 final class NsProxyE2E {
     private static final int NODES = 3;
     private static final String TOPIC = "LabTopic";
-    private static final int MESSAGES = 200;
+    private static final int MESSAGES = 3 * SENDS_PER_SECOND;
     private static final Duration READY_TIMEOUT = Duration.ofMinutes(2);
     private static final Duration TRAFFIC_TIMEOUT = Duration.ofMinutes(2);
     private static final int ENDED_BY_SIGTERM = 128 + 15;
@@ -52,11 +55,10 @@ final class NsProxyE2E {
 
             for (RocketmqVersion version : RocketmqVersion.values()) {
                 // a new process, so that every route has to be looked up
-                Producer producer = Producer.start(lab, version, nameServer, TOPIC, MESSAGES, 0);
-                producer.awaitReady();
-                producer.awaitDone(TRAFFIC_TIMEOUT);
-                assertThat(producer.failures()).as("%s", version).isEmpty();
-                assertThat(producer.sent()).hasSize(MESSAGES);
+                StockApplication producer = startProducer(lab, client(version, nameServer), TOPIC);
+                producer.awaitMoreSends(MESSAGES);
+                assertThat(producer.failedSends()).as("%s", version).isEmpty();
+                producer.child().kill();
                 MqAdmin admin = new MqAdmin(lab, version);
                 prints(admin, broker.address().toString(), "topicRoute", "-n", nameServer, "-t", TOPIC);
                 prints(admin, "success", "updateKvConfig", "-n", nameServer, "-s", "lab", "-k", "k", "-v", "v");

@@ -1,5 +1,10 @@
 package io.github.raftns.e2e.compat;
 
+import static io.github.raftns.it.AgentScenario.awaitNothingLost;
+import static io.github.raftns.it.AgentScenario.startReady;
+import static io.github.raftns.it.BrokerScenario.SENDS_PER_SECOND;
+import static io.github.raftns.it.BrokerScenario.client;
+import static io.github.raftns.it.BrokerScenario.startProducer;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -12,11 +17,8 @@ import io.github.raftns.lab.process.PropertiesFile;
 import io.github.raftns.lab.rocketmq.BrokerSpec;
 import io.github.raftns.lab.rocketmq.ConsumeMode;
 import io.github.raftns.lab.rocketmq.MqAdmin;
-import io.github.raftns.lab.rocketmq.Producer;
 import io.github.raftns.lab.rocketmq.ProxySpec;
-import io.github.raftns.lab.rocketmq.PushConsumer;
 import io.github.raftns.lab.rocketmq.RocketmqVersion;
-import io.github.raftns.lab.rocketmq.Send;
 import io.github.raftns.lab.rocketmq.SendMode;
 import io.github.raftns.lab.rocketmq.StockApplication;
 import io.github.raftns.lab.rocketmq.StockBroker;
@@ -41,13 +43,12 @@ import org.junit.jupiter.params.provider.ValueSource;
 @Timeout(420)
 final class ProxyE2E {
     private static final int NODES = 3;
-    private static final int MESSAGES = 100;
+    private static final int MESSAGES = 3 * SENDS_PER_SECOND;
     private static final String BY_REMOTING = "ByRemoting";
     private static final String BY_GRPC = "ByGrpc";
     private static final Credentials BROKER = new Credentials("broker", "secret-of-the-broker");
     private static final Credentials PROXY = new Credentials("proxy", "secret-of-the-proxy");
     private static final Duration READY_TIMEOUT = Duration.ofSeconds(90);
-    private static final Duration TRAFFIC_TIMEOUT = Duration.ofMinutes(2);
 
     @Test
     void producersThatKnowTheProxyAloneReachTheBroker() throws Exception {
@@ -66,23 +67,23 @@ final class ProxyE2E {
             MqAdmin admin = new MqAdmin(lab, RocketmqVersion.V5_5_0);
             admin.createTopic(nameServers, broker, BY_REMOTING);
             admin.createTopic(nameServers, broker, BY_GRPC);
-            StockProxy proxy = StockProxy.start(lab, ProxySpec.of("5.5.0", nameServers));
-            proxy.awaitReady();
+            StockProxy proxy = StockProxy.startReady(lab, ProxySpec.of("5.5.0", nameServers));
 
             everyMessageArrives(
                     lab,
                     nameServers,
                     BY_REMOTING,
-                    Producer.start(lab, RocketmqVersion.V5_5_0, proxy.remoting().toString(), BY_REMOTING, MESSAGES, 0));
-            StockApplication byGrpc = AgentScenario.startReady(
+                    startProducer(
+                            lab, client(RocketmqVersion.V5_5_0, proxy.remoting().toString()), BY_REMOTING));
+            StockApplication byGrpc = startReady(
                     lab,
                     proxy.grpcApplicationWithTls(BY_GRPC)
                             .sending(SendMode.ASYNC, BY_GRPC, 20)
                             .consuming(ConsumeMode.PUSH, BY_GRPC, "lab-group"));
             AgentScenario.awaitState(
                     byGrpc, MESSAGES + " sends", () -> byGrpc.sends().size() >= MESSAGES);
-            AgentScenario.awaitAllConsumed(byGrpc, byGrpc);
-            assertThat(byGrpc.sends()).noneMatch(Send::failed);
+            awaitNothingLost(byGrpc, byGrpc);
+            assertThat(byGrpc.failedSends()).isEmpty();
         }
     }
 
@@ -110,20 +111,18 @@ final class ProxyE2E {
                                     .code()
                             == ResponseCode.NO_PERMISSION);
 
-            StockProxy proxy = StockProxy.start(
+            StockProxy proxy = StockProxy.startReady(
                     lab,
                     ProxySpec.of("5.5.0", cluster.nameServers())
                             .signingWith(PROXY)
                             .withProcess(
                                     process -> withAgent ? process.withAgent().readingMBean() : process));
-            proxy.awaitReady();
-            Producer producer =
-                    Producer.start(lab, RocketmqVersion.V5_5_0, proxy.remoting().toString(), BY_REMOTING, MESSAGES, 0);
-            producer.awaitReady();
-            producer.awaitDone(TRAFFIC_TIMEOUT);
 
-            assertThat(producer.failures()).isEmpty();
-            assertThat(producer.sent()).hasSize(MESSAGES);
+            StockApplication producer = startProducer(
+                    lab, client(RocketmqVersion.V5_5_0, proxy.remoting().toString()), BY_REMOTING);
+            producer.awaitMoreSends(MESSAGES);
+
+            assertThat(producer.failedSends()).isEmpty();
             if (withAgent) {
                 await("a watch of the proxy's routes and one of its consumer's, signed by their key")
                         .atMost(READY_TIMEOUT)
@@ -148,14 +147,14 @@ final class ProxyE2E {
                         "key.proxy.secret", PROXY.secret()));
     }
 
-    private static void everyMessageArrives(Lab lab, String nameServers, String topic, Producer producer)
+    private static void everyMessageArrives(Lab lab, String nameServers, String topic, StockApplication producer)
             throws InterruptedException {
-        producer.awaitReady();
-        producer.awaitDone(TRAFFIC_TIMEOUT);
-        assertThat(producer.failures()).isEmpty();
-        assertThat(producer.sent()).hasSize(MESSAGES);
-        PushConsumer receiver = PushConsumer.start(lab, RocketmqVersion.V5_5_0, nameServers, topic, "of-" + topic);
-        receiver.awaitAll(producer.sent(), TRAFFIC_TIMEOUT);
+        producer.awaitMoreSends(MESSAGES);
+        assertThat(producer.failedSends()).isEmpty();
+        StockApplication receiver = startReady(
+                lab, client(RocketmqVersion.V5_5_0, nameServers).consuming(ConsumeMode.PUSH, topic, "of-" + topic));
+        awaitNothingLost(producer, receiver);
+        producer.child().kill();
         receiver.child().kill();
     }
 }

@@ -1,7 +1,10 @@
 package io.github.raftns.e2e.compat;
 
 import static io.github.raftns.e2e.Lifecycle.PATIENCE;
+import static io.github.raftns.it.BrokerScenario.SENDS_PER_SECOND;
 import static io.github.raftns.it.BrokerScenario.TOPIC;
+import static io.github.raftns.it.BrokerScenario.client;
+import static io.github.raftns.it.BrokerScenario.startProducer;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -16,8 +19,8 @@ import io.github.raftns.lab.process.FormerRelease;
 import io.github.raftns.lab.process.Lab;
 import io.github.raftns.lab.process.TestJvm;
 import io.github.raftns.lab.rocketmq.BrokerSpec;
-import io.github.raftns.lab.rocketmq.Producer;
 import io.github.raftns.lab.rocketmq.RocketmqVersion;
+import io.github.raftns.lab.rocketmq.StockApplication;
 import io.github.raftns.lab.rocketmq.StockBroker;
 import io.github.raftns.lab.traffic.RawClient;
 import io.github.raftns.lab.traffic.RawResponse;
@@ -51,7 +54,6 @@ import org.junit.jupiter.api.Timeout;
 final class RollingUpgradeE2E {
     private static final FormerRelease FORMER = FormerRelease.V0_2_0;
     private static final RocketmqVersion STOCK = RocketmqVersion.V5_5_0;
-    private static final int SENDS_PER_SECOND = 20;
     private static final int LARGE_TABLE = 5_000;
     private static final int DELETE_TOPIC_IN_BROKER = 215;
 
@@ -61,7 +63,7 @@ final class RollingUpgradeE2E {
     private final List<Socket> simulated = new ArrayList<>();
     private RaftnsCluster cluster;
     private StockBroker broker;
-    private Producer producer;
+    private StockApplication producer;
     private FormerClient writer;
 
     @BeforeEach
@@ -73,8 +75,7 @@ final class RollingUpgradeE2E {
         broker = StockBroker.startWithTopics(lab, BrokerScenario.spec(STOCK, cluster), List.of(TOPIC));
         BrokerScenario.awaitRegistered(broker, cluster);
         BrokerScenario.awaitTopic(cluster.nodes(), TOPIC);
-        producer = Producer.start(lab, STOCK, cluster.nameServers(), TOPIC, Integer.MAX_VALUE, SENDS_PER_SECOND);
-        producer.awaitReady();
+        producer = startProducer(lab, client(STOCK, cluster.nameServers()), TOPIC);
         writer = new FormerClient(lab, FORMER, cluster);
         writer.awaitMoreWrites();
     }
@@ -98,7 +99,7 @@ final class RollingUpgradeE2E {
 
         finalizeAndDropATopic();
         writer.kill();
-        assertThat(producer.failures()).isEmpty();
+        assertThat(producer.failedSends()).isEmpty();
         assertThat(writer.failures()).isEmpty();
         assertThat(Lifecycle.keys(cluster)).containsAll(writer.acknowledged());
         createdTopics.forEach(topic -> BrokerScenario.awaitTopic(cluster.nodes(), topic));
@@ -245,7 +246,7 @@ final class RollingUpgradeE2E {
 
     /** The producer asks for its route once a second. */
     private void awaitTraffic() throws IOException, InterruptedException {
-        producer.awaitSent(producer.sent().size() + SENDS_PER_SECOND, PATIENCE);
+        producer.awaitMoreSends(SENDS_PER_SECOND);
         writer.awaitMoreWrites();
         BrokerScenario.everyNodeHasTheRoute(cluster, broker);
     }

@@ -1,17 +1,22 @@
 package io.github.raftns.e2e.compat;
 
+import static io.github.raftns.it.AgentScenario.awaitNothingLost;
+import static io.github.raftns.it.AgentScenario.startReady;
+import static io.github.raftns.it.BrokerScenario.SENDS_PER_SECOND;
+import static io.github.raftns.it.BrokerScenario.client;
+import static io.github.raftns.it.BrokerScenario.startProducer;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.github.raftns.lab.process.ChildProcess;
 import io.github.raftns.lab.process.Lab;
 import io.github.raftns.lab.rocketmq.BrokerSpec;
+import io.github.raftns.lab.rocketmq.ConsumeMode;
 import io.github.raftns.lab.rocketmq.MqAdmin;
-import io.github.raftns.lab.rocketmq.Producer;
-import io.github.raftns.lab.rocketmq.PushConsumer;
 import io.github.raftns.lab.rocketmq.RocketmqVersion;
 import io.github.raftns.lab.rocketmq.RouteAnswer;
 import io.github.raftns.lab.rocketmq.RouteProbe;
+import io.github.raftns.lab.rocketmq.StockApplication;
 import io.github.raftns.lab.rocketmq.StockBroker;
 import io.github.raftns.lab.rocketmq.StockNameServer;
 import io.github.raftns.lab.traffic.RawClient;
@@ -32,7 +37,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 @Timeout(240)
 final class StockLabE2E {
     private static final String TOPIC = "LabTopic";
-    private static final int MESSAGES = 200;
+    private static final int MESSAGES = 3 * SENDS_PER_SECOND;
     private static final int SIGTERM_EXIT = 128 + 15;
     private static final Duration TRAFFIC_TIMEOUT = Duration.ofSeconds(60);
     private static final Duration ASK_TIMEOUT = Duration.ofSeconds(10);
@@ -68,14 +73,13 @@ final class StockLabE2E {
 
     private static void messagesArrive(Lab lab, RocketmqVersion version, String nameServers)
             throws InterruptedException {
-        PushConsumer receiver = PushConsumer.start(lab, version, nameServers, TOPIC, "lab-group");
-        Producer producer = Producer.start(lab, version, nameServers, TOPIC, MESSAGES, 0);
-        producer.awaitReady();
-        producer.awaitDone(TRAFFIC_TIMEOUT);
-        assertThat(producer.failures()).isEmpty();
-        assertThat(producer.sent()).hasSize(MESSAGES);
-        receiver.awaitAll(producer.sent(), TRAFFIC_TIMEOUT);
-        assertThat(receiver.missing(producer.sent())).isEmpty();
+        StockApplication receiver =
+                startReady(lab, client(version, nameServers).consuming(ConsumeMode.PUSH, TOPIC, "lab-group"));
+        StockApplication producer = startProducer(lab, client(version, nameServers), TOPIC);
+        producer.awaitMoreSends(MESSAGES);
+        assertThat(producer.failedSends()).isEmpty();
+        awaitNothingLost(producer, receiver);
+        producer.child().kill();
         receiver.child().kill();
     }
 

@@ -4,6 +4,7 @@ import static io.github.raftns.e2e.Lifecycle.PATIENCE;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.github.raftns.e2e.Lifecycle;
+import io.github.raftns.e2e.Rounds;
 import io.github.raftns.lab.node.RaftnsCluster;
 import io.github.raftns.lab.node.RaftnsNode;
 import io.github.raftns.lab.process.Lab;
@@ -25,7 +26,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.Arguments;
+import org.junit.jupiter.params.provider.MethodSource;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -50,8 +52,17 @@ final class FailoverRoundsE2E {
         NODES_KILLED
     }
 
+    static Stream<Arguments> groups() {
+        return Rounds.first(
+                1,
+                Arguments.of(OtherRelease.V5_5_1, 2),
+                Arguments.of(OtherRelease.V5_5_1, 3),
+                Arguments.of(OtherRelease.V5_3_3, 2),
+                Arguments.of(OtherRelease.V5_3_3, 3));
+    }
+
     @ParameterizedTest
-    @CsvSource({"V5_3_3, 2", "V5_3_3, 3", "V5_5_1, 2", "V5_5_1, 3"})
+    @MethodSource("groups")
     void noAcknowledgedMessageIsLostInRandomRounds(OtherRelease release, int size) throws Exception {
         long seed = TestJvm.seed();
         LOG.info("repeat these rounds with -Draftns.seed={}", seed);

@@ -2,20 +2,34 @@ package io.github.raftns.e2e.failover;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.github.raftns.e2e.Rounds;
 import io.github.raftns.lab.process.TestJvm;
 import io.github.raftns.lab.rocketmq.OtherRelease;
 import io.github.raftns.testkit.Group;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.Arguments;
+import org.junit.jupiter.params.provider.MethodSource;
 
-/** Compares raftns with stock's controller under the faults of five seeds. {@code tools/compare-failover} runs more. */
+/** Compares raftns with stock's controller under the faults of a few seeds. {@code tools/compare-failover} runs more. */
 @Tag(Group.FAULTS)
 @Timeout(1800)
 final class FaultComparisonE2E {
+    /** Release 0.4.0 loses messages with the first two. */
+    static Stream<Arguments> seeds() {
+        return Rounds.first(
+                2,
+                Arguments.of(OtherRelease.V5_5_1, 11),
+                Arguments.of(OtherRelease.V5_5_1, 12),
+                Arguments.of(OtherRelease.V5_5_1, 1),
+                Arguments.of(OtherRelease.V5_3_3, 2),
+                Arguments.of(OtherRelease.V5_3_3, 3));
+    }
+
     @ParameterizedTest
-    @CsvSource({"V5_5_1, 1", "V5_3_3, 2", "V5_3_3, 3", "V5_5_1, 11", "V5_5_1, 12"})
+    @MethodSource("seeds")
     void raftnsLosesNoMessageThatStockKeepsAndHasAMasterSoonAfterIt(OtherRelease release, int seed) throws Exception {
         ComparisonResult result = FaultComparison.run(Schedule.of(release, seed));
 

@@ -2,7 +2,6 @@ package io.github.raftns.e2e.failover;
 
 import io.github.raftns.e2e.failover.ComparisonResult.Status;
 import io.github.raftns.lab.rocketmq.OtherRelease;
-import io.github.raftns.lab.rocketmq.QuickStart;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -28,9 +27,7 @@ public final class FaultComparisonMain {
         List<OtherRelease> releases = Schedule.RELEASES.stream()
                 .filter(release -> arguments[2].equals("all") || arguments[2].equals(release.number()))
                 .toList();
-        for (OtherRelease release : releases) {
-            LOG.info("RocketMQ {} starts with {}", release.number(), QuickStart.flags());
-        }
+
         ResultsFile results = new ResultsFile(Path.of(arguments[4]));
         List<Callable<Boolean>> seeds = new ArrayList<>();
         for (int seed = Integer.parseInt(arguments[0]); seed <= Integer.parseInt(arguments[1]); seed++) {

@@ -15,13 +15,21 @@ import io.github.raftns.lab.rocketmq.SendMode;
 import io.github.raftns.lab.rocketmq.StockApplication;
 import io.github.raftns.lab.rocketmq.StockRelease;
 import io.github.raftns.rpc.model.HostPort;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 
 /** Sends messages to a group of brokers through the agent, and checks that none that was acknowledged is lost. */
 record GroupTraffic(Lab lab, RaftnsCluster cluster, ControlledGroup group, StockApplication producer) {
     static RaftnsCluster startNodes(Lab lab, int size, String... jvmFlags) throws InterruptedException {
-        RaftnsCluster cluster =
-                RaftnsCluster.start(lab, size, new ReadyzLeaderLookup(), RaftnsNode.WITH_CONTROLLER, List.of(jvmFlags));
+        return startNodes(lab, size, Map.of(), jvmFlags);
+    }
+
+    static RaftnsCluster startNodes(Lab lab, int size, Map<String, String> more, String... jvmFlags)
+            throws InterruptedException {
+        Map<String, String> settings = new HashMap<>(more);
+        settings.putAll(RaftnsNode.WITH_CONTROLLER);
+        RaftnsCluster cluster = RaftnsCluster.start(lab, size, new ReadyzLeaderLookup(), settings, List.of(jvmFlags));
         cluster.awaitReady(PATIENCE);
         return cluster;
     }
@@ -48,7 +56,7 @@ record GroupTraffic(Lab lab, RaftnsCluster cluster, ControlledGroup group, Stock
 
     /** The consumer starts only now, so that it cannot have read a message before that was lost. */
     void assertNothingLost() throws InterruptedException {
-        AgentScenario.awaitAllConsumed(
+        AgentScenario.awaitNothingLost(
                 producer,
                 AgentScenario.startReady(lab, application(cluster).consuming(ConsumeMode.PUSH, group.name(), "late")));
     }

@@ -1,11 +1,8 @@
 package io.github.raftns.e2e.failover;
 
-import io.github.raftns.it.AgentScenario;
 import io.github.raftns.lab.node.RaftnsCluster;
-import io.github.raftns.lab.node.ReadyzLeaderLookup;
 import io.github.raftns.lab.process.Lab;
 import io.github.raftns.lab.rocketmq.ControlledGroup;
-import io.github.raftns.lab.rocketmq.QuickStart;
 import io.github.raftns.lab.rocketmq.RocketmqVersion;
 import io.github.raftns.rpc.wire.FailoverStatus;
 import java.util.Map;
@@ -18,13 +15,7 @@ final class MasterKillIT {
     @Test
     void theSlaveBecomesTheMasterAndHasEveryAcknowledgedMessage() throws Exception {
         try (Lab lab = Lab.open("master-kill")) {
-            RaftnsCluster cluster = RaftnsCluster.start(
-                    lab,
-                    3,
-                    new ReadyzLeaderLookup(),
-                    Map.of("enableControllerInNamesrv", "true", "raft.electionTimeout", "3s"),
-                    QuickStart.LESS_WORK);
-            cluster.awaitReady(AgentScenario.TIMEOUT);
+            RaftnsCluster cluster = GroupTraffic.startNodes(lab, 3, Map.of("raft.electionTimeout", "3s"));
             GroupTraffic traffic = GroupTraffic.start(lab, cluster, RocketmqVersion.V5_5_0, 2, cluster.controllers());
             ControlledGroup group = traffic.group();
             FailoverStatus before = group.awaitInSync();

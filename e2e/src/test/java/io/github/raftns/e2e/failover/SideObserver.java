@@ -37,13 +37,12 @@ final class SideObserver {
 
     private static final Logger LOG = LoggerFactory.getLogger(SideObserver.class);
 
+    private record Observations(
+            List<Wait> waits, Map<Cause, Integer> losses, List<Integer> failovers, List<Duration> outages) {}
+
     private final String name;
     private final List<Side> sides;
-    private final Map<Side, List<Wait>> waits = new HashMap<>();
-    private final Map<Side, Map<Cause, Integer>> losses = new HashMap<>();
-
-    private final Map<Side, List<Integer>> failovers = new HashMap<>();
-    private final Map<Side, List<Duration>> outages = new HashMap<>();
+    private final Map<Side, Observations> observed = new HashMap<>();
 
     private int step;
     private long stepBeganNanos;
@@ -52,10 +51,9 @@ final class SideObserver {
         this.name = name;
         this.sides = sides;
         for (Side side : sides) {
-            failovers.put(side, new ArrayList<>());
-            outages.put(side, new ArrayList<>());
-            waits.put(side, new ArrayList<>());
-            losses.put(side, new LinkedHashMap<>());
+            observed.put(
+                    side,
+                    new Observations(new ArrayList<>(), new LinkedHashMap<>(), new ArrayList<>(), new ArrayList<>()));
         }
     }
 
@@ -65,11 +63,11 @@ final class SideObserver {
     }
 
     void endStep() {
-        sides.forEach(side -> outages.get(side).add(side.longestOutage()));
+        sides.forEach(side -> observed.get(side).outages().add(side.longestOutage()));
         countLosses();
         sides.stream()
                 .filter(Side::hasSuccessor)
-                .forEach(side -> failovers.get(side).add(step));
+                .forEach(side -> observed.get(side).failovers().add(step));
     }
 
     /** Waits until these groups have acknowledged a new message on every side, and records how long each side took. */
@@ -90,7 +88,7 @@ final class SideObserver {
     }
 
     private void record(Map<Side, Duration> times) {
-        sides.forEach(side -> waits.get(side).add(new Wait(step, Optional.ofNullable(times.get(side)))));
+        sides.forEach(side -> observed.get(side).waits().add(new Wait(step, Optional.ofNullable(times.get(side)))));
     }
 
     /** A side that does not get in sync fails nothing by that. The next fault shows whether it matters. */
@@ -152,7 +150,9 @@ final class SideObserver {
                         return missing.isEmpty() || last;
                     });
             for (long number : missing) {
-                losses.get(side).merge(new Cause(step, sentNanos.get(number) - stepBeganNanos < 0), 1, Integer::sum);
+                observed.get(side)
+                        .losses()
+                        .merge(new Cause(step, sentNanos.get(number) - stepBeganNanos < 0), 1, Integer::sum);
             }
             if (!missing.isEmpty()) {
                 LOG.warn(
@@ -167,17 +167,17 @@ final class SideObserver {
 
     /** Returns whether a wait of this side for a master has been in vain. */
     boolean hasMissedAMaster(Side side) {
-        return waits.get(side).stream().anyMatch(wait -> wait.time().isEmpty());
+        return observed.get(side).waits().stream().anyMatch(wait -> wait.time().isEmpty());
     }
 
     Outcome outcome(Side side) {
         return new Outcome(
                 side.acknowledgedBy(Side.GROUP),
                 side.acknowledgedBy(Side.OTHER_GROUP),
-                losses.get(side),
-                waits.get(side),
-                failovers.get(side),
-                outages.get(side));
+                observed.get(side).losses(),
+                observed.get(side).waits(),
+                observed.get(side).failovers(),
+                observed.get(side).outages());
     }
 
     private static Duration since(long nanos) {

@@ -2,6 +2,8 @@ package io.github.raftns.e2e.faults;
 
 import static io.github.raftns.e2e.Lifecycle.PATIENCE;
 import static io.github.raftns.it.BrokerScenario.TOPIC;
+import static io.github.raftns.it.BrokerScenario.client;
+import static io.github.raftns.it.BrokerScenario.startProducer;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.github.raftns.e2e.Figures;
@@ -11,8 +13,8 @@ import io.github.raftns.lab.node.RaftnsNode;
 import io.github.raftns.lab.process.Lab;
 import io.github.raftns.lab.process.TestJvm;
 import io.github.raftns.lab.rocketmq.BrokerSpec;
-import io.github.raftns.lab.rocketmq.Producer;
 import io.github.raftns.lab.rocketmq.RocketmqVersion;
+import io.github.raftns.lab.rocketmq.StockApplication;
 import io.github.raftns.lab.rocketmq.StockBroker;
 import io.github.raftns.testkit.Group;
 import java.io.IOException;
@@ -186,10 +188,10 @@ final class LifecycleRoundsE2E {
     }
 
     /** Runs the key-value writes, the broker and the producer, and checks what they must not notice. */
-    private record Traffic(ChangingCluster cluster, StockBroker broker, Producer producer, AcknowledgedWrites writes)
+    private record Traffic(
+            ChangingCluster cluster, StockBroker broker, StockApplication producer, AcknowledgedWrites writes)
             implements AutoCloseable {
         private static final RocketmqVersion VERSION = RocketmqVersion.V5_5_0;
-        private static final int SENDS_PER_SECOND = 20;
         private static final int PROGRESS = 5;
 
         static Traffic begin(Lab lab, ChangingCluster cluster) throws IOException, InterruptedException {
@@ -199,9 +201,7 @@ final class LifecycleRoundsE2E {
             StockBroker broker = BrokerScenario.awaitRegistered(StockBroker.start(lab, spec), cluster.members());
             BrokerScenario.createTopic(broker, TOPIC);
             BrokerScenario.awaitTopic(cluster.members().nodes(), TOPIC);
-            Producer producer =
-                    Producer.start(lab, VERSION, cluster.nameServers(), TOPIC, Integer.MAX_VALUE, SENDS_PER_SECOND);
-            producer.awaitReady();
+            StockApplication producer = startProducer(lab, client(VERSION, cluster.nameServers()), TOPIC);
             return new Traffic(
                     cluster,
                     broker,
@@ -210,9 +210,8 @@ final class LifecycleRoundsE2E {
         }
 
         void awaitProgress() throws InterruptedException {
-            int sent = producer.sent().size();
             writes.awaitMore(PROGRESS);
-            producer.awaitSent(sent + PROGRESS, PATIENCE);
+            producer.awaitMoreSends(PROGRESS);
         }
 
         /** The route is checked as well, since a producer goes on with the one it has when a NameServer loses it. */
@@ -222,7 +221,7 @@ final class LifecycleRoundsE2E {
             assertThat(writes.lost(cluster.members()))
                     .as("acknowledged writes that are lost")
                     .isEmpty();
-            assertThat(producer.failures()).as("failed sends").isEmpty();
+            assertThat(producer.failedSends()).as("failed sends").isEmpty();
             BrokerScenario.everyNodeHasTheRoute(cluster.members(), broker);
         }
 
@@ -234,7 +233,7 @@ final class LifecycleRoundsE2E {
         @Override
         public String toString() {
             return "so far " + writes.acknowledged() + " writes acknowledged and " + writes.failed() + " failed, "
-                    + producer.sent().size() + " messages sent";
+                    + producer.acknowledgedCount() + " messages sent";
         }
     }
 }

@@ -1,14 +1,18 @@
 package io.github.raftns.e2e.faults;
 
+import static io.github.raftns.it.AgentScenario.awaitNothingLost;
+import static io.github.raftns.it.AgentScenario.startReady;
 import static io.github.raftns.it.BrokerScenario.NODES;
+import static io.github.raftns.it.BrokerScenario.SENDS_PER_SECOND;
 import static io.github.raftns.it.BrokerScenario.TOPIC;
 import static io.github.raftns.it.BrokerScenario.allNodesHoldTheSame;
 import static io.github.raftns.it.BrokerScenario.awaitRegistered;
 import static io.github.raftns.it.BrokerScenario.awaitTopic;
+import static io.github.raftns.it.BrokerScenario.client;
 import static io.github.raftns.it.BrokerScenario.everyNodeHasTheRoute;
 import static io.github.raftns.it.BrokerScenario.killLeader;
-import static io.github.raftns.it.BrokerScenario.printsAndSucceeds;
 import static io.github.raftns.it.BrokerScenario.spec;
+import static io.github.raftns.it.BrokerScenario.startProducer;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -16,20 +20,17 @@ import io.github.raftns.lab.node.RaftnsCluster;
 import io.github.raftns.lab.node.RaftnsNode;
 import io.github.raftns.lab.node.ReadyzLeaderLookup;
 import io.github.raftns.lab.node.ScrapedMetrics;
-import io.github.raftns.lab.process.ChildProcess;
 import io.github.raftns.lab.process.Lab;
 import io.github.raftns.lab.rocketmq.BrokerSpec;
+import io.github.raftns.lab.rocketmq.ConsumeMode;
 import io.github.raftns.lab.rocketmq.MqAdmin;
-import io.github.raftns.lab.rocketmq.Producer;
-import io.github.raftns.lab.rocketmq.PushConsumer;
 import io.github.raftns.lab.rocketmq.RocketmqVersion;
 import io.github.raftns.lab.rocketmq.RouteAnswer;
 import io.github.raftns.lab.rocketmq.RouteProbe;
+import io.github.raftns.lab.rocketmq.StockApplication;
 import io.github.raftns.lab.rocketmq.StockBroker;
 import io.github.raftns.testkit.Group;
 import java.time.Duration;
-import java.util.ArrayList;
-import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Tag;
@@ -37,23 +38,21 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Runs stock brokers and clients of every version while the leader, or every node, is killed and restarted. */
+/** Runs stock brokers and clients while the leader, or every node, is killed and restarted. */
 @Tag(Group.FAULTS)
 @Timeout(300)
 final class NodeKillE2E {
 
-    private static final int MESSAGES = 2_000;
+    private static final int MESSAGES = 3 * SENDS_PER_SECOND;
     private static final String GROUP = "lab-group";
-    private static final int PER_SECOND = 200;
     private static final Duration READY_TIMEOUT = Duration.ofSeconds(90);
 
-    private static final Duration TRAFFIC_TIMEOUT = Duration.ofMinutes(2);
     private static final Duration REGISTRATION_TIMEOUT = Duration.ofSeconds(45);
 
     private static final Duration POLL = Duration.ofMillis(200);
 
     @ParameterizedTest(name = "{0}, round {1}")
-    @MethodSource("io.github.raftns.e2e.Rounds#ofEveryVersion")
+    @MethodSource("io.github.raftns.e2e.Rounds#ofEldestVersion")
     void noSendFailsAndNoMessageIsLostWhileTheLeaderIsKilledAndComesBack(RocketmqVersion version, int round)
             throws Exception {
         try (Lab lab = Lab.open("leader-killed-" + version.number() + "-" + round)) {
@@ -62,31 +61,28 @@ final class NodeKillE2E {
             StockBroker broker = awaitRegistered(StockBroker.start(lab, spec(version, cluster)), cluster);
             createTopic(lab, broker, cluster);
             // before the heartbeats are watched, since the broker makes a topic for its group
-            PushConsumer receiver = PushConsumer.start(lab, version, cluster.nameServers(), TOPIC, GROUP);
-            receiver.awaitReady();
+            StockApplication receiver =
+                    startReady(lab, client(version, cluster.nameServers()).consuming(ConsumeMode.PUSH, TOPIC, GROUP));
             awaitTopic(cluster.nodes(), "%RETRY%" + GROUP);
             steadyHeartbeatsWriteNothing(cluster);
 
-            Producer producer = Producer.start(lab, version, cluster.nameServers(), TOPIC, MESSAGES, PER_SECOND);
-            producer.awaitReady();
-            producer.awaitSent(MESSAGES / 4, TRAFFIC_TIMEOUT);
+            StockApplication producer = startProducer(lab, client(version, cluster.nameServers()), TOPIC);
+            producer.awaitMoreSends(MESSAGES);
             RaftnsNode killed = killLeader(cluster);
-            producer.awaitSent(MESSAGES / 2, TRAFFIC_TIMEOUT);
+            producer.awaitMoreSends(MESSAGES);
             killed.process().restart();
             cluster.awaitReady(READY_TIMEOUT);
-            producer.awaitDone(TRAFFIC_TIMEOUT);
+            producer.awaitMoreSends(MESSAGES);
 
-            assertThat(producer.failures()).isEmpty();
-            assertThat(producer.sent()).hasSize(MESSAGES);
-            receiver.awaitAll(producer.sent(), TRAFFIC_TIMEOUT);
-            assertThat(receiver.missing(producer.sent())).isEmpty();
+            assertThat(producer.failedSends()).isEmpty();
+            awaitNothingLost(producer, receiver);
             adminSeesTheSameOnEveryNode(new MqAdmin(lab, version), cluster, broker);
             allNodesHoldTheSame(lab, cluster);
         }
     }
 
     @ParameterizedTest(name = "{0}, round {1}")
-    @MethodSource("io.github.raftns.e2e.Rounds#ofEveryVersion")
+    @MethodSource("io.github.raftns.e2e.Rounds#ofEldestVersion")
     void aColdClientGetsTheRouteAtItsFirstAskAfterAFullRestartThoughTheBrokerIsSilent(
             RocketmqVersion version, int round) throws Exception {
         try (Lab lab = Lab.open("all-restarted-" + version.number() + "-" + round)) {
@@ -144,27 +140,17 @@ final class NodeKillE2E {
         }
     }
 
-    /** All side by side: a command idles for five seconds between its last line and its end. */
-    private static void adminSeesTheSameOnEveryNode(MqAdmin admin, RaftnsCluster cluster, StockBroker broker)
-            throws InterruptedException {
+    /** Nine commands that start at once would time out on a busy machine, while they load their classes. */
+    private static void adminSeesTheSameOnEveryNode(MqAdmin admin, RaftnsCluster cluster, StockBroker broker) {
         String address = broker.address().toString();
-        List<ChildProcess> clusterLists = new ArrayList<>();
-        List<ChildProcess> topicLists = new ArrayList<>();
-        List<ChildProcess> topicRoutes = new ArrayList<>();
-        for (RaftnsNode node : cluster.nodes()) {
+        cluster.nodes().forEach(node -> {
             String nameServer = node.address().toString();
-            clusterLists.add(admin.begin("clusterList", "-n", nameServer));
-            topicLists.add(admin.begin("topicList", "-n", nameServer));
-            topicRoutes.add(admin.begin("topicRoute", "-n", nameServer, "-t", TOPIC));
-        }
-        for (ChildProcess clusterList : clusterLists) {
-            printsAndSucceeds(admin.finish(clusterList), broker.spec().name(), address);
-        }
-        for (ChildProcess topicList : topicLists) {
-            printsAndSucceeds(admin.finish(topicList), TOPIC);
-        }
-        for (ChildProcess topicRoute : topicRoutes) {
-            printsAndSucceeds(admin.finish(topicRoute), address);
-        }
+            assertThat(admin.outputOnceAnswered(READY_TIMEOUT, "clusterList", "-n", nameServer))
+                    .contains(broker.spec().name(), address);
+            assertThat(admin.outputOnceAnswered(READY_TIMEOUT, "topicList", "-n", nameServer))
+                    .contains(TOPIC);
+            assertThat(admin.outputOnceAnswered(READY_TIMEOUT, "topicRoute", "-n", nameServer, "-t", TOPIC))
+                    .contains(address);
+        });
     }
 }

@@ -191,13 +191,13 @@ final class SoakE2E {
         List<Send> sends = application.sends();
         long failed = sends.stream().filter(Send::failed).count();
         LOG.info("messages: {} acknowledged, {} failed", sends.size() - failed, failed);
-        AgentScenario.awaitAllConsumed(application, application);
+        AgentScenario.awaitNothingLost(application, application);
     }
 
     /** The steady consumer may have read a message before a failover lost it. */
     private void checkLateConsumer() throws InterruptedException {
         ApplicationSpec late = secured.application().consuming(ConsumeMode.PUSH, TOPIC, "late");
-        AgentScenario.awaitAllConsumed(application, AgentScenario.startReady(lab, late));
+        AgentScenario.awaitNothingLost(application, AgentScenario.startReady(lab, late));
     }
 
     /** It tries again, because an election can fail the command, while a difference would stay. */

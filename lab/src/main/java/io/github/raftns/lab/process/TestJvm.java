@@ -75,11 +75,14 @@ public final class TestJvm {
         return rounds;
     }
 
-    /** The seed of a random scenario: {@code -Draftns.seed}, or else a new one. */
+    /** The seed of a random scenario: {@code -Draftns.seed}, or else 1, and a new one in the long form. */
     public static long seed() {
         String seed = System.getProperty("raftns.seed");
+        if (seed == null) {
+            return isFullForm() ? ThreadLocalRandom.current().nextLong(Long.MAX_VALUE) : 1;
+        }
         try {
-            return seed == null ? ThreadLocalRandom.current().nextLong(Long.MAX_VALUE) : Long.parseLong(seed);
+            return Long.parseLong(seed);
         } catch (NumberFormatException wrong) {
             throw new IllegalArgumentException("raftns.seed=" + seed + " is not a whole number", wrong);
         }

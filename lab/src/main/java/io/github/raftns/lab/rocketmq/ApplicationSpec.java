@@ -78,6 +78,11 @@ public record ApplicationSpec(
         return withFlags("-Dlab.timerMillis=" + hour, "-Drocketmq.client.rebalance.waitInterval=" + hour);
     }
 
+    /** Makes its clients look their routes up and rebalance every second, so that a wrong route shows at once. */
+    public ApplicationSpec pollingEverySecond() {
+        return withFlags("-Dlab.pollMillis=1000", "-Drocketmq.client.rebalance.waitInterval=1000");
+    }
+
     /** Turns on what the client itself has against a sick broker. */
     public ApplicationSpec withStockRemedies() {
         return withFlags("-Dlab.stockRemedies=true");

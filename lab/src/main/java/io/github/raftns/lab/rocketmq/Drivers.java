@@ -27,8 +27,7 @@ import javax.tools.ToolProvider;
  */
 public final class Drivers {
     private static final String PACKAGE = "io.github.raftns.lab.driver";
-    private static final List<String> NAMES =
-            List.of("LabAdmin", "LabConsumer", "LabExchange", "LabLookups", "LabProducer", "LabRoute", "LabStranger");
+    private static final List<String> NAMES = List.of("LabAdmin", "LabLookups", "LabRoute", "LabStranger");
 
     private Drivers() {}
 

@@ -1,5 +1,7 @@
 package io.github.raftns.lab.rocketmq;
 
+import static org.awaitility.Awaitility.await;
+
 import io.github.raftns.lab.process.ChildProcess;
 import io.github.raftns.lab.process.JavaProgram;
 import io.github.raftns.lab.process.Lab;
@@ -110,6 +112,37 @@ public final class StockApplication {
     /** Returns the finished sends, in the order of their ends. */
     public List<Send> sends() {
         return List.copyOf(sends);
+    }
+
+    public long acknowledgedCount() {
+        return sends.stream().filter(send -> !send.failed()).count();
+    }
+
+    /** Leaves out the sends that began before the first acknowledgement, since those wait while the JVM loads classes. */
+    public List<Send> failedSends() {
+        long warm = sends.stream()
+                .filter(send -> !send.failed())
+                .mapToLong(Send::endMillis)
+                .findFirst()
+                .orElse(0);
+        return sends.stream()
+                .filter(send -> send.failed() && send.startMillis() >= warm)
+                .toList();
+    }
+
+    /** Waits until so many more sends are acknowledged. */
+    public void awaitMoreSends(int count) {
+        long wanted = acknowledgedCount() + count;
+        await().atMost(READY_TIMEOUT).untilAsserted(() -> {
+            if (acknowledgedCount() < wanted) {
+                throw new AssertionError("fewer than " + count + " more sends were acknowledged to " + child);
+            }
+        });
+    }
+
+    /** Returns the brokers whose queues its push consumer of this group reads now, such as {@code [broker-a]}. */
+    public String assignedBrokers(String group) {
+        return status("brokers-of-" + group);
     }
 
     public List<Receipt> receipts() {

@@ -1,0 +1,60 @@
+package io.github.raftns.it;
+
+import io.github.raftns.lab.rocketmq.Send;
+import io.github.raftns.lab.rocketmq.StockApplication;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.TreeMap;
+
+/**
+ * Measures time by the sends of an application, so that a test can bound a delay on a busy machine too. The clock runs
+ * only between two acknowledged sends that were both quick and close together. It thus keeps up with the wall clock on
+ * an idle machine, and stands still while the application or its brokers wait for a core.
+ */
+public final class SendClock {
+    private static final long QUICK_MILLIS = 20;
+
+    /** The application must send at least five times a second. */
+    private static final long GAP_MILLIS_MAX = 250;
+
+    /** Holds this clock's milliseconds, by those of the wall clock. */
+    private final NavigableMap<Long, Long> readings = new TreeMap<>(Map.of(Long.MIN_VALUE, 0L));
+
+    /** Knows the sends that have ended by now. */
+    public SendClock(StockApplication application) {
+        this(application.sends());
+    }
+
+    SendClock(List<Send> sends) {
+        List<Send> acknowledged = sends.stream()
+                .filter(send -> !send.failed())
+                .sorted(Comparator.comparingLong(Send::endMillis))
+                .toList();
+        long reading = 0;
+        for (int at = 1; at < acknowledged.size(); at++) {
+            Send former = acknowledged.get(at - 1);
+            Send send = acknowledged.get(at);
+            long gap = send.endMillis() - former.endMillis();
+            if (isQuick(former) && isQuick(send) && gap <= GAP_MILLIS_MAX) {
+                reading += gap;
+            }
+            readings.put(send.endMillis(), reading);
+        }
+    }
+
+    /** Returns how far it has run between two times of the wall clock, which is never more than their difference. */
+    public long millisBetween(long fromMillis, long untilMillis) {
+        Map.Entry<Long, Long> first = readings.ceilingEntry(fromMillis);
+        return first == null ? 0 : Math.max(0, readings.floorEntry(untilMillis).getValue() - first.getValue());
+    }
+
+    public long millisSince(long fromMillis) {
+        return millisBetween(fromMillis, Long.MAX_VALUE);
+    }
+
+    private static boolean isQuick(Send send) {
+        return send.endMillis() - send.startMillis() <= QUICK_MILLIS;
+    }
+}
