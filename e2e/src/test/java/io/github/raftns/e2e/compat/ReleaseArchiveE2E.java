@@ -55,8 +55,16 @@ final class ReleaseArchiveE2E {
     private static final Pattern HEALTHY_LINE = Pattern.compile(
             "(---- node |load config properties file OK|The Name Server boot success|\\S+ \\S+ (INFO|WARN) ).*");
 
-    /** JRaft's error when the leader starts a snapshot's transfer again, because a busy node has answered late. */
-    private static final String REPEATED_TRANSFER = "Fail to find reader=";
+    /**
+     * JRaft's error at a joining node that was too slow to catch up. The leader has then closed the snapshot's reader,
+     * and starts the transfer again. It is harmless only if the node goes on to install a snapshot.
+     */
+    private static final Pattern REPEATED_TRANSFER = Pattern.compile(
+            "\\S+ \\S+ ERROR \\[[^]]+] \\S*CopySession Fail to copy data, readerId=(\\d+) fileName=\\S+ offset=\\d+"
+                    + " status=Status\\[ENOENT<1012>: Fail to find reader=\\1]");
+
+    private static final Pattern FIRST_SNAPSHOT_INSTALLED =
+            Pattern.compile("Snapshots the state went from AppliedPoint\\[index=0,");
 
     @TempDir
     private Path scratch;
@@ -249,12 +257,26 @@ final class ReleaseArchiveE2E {
 
     private void assertLogsAreHealthy(int nodes) throws IOException {
         for (int node = 1; node <= nodes; node++) {
-            assertThat(Files.readAllLines(cluster().resolve("node-" + node).resolve("node.log")))
+            assertThat(withoutRepeatedTransfers(
+                            Files.readAllLines(cluster().resolve("node-" + node).resolve("node.log"))))
                     .isNotEmpty()
-                    .filteredOn(line -> !HEALTHY_LINE.matcher(line).matches() && !line.contains(REPEATED_TRANSFER))
+                    .filteredOn(line -> !HEALTHY_LINE.matcher(line).matches())
                     .as("errors, and warnings of the JVM")
                     .isEmpty();
         }
+    }
+
+    private static List<String> withoutRepeatedTransfers(List<String> log) {
+        int installed = IntStream.range(0, log.size())
+                .filter(line -> FIRST_SNAPSHOT_INSTALLED.matcher(log.get(line)).find())
+                .findFirst()
+                .orElse(0);
+        return Stream.concat(
+                        log.stream()
+                                .limit(installed)
+                                .filter(REPEATED_TRANSFER.asMatchPredicate().negate()),
+                        log.stream().skip(installed))
+                .toList();
     }
 
     private Path cluster() {
