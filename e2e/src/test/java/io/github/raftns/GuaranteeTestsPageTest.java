@@ -29,7 +29,6 @@ final class GuaranteeTestsPageTest {
     void everyNamedTestExistsAndRunsInItsTier() throws IOException {
         Path page = TestJvm.projectDirectory().resolve("docs/reference/guarantee-tests.md");
         List<String> rows = Files.readString(page)
-                .split("\n## Not tested", 2)[0]
                 .lines()
                 .filter(line -> line.startsWith("| ") && !line.startsWith("| guarantee |"))
                 .toList();

@@ -6,11 +6,15 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.github.raftns.e2e.Lifecycle;
 import io.github.raftns.lab.network.RootAccess;
 import io.github.raftns.lab.network.SlowSyncs;
+import io.github.raftns.lab.network.SmallDisk;
 import io.github.raftns.lab.node.NodePlace;
 import io.github.raftns.lab.node.Ns;
 import io.github.raftns.lab.node.RaftnsNode;
 import io.github.raftns.lab.process.Command;
 import io.github.raftns.lab.process.Lab;
+import io.github.raftns.lab.process.TestJvm;
+import io.github.raftns.lab.traffic.RawClient;
+import io.github.raftns.rpc.message.ResponseCode;
 import io.github.raftns.testkit.Group;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -20,30 +24,38 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.Arguments;
+import org.junit.jupiter.params.provider.MethodSource;
 
-/** Troubles the disks of all three nodes at once. Mounts are in the nodes' own namespaces, and need root. */
+/** Troubles the disks of all three nodes at once. The mounts need root. */
 @Tag(Group.FAULTS)
 @Timeout(600)
 final class DiskTroubleE2E {
     /** Files that are open take writes without an inode and below a read-only mount, but a snapshot needs new ones. */
-    private static final Map<String, String> FREQUENT_SNAPSHOTS = Map.of("raft.snapshotInterval", "3s");
+    private static final Map<String, String> SHORT_INTERVALS =
+            Map.of("raft.snapshotInterval", "3s", "raft.maxStaleness", "5s");
 
     private final Lab lab = Lab.open("disk-trouble");
+    private final List<SmallDisk> smallDisks = new ArrayList<>();
     private SlowSyncs syncs;
 
     @AfterEach
     void close() throws IOException {
-        lab.close();
+        try {
+            smallDisks.forEach(SmallDisk::close);
+        } finally {
+            lab.close();
+        }
     }
 
     @ParameterizedTest
-    @CsvSource({"steady, 2000, 20m", "fast, 2000, 20m", "fast, 300, 10s"})
+    @MethodSource("slowSyncs")
     void withSlowSyncsTheLeaderStaysAndItsSuccessorIsElected(String profile, int millis, String snapshotInterval)
             throws Exception {
         try (ObservedCluster nodes = startWithDelayableSyncs(profile, snapshotInterval)) {
@@ -57,7 +69,7 @@ final class DiskTroubleE2E {
                     .isGreaterThanOrEqualTo(millis / 1e3);
 
             RaftnsNode former = nodes.killLeader();
-            nodes.cluster.awaitLeader(Duration.ofMinutes(1));
+            nodes.cluster.awaitLeader(PATIENCE);
             nodes.writes.awaitMore(2);
 
             assertThat(former.process().current().output().lines())
@@ -91,7 +103,7 @@ final class DiskTroubleE2E {
 
             nodes.killLeader();
 
-            nodes.cluster.awaitLeader(Duration.ofMinutes(1));
+            nodes.cluster.awaitLeader(PATIENCE);
             nodes.writes.awaitMore(2);
             assertThat(nodes.writes.lost(nodes.cluster)).isEmpty();
         }
@@ -110,8 +122,42 @@ final class DiskTroubleE2E {
                 "no inodes");
     }
 
+    @Test
+    void onFullDisksAllAnswerLookupsAlsoAfterARestartAndResume() throws Exception {
+        List<NodePlace> places = new ArrayList<>();
+        for (int id = 1; id <= 3; id++) {
+            Path disk = lab.directory("disk-" + id);
+            smallDisks.add(new SmallDisk(disk));
+            places.add(new NodePlace("127.0.0.1", "127.0.0.1", List.of(), Optional.of(disk.resolve("data"))));
+        }
+        try (ObservedCluster nodes = new ObservedCluster(lab, id -> places.get(id - 1), SHORT_INTERVALS)) {
+            nodes.awaitAll("the loss of the leader", node -> {
+                fillDisks();
+                return nodes.hasLogged(node, "isolated");
+            });
+            nodes.assertEveryNodeHasAnswered();
+
+            fillDisks();
+            nodes.restartAll();
+
+            nodes.awaitAll("the route", node -> {
+                fillDisks();
+                return RawClient.route(node.address(), ObservedCluster.TOPIC, PATIENCE)
+                                .code()
+                        == ResponseCode.SUCCESS;
+            });
+            assertThat(Ns.run(lab, nodes.cluster, "status").output()).contains("takes no writes", "disk is full");
+
+            for (SmallDisk disk : smallDisks) {
+                disk.makeRoom();
+            }
+            nodes.assertRecovered();
+            nodes.cluster.killAll(); // before their disks are unmounted
+        }
+    }
+
     @ParameterizedTest
-    @CsvSource({"*.log, false", "*.sst, false", "*, true"})
+    @MethodSource("cleaners")
     void afterACleanerAllAnswerLookupsAndARecoveryLosesNothing(String files, boolean restarted) throws Exception {
         try (ObservedCluster nodes = new ObservedCluster(lab, id -> NodePlace.LOOPBACK, Map.of())) {
             String history = Lifecycle.awaitVoters(nodes.cluster).getHistoryId();
@@ -145,6 +191,28 @@ final class DiskTroubleE2E {
         }
     }
 
+    static Stream<Arguments> slowSyncs() {
+        return Stream.concat(
+                Stream.of(Arguments.of("fast", 2_000, "20m"), Arguments.of("fast", 300, "10s")),
+                inTheLongForm("steady", 2_000, "20m"));
+    }
+
+    static Stream<Arguments> cleaners() {
+        return Stream.concat(
+                Stream.of(Arguments.of("*.log", false), Arguments.of("*", true)), inTheLongForm("*.sst", false));
+    }
+
+    private static Stream<Arguments> inTheLongForm(Object... arguments) {
+        return TestJvm.isFullForm() ? Stream.of(Arguments.of(arguments)) : Stream.empty();
+    }
+
+    /** Tests repeat this, since a node also deletes files. */
+    private void fillDisks() throws IOException {
+        for (SmallDisk disk : smallDisks) {
+            disk.fill();
+        }
+    }
+
     /** The two scripts get the mount point as {@code $0}. The first is repeated, since a node also deletes files. */
     private void outlast(String begin, String end, String reason) throws Exception {
         String disk = RootAccess.require(
@@ -159,7 +227,7 @@ final class DiskTroubleE2E {
                         "-c",
                         "mount -t tmpfs -o size=2g,nr_inodes=500 tmpfs \"$0\" && exec \"$@\"",
                         disk);
-        try (ObservedCluster nodes = new ObservedCluster(lab, id -> place, FREQUENT_SNAPSHOTS)) {
+        try (ObservedCluster nodes = new ObservedCluster(lab, id -> place, SHORT_INTERVALS)) {
             nodes.awaitAll("the loss of the leader", node -> {
                 runAtAll(nodes, "[ ! -w \"$0\" ] || { " + begin + "; }", disk);
                 return nodes.hasLogged(node, "isolated");

@@ -1,0 +1,77 @@
+package io.github.raftns.namesrv.it;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.github.raftns.rpc.message.ResponseCode;
+import io.github.raftns.testkit.Group;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletionException;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+@Timeout(300)
+@Tag(Group.SLOW)
+class ExpiredCertificatesIT {
+    @TempDir
+    Path directory;
+
+    @Test
+    void lookupsAreAnsweredAndWritesFailUntilTheRaftCertificatesAreReplaced() throws Exception {
+        SecurityFiles files = new SecurityFiles(directory.resolve("tls"));
+        Map<String, String> settings =
+                SecurityFiles.all(List.of(files.raftTls("enforcing"), Map.of("raft.maxStaleness", "3s")));
+        try (Cluster cluster = Cluster.start(directory, settings)) {
+            assertThat(cluster.broker("broker-a")
+                            .withTopics("Orders")
+                            .register(1)
+                            .code())
+                    .isZero();
+            cluster.stabilise();
+            // Without this file, a node that starts and finds no leader does not serve.
+            Cluster.await(Cluster.PATIENCE)
+                    .untilAsserted(() -> assertThat(cluster.numbers())
+                            .allSatisfy(node -> assertThat(
+                                            cluster.dataDirectory(node).resolve("leader-contact"))
+                                    .isNotEmptyFile()));
+
+            // Open connections keep the certificate of their handshake, so the nodes must start with the short one.
+            cluster.numbers().forEach(cluster::kill);
+            files.issue("127.0.0.1", Duration.ofSeconds(6));
+            cluster.numbers().forEach(cluster::start);
+            assertOnlyLookupsWork(cluster);
+
+            cluster.numbers().forEach(cluster::kill);
+            cluster.numbers().forEach(cluster::start);
+            assertOnlyLookupsWork(cluster);
+
+            files.issue("127.0.0.1", Duration.ofDays(300));
+            Items items = new Items(cluster, "test");
+            cluster.numbers().forEach(node -> items.put(node, "through-" + node));
+            items.healAndVerify();
+        }
+    }
+
+    private static void assertOnlyLookupsWork(Cluster cluster) {
+        cluster.numbers().forEach(cluster::awaitServing);
+        Operator operator = new Operator(cluster);
+        Cluster.await(Cluster.PATIENCE).untilAsserted(() -> {
+            assertThat(operator.fail("status")).contains("the certificate of the Raft port, which expired");
+            assertThat(cluster.numbers()).noneMatch(cluster::leads);
+        });
+        // A node that has lost its leader closes its clients' connections once.
+        Broker broker = cluster.broker("broker-a");
+        int code = Cluster.await(Cluster.PATIENCE)
+                .ignoreExceptionsInstanceOf(IOException.class)
+                .until(() -> broker.unregister(1).code(), any -> true);
+        assertThat(code).isEqualTo(ResponseCode.SYSTEM_BUSY);
+        Cluster.await(Cluster.PATIENCE)
+                .ignoreExceptionsInstanceOf(CompletionException.class)
+                .until(() -> cluster.numbers().stream().allMatch(node -> cluster.knows(node, "Orders")));
+    }
+}
