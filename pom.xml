@@ -142,8 +142,9 @@
     <!-- What a node's JVM needs, in tests as in production; see docs/operations/install.md. -->
     <node.jvm.flags>-Dcom.google.protobuf.use_unsafe_pre22_gencode=true --add-opens=java.base/java.lang=ALL-UNNAMED --enable-native-access=ALL-UNNAMED</node.jvm.flags>
     <test.jvm.flags>${node.jvm.flags} -Xmx2g "-Djdk.net.hosts.file=${maven.multiModuleProjectDirectory}/etc/test-hosts" "-Dmaven.home=${maven.home}" "-Draftns.basedir=${maven.multiModuleProjectDirectory}"</test.jvm.flags>
-    <!-- These JVMs are short-lived, so the optimising compiler would cost more CPU time than it saves. -->
-    <test.jvm.tuning>-XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=240m -XX:+UseParallelGC -XX:+UseTransparentHugePages</test.jvm.tuning>
+    <!-- These JVMs are short-lived, so they do without the optimising compiler and the verification of classes. -->
+    <quick.jvm.flags>-XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=240m -XX:+UseParallelGC -XX:+UseTransparentHugePages -XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote</quick.jvm.flags>
+    <test.jvm.tuning>${quick.jvm.flags}</test.jvm.tuning>
   </properties>
 
   <dependencyManagement>
@@ -796,7 +797,7 @@
       <id>e2e</id>
       <properties>
         <skipUnitTests>true</skipUnitTests>
-        <!-- Some of these tests measure how soon a process reacts, so nothing else may run beside them. -->
+        <!-- Some groups and the long forms measure times, so nothing may run beside them. -->
         <it.forks>1</it.forks>
         <e2e.it.forks>1</e2e.it.forks>
         <test.jvm.tuning>-Draftns.classArchives=true</test.jvm.tuning>
@@ -805,6 +806,15 @@
         <tests.quiet>false</tests.quiet>
         <!-- Of the last two, only the group slow has a tag. -->
         <it.classes>*E2E,*IT,*Test</it.classes>
+      </properties>
+    </profile>
+    <!-- With e2e: runs several classes at a time in JVMs that start quickly, for tests that measure no time. -->
+    <profile>
+      <id>parallel</id>
+      <properties>
+        <it.forks>2</it.forks>
+        <e2e.it.forks>2</e2e.it.forks>
+        <test.jvm.tuning>${quick.jvm.flags} -Draftns.classArchives=true</test.jvm.tuning>
       </properties>
     </profile>
     <!-- Adds what Maven Central requires. tools/release builds with it. -->

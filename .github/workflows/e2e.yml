@@ -23,8 +23,8 @@ jobs:
           - { group: compat, form: long, options: -Draftns.full=true -Draftns.sidebyside.seeds=200 }
           - { group: faults, form: long, options: -Draftns.full=true }
           - { group: scale, form: long, options: -Draftns.full=true }
-          - { group: faults, form: liveness, options: -Draftns.rounds=20 -Dit.test=LivenessE2E }
-          - { group: faults, form: lifecycle, options: -Draftns.rounds=100 -Dit.test=LifecycleRoundsE2E }
+          - { group: faults, form: liveness, options: -Draftns.full=true -Draftns.rounds=20 -Dit.test=LivenessE2E }
+          - { group: faults, form: lifecycle, options: -Draftns.full=true -Draftns.rounds=100 -Dit.test=LifecycleRoundsE2E }
           - group: faults
             form: clients
             options: -Draftns.full=true -Draftns.rounds=10 -Dit.test=ClientFaultsE2E,LinearizableKvE2E,NodeKillE2E

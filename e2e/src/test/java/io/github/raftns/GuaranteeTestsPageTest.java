@@ -42,6 +42,23 @@ final class GuaranteeTestsPageTest {
         });
     }
 
+    /** Maven runs nothing for a name that matches no class, and passes. */
+    @Test
+    void everyClassThatThePomOrTheNightlyWorkflowSelectsExists() throws IOException {
+        List<String> files = testSources().stream()
+                .map(file -> file.getFileName().toString())
+                .toList();
+        for (String selection : List.of("pom.xml", ".github/workflows/e2e.yml")) {
+            String text = Files.readString(TestJvm.projectDirectory().resolve(selection));
+            assertThat(Pattern.compile("\\b[A-Z][a-z]\\w*(IT|E2E)\\b")
+                            .matcher(text)
+                            .results())
+                    .map(name -> name.group() + ".java")
+                    .isNotEmpty()
+                    .isSubsetOf(files);
+        }
+    }
+
     private static void assertRunsIn(String tier, String test, List<Path> sources) throws IOException {
         Matcher name = NAMED_TEST.matcher(test);
         assertThat(name.matches()).as("%s is `Class` or `Class#begin*`", test).isTrue();

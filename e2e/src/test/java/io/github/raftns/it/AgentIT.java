@@ -14,6 +14,7 @@ import io.github.raftns.lab.node.RaftnsNode;
 import io.github.raftns.lab.node.ReadyzLeaderLookup;
 import io.github.raftns.lab.process.Lab;
 import io.github.raftns.lab.rocketmq.ApplicationSpec;
+import io.github.raftns.lab.rocketmq.BrokerSpec;
 import io.github.raftns.lab.rocketmq.ConsumeMode;
 import io.github.raftns.lab.rocketmq.RocketmqVersion;
 import io.github.raftns.lab.rocketmq.SendMode;
@@ -35,7 +36,9 @@ final class AgentIT {
             RaftnsCluster cluster = RaftnsCluster.start(lab, BrokerScenario.NODES, new ReadyzLeaderLookup());
             cluster.awaitReady(TIMEOUT);
             StockBroker broker = BrokerScenario.awaitRegistered(
-                    StockBroker.start(lab, BrokerScenario.spec(RocketmqVersion.V5_5_0, cluster)), cluster);
+                    StockBroker.start(
+                            lab, BrokerSpec.master(RocketmqVersion.V4_9_7, "broker-a", cluster.nameServers())),
+                    cluster);
             RaftnsNode hung = cluster.nodes().get(0);
             List<RaftnsNode> others = cluster.without(hung).nodes();
             StockApplication consumer = startReady(

@@ -105,7 +105,8 @@ final class LeaderKillIT {
     private static ApplicationSpec applicationOn(RaftnsNode node, RaftnsCluster cluster) {
         return ApplicationSpec.of("5.5.1", cluster.nameServers())
                 .startingOn(node.address().toString())
-                .withFlags("-Dlab.timerMillis=1000", "-Drocketmq.client.rebalance.waitInterval=1000")
+                .pollingEverySecond()
+                .withFlags("-Dlab.timerMillis=1000")
                 .sending(SendMode.SYNC, TOPIC, PER_SECOND)
                 .sending(SendMode.SYNC, LATER_TOPIC, PER_SECOND)
                 .consuming(ConsumeMode.PUSH, TOPIC, "first")

@@ -8,6 +8,7 @@ import io.github.raftns.lab.rocketmq.StockNameServer;
 import io.github.raftns.namesrv.it.Cluster;
 import io.github.raftns.rpc.model.HostPort;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.List;
@@ -54,7 +55,7 @@ public final class SideBySide implements AutoCloseable {
 
     /** Starts all servers and waits until they answer. */
     public static SideBySide start(String name) throws InterruptedException {
-        Lab lab = Lab.open(name);
+        Lab lab = Lab.open(name, Duration.ofHours(2));
         SideBySide all = new SideBySide(lab, Cluster.start(lab.directory("cluster"), SETTINGS));
         all.freshStocks();
         return all;

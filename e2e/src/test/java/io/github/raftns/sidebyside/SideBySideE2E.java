@@ -2,6 +2,7 @@ package io.github.raftns.sidebyside;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.github.raftns.lab.process.TestJvm;
 import io.github.raftns.testkit.Group;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -22,8 +23,8 @@ import org.junit.jupiter.api.Timeout;
  * Checks that stock NameServers and raftns give the same replies to the whole corpus and to random sequences, except
  * for {@link ToleratedDifferences}, and the same routes after a {@link BrokerScenario}.
  *
- * <p>{@code -Draftns.sidebyside.seeds=N} plays N random sequences, 6 without it.
- * {@code -Draftns.sidebyside.scenarios=N} runs N scenarios, 2 without it. {@code -Draftns.sidebyside.seed=S}
+ * <p>{@code -Draftns.sidebyside.seeds=N} plays N random sequences, 3 without it.
+ * {@code -Draftns.sidebyside.scenarios=N} runs N scenarios, 1 without it and 4 in the long form. {@code -Draftns.sidebyside.seed=S}
  * begins with another seed.
  */
 @Tag(Group.COMPAT)
@@ -32,11 +33,12 @@ import org.junit.jupiter.api.Timeout;
 final class SideBySideE2E {
 
     private static final int LENGTH = 500;
-    private static final int SEEDS = Integer.getInteger("raftns.sidebyside.seeds", 6);
-    /** Sequences that are also sent to a node drawn for each request: a few in a build, all when a number is given. */
-    private static final int EVERYWHERE = Integer.getInteger("raftns.sidebyside.seeds", 2);
+    private static final int SEEDS = Integer.getInteger("raftns.sidebyside.seeds", 3);
+    /** Sequences that are also sent to a node drawn for each request: one by default, all when a number is given. */
+    private static final int EVERYWHERE = Integer.getInteger("raftns.sidebyside.seeds", 1);
 
-    private static final int SCENARIOS = Integer.getInteger("raftns.sidebyside.scenarios", 2);
+    private static final int SCENARIOS =
+            Integer.getInteger("raftns.sidebyside.scenarios", TestJvm.isFullForm() ? 4 : 1);
     private static final int PAIRS = 32;
     private static final int STEPS_PER_PAIR = 20;
 

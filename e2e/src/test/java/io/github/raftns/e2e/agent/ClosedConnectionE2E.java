@@ -90,6 +90,8 @@ final class ClosedConnectionE2E {
                     lab,
                     ApplicationSpec.of(client, cluster.nameServers())
                             .withAgent()
+                            // A broker forgets a consumer with its connection, until the next heartbeat.
+                            .withFlags("-Dlab.timerMillis=1000")
                             .sending(SendMode.SYNC, TOPIC, PER_SECOND)
                             .sending(SendMode.ASYNC, TOPIC, PER_SECOND)
                             .consuming(ConsumeMode.PUSH, TOPIC, "group-" + client.replace('.', '-')));

@@ -105,6 +105,7 @@ final class ShadedClientE2E {
             throws InterruptedException {
         Path home = lab.directory(name);
         List<String> flags = new ArrayList<>(StockHome.flags(version, home, "128m"));
+        flags.add("-XX:+BytecodeVerificationRemote"); // the relocation rewrites classes
         flags.addAll(List.of(moreFlags));
         JavaProgram program = new JavaProgram(
                 Drivers.classPath(version) + File.pathSeparator + clientClassPath,

@@ -60,7 +60,7 @@ final class PowerFailureE2E {
     private static void cutPower(RaftnsCluster cluster, List<LoopDisk> disks) throws InterruptedException {
         cluster.nodes().forEach(node -> node.process().pause());
         for (LoopDisk disk : disks) {
-            Path image = imageOf(disk);
+            Path image = disk.image();
             await("a copy during which the kernel has not written to " + image)
                     .atMost(PATIENCE)
                     .until(() -> {
@@ -72,16 +72,8 @@ final class PowerFailureE2E {
         cluster.killAll();
         for (LoopDisk disk : disks) {
             disk.awaitReleased();
-            Command.run("mv", copyOf(disk), imageOf(disk).toString());
+            Command.run("mv", copyOf(disk), disk.image().toString());
         }
-    }
-
-    private static Path imageOf(LoopDisk disk) {
-        return disk.wrapper().stream()
-                .filter(word -> word.endsWith(".image"))
-                .map(Path::of)
-                .findFirst()
-                .orElseThrow();
     }
 
     private static String copyOf(LoopDisk disk) {

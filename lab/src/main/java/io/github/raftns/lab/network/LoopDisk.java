@@ -66,6 +66,10 @@ public final class LoopDisk {
         return mountPoint.resolve("data");
     }
 
+    public Path image() {
+        return image;
+    }
+
     /** Runs a program that has the disk. */
     public List<String> wrapper() {
         return List.of(

@@ -1,6 +1,6 @@
 package io.github.raftns.lab.rocketmq;
 
-import io.github.raftns.lab.process.Lab;
+import io.github.raftns.lab.process.BuildCache;
 import io.github.raftns.lab.process.MavenClassPath;
 import io.github.raftns.lab.process.TestJvm;
 import java.io.ByteArrayOutputStream;
@@ -13,6 +13,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import javax.tools.ToolProvider;
 
 /** Compiles the application in {@code lab/src/application} against a release of RocketMQ's client, which Maven fetches. */
@@ -22,6 +23,7 @@ public final class ApplicationBuild {
     static final String GRPC_PROGRAM = "GrpcMain";
     static final String GRPC_PLAN_PROGRAM = "GrpcPlanMain";
 
+    private static final Path SOURCES = TestJvm.projectDirectory().resolve("lab/src/application/java");
     private static final Pattern PROJECT_VERSION = Pattern.compile("<version>([^<]+)");
 
     /** In these releases the hook that signs requests is not part of the client's jar. */
@@ -63,22 +65,33 @@ public final class ApplicationBuild {
         }
     }
 
-    /** Compiles what the specification needs, once for each lab, and returns the application's class path. */
-    static String classPath(Lab lab, ApplicationSpec spec) throws InterruptedException {
+    /** Compiles what the specification needs, once for each state of the sources, and returns the application's class path. */
+    static String classPath(ApplicationSpec spec) throws InterruptedException {
         String libraries =
                 switch (spec.program()) {
                     case PROXY_PROGRAM -> classPathOf("rocketmq-proxy", spec.client());
                     case GRPC_PROGRAM, GRPC_PLAN_PROGRAM -> classPathOf("rocketmq-client-java", spec.client());
                     default -> clientClassPath(spec.client());
                 };
-        Path classes = lab.directory("application-classes-" + spec.client());
-        for (String name : spec.rootClasses()) {
-            String file = PACKAGE.replace('.', '/') + "/" + name;
-            if (Files.notExists(classes.resolve(file + ".class"))) {
-                compile(file + ".java", libraries, classes);
+        Path classes = BuildCache.alone(cache -> {
+            String name = spec.client() + "-" + String.join("-", spec.rootClasses()) + "-" + latestChangeMillis();
+            Path all = Files.createDirectories(cache.resolve("applications"));
+            if (Files.notExists(all.resolve(name))) {
+                Path unfinished = Files.createDirectories(all.resolve(name + ".unfinished"));
+                spec.rootClasses()
+                        .forEach(root ->
+                                compile(PACKAGE.replace('.', '/') + "/" + root + ".java", libraries, unfinished));
+                Files.move(unfinished, all.resolve(name));
             }
-        }
+            return all.resolve(name);
+        });
         return classes + File.pathSeparator + libraries + (spec.callsAgent() ? File.pathSeparator + agentJar() : "");
+    }
+
+    private static long latestChangeMillis() throws IOException {
+        try (Stream<Path> files = Files.walk(SOURCES)) {
+            return files.mapToLong(file -> file.toFile().lastModified()).max().orElseThrow();
+        }
     }
 
     private static String classPathOf(String artifact, String release) throws InterruptedException {
@@ -93,10 +106,10 @@ public final class ApplicationBuild {
     }
 
     private static void compile(String file, String libraries, Path classes) {
-        Path sources = TestJvm.projectDirectory().resolve("lab/src/application/java");
+
         List<String> words = new ArrayList<>(List.of("--release", "8", "-proc:none", "-d", classes.toString()));
-        words.addAll(List.of("-cp", classes + File.pathSeparator + libraries, "-sourcepath", sources.toString()));
-        words.add(sources.resolve(file).toString());
+        words.addAll(List.of("-cp", classes + File.pathSeparator + libraries, "-sourcepath", SOURCES.toString()));
+        words.add(SOURCES.resolve(file).toString());
         ByteArrayOutputStream output = new ByteArrayOutputStream();
         if (ToolProvider.getSystemJavaCompiler().run(null, output, output, words.toArray(String[]::new)) != 0) {
             throw new IllegalStateException(

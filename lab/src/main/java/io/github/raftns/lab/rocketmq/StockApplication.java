@@ -64,7 +64,7 @@ public final class StockApplication {
                 lab,
                 spec,
                 wrapper,
-                List.of("-cp", ApplicationBuild.classPath(lab, spec), ApplicationBuild.PACKAGE + "." + spec.program()));
+                List.of("-cp", ApplicationBuild.classPath(spec), ApplicationBuild.PACKAGE + "." + spec.program()));
     }
 
     /** Starts an executable jar that brings its own client and prints the same lines. */

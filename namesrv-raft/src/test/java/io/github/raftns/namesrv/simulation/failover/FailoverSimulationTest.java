@@ -43,9 +43,10 @@ class FailoverSimulationTest {
         }
     }
 
+    /** {@link FailoverSimulationIT} goes on from there. */
     @Test
     void theInvariantsHold() {
-        LongStream.rangeClosed(1, 40).forEach(FailoverSimulationTest::assertInvariants);
+        LongStream.rangeClosed(1, 10).forEach(FailoverSimulationTest::assertInvariants);
     }
 
     @Test
@@ -64,7 +65,7 @@ class FailoverSimulationTest {
                 .isTrue();
     }
 
-    private static void assertInvariants(long seed) {
+    static void assertInvariants(long seed) {
         FailoverWorld world = run(seed, Planted.NONE);
         assertThat(world.violations)
                 .as("seed %d, with %s", seed, world.groups.get(0).settings)
