@@ -1,10 +1,12 @@
 package io.github.raftns.client.call;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatCode;
 
 import io.github.raftns.client.ClientOptions;
 import io.github.raftns.client.NameServerClient;
 import io.github.raftns.client.api.NameServerException;
+import io.github.raftns.client.api.Standing;
 import io.github.raftns.client.testing.ScriptedNode;
 import io.github.raftns.client.testing.ScriptedRoutes;
 import io.github.raftns.client.testing.ScriptedSessions;
@@ -18,6 +20,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -76,6 +79,42 @@ class UnderFireIT {
             nodes.forEach(SocketNode::close);
         }
         assertThat(sessions.applied).doesNotHaveDuplicates().containsAll(written);
+    }
+
+    @Test
+    @Timeout(5 * Waits.LIMIT_SECONDS)
+    void aWriteIgnoredOnAConnectionThatStaysOpenIsRetriedOnANodeThatReturns() {
+        Waits.withGrowingTimeout(millis -> {
+            try (SocketNode leader = new SocketNode("1");
+                    SocketNode follower = new SocketNode("2")) {
+                writeWhileTheFollowerReturns(leader, follower, Duration.ofMillis(millis));
+            }
+        });
+    }
+
+    private static void writeWhileTheFollowerReturns(SocketNode leader, SocketNode follower, Duration timeout) {
+        ScriptedNode.cluster(leader.node, follower.node);
+        ScriptedSessions sessions = new ScriptedSessions();
+        leader.node.script = sessions;
+        follower.node.script = sessions;
+        follower.kill();
+        ClientOptions options = ClientOptions.of(leader.node.address + ";" + follower.node.address)
+                .withTimeout(timeout);
+        try (NameServerClient client = NameServerClient.start(options)) {
+            assertThatCode(() -> client.putKv("n", "k", "first")).doesNotThrowAnyException();
+            Waits.await()
+                    .until(() -> client.cluster().nodes().stream()
+                            .anyMatch(node -> node.address().equals(follower.node.address)
+                                    && !node.standing().isBetterThan(Standing.SILENT)));
+
+            leader.node.holding = true;
+            Future<?> write = CompletableFuture.runAsync(() -> client.putKv("n", "k", "second"));
+            Waits.await().until(() -> leader.node.ignored.get() > 0 || write.isDone());
+            follower.restart();
+
+            assertThat(write).succeedsWithin(Waits.LIMIT);
+            assertThat(sessions.applied).containsExactly("first", "second");
+        }
     }
 
     private static String work(
