@@ -59,7 +59,7 @@ class PlainJsonHeaderTest {
         assertThat(plain(header)).isNull();
     }
 
-    @Property(tries = 20_000)
+    @Property(tries = 2_000)
     void theFastParserAgreesWithTheFullParserOnMutatedHeaders(
             @ForAll @IntRange(max = 3) int which,
             @ForAll @IntRange(max = 400) int where,

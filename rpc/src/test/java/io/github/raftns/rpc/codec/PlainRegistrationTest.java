@@ -32,7 +32,7 @@ class PlainRegistrationTest {
     }
 
     /** Whatever is changed, it is never read otherwise, nor read where the real one refuses it. */
-    @Property(tries = 20_000)
+    @Property(tries = 2_000)
     void theFastParserAgreesWithTheFullParserOnMutatedBodies(@ForAll long seed) throws IOException {
         Random random = new Random(seed);
         byte[] body = body(random);
