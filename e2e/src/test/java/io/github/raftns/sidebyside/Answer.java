@@ -1,6 +1,10 @@
 package io.github.raftns.sidebyside;
 
 import io.github.raftns.rpc.message.HeaderForm;
+import io.github.raftns.testkit.RawFrame;
+import java.nio.ByteBuffer;
+import java.nio.charset.CharacterCodingException;
+import java.nio.charset.StandardCharsets;
 import java.util.Collections;
 import java.util.List;
 import java.util.SortedMap;
@@ -38,6 +42,42 @@ record Answer(
     Answer {
         extFields = extFields == null ? null : Collections.unmodifiableSortedMap(new TreeMap<>(extFields));
         fields = List.copyOf(fields);
+    }
+
+    static Answer of(RawFrame reply) {
+        return reply.type() == RawFrame.JSON ? ofJson(reply) : ofBinary(reply);
+    }
+
+    private static Answer ofJson(RawFrame reply) {
+        Json.Fields header = (Json.Fields) Json.parse(text(reply.header()));
+        SortedMap<String, String> extFields = null;
+        if (header.get("extFields") instanceof Json.Fields sent) {
+            extFields = new TreeMap<>();
+            for (Json.Field field : sent.fields()) {
+                extFields.put(field.name(), field.value().scalarText());
+            }
+        }
+        String remark =
+                header.get("remark") == null ? null : header.get("remark").scalarText();
+        List<String> names = header.fields().stream().map(Json.Field::name).toList();
+        return new Answer(Kind.REPLY, HeaderForm.JSON, reply.code(), remark, extFields, names, text(reply.body()));
+    }
+
+    private static Answer ofBinary(RawFrame reply) {
+        SortedMap<String, String> extFields = new TreeMap<>();
+        reply.binaryFields().forEach((name, value) -> extFields.put(name, value.hasRemaining() ? text(value) : null));
+        String remark = reply.binaryRemark().hasRemaining() ? text(reply.binaryRemark()) : null;
+        return new Answer(Kind.REPLY, HeaderForm.BINARY, reply.code(), remark, extFields, List.of(), text(reply.body()))
+                .inBinary();
+    }
+
+    /** Decodes UTF-8, or else ISO 8859-1, so that unequal bytes stay unequal. */
+    private static String text(ByteBuffer bytes) {
+        try {
+            return StandardCharsets.UTF_8.newDecoder().decode(bytes.duplicate()).toString();
+        } catch (CharacterCodingException notUtf8) {
+            return "not UTF-8: " + StandardCharsets.ISO_8859_1.decode(bytes);
+        }
     }
 
     private static Answer none(Kind kind) {

@@ -2,6 +2,7 @@ package io.github.raftns.sidebyside;
 
 import io.github.raftns.rpc.message.HeaderForm;
 import io.github.raftns.rpc.model.EncodedBody;
+import io.github.raftns.testkit.RawFrame;
 import java.nio.charset.StandardCharsets;
 import java.util.Collections;
 import java.util.SortedMap;
@@ -81,5 +82,10 @@ record Ask(
         String text = new String(body.toByteArray(), StandardCharsets.UTF_8);
         return code + " by " + speaker + " as " + version + " in " + form + (oneway ? " oneway " : " ") + fields
                 + (text.length() > SHOWN_BODY_BYTES ? text.substring(0, SHOWN_BODY_BYTES) + "..." : text);
+    }
+
+    RawFrame frame(int opaque) {
+        return RawFrame.of(
+                form.type(), code, version.number(), opaque, oneway ? RawFrame.ONEWAY : 0, fields, body.toByteArray());
     }
 }

@@ -1,11 +1,11 @@
 package io.github.raftns.sidebyside;
 
 import io.github.raftns.rpc.model.HostPort;
-import io.github.raftns.testkit.JsonFrame;
-import java.io.DataInputStream;
+import io.github.raftns.testkit.RawPeer;
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.net.Socket;
+import java.net.SocketAddress;
+import java.time.Duration;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
@@ -17,12 +17,14 @@ import java.util.concurrent.TimeUnit;
 final class BrokerSocket implements AutoCloseable {
     private static final int REPLY_TIMEOUT_SECONDS = 30;
 
-    private final Socket socket;
+    private final RawPeer peer;
+    private final SocketAddress remote;
     private final BlockingQueue<Answer> replies = new LinkedBlockingQueue<>();
     private int opaque;
 
-    private BrokerSocket(Socket socket) {
-        this.socket = socket;
+    private BrokerSocket(Socket socket) throws IOException {
+        peer = new RawPeer(socket, Duration.ZERO);
+        remote = socket.getRemoteSocketAddress();
     }
 
     static BrokerSocket connect(HostPort server) throws IOException {
@@ -30,7 +32,6 @@ final class BrokerSocket implements AutoCloseable {
     }
 
     static BrokerSocket serve(Socket socket) throws IOException {
-        socket.setTcpNoDelay(true);
         BrokerSocket connection = new BrokerSocket(socket);
         Thread reader = new Thread(connection::read, "simulated-broker-reader");
         reader.setDaemon(true);
@@ -40,41 +41,26 @@ final class BrokerSocket implements AutoCloseable {
 
     /** Sends a request and waits for its reply, or for the end of the connection. */
     Answer ask(Ask ask) throws IOException, InterruptedException {
-        opaque++;
-        write(WireForm.frame(ask, opaque));
+        peer.send(ask.frame(++opaque));
         Answer answer = replies.poll(REPLY_TIMEOUT_SECONDS, TimeUnit.SECONDS);
         if (answer == null) {
-            throw new IOException(socket.getRemoteSocketAddress() + " did not answer " + ask);
+            throw new IOException(remote + " did not answer " + ask);
         }
         return answer;
     }
 
     private void read() {
-        try (socket) {
-            DataInputStream input = new DataInputStream(socket.getInputStream());
+        try (peer) {
             while (true) {
-                WireForm.Incoming incoming = WireForm.read(input);
-                if (incoming.isReply()) {
-                    replies.add(incoming.answer());
-                } else if (incoming.isQuestion()) {
-                    write(JsonFrame.notSupported(incoming.opaque()));
-                }
+                replies.add(Answer.of(peer.readReply()));
             }
         } catch (IOException ended) {
             replies.add(Answer.CLOSED);
         }
     }
 
-    private synchronized void write(byte[] frame) throws IOException {
-        socket.getOutputStream().write(frame);
-    }
-
     @Override
     public void close() {
-        try {
-            socket.close();
-        } catch (IOException failure) {
-            throw new UncheckedIOException(failure);
-        }
+        peer.close();
     }
 }

@@ -1,13 +1,11 @@
 package io.github.raftns.sidebyside;
 
 import io.github.raftns.rpc.model.HostPort;
-import io.github.raftns.testkit.JsonFrame;
-import java.io.DataInputStream;
+import io.github.raftns.testkit.RawFrame;
+import io.github.raftns.testkit.RawPeer;
 import java.io.EOFException;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.net.InetSocketAddress;
-import java.net.Socket;
 import java.net.SocketException;
 import java.net.SocketTimeoutException;
 import java.time.Duration;
@@ -29,16 +27,13 @@ final class Line implements AutoCloseable {
     private static final Duration OVERTAKEN = Duration.ofMillis(30);
 
     private final HostPort server;
-    private final Socket socket = new Socket();
-    private final DataInputStream input;
+    private final RawPeer peer;
     private int opaque;
 
     Line(HostPort server) {
         this.server = server;
         try {
-            socket.setTcpNoDelay(true);
-            socket.connect(new InetSocketAddress(server.host(), server.port()), Math.toIntExact(PATIENCE.toMillis()));
-            input = new DataInputStream(socket.getInputStream());
+            peer = RawPeer.connect(server.host(), server.port(), PATIENCE);
         } catch (IOException refused) {
             throw new UncheckedIOException(refused);
         }
@@ -98,30 +93,21 @@ final class Line implements AutoCloseable {
     }
 
     private int send(Ask ask) throws IOException {
-        int number = ++opaque;
-        write(WireForm.frame(ask, number));
-        return number;
-    }
-
-    private void write(byte[] frame) throws IOException {
-        socket.getOutputStream().write(frame);
-        socket.getOutputStream().flush();
+        peer.send(ask.frame(++opaque));
+        return opaque;
     }
 
     /** Empty when the reply did not come in time, or the one to {@code instead} came first. */
     private Optional<Answer> await(int number, int instead, Duration patience) throws IOException {
-        socket.setSoTimeout(Math.toIntExact(patience.toMillis()));
+        peer.setTimeout(patience);
         try {
             while (true) {
-                WireForm.Incoming incoming = WireForm.read(input);
-                if (incoming.isReply() && incoming.opaque() == number) {
-                    return Optional.of(incoming.answer());
+                RawFrame reply = peer.readReply();
+                if (reply.opaque() == number) {
+                    return Optional.of(Answer.of(reply));
                 }
-                if (incoming.isReply() && incoming.opaque() == instead) {
+                if (reply.opaque() == instead) {
                     return Optional.empty();
-                }
-                if (incoming.isQuestion()) {
-                    write(JsonFrame.notSupported(incoming.opaque()));
                 }
             }
         } catch (SocketTimeoutException nothing) {
@@ -131,10 +117,6 @@ final class Line implements AutoCloseable {
 
     @Override
     public void close() {
-        try {
-            socket.close();
-        } catch (IOException failure) {
-            throw new UncheckedIOException(failure);
-        }
+        peer.close();
     }
 }

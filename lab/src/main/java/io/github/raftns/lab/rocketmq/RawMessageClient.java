@@ -1,14 +1,13 @@
 package io.github.raftns.lab.rocketmq;
 
 import io.github.raftns.lab.traffic.RawClient;
-import io.github.raftns.lab.traffic.RawResponse;
 import io.github.raftns.rpc.auth.RequestSigner;
 import io.github.raftns.rpc.message.OutgoingRequest;
 import io.github.raftns.rpc.model.EncodedBody;
 import io.github.raftns.rpc.model.HostPort;
+import io.github.raftns.testkit.RawFrame;
+import io.github.raftns.testkit.RawPeer;
 import java.io.IOException;
-import java.net.InetSocketAddress;
-import java.net.Socket;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -33,7 +32,7 @@ public final class RawMessageClient implements AutoCloseable {
     private static final int PULL_NOT_FOUND = 19;
 
     /** As a stock client's. */
-    private static final int TIMEOUT_MILLIS = (int) Duration.ofSeconds(3).toMillis();
+    private static final Duration TIMEOUT = Duration.ofSeconds(3);
 
     private static final Pattern BROKER_DATA = Pattern.compile("\\{[^{}]*\"brokerAddrs\":\\{[^{}]*}[^{}]*}");
     private static final Pattern MASTER = Pattern.compile("[{,]\"?0\"?:\"([^\"]+)\"");
@@ -42,7 +41,7 @@ public final class RawMessageClient implements AutoCloseable {
 
     private final String topic;
     private final RequestSigner signer;
-    private final Map<HostPort, Socket> connections = new HashMap<>();
+    private final Map<HostPort, RawPeer> connections = new HashMap<>();
 
     public RawMessageClient(String topic, RequestSigner signer) {
         this.topic = topic;
@@ -60,14 +59,14 @@ public final class RawMessageClient implements AutoCloseable {
     public boolean deleteTopic(HostPort broker) throws IOException {
         // A broker of 5.5.1 without its timer deletes the topic and then answers with an error.
         ask(broker, DELETE_TOPIC_IN_BROKER, Map.of(), "");
-        RawResponse topics = ask(broker, GET_ALL_TOPIC_CONFIG, Map.of(), "");
-        return topics.code() == SUCCESS && !topics.body().contains("\"" + topic + "\"");
+        RawFrame topics = ask(broker, GET_ALL_TOPIC_CONFIG, Map.of(), "");
+        return topics.code() == SUCCESS && !topics.bodyText().contains("\"" + topic + "\"");
     }
 
     /** Returns the address that the topic's route has under id 0 of this broker name. */
     public Optional<HostPort> routedMaster(HostPort nameServer, String brokerName) throws IOException {
         return BROKER_DATA
-                .matcher(ask(nameServer, GET_ROUTEINFO_BY_TOPIC, Map.of(), "").body())
+                .matcher(ask(nameServer, GET_ROUTEINFO_BY_TOPIC, Map.of(), "").bodyText())
                 .results()
                 .filter(data -> data.group().contains("\"brokerName\":\"" + brokerName + "\""))
                 .flatMap(data -> MASTER.matcher(data.group()).results())
@@ -98,24 +97,24 @@ public final class RawMessageClient implements AutoCloseable {
      */
     public Set<Long> pullAll(HostPort broker) throws IOException {
         Set<Long> numbers = new HashSet<>();
-        RawResponse reply = pull(broker, 0);
+        RawFrame reply = pull(broker, 0);
         for (long offset = 0; reply.code() != PULL_NOT_FOUND; reply = pull(broker, offset)) {
-            NUMBER.matcher(reply.body()).results().forEach(found -> numbers.add(Long.parseLong(found.group(1))));
+            NUMBER.matcher(reply.bodyText()).results().forEach(found -> numbers.add(Long.parseLong(found.group(1))));
             long next = NEXT_OFFSET
-                    .matcher(reply.header())
+                    .matcher(reply.headerText())
                     .results()
                     .mapToLong(found -> Long.parseLong(found.group(1)))
                     .findFirst()
                     .orElse(offset);
             if (next <= offset) {
-                throw new IOException(broker + " refuses a pull from offset " + offset + ": " + reply.header());
+                throw new IOException(broker + " refuses a pull from offset " + offset + ": " + reply.headerText());
             }
             offset = next;
         }
         return numbers;
     }
 
-    private RawResponse pull(HostPort broker, long offset) throws IOException {
+    private RawFrame pull(HostPort broker, long offset) throws IOException {
         Map<String, String> fields = Map.of(
                 "consumerGroup", "TOOLS_CONSUMER",
                 "queueId", "0",
@@ -130,31 +129,26 @@ public final class RawMessageClient implements AutoCloseable {
         return ask(broker, PULL_MESSAGE, fields, "");
     }
 
-    private RawResponse ask(HostPort server, int code, Map<String, String> fields, String body) throws IOException {
+    private RawFrame ask(HostPort server, int code, Map<String, String> fields, String body) throws IOException {
         TreeMap<String, String> all = new TreeMap<>(fields);
         all.put("topic", topic);
         OutgoingRequest request = signer.sign(OutgoingRequest.of(code, all, EncodedBody.utf8(body)));
-        Socket socket = connections.computeIfAbsent(server, any -> new Socket());
+        if (!connections.containsKey(server)) {
+            connections.put(server, RawPeer.connect(server.host(), server.port(), TIMEOUT));
+        }
+        RawPeer peer = connections.get(server);
         try {
-            if (!socket.isConnected()) {
-                socket.connect(new InetSocketAddress(server.host(), server.port()), TIMEOUT_MILLIS);
-                socket.setSoTimeout(TIMEOUT_MILLIS);
-            }
-            socket.getOutputStream()
-                    .write(RawClient.frame(
-                            code, request.extFields(), request.body().toByteArray()));
-            return RawClient.read(socket);
+            peer.send(RawClient.frame(code, request.extFields(), request.body().toByteArray()));
+            return peer.readReply();
         } catch (IOException failure) {
             connections.remove(server);
-            socket.close();
+            peer.close();
             throw failure;
         }
     }
 
     @Override
     public void close() throws IOException {
-        for (Socket socket : connections.values()) {
-            socket.close();
-        }
+        connections.values().forEach(RawPeer::close);
     }
 }

@@ -4,6 +4,7 @@ import io.github.raftns.lab.process.ChildProcess;
 import io.github.raftns.lab.process.JavaProgram;
 import io.github.raftns.lab.process.Lab;
 import io.github.raftns.lab.process.TestJvm;
+import io.github.raftns.testkit.RawFrame;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.StandardSocketOptions;
@@ -21,8 +22,6 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.IntFunction;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 
 /**
  * Runs as a child process that simulates many brokers by their connections alone. Each is registered with every
@@ -42,7 +41,6 @@ public final class SimulatedBrokers {
     private static final int HEARTBEAT = 904;
     private static final int FIRST_BEATS_PER_SECOND = 100;
     private static final long PERIOD_NANOS = TimeUnit.SECONDS.toNanos(1);
-    private static final Pattern CODE = Pattern.compile("\"code\":(-?\\d+)");
 
     private final Selector selector = Selector.open();
     private final List<NameServerConnection> lines = new ArrayList<>();
@@ -190,14 +188,14 @@ public final class SimulatedBrokers {
             return channel.read(bytes) >= 0;
         }
 
-        /** The next whole frame as header and body in one text; null when there is none. */
-        String next() {
+        /** Returns the next whole frame, or null if there is none. */
+        RawFrame next() throws IOException {
             bytes.flip();
-            String frame = null;
+            RawFrame frame = null;
             if (bytes.remaining() >= 4 && bytes.remaining() >= 4 + bytes.getInt(bytes.position())) {
-                byte[] text = new byte[bytes.getInt()];
-                bytes.get(text);
-                frame = new String(text, StandardCharsets.UTF_8);
+                byte[] content = new byte[bytes.getInt()];
+                bytes.get(content);
+                frame = RawFrame.parse(ByteBuffer.wrap(content));
             }
             bytes.compact();
             return frame;
@@ -261,9 +259,10 @@ public final class SimulatedBrokers {
                 if (!frames.readFrom(channel)) {
                     throw new IOException("closed by the NameServer");
                 }
-                for (String frame = frames.next(); frame != null && channel != null; frame = frames.next()) {
-                    if (RawClient.isQuestion(frame)) {
-                        unsent.add(ByteBuffer.wrap(RawClient.codeUnknown(frame)));
+                for (RawFrame frame = frames.next(); frame != null && channel != null; frame = frames.next()) {
+                    if (!frame.isReply()) {
+                        unsent.add(ByteBuffer.wrap(
+                                frame.reply(RawFrame.NOT_SUPPORTED).bytes()));
                         write(key);
                     } else {
                         answered(frame);
@@ -289,16 +288,15 @@ public final class SimulatedBrokers {
             }
         }
 
-        private void answered(String frame) {
+        private void answered(RawFrame frame) {
             answered++;
             waiting = false;
-            Matcher code = CODE.matcher(frame);
-            boolean good = code.find() && code.group(1).equals("0") && !frame.contains("\"changed\":\"true\"");
+            boolean good = frame.code() == 0 && !frame.headerText().contains("\"changed\":\"true\"");
             if (!good) {
                 greeted = false;
                 refused++;
                 if (refused < 20) {
-                    System.out.println("REFUSED " + frame);
+                    System.out.println("REFUSED " + frame.headerText());
                 }
             } else if (!wasRegistered) {
                 wasRegistered = true;
@@ -328,9 +326,10 @@ public final class SimulatedBrokers {
             if (!frames.readFrom(channel)) {
                 throw new IOException("hung up");
             }
-            for (String frame = frames.next(); frame != null; frame = frames.next()) {
+            for (RawFrame frame = frames.next(); frame != null; frame = frames.next()) {
                 // so little always fits
-                channel.write(ByteBuffer.wrap(RawClient.codeUnknown(frame)));
+                channel.write(
+                        ByteBuffer.wrap(frame.reply(RawFrame.NOT_SUPPORTED).bytes()));
             }
         }
     }

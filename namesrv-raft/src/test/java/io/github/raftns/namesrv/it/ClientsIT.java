@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.github.raftns.rpc.message.HeaderForm;
 import io.github.raftns.rpc.message.RequestCode;
 import io.github.raftns.rpc.model.EncodedBody;
-import io.github.raftns.testkit.JsonFrame;
+import io.github.raftns.testkit.RawFrame;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -218,7 +218,7 @@ class ClientsIT {
         String header =
                 "{'code':%d,'extFields':{%s},'language':'%s','version':%d}".formatted(code, fields, language, version);
         assertThat(connection
-                        .add(JsonFrame.of(header.replace('\'', '"'), new byte[0]))
+                        .add(RawFrame.json(header.replace('\'', '"')).bytes())
                         .send())
                 .isPresent();
     }

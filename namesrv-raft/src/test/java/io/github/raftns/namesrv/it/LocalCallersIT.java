@@ -8,8 +8,8 @@ import io.github.raftns.rpc.message.RequestCode;
 import io.github.raftns.rpc.model.HostPort;
 import io.github.raftns.rpc.wire.AdminRequest;
 import io.github.raftns.rpc.wire.ListMembers;
-import io.github.raftns.testkit.JsonFrame;
-import java.io.DataInputStream;
+import io.github.raftns.testkit.RawFrame;
+import io.github.raftns.testkit.RawPeer;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.Socket;
@@ -59,9 +59,9 @@ class LocalCallersIT {
     @CsvSource({"127.0.0.1, false", "127.0.0.6, true"})
     void aSidecarIsNotLocalOnTheRemotingPort(String source, boolean refused) throws IOException {
         try (Socket socket = connect(source, cluster.member(TRUSTING).remoting())) {
-            socket.getOutputStream().write(JsonFrame.of("{\"code\":" + RequestCode.ADMINISTER_CLUSTER + "}", COMMAND));
-            DataInputStream reply = new DataInputStream(socket.getInputStream());
-            assertThat(new String(reply.readNBytes(reply.readInt()), UTF_8)).contains(refused ? REFUSAL : "voter");
+            RawFrame reply = RawPeer.wrap(socket)
+                    .ask(RawFrame.json("{\"code\":" + RequestCode.ADMINISTER_CLUSTER + "}", COMMAND));
+            assertThat(reply.headerText() + reply.bodyText()).contains(refused ? REFUSAL : "voter");
         }
     }
 

@@ -1,24 +1,19 @@
 package io.github.raftns.namesrv.it;
 
-import io.github.raftns.rpc.codec.Frame;
 import io.github.raftns.rpc.codec.FrameException;
 import io.github.raftns.rpc.codec.FrameLimits;
 import io.github.raftns.rpc.codec.FrameParser;
 import io.github.raftns.rpc.codec.ResponseDecoder;
 import io.github.raftns.rpc.message.IncomingResponse;
 import io.github.raftns.rpc.model.HostPort;
-import io.github.raftns.testkit.JsonFrame;
+import io.github.raftns.testkit.RawFrame;
+import io.github.raftns.testkit.RawPeer;
 import io.netty.buffer.Unpooled;
-import java.io.DataInputStream;
 import java.io.EOFException;
 import java.io.IOException;
-import java.io.OutputStream;
-import java.net.InetSocketAddress;
-import java.net.Socket;
 import java.net.SocketTimeoutException;
-import java.util.Map;
+import java.time.Duration;
 import java.util.SortedMap;
-import java.util.stream.Collectors;
 
 /**
  * Imitates the connection of a stock broker, with one request in flight. It writes requests itself, because tests need
@@ -27,18 +22,14 @@ import java.util.stream.Collectors;
  */
 final class StockConnection implements AutoCloseable {
     /** Longer than any node takes to answer or to give a request up. */
-    private static final int ANSWER_MILLIS = 15_000;
+    private static final Duration TIMEOUT = Duration.ofSeconds(15);
 
-    private final Socket socket = new Socket();
-    private final DataInputStream input;
+    private final RawPeer peer;
     private int opaque;
 
     /** @throws IOException when nobody listens there */
     StockConnection(HostPort node) throws IOException {
-        socket.setTcpNoDelay(true);
-        socket.setSoTimeout(ANSWER_MILLIS);
-        socket.connect(new InetSocketAddress(node.host(), node.port()), ANSWER_MILLIS);
-        input = new DataInputStream(socket.getInputStream());
+        peer = RawPeer.connect(node.host(), node.port(), TIMEOUT);
     }
 
     /**
@@ -47,16 +38,7 @@ final class StockConnection implements AutoCloseable {
      */
     synchronized IncomingResponse ask(int code, int version, SortedMap<String, String> fields, byte[] body)
             throws IOException {
-        byte[] request = JsonFrame.of(header(code, version, ++opaque, fields), body);
-        OutputStream output = socket.getOutputStream();
-        output.write(request);
-        output.flush();
-        Frame frame = read();
-        while (!frame.header().isResponse()) {
-            output.write(JsonFrame.notSupported(frame.header().opaque())); // a node takes those who are silent for gone
-            frame = read();
-        }
-        return ResponseDecoder.response(frame);
+        return decode(peer.ask(RawFrame.of(RawFrame.JSON, code, version, ++opaque, 0, fields, body)));
     }
 
     /**
@@ -65,7 +47,7 @@ final class StockConnection implements AutoCloseable {
      */
     synchronized boolean readsEnd() throws IOException {
         try {
-            while (!read().header().isResponse()) {
+            while (!peer.read().isReply()) {
                 // the next one
             }
             return false;
@@ -76,30 +58,17 @@ final class StockConnection implements AutoCloseable {
         }
     }
 
-    private Frame read() throws IOException {
-        byte[] bytes = new byte[input.readInt()];
-        input.readFully(bytes);
+    static IncomingResponse decode(RawFrame reply) throws IOException {
         try {
-            return new FrameParser(FrameLimits.defaults()).parse(Unpooled.wrappedBuffer(bytes));
+            return ResponseDecoder.response(
+                    new FrameParser(FrameLimits.defaults()).parse(Unpooled.wrappedBuffer(reply.bytesAfterLength())));
         } catch (FrameException unreadable) {
             throw new IOException("what the node sent is no frame", unreadable);
         }
     }
 
-    private static String header(int code, int version, int opaque, Map<String, String> fields) {
-        String members = fields.entrySet().stream()
-                .map(field -> '"' + field.getKey() + "\":\"" + field.getValue() + '"')
-                .collect(Collectors.joining(","));
-        return "{\"code\":" + code + ",\"extFields\":{" + members + "},\"flag\":0,\"language\":\"JAVA\",\"opaque\":"
-                + opaque + ",\"serializeTypeCurrentRPC\":\"JSON\",\"version\":" + version + '}';
-    }
-
     @Override
     public void close() {
-        try {
-            socket.close();
-        } catch (IOException alreadyGone) {
-            throw new IllegalStateException("a socket that cannot be closed", alreadyGone);
-        }
+        peer.close();
     }
 }

@@ -1,13 +1,10 @@
 package io.github.raftns.namesrv.testing;
 
-import java.io.DataInputStream;
+import io.github.raftns.testkit.RawFrame;
+import io.github.raftns.testkit.RawPeer;
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
-import java.net.Socket;
-import java.nio.ByteBuffer;
-import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Queue;
 import java.util.concurrent.BlockingQueue;
@@ -25,17 +22,17 @@ public final class ListeningBroker implements AutoCloseable {
     private static final long PATIENCE_SECONDS = 30;
 
     private final ServerSocket door;
-    private final List<Socket> taken = new CopyOnWriteArrayList<>();
+    private final List<RawPeer> taken = new CopyOnWriteArrayList<>();
     private final BlockingQueue<String> heard = new LinkedBlockingQueue<>();
     private final Queue<Unanswered> unanswered = new ConcurrentLinkedQueue<>();
     private final AtomicInteger open = new AtomicInteger();
     private final Thread acceptor;
     private volatile boolean answering;
     private volatile boolean deafToProbes;
-    private volatile int answerCode = 3;
+    private volatile int answerCode = RawFrame.NOT_SUPPORTED;
     private volatile boolean enforcingTls;
 
-    private record Unanswered(Socket socket, String header) {}
+    private record Unanswered(RawPeer peer, RawFrame request) {}
 
     public ListeningBroker() throws IOException {
         this(0);
@@ -109,69 +106,48 @@ public final class ListeningBroker implements AutoCloseable {
     public void answer(int number) throws IOException {
         Unanswered next = List.copyOf(unanswered).get(number);
         unanswered.remove(next);
-        answer(next.socket(), next.header());
-    }
-
-    private void answer(Socket socket, String header) throws IOException {
-        String opaque = header.replaceFirst("(?s).*\"opaque\":(-?\\d+).*", "$1");
-        byte[] answer = ("{\"code\":" + answerCode + ",\"flag\":1,\"language\":\"JAVA\",\"opaque\":" + opaque
-                        + ",\"remark\":\" request type not supported\",\"serializeTypeCurrentRPC\":\"JSON\",\"version\":493}")
-                .getBytes(StandardCharsets.UTF_8);
-        ByteBuffer frame = ByteBuffer.allocate(8 + answer.length)
-                .putInt(4 + answer.length)
-                .putInt(answer.length)
-                .put(answer);
-        socket.getOutputStream().write(frame.array());
+        next.peer().send(next.request().reply(answerCode));
     }
 
     /** Ends the connections that there are. */
     public void hangUp() {
-        try {
-            for (Socket socket : taken) {
-                socket.close();
-            }
-        } catch (IOException failure) {
-            throw new UncheckedIOException(failure);
-        }
+        taken.forEach(RawPeer::close);
     }
 
     private void accept() {
         try {
             while (!door.isClosed()) {
-                Socket socket = door.accept();
-                taken.add(socket);
-                daemon(() -> listen(socket));
+                RawPeer peer = RawPeer.wrap(door.accept());
+                taken.add(peer);
+                daemon(() -> listen(peer));
             }
         } catch (IOException closed) {
             // the end of the test
         }
     }
 
-    private void listen(Socket socket) {
+    private void listen(RawPeer peer) {
         open.incrementAndGet();
-        try (DataInputStream input = new DataInputStream(socket.getInputStream())) {
+        try (peer) {
             while (true) {
-                int length = input.readInt();
-                int head = input.readInt();
-                byte[] bytes = input.readNBytes(head & 0xFF_FFFF);
-                byte[] body = input.readNBytes(length - 4 - bytes.length);
-                String header = new String(bytes, StandardCharsets.UTF_8);
-                boolean probe =
-                        header.contains("\"code\":46,") && new String(body, StandardCharsets.UTF_8).equals("{}");
-                boolean plain = head >>> 24 == 0 && (body.length == 0 || probe);
+                RawFrame frame = peer.read();
+                String header = frame.headerText();
+                int bodyBytes = frame.body().remaining();
+                boolean probe = frame.code() == 46 && frame.bodyText().equals("{}");
+                boolean plain = frame.type() == RawFrame.JSON && (bodyBytes == 0 || probe);
                 if (enforcingTls) {
                     heard.add(header);
                     return;
                 }
                 if (plain && answering) {
-                    answer(socket, header);
+                    peer.send(frame.reply(answerCode));
                 } else if (plain) {
-                    unanswered.add(new Unanswered(socket, header));
+                    unanswered.add(new Unanswered(peer, frame));
                 }
                 if (deafToProbes && probe) {
                     continue;
                 }
-                heard.add(plain ? header : "type " + (head >>> 24) + ", body of " + body.length + " bytes");
+                heard.add(plain ? header : "type " + frame.type() + ", body of " + bodyBytes + " bytes");
             }
         } catch (IOException ended) {
             // by either side

@@ -9,10 +9,10 @@ import io.github.raftns.rpc.message.IncomingResponse;
 import io.github.raftns.rpc.message.OutgoingRequest;
 import io.github.raftns.rpc.model.EncodedBody;
 import io.github.raftns.rpc.model.HostPort;
-import io.github.raftns.rpc.testing.RawFrame;
-import io.github.raftns.rpc.testing.RawPeer;
 import io.github.raftns.rpc.time.SystemTime;
 import io.github.raftns.rpc.transport.EventLoops;
+import io.github.raftns.testkit.RawFrame;
+import io.github.raftns.testkit.RawPeer;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
@@ -69,8 +69,8 @@ class RpcClientIT {
         CompletableFuture<IncomingResponse> first = connection.send(LOOKUP, LONG);
         CompletableFuture<IncomingResponse> second = connection.send(LOOKUP, LONG);
         try (RawPeer server = accept()) {
-            int firstOpaque = opaque(server.read());
-            int secondOpaque = opaque(server.read());
+            int firstOpaque = server.read().opaque();
+            int secondOpaque = server.read().opaque();
             server.send(answer(987_654, "nobody's"), answer(secondOpaque, "two"), answer(firstOpaque, "one"));
 
             assertThat(get(first).body()).isEqualTo(EncodedBody.utf8("one"));
@@ -114,7 +114,8 @@ class RpcClientIT {
             assertFails(late, RpcException.Kind.TIMED_OUT);
 
             CompletableFuture<IncomingResponse> next = connection.send(LOOKUP, LONG);
-            server.send(answer(opaque(server.read()), "late"), answer(opaque(server.read()), "next"));
+            server.send(
+                    answer(server.read().opaque(), "late"), answer(server.read().opaque(), "next"));
             assertThat(get(next).body()).isEqualTo(EncodedBody.utf8("next"));
             assertThat(connection.isOpen()).isTrue();
         }
@@ -265,10 +266,6 @@ class RpcClientIT {
 
     private static RawFrame answer(int opaque, String body) {
         return RawFrame.request(0, opaque, 1, "{}", body);
-    }
-
-    private static int opaque(RawFrame request) {
-        return Integer.parseInt(request.headerText().replaceFirst(".*\"opaque\":(-?\\d+).*", "$1"));
     }
 
     private static IncomingResponse get(CompletableFuture<IncomingResponse> answer) throws Exception {

@@ -1,6 +1,6 @@
 package io.github.raftns.rpc.codec;
 
-import io.github.raftns.rpc.testing.RawFrame;
+import io.github.raftns.testkit.RawFrame;
 import io.netty.buffer.Unpooled;
 import java.io.ByteArrayOutputStream;
 import java.io.DataOutputStream;

@@ -3,8 +3,8 @@ package io.github.raftns.rpc.codec;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.github.raftns.rpc.message.RegisterBrokerRequest;
-import io.github.raftns.rpc.testing.RawFrame;
 import io.github.raftns.testkit.Group;
+import io.github.raftns.testkit.RawFrame;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import java.io.IOException;

@@ -13,7 +13,7 @@ import io.github.raftns.rpc.message.Response;
 import io.github.raftns.rpc.model.DataVersion;
 import io.github.raftns.rpc.model.EncodedBody;
 import io.github.raftns.rpc.model.TopicName;
-import io.github.raftns.rpc.testing.RawFrame;
+import io.github.raftns.testkit.RawFrame;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufUtil;
 import io.netty.buffer.Unpooled;

@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.github.raftns.rpc.message.HeaderForm;
 import io.github.raftns.rpc.message.LookupRouteRequest;
 import io.github.raftns.rpc.model.TopicName;
-import io.github.raftns.rpc.testing.RawFrame;
+import io.github.raftns.testkit.RawFrame;
 import io.netty.buffer.ByteBufUtil;
 import io.netty.buffer.Unpooled;
 import java.nio.charset.StandardCharsets;

@@ -6,9 +6,9 @@ import static org.awaitility.Awaitility.await;
 
 import io.github.raftns.rpc.message.OutgoingRequest;
 import io.github.raftns.rpc.message.Response;
-import io.github.raftns.rpc.testing.RawFrame;
-import io.github.raftns.rpc.testing.RawPeer;
 import io.github.raftns.rpc.transport.EventLoops;
+import io.github.raftns.testkit.RawFrame;
+import io.github.raftns.testkit.RawPeer;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;

@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.github.raftns.rpc.codec.FrameLimits;
 import io.github.raftns.rpc.message.OutgoingRequest;
-import io.github.raftns.rpc.testing.RawFrame;
 import io.github.raftns.rpc.transport.FramePipeline;
 import io.github.raftns.rpc.transport.ReceiveBudget;
+import io.github.raftns.testkit.RawFrame;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.embedded.EmbeddedChannel;

@@ -4,6 +4,7 @@ import static org.awaitility.Awaitility.await;
 
 import io.github.raftns.rpc.message.Response;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 
 /** Remembers everything; answers only when told to. */
@@ -38,5 +39,11 @@ final class RecordingHandler implements RequestHandler {
     List<Call> calls(int count) {
         await().until(() -> calls.size() >= count);
         return List.copyOf(calls);
+    }
+
+    /** Counts the calls on the first connection's event loop, and so never in the middle of a read. */
+    int callsBetweenReads() {
+        return CompletableFuture.supplyAsync(calls::size, calls.get(0).peer()::execute)
+                .join();
     }
 }

@@ -4,13 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.github.raftns.rpc.message.Response;
 import io.github.raftns.rpc.model.EncodedBody;
-import io.github.raftns.rpc.testing.RawFrame;
-import io.github.raftns.rpc.testing.RawPeer;
 import io.github.raftns.rpc.testing.TlsPeer;
 import io.github.raftns.rpc.tls.ServerTls;
 import io.github.raftns.rpc.tls.TlsMode;
 import io.github.raftns.rpc.tls.TlsSettings;
 import io.github.raftns.rpc.transport.EventLoops;
+import io.github.raftns.testkit.RawFrame;
+import io.github.raftns.testkit.RawPeer;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetAddress;
@@ -47,7 +47,7 @@ class ReplyFlowIT {
             List<Integer> atOnce = new ArrayList<>();
             List<Integer> later = new ArrayList<>();
             for (int i = 0; i < REQUESTS; i++) {
-                int opaque = Integer.parseInt(peer.read().headerText().replaceFirst(".*\"opaque\":(\\d+).*", "$1"));
+                int opaque = peer.read().opaque();
                 (isAnsweredLater(opaque) ? later : atOnce).add(opaque);
             }
             sent.get(10, TimeUnit.SECONDS);

@@ -15,11 +15,11 @@ import io.github.raftns.rpc.message.ResponseCode;
 import io.github.raftns.rpc.message.UnsupportedRequest;
 import io.github.raftns.rpc.model.EncodedBody;
 import io.github.raftns.rpc.model.TopicTable;
-import io.github.raftns.rpc.testing.RawFrame;
-import io.github.raftns.rpc.testing.RawPeer;
 import io.github.raftns.rpc.tls.ServerTls;
 import io.github.raftns.rpc.transport.EventLoops;
 import io.github.raftns.testkit.CapturedLog;
+import io.github.raftns.testkit.RawFrame;
+import io.github.raftns.testkit.RawPeer;
 import io.netty.buffer.ByteBufUtil;
 import io.netty.buffer.PooledByteBufAllocator;
 import java.io.IOException;
@@ -27,7 +27,6 @@ import java.io.UncheckedIOException;
 import java.net.ConnectException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
-import java.net.Socket;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -344,30 +343,6 @@ class RpcServerIT {
     }
 
     @Test
-    void aPeerThatReadsALongReplySlowlyIsNotIdle() throws IOException {
-        Duration idleMax = Duration.ofSeconds(3); // longer than a busy machine stalls the reader
-        start(ServerLimits.defaults().withIdleMax(idleMax));
-        int bodyBytes = 32 << 20; // the kernel takes a few MiB at a time
-        Socket narrow = new Socket();
-        narrow.setReceiveBufferSize(16 << 10); // else all of it would wait there
-        narrow.connect(new InetSocketAddress(InetAddress.getLoopbackAddress(), server.port()));
-        try (RawPeer peer = new RawPeer(narrow)) {
-            peer.send(lookup(1));
-            handler.calls(1).get(0).reply(Response.ok(EncodedBody.owning(new byte[bodyBytes])));
-
-            long begun = System.nanoTime();
-            int read = 0;
-            while (read < bodyBytes) {
-                int part = narrow.getInputStream().readNBytes(256 << 10).length;
-                assertThat(part).as("bytes after " + read).isPositive();
-                read += part;
-                long dueNanos = begun + idleMax.toNanos() * 2 * read / bodyBytes;
-                await().pollInterval(Duration.ofMillis(1)).until(() -> System.nanoTime() - dueNanos >= 0);
-            }
-        }
-    }
-
-    @Test
     void channelOverItsInFlightLimitIsNotReadUntilEnoughIsAnswered() throws IOException {
         start(ServerLimits.defaults().withInFlight(4, 2));
         try (RawPeer peer = RawPeer.connect(server.port())) {
@@ -402,12 +377,11 @@ class RpcServerIT {
         start(ServerLimits.defaults());
         handler.inlineReply = Response.ok(EncodedBody.owning(new byte[1 << 20]));
         try (RawPeer peer = RawPeer.connect(server.port())) {
-            for (int opaque = 1; opaque <= 200; opaque++) {
-                peer.send(lookup(opaque));
-            }
+            peer.send(
+                    IntStream.rangeClosed(1, 200).mapToObj(RpcServerIT::lookup).toArray(RawFrame[]::new));
             handler.calls(1);
-            await().during(Duration.ofMillis(100)).until(() -> handler.calls.size() < 100);
             for (int answered = 1; answered <= 200; answered++) {
+                assertThat(handler.callsBetweenReads()).isLessThan(answered + 99);
                 assertThat(peer.read().headerText()).contains("\"opaque\":" + answered + ",");
             }
         }
@@ -723,43 +697,6 @@ class RpcServerIT {
     }
 
     private static RawFrame binaryLookup(int opaque) {
-        return new RawFrame(
-                1,
-                new byte[] {
-                    0,
-                    0x69,
-                    0,
-                    1,
-                    (byte) 0xdf,
-                    0,
-                    0,
-                    0,
-                    (byte) opaque,
-                    0,
-                    0,
-                    0,
-                    0,
-                    0,
-                    0,
-                    0,
-                    0,
-                    0,
-                    0,
-                    0,
-                    12,
-                    0,
-                    5,
-                    't',
-                    'o',
-                    'p',
-                    'i',
-                    'c',
-                    0,
-                    0,
-                    0,
-                    1,
-                    'T'
-                },
-                new byte[0]);
+        return RawFrame.of(RawFrame.BINARY, 105, 479, opaque, 0, Map.of("topic", "T"), new byte[0]);
     }
 }

@@ -7,8 +7,6 @@ import static org.awaitility.Awaitility.await;
 import io.github.raftns.rpc.message.Response;
 import io.github.raftns.rpc.model.EncodedBody;
 import io.github.raftns.rpc.testing.PemFiles;
-import io.github.raftns.rpc.testing.RawFrame;
-import io.github.raftns.rpc.testing.RawPeer;
 import io.github.raftns.rpc.testing.TlsPeer;
 import io.github.raftns.rpc.tls.ClientCertificates;
 import io.github.raftns.rpc.tls.NamedFile;
@@ -19,6 +17,8 @@ import io.github.raftns.rpc.tls.TlsSettings;
 import io.github.raftns.rpc.transport.EventLoops;
 import io.github.raftns.testkit.CapturedLog;
 import io.github.raftns.testkit.Group;
+import io.github.raftns.testkit.RawFrame;
+import io.github.raftns.testkit.RawPeer;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -217,8 +217,8 @@ class RpcServerTlsIT {
                     .mapToObj(RpcServerTlsIT::lookup)
                     .toArray(RawFrame[]::new));
             handler.calls(1);
-            await().during(Duration.ofMillis(100)).until(() -> handler.calls.size() < 100);
             for (int answered = 1; answered <= 200; answered++) {
+                assertThat(handler.callsBetweenReads()).isLessThan(answered + 99);
                 assertThat(peer.read().headerText()).contains("\"opaque\":" + answered + ",");
             }
         }

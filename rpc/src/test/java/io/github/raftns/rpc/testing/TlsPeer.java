@@ -1,5 +1,6 @@
 package io.github.raftns.rpc.testing;
 
+import io.github.raftns.testkit.RawPeer;
 import io.netty.handler.ssl.util.InsecureTrustManagerFactory;
 import java.io.IOException;
 import java.net.InetAddress;

@@ -7,7 +7,7 @@ import io.github.raftns.rpc.codec.Frame;
 import io.github.raftns.rpc.codec.FrameException;
 import io.github.raftns.rpc.codec.FrameLimits;
 import io.github.raftns.rpc.codec.FrameParser;
-import io.github.raftns.rpc.testing.RawFrame;
+import io.github.raftns.testkit.RawFrame;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.ChannelHandlerContext;
