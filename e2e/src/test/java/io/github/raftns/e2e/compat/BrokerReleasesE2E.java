@@ -15,7 +15,7 @@ import io.github.raftns.lab.rocketmq.RocketmqVersion;
 import io.github.raftns.lab.rocketmq.StockBroker;
 import io.github.raftns.lab.rocketmq.StockRelease;
 import io.github.raftns.testkit.Group;
-import io.github.raftns.testkit.JsonFrame;
+import io.github.raftns.testkit.RawFrame;
 import java.io.IOException;
 import java.net.Socket;
 import java.nio.file.Files;
@@ -179,7 +179,7 @@ final class BrokerReleasesE2E {
         try (Socket socket =
                 new Socket(broker.address().host(), broker.address().port())) {
             socket.setSoTimeout(Math.toIntExact(Routes.TIMEOUT.toMillis()));
-            socket.getOutputStream().write(JsonFrame.of("not JSON", new byte[0]));
+            socket.getOutputStream().write(RawFrame.json("not JSON").bytes());
             socket.getInputStream().readNBytes(1);
         }
     }

@@ -33,7 +33,7 @@ import io.github.raftns.rpc.model.TopicConfig;
 import io.github.raftns.rpc.model.TopicName;
 import io.github.raftns.rpc.wire.DrainRequest;
 import io.github.raftns.testkit.Group;
-import io.github.raftns.testkit.JsonFrame;
+import io.github.raftns.testkit.RawFrame;
 import java.io.IOException;
 import java.net.Socket;
 import java.time.Duration;
@@ -264,7 +264,8 @@ final class ConsoleE2E {
                 Socket withAgent =
                         new Socket(follower.address().host(), follower.address().port())) {
             old.getOutputStream()
-                    .write(JsonFrame.of("{\"code\":106,\"language\":\"JAVA\",\"version\":355}", new byte[0]));
+                    .write(RawFrame.json("{\"code\":106,\"language\":\"JAVA\",\"version\":355}")
+                            .bytes());
             withAgent
                     .getOutputStream()
                     .write(RawClient.frame(
