@@ -140,7 +140,7 @@ final class AgentClientsE2E {
     void aBroadcastingConsumerSkipsNothingInQueuesThatLeftItsRouteForAWhile(String client) throws Exception {
         String topic = servers.newTopic(servers.a(), servers.b());
         Path offsets = lab.directory("offsets");
-        StockApplication consumer = startBroadcasting(client, topic, offsets);
+        StockApplication consumer = startReady(lab, broadcasting(client, topic, offsets));
         StockApplication producer =
                 startReady(lab, servers.application(client).sending(SendMode.SYNC, topic, PER_SECOND));
         awaitOffsetsWritten(offsets);
@@ -152,16 +152,22 @@ final class AgentClientsE2E {
         awaitAllConsumed(producer, consumer, System.currentTimeMillis());
     }
 
-    /** The client first writes its offsets after 10 s, and a broker holds the first pull of an empty queue for 15 s. */
+    /**
+ * A broker holds the first pull of an empty queue for 15 s. The queues must not wait for the offset file, since a 4.x
+ * client without the agent's offsets writes none until then.
+ */
     @ParameterizedTest
     @MethodSource("clients")
     void aBroadcastingConsumerSkipsNothingInQueuesThatLeftBeforeTheirFirstPullEnded(String client) throws Exception {
         String topic = servers.newTopic(servers.a(), servers.b());
         Path offsets = lab.directory("offsets");
-        StockApplication consumer = startBroadcasting(client, topic, offsets);
-        awaitOffsetsWritten(offsets);
+        StockApplication consumer = startReady(lab, broadcasting(client, topic, offsets).sending(SendMode.SYNC, servers.newTopic(servers.a()), PER_SECOND));
+awaitAssigned(consumer, topic, "[broker-a, broker-b]");
+long assigned = System.currentTimeMillis();
+awaitState(consumer, "the agent's scans, of which it makes two a second", () -> new SendClock(consumer).millisSince(assigned) > 2_000);
 
-        takeQueuesOfBrokerB(consumer, topic);
+takeQueuesOfBrokerB(consumer, topic);
+awaitOffsetsWritten(offsets);
         StockApplication producer =
                 startReady(lab, servers.application(client).sending(SendMode.SYNC, topic, PER_SECOND));
         awaitSendsTo(producer, topic, "broker-a", "broker-b");
@@ -172,21 +178,21 @@ final class AgentClientsE2E {
     }
 
     private static void takeQueuesOfBrokerB(StockApplication consumer, String topic) throws IOException {
-        awaitState(consumer, "all queues", () -> consumer.assignedBrokers(topic).equals("[broker-a, broker-b]"));
-        BrokerScenario.updateTopic(servers.b(), topic, false);
-        awaitState(
-                consumer,
-                "the queues to leave",
-                () -> consumer.assignedBrokers(topic).equals("[broker-a]"));
-    }
+        awaitAssigned(consumer, topic, "[broker-a, broker-b]");
+BrokerScenario.updateTopic(servers.b(), topic, false);
+awaitAssigned(consumer, topic, "[broker-a]");
+}
 
-    private StockApplication startBroadcasting(String client, String topic, Path offsets) throws InterruptedException {
-        return startReady(
-                lab,
+private static void awaitAssigned(StockApplication consumer, String group, String brokers) {
+awaitState(consumer, "the queues of " + brokers, () -> consumer.assignedBrokers(group).equals(brokers));
+}
+
+    private static ApplicationSpec broadcasting(String client, String topic, Path offsets) {
+return 
                 servers.application(client)
                         .withAgent()
                         .withFlags("-Drocketmq.client.localOffsetStoreDir=" + offsets)
-                        .consuming(ConsumeMode.BROADCASTING, topic, topic));
+                        .consuming(ConsumeMode.BROADCASTING, topic, topic);
     }
 
     private static void awaitOffsetsWritten(Path directory) {
