@@ -80,7 +80,11 @@ public enum FormerRelease {
         Command.run("tar", "-xf", archive, "-C", tree.toString());
     }
 
-    private void build(Path tree) throws InterruptedException {
+    private void build(Path tree) throws IOException, InterruptedException {
+        // The checks take most of the compiler's time, and change no class.
+        Path pom = tree.resolve("pom.xml");
+        Files.writeString(
+                pom, Files.readString(pom).replace("-Xplugin:ErrorProne", "-Xplugin:ErrorProne -XepDisableAllChecks"));
         List<String> words = new ArrayList<>(List.of(TestJvm.maven(), "-B", "-ntp"));
         TestJvm.mavenRepository().ifPresent(repository -> words.add("-Dmaven.repo.local=" + repository));
         words.addAll(List.of("-DskipTests", "-Dtests.uncompiled=true"));
@@ -91,7 +95,7 @@ public enum FormerRelease {
                 "mvn for commit " + commit,
                 words,
                 tree,
-                Map.of("JAVA_HOME", TestJvm.javaHome().toString()),
+                Map.of("JAVA_HOME", TestJvm.javaHome().toString(), "MAVEN_OPTS", MavenClassPath.mavenOptions()),
                 tree.resolve("build.log"),
                 Optional.empty(),
                 BUILD_TIMEOUT));

@@ -66,8 +66,8 @@ public final class MavenClassPath {
         return classPath;
     }
 
-    /** This Maven ends within seconds, so the optimising compiler would only take CPU time from it. */
-    private static String mavenOptions() {
+    /** The lab's Maven ends soon, so the optimising compiler would only take CPU time from it. */
+    static String mavenOptions() {
         return "-XX:TieredStopAtLevel=1 " + System.getenv().getOrDefault("MAVEN_OPTS", "");
     }
 

@@ -158,6 +158,8 @@ public final class StockBroker {
         properties.put("maxHashSlotNum", "5000");
         properties.put("maxIndexNum", "20000");
         properties.put("timerWheelEnable", "false");
+        // Where a test turns the wheel on, each flush compares 38 MB byte by byte. The default is one flush a second.
+        properties.put("timerFlushIntervalMs", "600000");
         properties.put("diskMaxUsedSpaceRatio", "95");
         // 5.x keeps a core busy until this time has passed for the first time (TransactionMetricsFlushService)
         properties.put("transactionMetricFlushInterval", "200");
