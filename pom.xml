@@ -800,7 +800,7 @@
         <!-- Some groups and the long forms measure times, so nothing may run beside them. -->
         <it.forks>1</it.forks>
         <e2e.it.forks>1</e2e.it.forks>
-        <test.jvm.tuning>-Draftns.classArchives=true</test.jvm.tuning>
+        <test.jvm.tuning/>
         <groups>any()</groups>
         <excludedGroups/>
         <tests.quiet>false</tests.quiet>

@@ -45,6 +45,7 @@ final class AgentIT {
                     lab,
                     ApplicationSpec.of("4.7.1", cluster.nameServers())
                             .withAgent()
+                            .withFlags("-XX:+BytecodeVerificationRemote")
                             .withoutTimers()
                             .startingOn(hung.address().toString())
                             .consuming(ConsumeMode.PUSH, TOPIC, "lab-group"));

@@ -77,7 +77,9 @@ final class LeaderKillIT {
 
             assertThat(application.failedSends())
                     .filteredOn(send -> send.topic().equals(TOPIC))
-                    .allMatch(send -> SLOW_BROKER.matcher(send.failure()).find());
+                    .allMatch(send -> SLOW_BROKER.matcher(send.failure()).find())
+                    .as("at most the sends of two timeouts of 3 s")
+                    .hasSizeLessThanOrEqualTo(6 * PER_SECOND);
             awaitAllConsumed(application, application);
             everyNodeHasTheRoute(cluster, broker);
             allNodesHoldTheSame(lab, cluster);

@@ -1,5 +1,6 @@
 package io.github.raftns.it;
 
+import io.github.raftns.lab.process.TestJvm;
 import io.github.raftns.lab.rocketmq.Send;
 import io.github.raftns.lab.rocketmq.StockApplication;
 import java.util.Comparator;
@@ -10,8 +11,9 @@ import java.util.TreeMap;
 
 /**
  * Measures time by the sends of an application, so that a test can bound a delay on a busy machine too. The clock runs
- * only between two acknowledged sends that were both quick and close together. It thus keeps up with the wall clock on
- * an idle machine, and stands still while the application or its brokers wait for a core.
+ * between two acknowledged sends that were both quick and close together. It thus keeps up with the wall clock on
+ * an idle machine, and slows down while the application or its brokers wait for a core. So that a bound always means
+ * something, it counts at least a fifth of the wall clock's time, and all of it in the long form.
  */
 public final class SendClock {
     private static final long QUICK_MILLIS = 20;
@@ -22,12 +24,17 @@ public final class SendClock {
     /** Holds this clock's milliseconds, by those of the wall clock. */
     private final NavigableMap<Long, Long> readings = new TreeMap<>(Map.of(Long.MIN_VALUE, 0L));
 
+    private final long nowMillis;
+    private final int slowdownMax;
+
     /** Knows the sends that have ended by now. */
     public SendClock(StockApplication application) {
-        this(application.sends());
+        this(application.sends(), System.currentTimeMillis(), TestJvm.isFullForm() ? 1 : 5);
     }
 
-    SendClock(List<Send> sends) {
+    SendClock(List<Send> sends, long nowMillis, int slowdownMax) {
+        this.nowMillis = nowMillis;
+        this.slowdownMax = slowdownMax;
         List<Send> acknowledged = sends.stream()
                 .filter(send -> !send.failed())
                 .sorted(Comparator.comparingLong(Send::endMillis))
@@ -47,7 +54,9 @@ public final class SendClock {
     /** Returns how far it has run between two times of the wall clock, which is never more than their difference. */
     public long millisBetween(long fromMillis, long untilMillis) {
         Map.Entry<Long, Long> first = readings.ceilingEntry(fromMillis);
-        return first == null ? 0 : Math.max(0, readings.floorEntry(untilMillis).getValue() - first.getValue());
+        long quick = first == null ? 0 : readings.floorEntry(untilMillis).getValue() - first.getValue();
+        long wall = Math.min(untilMillis, nowMillis) - fromMillis;
+        return Math.max(0, Math.max(quick, wall / slowdownMax));
     }
 
     public long millisSince(long fromMillis) {

@@ -15,18 +15,25 @@ final class SendClockTest {
         sendEvery100Millis(0, 5_000, 2, "");
         sendEvery100Millis(0, 5_000, 3_000, "timeout");
 
-        assertThat(new SendClock(sends).millisBetween(1_000, 4_000)).isEqualTo(3_000);
-        assertThat(new SendClock(sends).millisBetween(1_050, 1_250)).isEqualTo(100);
+        assertThat(new SendClock(sends, 10_000, 5).millisBetween(1_000, 4_000)).isEqualTo(3_000);
+        assertThat(new SendClock(sends, 10_000, 5).millisBetween(1_050, 1_250)).isEqualTo(100);
     }
 
     @Test
-    void theClockStandsStillWhileSendsAreSlowOrMissing() {
+    void theClockFallsBehindWhileSendsAreSlowOrMissing() {
         sendEvery100Millis(0, 2_000, 2, "");
         sendEvery100Millis(2_100, 4_000, 80, "");
         sendEvery100Millis(4_100, 5_100, 2, "");
         sendEvery100Millis(9_000, 10_000, 2, "");
 
-        assertThat(new SendClock(sends).millisSince(1_000)).isEqualTo(3_000);
+        assertThat(new SendClock(sends, 10_000, 5).millisSince(1_000)).isEqualTo(3_000);
+    }
+
+    @Test
+    void aStallCountsEvenIfNoSendIsQuick() {
+        sendEvery100Millis(0, 60_000, 80, "");
+
+        assertThat(new SendClock(sends, 60_000, 5).millisSince(0)).isEqualTo(12_000);
     }
 
     private void sendEvery100Millis(long firstEnd, long lastEnd, long millisEach, String failure) {

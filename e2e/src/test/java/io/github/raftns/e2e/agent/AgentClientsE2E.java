@@ -110,6 +110,7 @@ final class AgentClientsE2E {
                 servers.application(client)
                         .onJava(Jdks.java8())
                         .withAgent("poll=30s")
+                        .withFlags("-XX:+BytecodeVerificationRemote")
                         .sending(SendMode.SYNC, growing, PER_SECOND)
                         .consuming(ConsumeMode.PUSH, growing, growing)
                         .sending(SendMode.SYNC, halfBusy, PER_SECOND)
@@ -153,21 +154,26 @@ final class AgentClientsE2E {
     }
 
     /**
- * A broker holds the first pull of an empty queue for 15 s. The queues must not wait for the offset file, since a 4.x
- * client without the agent's offsets writes none until then.
- */
+     * A broker holds the first pull of an empty queue for 15 s. The queues must not wait for the offset file, since a 4.x
+     * client without the agent's offsets writes none until then.
+     */
     @ParameterizedTest
     @MethodSource("clients")
     void aBroadcastingConsumerSkipsNothingInQueuesThatLeftBeforeTheirFirstPullEnded(String client) throws Exception {
         String topic = servers.newTopic(servers.a(), servers.b());
         Path offsets = lab.directory("offsets");
-        StockApplication consumer = startReady(lab, broadcasting(client, topic, offsets).sending(SendMode.SYNC, servers.newTopic(servers.a()), PER_SECOND));
-awaitAssigned(consumer, topic, "[broker-a, broker-b]");
-long assigned = System.currentTimeMillis();
-awaitState(consumer, "the agent's scans, of which it makes two a second", () -> new SendClock(consumer).millisSince(assigned) > 2_000);
+        StockApplication consumer = startReady(
+                lab,
+                broadcasting(client, topic, offsets).sending(SendMode.SYNC, servers.newTopic(servers.a()), PER_SECOND));
+        awaitAssigned(consumer, topic, "[broker-a, broker-b]");
+        long assigned = System.currentTimeMillis();
+        awaitState(
+                consumer,
+                "the agent's scans, of which it makes two a second",
+                () -> new SendClock(consumer).millisSince(assigned) > 2_000);
 
-takeQueuesOfBrokerB(consumer, topic);
-awaitOffsetsWritten(offsets);
+        takeQueuesOfBrokerB(consumer, topic);
+        awaitOffsetsWritten(offsets);
         StockApplication producer =
                 startReady(lab, servers.application(client).sending(SendMode.SYNC, topic, PER_SECOND));
         awaitSendsTo(producer, topic, "broker-a", "broker-b");
@@ -179,20 +185,22 @@ awaitOffsetsWritten(offsets);
 
     private static void takeQueuesOfBrokerB(StockApplication consumer, String topic) throws IOException {
         awaitAssigned(consumer, topic, "[broker-a, broker-b]");
-BrokerScenario.updateTopic(servers.b(), topic, false);
-awaitAssigned(consumer, topic, "[broker-a]");
-}
+        BrokerScenario.updateTopic(servers.b(), topic, false);
+        awaitAssigned(consumer, topic, "[broker-a]");
+    }
 
-private static void awaitAssigned(StockApplication consumer, String group, String brokers) {
-awaitState(consumer, "the queues of " + brokers, () -> consumer.assignedBrokers(group).equals(brokers));
-}
+    private static void awaitAssigned(StockApplication consumer, String group, String brokers) {
+        awaitState(
+                consumer,
+                "the queues of " + brokers,
+                () -> consumer.assignedBrokers(group).equals(brokers));
+    }
 
     private static ApplicationSpec broadcasting(String client, String topic, Path offsets) {
-return 
-                servers.application(client)
-                        .withAgent()
-                        .withFlags("-Drocketmq.client.localOffsetStoreDir=" + offsets)
-                        .consuming(ConsumeMode.BROADCASTING, topic, topic);
+        return servers.application(client)
+                .withAgent()
+                .withFlags("-Drocketmq.client.localOffsetStoreDir=" + offsets)
+                .consuming(ConsumeMode.BROADCASTING, topic, topic);
     }
 
     private static void awaitOffsetsWritten(Path directory) {

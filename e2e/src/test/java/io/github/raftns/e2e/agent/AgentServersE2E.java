@@ -181,7 +181,13 @@ final class AgentServersE2E {
             balancer.silencePresentConnections();
 
             servers.addBrokerAndAwaitSends(application, topic);
-            awaitAllConsumed(application, application);
+            // Without pushes, the consumer's own connection is replaced only after a poll and four timeouts.
+            awaitWithin(
+                    Duration.ofSeconds(25),
+                    application,
+                    "the consumer's new route",
+                    () -> application.assignedBrokers(topic).contains("broker-b"));
+            awaitAllConsumed(application, application, System.currentTimeMillis());
         }
     }
 

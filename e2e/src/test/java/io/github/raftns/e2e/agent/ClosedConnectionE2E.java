@@ -24,6 +24,7 @@ import io.github.raftns.rpc.model.HostPort;
 import io.github.raftns.testkit.Group;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
@@ -100,9 +101,11 @@ final class ClosedConnectionE2E {
             awaitSendsTo(application, TOPIC, "broker-a", "broker-b");
 
             long began = System.currentTimeMillis();
+            List<Long> closes = new ArrayList<>();
             for (int round = 0; round < CLOSES; round++) {
                 toBrokerB.silencePresentConnections();
                 application.awaitMoreSends(SENDS_BEFORE_A_CLOSE);
+                closes.add(System.currentTimeMillis());
                 toBrokerB.endPresentConnections();
                 awaitSendsTo(application, TOPIC, "broker-a", "broker-b");
             }
@@ -111,6 +114,8 @@ final class ClosedConnectionE2E {
             long afterAnyTimeout = ended + 5_000;
             awaitSendsTo(application, TOPIC, afterAnyTimeout, "broker-a", "broker-b");
             assertThat(sendsSince(application, TOPIC, began))
+                    .anyMatch(send -> closes.stream()
+                            .anyMatch(close -> send.startMillis() < close - 50 && send.endMillis() >= close))
                     .filteredOn(Send::failed)
                     .isEmpty();
             // A closed pull is repeated after 3 s, and one that times out only after 30 s.

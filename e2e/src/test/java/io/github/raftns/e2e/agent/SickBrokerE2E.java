@@ -117,6 +117,8 @@ final class SickBrokerE2E {
                         .anyMatch(Send::failed));
         assertThat(application.status("AvoidedBrokers")).isEqualTo("[broker-b]");
         assertThat(Long.parseLong(application.status("Resends"))).isPositive();
+        awaitState(
+                application, "two seconds of the pause", () -> new SendClock(application).millisSince(paused) > 2_000);
         long resumed = resumeBroker();
         topics.values().forEach(topic -> awaitSendsTo(application, topic, "broker-a", "broker-b"));
 
@@ -138,6 +140,7 @@ final class SickBrokerE2E {
                         .filteredOn(send -> clock.millisBetween(paused, send.startMillis()) > 1_000)
                         // A send that starts just before the broker resumes may choose its queue only after that.
                         .filteredOn(send -> clock.millisBetween(send.startMillis(), resumed) > 250)
+                        .isNotEmpty()
                         .allMatch(send -> send.broker().equals("broker-a"));
                 assertThat(sends)
                         .as("%s", mode)
@@ -188,7 +191,7 @@ final class SickBrokerE2E {
                         && send.endMillis() < afterHeartbeats - 1_000)
                 .isNotEmpty()
                 .allMatch(send ->
-                        clock.millisBetween(send.endMillis(), readAt.getOrDefault(send.id(), afterHeartbeats)) < 1_000);
+                        clock.millisBetween(send.endMillis(), readAt.getOrDefault(send.id(), Long.MAX_VALUE)) < 1_000);
     }
 
     /** The hung broker stays writable for the ordered topic, so there only the agent keeps free sends from it. */

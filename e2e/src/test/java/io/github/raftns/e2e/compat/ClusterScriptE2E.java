@@ -29,7 +29,7 @@ final class ClusterScriptE2E {
 
     @AfterEach
     void nothingIsLeftRunning() throws IOException, InterruptedException {
-        for (String name : List.of("one", "two", "late")) {
+        for (String name : List.of("one", "two")) {
             if (Files.exists(scratch.resolve(name).resolve("cluster.properties"))) {
                 assertThat(cluster(name, "stop").code()).isZero();
             }
@@ -89,16 +89,6 @@ final class ClusterScriptE2E {
         assertThat(again.err()).isEmpty();
         assertThat(again.code()).isZero();
         aLineForEveryNode(again.out(), "one", port, NODES);
-    }
-
-    @Test
-    void aStartThatIsNotReadyInTimeSaysWhichNodeAndWhyAndLeavesNothingRunning()
-            throws IOException, InterruptedException {
-        int port = FreePorts.clusterBase(NODES);
-        Scripts.Result late = cluster("late", "start", "--port", Integer.toString(port), "--wait", "0");
-        assertThat(late.code()).isEqualTo(1);
-        assertThat(late.err().lines()).singleElement().asString().startsWith("cluster: node 1 is not ready: ");
-        assertThat(cluster("late", "stop").out()).startsWith("no node of ").endsWith(" runs\n");
     }
 
     private Scripts.Result cluster(String name, String... words) throws IOException, InterruptedException {

@@ -24,14 +24,17 @@ import org.slf4j.LoggerFactory;
 final class DemoE2E {
     private static final Logger LOG = LoggerFactory.getLogger(DemoE2E.class);
     private static final Duration DOWNLOAD_TIMEOUT = Duration.ofMinutes(5);
-    private static final Duration RUN_TIMEOUT = Duration.ofMinutes(3);
+
+    /** The demo promises three minutes on an idle machine, which the long form has. */
+    private static final Duration RUN_TIMEOUT = Duration.ofMinutes(TestJvm.isFullForm() ? 3 : 7);
+
     private static final Duration STOP_TIMEOUT = Duration.ofSeconds(20);
 
     @TempDir
     private Path scratch;
 
     @Test
-    void theDemoEndsWithinThreeMinutesAndFewerSendsAreSlowOrFailWithTheAgent() throws Exception {
+    void theDemoEndsAndFewerSendsAreSlowOrFailWithTheAgent() throws Exception {
         Path callersData = scratch.resolve("data");
         ProcessBuilder command = demo();
         command.environment().put("RAFTNS_RAFT_DATA_DIR", callersData.toString());

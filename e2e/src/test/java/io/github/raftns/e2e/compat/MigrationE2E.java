@@ -246,8 +246,7 @@ final class MigrationE2E {
     }
 
     private StockApplication produce(String nameServers) throws InterruptedException {
-        StockApplication producer = startProducer(lab, client(RocketmqVersion.V5_5_0, nameServers), TOPIC);
-        return producer;
+        return startProducer(lab, client(RocketmqVersion.V5_5_0, nameServers), TOPIC);
     }
 
     private static void keepsSending(StockApplication producer) throws InterruptedException {

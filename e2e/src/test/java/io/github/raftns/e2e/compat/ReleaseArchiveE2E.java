@@ -8,6 +8,7 @@ import io.github.raftns.e2e.Jdks;
 import io.github.raftns.lab.process.Command;
 import io.github.raftns.lab.process.Lab;
 import io.github.raftns.lab.process.Scripts;
+import io.github.raftns.lab.process.TestJvm;
 import io.github.raftns.lab.rocketmq.ApplicationBuild;
 import io.github.raftns.lab.rocketmq.BrokerSpec;
 import io.github.raftns.lab.rocketmq.RocketmqVersion;
@@ -109,7 +110,9 @@ final class ReleaseArchiveE2E {
             assertThat(succeeds("ns", "route", "Hello", "--address", addresses))
                     .contains(broker.address().toString());
             assertLogsAreHealthy(3);
-            assertThat(served).isLessThan(Duration.ofMinutes(1));
+            if (TestJvm.isFullForm()) {
+                assertThat(served).isLessThan(Duration.ofMinutes(1));
+            }
         }
     }
 

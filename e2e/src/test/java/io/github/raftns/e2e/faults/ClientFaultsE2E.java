@@ -61,7 +61,7 @@ final class ClientFaultsE2E {
     private static final int STOCK_LOOKUPS_PER_SECOND = LOOKUPS_PER_SECOND / 5;
     private static final int ITEMS = 20;
 
-    /** The cache answers after a third of it. The benchmark has the default, and the test allows as long as stock does. */
+    /** The client answers from its cache after a third of this timeout, so 9 s give a node stock's 3 s. */
     private static final Duration CALL_TIMEOUT = Duration.ofSeconds(TestJvm.isFullForm() ? 3 : 9);
 
     private static final Duration LOOKUP_P999_MAX = Duration.ofMillis(150);

@@ -4,6 +4,7 @@ import static io.github.raftns.e2e.Lifecycle.PATIENCE;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.github.raftns.e2e.Lifecycle;
+import io.github.raftns.e2e.Rounds;
 import io.github.raftns.lab.network.RootAccess;
 import io.github.raftns.lab.network.SlowSyncs;
 import io.github.raftns.lab.network.SmallDisk;
@@ -12,7 +13,6 @@ import io.github.raftns.lab.node.Ns;
 import io.github.raftns.lab.node.RaftnsNode;
 import io.github.raftns.lab.process.Command;
 import io.github.raftns.lab.process.Lab;
-import io.github.raftns.lab.process.TestJvm;
 import io.github.raftns.lab.traffic.RawClient;
 import io.github.raftns.rpc.message.ResponseCode;
 import io.github.raftns.testkit.Group;
@@ -192,18 +192,15 @@ final class DiskTroubleE2E {
     }
 
     static Stream<Arguments> slowSyncs() {
-        return Stream.concat(
-                Stream.of(Arguments.of("fast", 2_000, "20m"), Arguments.of("fast", 300, "10s")),
-                inTheLongForm("steady", 2_000, "20m"));
+        return Rounds.first(
+                2,
+                Arguments.of("fast", 2_000, "20m"),
+                Arguments.of("fast", 300, "10s"),
+                Arguments.of("steady", 2_000, "20m"));
     }
 
     static Stream<Arguments> cleaners() {
-        return Stream.concat(
-                Stream.of(Arguments.of("*.log", false), Arguments.of("*", true)), inTheLongForm("*.sst", false));
-    }
-
-    private static Stream<Arguments> inTheLongForm(Object... arguments) {
-        return TestJvm.isFullForm() ? Stream.of(Arguments.of(arguments)) : Stream.empty();
+        return Rounds.first(2, Arguments.of("*.log", false), Arguments.of("*", true), Arguments.of("*.sst", false));
     }
 
     /** Tests repeat this, since a node also deletes files. */

@@ -115,7 +115,8 @@ final class ObservedCluster implements AutoCloseable {
     }
 
     private static int codeOf(RaftnsNode node, String topic) throws IOException {
-        return RawClient.route(node.address(), topic, TestJvm.isFullForm() ? LOOKUP_TIMEOUT : PATIENCE)
+        return RawClient.route(
+                        node.address(), topic, TestJvm.isFullForm() ? LOOKUP_TIMEOUT : LOOKUP_TIMEOUT.multipliedBy(5))
                 .code();
     }
 

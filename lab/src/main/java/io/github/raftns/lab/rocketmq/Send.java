@@ -1,5 +1,7 @@
 package io.github.raftns.lab.rocketmq;
 
+import java.util.regex.Pattern;
+
 /**
  * Describes one finished send of a {@link StockApplication}, with times from the wall clock.
  *
@@ -7,7 +9,13 @@ package io.github.raftns.lab.rocketmq;
  * @param failure what the client told its caller, or empty
  */
 public record Send(String id, String topic, long startMillis, long endMillis, String broker, String failure) {
+    private static final Pattern TIMEOUT = Pattern.compile("(?i)timeout|DEADLINE_EXCEEDED");
+
     public boolean failed() {
         return !failure.isEmpty();
+    }
+
+    public boolean timedOut() {
+        return TIMEOUT.matcher(failure).find();
     }
 }

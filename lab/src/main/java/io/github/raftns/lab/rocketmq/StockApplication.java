@@ -118,7 +118,7 @@ public final class StockApplication {
         return sends.stream().filter(send -> !send.failed()).count();
     }
 
-    /** Leaves out the sends that began before the first acknowledgement, since those wait while the JVM loads classes. */
+    /** Leaves out the timeouts of sends that began before the first acknowledgement, while the JVM loads classes. */
     public List<Send> failedSends() {
         long warm = sends.stream()
                 .filter(send -> !send.failed())
@@ -126,7 +126,7 @@ public final class StockApplication {
                 .findFirst()
                 .orElse(0);
         return sends.stream()
-                .filter(send -> send.failed() && send.startMillis() >= warm)
+                .filter(send -> send.failed() && (send.startMillis() >= warm || !send.timedOut()))
                 .toList();
     }
 

@@ -43,7 +43,7 @@ final class ElectionRules {
             return refused(ControllerCode.ELECT_MASTER_FAILED, RequestRules.noSuchId(row, id));
         }
         if (row.roles().inSync().isEmpty()) {
-            return changed(facts, elect(facts, id, "this replica was the first to start"));
+            return changed(facts, elect(facts, id, "this replica was the first to request an election"));
         }
         if (id != facts.master() && facts.isRunning(facts.master())) {
             return masterStays(facts);
