@@ -79,9 +79,8 @@ final class Deployment {
     private BrokerSpec master(String name) {
         BrokerSpec spec = BrokerSpec.master(part.brokerRelease(), name, stock.address() + ";" + raftns.nameServers())
                 .forPopConsumers()
-                // These five save processor time.
+                // These four save processor time.
                 .with("reviveQueueNum", "1")
-                .with("timerFlushIntervalMs", "600000")
                 .withFlag("-Xms384m")
                 .withFlag("-XX:MetaspaceSize=128m")
                 .withFlag("-XX:+UseTransparentHugePages")
