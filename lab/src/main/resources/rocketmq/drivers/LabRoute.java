@@ -15,6 +15,7 @@ public final class LabRoute {
     public static void main(String[] args) throws Exception {
         DefaultMQProducer client = new DefaultMQProducer("lab-route");
         client.setNamesrvAddr(args[0]);
+        client.setMqClientApiTimeout(30_000); // on a busy machine, loading the classes takes longer than the default 3 s
         client.start();
         long begin = System.nanoTime();
         String answer;

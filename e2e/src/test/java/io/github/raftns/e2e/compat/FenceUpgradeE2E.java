@@ -82,8 +82,9 @@ final class FenceUpgradeE2E {
         long fencedMillis = System.currentTimeMillis();
 
         rollDuringTheFence();
-        assertThat(turnOnStocksQueueOrder()).contains("raft.stockQueueOrder needs feature level 4");
+        // The restarted nodes have never heard the silent master, and would remove it 70 s after their last election.
         silent.process().resume();
+        assertThat(turnOnStocksQueueOrder()).contains("raft.stockQueueOrder needs feature level 4");
         awaitQueues(UNMARKED, "broker-a=6", "broker-b=6");
         finalizeAndLearnTypes();
         awaitNothingLost(producer, consumer);

@@ -19,6 +19,7 @@ import java.util.stream.Collectors;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -42,7 +43,8 @@ final class QuickStartE2E {
             esac' ERR
             """;
 
-    @TempDir
+    /** The logs of the brokers and the consumer stay here after a failure. */
+    @TempDir(cleanup = CleanupMode.ON_SUCCESS)
     private Path top;
 
     @Test

@@ -73,8 +73,8 @@ final class StockTlsE2E {
     void aClientThatTrustsAnyCertificateIsServedByANodeWithoutTlsProperties(RocketmqVersion version) throws Exception {
         HostPort node = start(List.of()).address();
 
-        assertThat(answer(version, List.of(ENCRYPT), node.toString())).contains(NO_SUCH_TOPIC);
-        assertThat(answer(version, List.of(), node.toString())).contains(NO_SUCH_TOPIC);
+        assertServed(version, List.of(ENCRYPT), node.toString());
+        assertServed(version, List.of(), node.toString());
     }
 
     @ParameterizedTest
@@ -90,14 +90,14 @@ final class StockTlsE2E {
         RaftnsNode node = start(List.of("-Dtls.server.mode=enforcing", "-Dtls.config.file=" + properties));
         String address = node.address().toString();
 
-        assertThat(answer(version, verifying(trustedFirst), address)).contains(NO_SUCH_TOPIC);
+        assertServed(version, verifying(trustedFirst), address);
         assertThat(answer(version, List.of(), address)).contains(NOT_CONNECTED).doesNotContain(NO_SUCH_TOPIC);
 
         Path trustedSecond = makeCertificate("second");
         await("the new certificate")
                 .atMost(RENEWAL_TIMEOUT)
                 .until(() -> node.meters().certificatesRenewed() == 1);
-        assertThat(answer(version, verifying(trustedSecond), address)).contains(NO_SUCH_TOPIC);
+        assertServed(version, verifying(trustedSecond), address);
         assertThat(answer(version, verifying(trustedFirst), address))
                 .contains(NOT_CONNECTED)
                 .doesNotContain(NO_SUCH_TOPIC);
@@ -155,6 +155,13 @@ final class StockTlsE2E {
     }
 
     /** What an administrator sees who asks for the route of a topic that is not there. */
+    private void assertServed(RocketmqVersion version, List<String> flags, String nameServer) {
+        assertThat(new MqAdmin(lab, version, flags)
+                        .outputOnceAnswered(
+                                READY_TIMEOUT.multipliedBy(2), "topicRoute", "-n", nameServer, "-t", "NoSuchTopic"))
+                .contains(NO_SUCH_TOPIC);
+    }
+
     private String answer(RocketmqVersion version, List<String> flags, String nameServer) throws InterruptedException {
         return new MqAdmin(lab, version, flags)
                 .run("topicRoute", "-n", nameServer, "-t", "NoSuchTopic")
