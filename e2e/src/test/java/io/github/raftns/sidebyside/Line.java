@@ -99,7 +99,7 @@ final class Line implements AutoCloseable {
 
     /** Empty when the reply did not come in time, or the one to {@code instead} came first. */
     private Optional<Answer> await(int number, int instead, Duration patience) throws IOException {
-        peer.setTimeout(patience);
+        peer.limitReads(patience);
         try {
             while (true) {
                 RawFrame reply = peer.readReply();

@@ -31,7 +31,7 @@ public final class RawPeer implements AutoCloseable {
     public RawPeer(Socket socket, Duration timeout) throws IOException {
         this(socket, socket.getInputStream());
         socket.setTcpNoDelay(true);
-        setTimeout(timeout);
+        limitReads(timeout);
     }
 
     private RawPeer(Socket socket, InputStream in) {
@@ -62,7 +62,7 @@ public final class RawPeer implements AutoCloseable {
     }
 
     /** Limits each read from now on. Zero stands for no limit. */
-    public void setTimeout(Duration timeout) throws IOException {
+    public void limitReads(Duration timeout) throws IOException {
         socket.setSoTimeout(Math.toIntExact(timeout.toMillis()));
     }
 
