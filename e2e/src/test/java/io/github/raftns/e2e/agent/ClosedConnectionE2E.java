@@ -23,10 +23,13 @@ import io.github.raftns.lab.rocketmq.StockApplication;
 import io.github.raftns.lab.rocketmq.StockBroker;
 import io.github.raftns.rpc.model.HostPort;
 import io.github.raftns.testkit.Group;
+import io.github.raftns.testkit.RawFrame;
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -46,8 +49,7 @@ final class ClosedConnectionE2E {
     private static final String RELAY_HOST = "127.0.0.2";
     private static final int PER_SECOND = 40;
 
-    /** A 5.x client misses only a close during which another send opens a new connection. */
-    private static final int CLOSES = 40;
+    private static final int CLOSES = 8;
 
     /** Each of the two producers gives a broker four sends in a row, so some then wait at the other broker. */
     private static final int SENDS_BEFORE_A_CLOSE = 12;
@@ -107,6 +109,7 @@ final class ClosedConnectionE2E {
                 toBrokerB.silencePresentConnections();
                 application.awaitMoreSends(SENDS_BEFORE_A_CLOSE);
                 closes.add(System.currentTimeMillis());
+                toBrokerB.sendToClients(lateReplies());
                 toBrokerB.endPresentConnections();
                 awaitSendsTo(application, TOPIC, "broker-a", "broker-b");
             }
@@ -124,6 +127,17 @@ final class ClosedConnectionE2E {
             awaitAllConsumed(application, application, ended);
             assertStartedOnce(application);
         }
+    }
+
+    /**
+     * A 5.x client misses a close only if another send has replaced the connection before it handles that close. These
+     * replies keep it from doing so for a moment.
+     */
+    private static byte[] lateReplies() {
+        byte[] reply = RawFrame.request(0, -1, RawFrame.REPLY, "{}", "").bytes();
+        ByteArrayOutputStream all = new ByteArrayOutputStream();
+        IntStream.range(0, 3_000).forEach(number -> all.writeBytes(reply));
+        return all.toByteArray();
     }
 
     /** A send that waits on a closed connection times out while the others are quick. */

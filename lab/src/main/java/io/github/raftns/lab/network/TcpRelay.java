@@ -7,6 +7,7 @@ import java.net.ConnectException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
+import java.net.SocketException;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutorService;
@@ -55,6 +56,20 @@ public final class TcpRelay implements AutoCloseable {
         for (Socket socket : Set.copyOf(sockets)) {
             if (!socket.isOutputShutdown()) {
                 socket.shutdownOutput();
+            }
+        }
+    }
+
+    /** Writes bytes to each client, as if the server had sent them. */
+    public void sendToClients(byte[] bytes) throws IOException {
+        for (Socket socket : Set.copyOf(sockets)) {
+            if (socket.getLocalSocketAddress().equals(listener.getLocalSocketAddress()) && !socket.isOutputShutdown()) {
+                try {
+                    socket.getOutputStream().write(bytes);
+                } catch (SocketException clientHasGone) {
+                    sockets.remove(socket);
+                    socket.close();
+                }
             }
         }
     }
