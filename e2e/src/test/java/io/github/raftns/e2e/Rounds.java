@@ -1,7 +1,10 @@
 package io.github.raftns.e2e;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import io.github.raftns.lab.process.TestJvm;
 import io.github.raftns.lab.rocketmq.RocketmqVersion;
+import java.time.Duration;
 import java.util.List;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -41,5 +44,12 @@ public final class Rounds {
         return numbers()
                 .boxed()
                 .flatMap(round -> eldestVersion().stream().map(version -> Arguments.of(version, round)));
+    }
+
+    /** Checks a promised time in the long form alone, which has the machine to itself. */
+    public static void assertInLongForm(String what, Duration measured, Duration promised) {
+        if (TestJvm.isFullForm()) {
+            assertThat(measured).as(what).isLessThanOrEqualTo(promised);
+        }
     }
 }

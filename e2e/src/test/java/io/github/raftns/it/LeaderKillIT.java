@@ -36,8 +36,7 @@ import org.junit.jupiter.api.Timeout;
 
 /**
  * Runs a stock broker and application on three node processes while the leader, which the application uses, is killed
- * and restarted.
- * {@code NodeKillE2E} does so with the other version and {@code mqadmin}.
+ * and restarted. {@code NodeKillE2E} does so with the other version and {@code mqadmin}.
  */
 @Timeout(600)
 final class LeaderKillIT {
@@ -98,9 +97,7 @@ final class LeaderKillIT {
                                 .findFirst(),
                         Optional::isPresent)
                 .orElseThrow();
-        if (cluster.awaitLeader(TIMEOUT).id() != used.id()) {
-            cluster.transferLeadership(used, TIMEOUT);
-        }
+        cluster.makeLeader(used, TIMEOUT);
     }
 
     /** Its sends to the later topic fail until it has got that route from a surviving node. */

@@ -24,8 +24,8 @@ import org.junit.jupiter.api.Timeout;
  * for {@link ToleratedDifferences}, and the same routes after a {@link BrokerScenario}.
  *
  * <p>{@code -Draftns.sidebyside.seeds=N} plays N random sequences, 3 without it.
- * {@code -Draftns.sidebyside.scenarios=N} runs N scenarios, 1 without it and 4 in the long form. {@code -Draftns.sidebyside.seed=S}
- * begins with another seed.
+ * {@code -Draftns.sidebyside.scenarios=N} runs N scenarios, 1 without it and 4 in the long form.
+ * {@code -Draftns.sidebyside.seed=S} begins with another seed.
  */
 @Tag(Group.COMPAT)
 @Timeout(7_200)

@@ -154,8 +154,8 @@ final class AgentClientsE2E {
     }
 
     /**
-     * A broker holds the first pull of an empty queue for 15 s. The queues must not wait for the offset file, since a 4.x
-     * client without the agent's offsets writes none until then.
+     * A consumer has no offset for an empty queue until its first pull ends, after 15 s. So the queues are taken away soon
+     * after the start. Waiting for an offset file first would wait for that pull, and hide a missing offset.
      */
     @ParameterizedTest
     @MethodSource("clients")

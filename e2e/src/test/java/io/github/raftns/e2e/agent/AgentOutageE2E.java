@@ -61,8 +61,7 @@ final class AgentOutageE2E {
             RaftnsNode hung = servers.cluster().awaitLeader(AgentScenario.TIMEOUT);
             RaftnsNode healthy = servers.cluster().without(hung).nodes().get(0);
             String shared = servers.newTopic(servers.a(), servers.b());
-            // While the applications start, a node can be slow enough for the agent to leave it, or to lose its
-            // leadership.
+            // While the applications start, a node can be slow enough for the agent to leave it.
             // So their other address opens only with the fault.
             int port = lab.freePort();
             List<StockApplication> applications = List.of(
@@ -80,20 +79,18 @@ final class AgentOutageE2E {
                     withoutAgent,
                     "its share of the group's messages",
                     () -> !withoutAgent.receipts().isEmpty());
-            if (servers.cluster().awaitLeader(AgentScenario.TIMEOUT) != hung) {
-                servers.cluster().transferLeadership(hung, AgentScenario.TIMEOUT);
-            }
+            servers.cluster().makeLeader(hung, AgentScenario.TIMEOUT);
             applications.forEach(application -> awaitState(
                     application,
                     "the leader",
-                    () -> uses(application, hung.address().toString())));
+                    () -> application.usesOnly(hung.address().toString())));
             toHealthyNode = new TcpRelay(port, healthy.address());
 
             servers.b().process().pause();
             hung.process().pause();
             long paused = System.currentTimeMillis();
             applications.forEach(application -> awaitWithin(
-                    MOVE_TIME, paused, application, "the move", () -> uses(application, toHealthyNode.address())));
+                    MOVE_TIME, paused, application, "the move", () -> application.usesOnly(toHealthyNode.address())));
             await("the fence")
                     .atMost(AgentScenario.TIMEOUT)
                     .until(() -> !TwoBrokers.isWritable(healthy, shared, servers.b()));
@@ -146,10 +143,6 @@ final class AgentOutageE2E {
                     () -> topics(application).size() == MODES.size());
             topics(application).forEach(topic -> awaitSendsTo(application, topic, since, brokers));
         }
-    }
-
-    private static boolean uses(StockApplication application, String nameServer) {
-        return application.nameServers().equals(Set.of(nameServer));
     }
 
     private static Set<String> topics(StockApplication application) {

@@ -40,7 +40,6 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.function.BooleanSupplier;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
@@ -87,16 +86,12 @@ final class AgentServersE2E {
         awaitState(
                 application,
                 "the first server",
-                () -> application.nameServers().equals(Set.of(hung.address().toString())));
+                () -> application.usesOnly(hung.address().toString()));
 
         try (TcpRelay toOther = new TcpRelay(port, other.address())) {
             hung.process().pause();
 
-            awaitWithin(
-                    MOVE_TIME,
-                    application,
-                    "the move",
-                    () -> application.nameServers().equals(Set.of(toOther.address())));
+            awaitWithin(MOVE_TIME, application, "the move", () -> application.usesOnly(toOther.address()));
             createTopic(b, TOPIC);
             awaitSendsTo(application, TOPIC, "broker-a", "broker-b");
         }
@@ -117,7 +112,7 @@ final class AgentServersE2E {
                             .watchingFirstAt(former)
                             .consuming(ConsumeMode.PUSH, TOPIC, "lab-group"));
 
-            awaitState(application, "the move", () -> application.nameServers().equals(Set.of(listed)));
+            awaitState(application, "the move", () -> application.usesOnly(listed));
         }
     }
 
@@ -136,8 +131,8 @@ final class AgentServersE2E {
                             .consuming(ConsumeMode.PUSH, TOPIC, "lab-group"));
 
             cluster.without(alone).killAll();
-            BooleanSupplier staysThere = () ->
-                    application.nameServers().equals(Set.of(alone.address().toString()));
+            BooleanSupplier staysThere =
+                    () -> application.usesOnly(alone.address().toString());
             awaitState(application, "the only node that answers", staysThere);
 
             // This outlasts the moment at which the isolated node closes its connections.

@@ -99,7 +99,7 @@ final class PopAndAsyncE2E {
     private static void awaitBothBrokersInUse(Map<String, StockApplication> applications) {
         applications.forEach((side, application) -> {
             awaitSendsTo(application, side, "broker-a", "broker-b");
-            awaitNothingLost(application, application); // two of the three wait for their timers
+            awaitNothingLost(application, application); // a pop that a broker's end cut off returns after 60 s
         });
     }
 }

@@ -153,7 +153,7 @@ final class ProxyE2E {
         assertThat(producer.failedSends()).isEmpty();
         StockApplication receiver = startReady(
                 lab, client(RocketmqVersion.V5_5_0, nameServers).consuming(ConsumeMode.PUSH, topic, "of-" + topic));
-        awaitNothingLost(producer, receiver);
+        AgentScenario.awaitAllConsumed(producer, receiver, System.currentTimeMillis());
         producer.child().kill();
         receiver.child().kill();
     }

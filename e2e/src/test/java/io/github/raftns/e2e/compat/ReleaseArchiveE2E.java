@@ -1,5 +1,6 @@
 package io.github.raftns.e2e.compat;
 
+import static io.github.raftns.e2e.Rounds.assertInLongForm;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -8,7 +9,6 @@ import io.github.raftns.e2e.Jdks;
 import io.github.raftns.lab.process.Command;
 import io.github.raftns.lab.process.Lab;
 import io.github.raftns.lab.process.Scripts;
-import io.github.raftns.lab.process.TestJvm;
 import io.github.raftns.lab.rocketmq.ApplicationBuild;
 import io.github.raftns.lab.rocketmq.BrokerSpec;
 import io.github.raftns.lab.rocketmq.RocketmqVersion;
@@ -110,9 +110,7 @@ final class ReleaseArchiveE2E {
             assertThat(succeeds("ns", "route", "Hello", "--address", addresses))
                     .contains(broker.address().toString());
             assertLogsAreHealthy(3);
-            if (TestJvm.isFullForm()) {
-                assertThat(served).isLessThan(Duration.ofMinutes(1));
-            }
+            assertInLongForm("the first route", served, Duration.ofMinutes(1));
         }
     }
 

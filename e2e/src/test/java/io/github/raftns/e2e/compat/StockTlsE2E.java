@@ -154,7 +154,6 @@ final class StockTlsE2E {
                 "-Dtls.client.trustCertPath=" + trusted);
     }
 
-    /** What an administrator sees who asks for the route of a topic that is not there. */
     private void assertServed(RocketmqVersion version, List<String> flags, String nameServer) {
         assertThat(new MqAdmin(lab, version, flags)
                         .outputOnceAnswered(
@@ -162,6 +161,7 @@ final class StockTlsE2E {
                 .contains(NO_SUCH_TOPIC);
     }
 
+    /** Returns what {@code mqadmin} prints when it asks for the route of a topic that does not exist. */
     private String answer(RocketmqVersion version, List<String> flags, String nameServer) throws InterruptedException {
         return new MqAdmin(lab, version, flags)
                 .run("topicRoute", "-n", nameServer, "-t", "NoSuchTopic")

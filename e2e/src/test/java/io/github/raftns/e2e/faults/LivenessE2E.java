@@ -1,5 +1,6 @@
 package io.github.raftns.e2e.faults;
 
+import static io.github.raftns.e2e.Rounds.assertInLongForm;
 import static io.github.raftns.it.BrokerScenario.createTopic;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
@@ -290,11 +291,11 @@ final class LivenessE2E {
             lab.figures().round("hung, cut off, collecting, acting, guarded", round, said.toString());
             for (Role role : fenced) {
                 String address = lab.address(role);
-                assertInBenchmark(
+                assertInLongForm(
                         role + " closed for sending",
                         lab.routes().latest(address, false, since.get(role)),
                         FENCED_WITHIN);
-                assertInBenchmark(
+                assertInLongForm(
                         role + " back in all routes",
                         lab.routes().latest(address, true, until.get(role)),
                         role == Role.FAR_5 ? StockTiming.DEFAULT_RECONNECT : BACK_WITHIN);
@@ -308,7 +309,7 @@ final class LivenessE2E {
             assertThat(lab.events(begun))
                     .as("a stock broker that cannot be dialled is not probed, and so not fenced")
                     .noneMatch(event -> event.isAbout(lab.address(Role.UNDIALABLE)));
-            assertInBenchmark(
+            assertInLongForm(
                     "its own timeout, and two seconds",
                     lab.routes().latest(lab.address(Role.MASTER), false, since.get(Role.MASTER)),
                     LivenessLab.ANNOUNCED.plusSeconds(2));
@@ -388,7 +389,7 @@ final class LivenessE2E {
         }
         lab.figures().round("broker killed", round, said.toString());
         for (Role role : killed) {
-            assertInBenchmark(
+            assertInLongForm(
                     role + " gone", lab.routes().latest(lab.address(role), false, since.get(role)), GONE_WITHIN);
         }
         lab.nobodyElseWent(killed);
@@ -581,7 +582,7 @@ final class LivenessE2E {
                         round,
                         "ready after " + ready.toMillis() + " ms; " + killed + " gone " + gone.toMillis()
                                 + " ms after the leadership began");
-        assertInBenchmark(killed + " gone", gone, REFUSED_WITHIN);
+        assertInLongForm(killed + " gone", gone, REFUSED_WITHIN);
         lab.allAreIn();
         lab.nobodyElseWent(Set.of(killed));
     }
@@ -594,12 +595,6 @@ final class LivenessE2E {
                 .filter(line -> line.contains(owner))
                 .map(line -> line.strip().split("\\s+", -1)[LOCAL_ADDRESS])
                 .collect(Collectors.toCollection(TreeSet::new));
-    }
-
-    private static void assertInBenchmark(String what, Duration measured, Duration promised) {
-        if (TestJvm.isFullForm()) {
-            assertThat(measured).as(what).isLessThanOrEqualTo(promised);
-        }
     }
 
     private static Duration since(long nanos) {

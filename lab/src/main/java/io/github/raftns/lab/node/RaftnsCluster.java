@@ -199,6 +199,13 @@ public final class RaftnsCluster {
                 .until(this::leader, Optional.of(successor)::equals);
     }
 
+    /** Transfers the leadership unless the node has it. */
+    public void makeLeader(RaftnsNode node, Duration timeout) {
+        if (awaitLeader(timeout).id() != node.id()) {
+            transferLeadership(node, timeout);
+        }
+    }
+
     /** The newest term that any node knows. It waits for every node, and asks a slow one again. */
     public long awaitTerm(Duration timeout) {
         return await("an answer from every node")

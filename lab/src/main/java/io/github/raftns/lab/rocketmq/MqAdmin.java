@@ -66,11 +66,18 @@ public final class MqAdmin {
         return finish(begin(words));
     }
 
-    /** Repeats a command while it times out, as the first request of a new process may on a busy machine. */
+    /**
+     * Repeats a command while it times out, as the first request of a new process may on a busy machine. Fails unless it
+     * then exits with 0.
+     */
     public String outputOnceAnswered(Duration timeout, String... words) {
-        return await(words[0] + " to get an answer")
+        ChildExit exit = await(words[0] + " to get an answer")
                 .atMost(timeout)
-                .until(() -> run(words).output(), output -> !output.contains("RemotingTimeoutException"));
+                .until(() -> run(words), ended -> !ended.output().contains("RemotingTimeoutException"));
+        if (exit.code() != 0) {
+            throw new AssertionError("mqadmin " + words[0] + " exited with " + exit.code() + ": " + exit.output());
+        }
+        return exit.output();
     }
 
     /** Starts a command, so that several can run side by side. */

@@ -168,6 +168,10 @@ public final class StockApplication {
         return nameServers;
     }
 
+    public boolean usesOnly(String nameServer) {
+        return nameServers().equals(Set.of(nameServer));
+    }
+
     /** Returns the lines that the agent has written. */
     public List<String> agentLog() {
         return List.copyOf(agentLog);
