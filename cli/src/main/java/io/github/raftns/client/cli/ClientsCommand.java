@@ -12,6 +12,8 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.StringJoiner;
+import java.util.TreeMap;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -91,10 +93,27 @@ final class ClientsCommand implements Callable<Integer> {
     }
 
     private static String warning(ClientGroup group) {
+        StringJoiner warnings = new StringJoiner("; ");
         if (group.getAvoidedBrokersCount() > 0) {
-            return "avoids " + String.join(", ", group.getAvoidedBrokersList());
+            warnings.add("avoids " + String.join(", ", group.getAvoidedBrokersList()));
         }
-        return group.getStaysOnHungNode() ? "stays on a hung node" : "";
+        if (group.getStaysOnHungNode()) {
+            warnings.add("stays on a hung node");
+        }
+        String allParts = "nameservers,routes,sends" + (group.getProxy().isEmpty() ? ",consumers" : "");
+        if (!group.getAgentParts().isEmpty() && !group.getAgentParts().startsWith(allParts)) {
+            warnings.add("its agent's only active parts: " + group.getAgentParts());
+        }
+        return warnings.toString();
+    }
+
+    private void printAgentParts(ClientList clients) {
+        Map<String, Integer> connections = new TreeMap<>();
+        clients.getGroupsList()
+                .forEach(group -> connections.merge(group.getAgentParts(), group.getConnections(), Integer::sum));
+        connections.remove("");
+        connections.forEach(
+                (parts, count) -> ns.print("connections whose agent has the parts " + parts + ": " + count));
     }
 
     private void print(ClientList clients) {
@@ -114,6 +133,7 @@ final class ClientsCommand implements Callable<Integer> {
         ns.print("");
         ns.print("connections: " + clients.getConnections() + " in all, " + clients.getUnused() + " unused, "
                 + clients.getApplications() + " from applications, " + clients.getWithAgent() + " with the agent");
+        printAgentParts(clients);
         AvoidedBrokers.findings(List.of(clients))
                 .forEach(finding -> ns.note("warning: " + finding.getDetail() + " " + finding.getAdvice()));
         if (clients.getMore()) {

@@ -31,7 +31,8 @@ final class ExtensionDecoder {
                 timestamp,
                 fields.text(ExtensionFields.AGENT),
                 brokers(fields),
-                fields.text(ExtensionFields.PROXY));
+                fields.text(ExtensionFields.PROXY),
+                fields.text(ExtensionFields.PARTS));
         return extensions.equals(Extensions.PLAIN) ? Extensions.PLAIN : extensions;
     }
 

@@ -28,6 +28,7 @@ public final class ClientLists {
             .thenComparing(ClientGroup::getLanguage)
             .thenComparing(ClientGroup::getVersion)
             .thenComparing(ClientGroup::getAgent)
+            .thenComparing(ClientGroup::getAgentParts)
             .thenComparing(ClientGroup::getProxy);
 
     private static final int AVOIDED_BROKERS_MAX = 8;

@@ -102,6 +102,9 @@ public final class ExtensionFields {
     /** Beside {@link #AGENT}: the mode of RocketMQ's proxy, {@code cluster} or {@code local}, if the agent runs in one. */
     public static final String PROXY = "raftnsProxy";
 
+    /** In a request of the agent: its parts that are active for the client of this connection, between commas. */
+    public static final String PARTS = "raftnsParts";
+
     /** In a request of the agent: the {@linkplain BrokerUse broker names} that its application sends to. */
     public static final String BROKERS = "raftnsBrokers";
 

@@ -16,6 +16,7 @@ import java.util.Objects;
  * @param agent the version of the Java agent that sends the request; null for any other sender
  * @param brokers what that agent reports; null when it reports nothing
  * @param proxy the mode of RocketMQ's proxy in which that agent runs; null in any other program
+ * @param parts the active parts of that agent; null when it does not say
  */
 public record Extensions(
         ReadFreshness freshness,
@@ -26,7 +27,8 @@ public record Extensions(
         Long timestamp,
         String agent,
         BrokerUse brokers,
-        String proxy) {
+        String proxy,
+        String parts) {
     /** The field {@code raftns} alone. */
     public static final Extensions PLAIN = new Extensions(ReadFreshness.LOCAL, null, null, null);
 
@@ -43,7 +45,7 @@ public record Extensions(
             Long topics,
             Long timestamp,
             String agent) {
-        this(freshness, tag, epoch, cluster, topics, timestamp, agent, null, null);
+        this(freshness, tag, epoch, cluster, topics, timestamp, agent, null, null, null);
     }
 
     /** Extensions of a sender other than the Java agent. */

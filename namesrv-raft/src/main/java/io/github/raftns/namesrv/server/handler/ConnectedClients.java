@@ -47,6 +47,10 @@ public final class ConnectedClients {
         if (report != null) {
             profiles.computeIfPresent(peer, (open, known) -> known.withBrokers(report));
         }
+        String parts = request.extended() ? request.extensions().parts() : null;
+        if (parts != null) {
+            profiles.computeIfPresent(peer, (open, known) -> known.withParts(parts));
+        }
     }
 
     void closed(Peer peer) {

@@ -8,6 +8,7 @@ import io.github.raftns.rpc.message.RequestCode;
 import io.github.raftns.rpc.message.RequestHeader;
 import io.github.raftns.rpc.model.TopicName;
 import io.github.raftns.rpc.wire.ClientGroup;
+import java.util.regex.Pattern;
 
 /**
  * Holds what the requests of one connection have shown about the program that sent them. The program says all this
@@ -20,6 +21,7 @@ import io.github.raftns.rpc.wire.ClientGroup;
  * @param broker it has sent a request that only brokers send
  * @param extended it has sent an extended or a native request, which no stock program does by itself
  * @param brokers the latest report of its agent
+ * @param parts the parts that its agent has last named as active; empty if it has named none
  */
 public record ClientProfile(
         String host,
@@ -29,11 +31,13 @@ public record ClientProfile(
         String proxy,
         boolean broker,
         boolean extended,
-        BrokerUse brokers) {
+        BrokerUse brokers,
+        String parts) {
     /** Describes a connection that has sent no request. */
-    public static final ClientProfile UNUSED = new ClientProfile("", null, 0, "", "", false, false, BrokerUse.NONE);
+    public static final ClientProfile UNUSED = new ClientProfile("", null, 0, "", "", false, false, BrokerUse.NONE, "");
 
     private static final int AGENT_LENGTH_MAX = 32;
+    private static final Pattern PARTS = Pattern.compile("[a-z,]{1,64}");
     private static final String CLUSTER_MODE = "cluster";
     private static final String LOCAL_MODE = "local";
 
@@ -43,7 +47,8 @@ public record ClientProfile(
     /** Returns the profile after one more request. That is this very object unless the request shows something new. */
     public ClientProfile after(String from, RequestHeader request, Request content) {
         if (isUnused()) {
-            return new ClientProfile(from, request.language(), request.version(), "", "", false, false, BrokerUse.NONE)
+            return new ClientProfile(
+                            from, request.language(), request.version(), "", "", false, false, BrokerUse.NONE, "")
                     .after(from, request, content);
         }
         String nextAgent = agent.isEmpty() ? agentOf(request) : agent;
@@ -54,11 +59,19 @@ public record ClientProfile(
         boolean nextExtended = extended || request.extended() || request.code() >= RequestCode.NODE_STATUS;
         return nextAgent.equals(agent) && nextProxy.equals(proxy) && nextBroker == broker && nextExtended == extended
                 ? this
-                : new ClientProfile(host, language, version, nextAgent, nextProxy, nextBroker, nextExtended, brokers);
+                : new ClientProfile(
+                        host, language, version, nextAgent, nextProxy, nextBroker, nextExtended, brokers, parts);
     }
 
     public ClientProfile withBrokers(BrokerUse report) {
-        return new ClientProfile(host, language, version, agent, proxy, broker, extended, report);
+        return new ClientProfile(host, language, version, agent, proxy, broker, extended, report, parts);
+    }
+
+    /** Ignores a text that is no short list of words. */
+    public ClientProfile withParts(String active) {
+        return PARTS.matcher(active).matches()
+                ? new ClientProfile(host, language, version, agent, proxy, broker, extended, brokers, active)
+                : this;
     }
 
     private static String agentOf(RequestHeader request) {
@@ -113,6 +126,7 @@ public record ClientProfile(
                 .setLanguage(language.name())
                 .setVersion(release())
                 .setAgent(agent)
+                .setAgentParts(parts)
                 .setProxy(isApplication() ? proxy : "")
                 .setStaysOnHungNode(staysOnHungNode())
                 .build();
