@@ -1,7 +1,9 @@
 package io.github.raftns.agent;
 
+import io.github.raftns.agent.client.Client;
+import io.github.raftns.agent.decision.AgentState;
 import io.github.raftns.agent.stock.ClientLibrary;
-import io.github.raftns.agent.stock.ProxyParts;
+import io.github.raftns.agent.stock.ProxyInstance;
 import java.lang.instrument.ClassFileTransformer;
 import java.lang.instrument.Instrumentation;
 import java.security.ProtectionDomain;
@@ -15,7 +17,7 @@ import java.util.concurrent.TimeUnit;
 /** Notices each class loader that loads RocketMQ's client or proxy, under {@code -javaagent}. It changes no class. */
 final class ClientDetector implements ClassFileTransformer {
     private static final String MANAGER_FILE = ClientLibrary.MANAGER_CLASS.replace('.', '/');
-    private static final String PROXY_FILE = ProxyParts.STARTUP_CLASS.replace('.', '/');
+    private static final String PROXY_FILE = ProxyInstance.STARTUP_CLASS.replace('.', '/');
 
     /** Most applications have started a client by then. */
     private static final Duration NOTHING_FOUND_AFTER = Duration.ofSeconds(30);
@@ -68,7 +70,7 @@ final class ClientDetector implements ClassFileTransformer {
     private void foundClient(ClassLoader loader, String managerClass) {
         found.countDown();
         String rootPackage = managerClass.substring(0, managerClass.length() - ClientLibrary.MANAGER_CLASS.length());
-        if (!loadersOfProxies.contains(loader) || !rootPackage.equals(ClientLibrary.STOCK_PACKAGE)) {
+        if (!loadersOfProxies.contains(loader) || !rootPackage.equals(Client.STOCK_PACKAGE)) {
             onOwnThread(loader, () -> attach(loader, rootPackage));
         }
     }
@@ -86,9 +88,10 @@ final class ClientDetector implements ClassFileTransformer {
         try {
             if (!found.await(NOTHING_FOUND_AFTER.toMillis(), TimeUnit.MILLISECONDS)
                     && agent.options().isEnabled()) {
-                agent.log.write(Agent.VERSION + " has found neither RocketMQ's remoting client nor its proxy in this"
-                        + " process, and does nothing until one starts."
-                        + " For a gRPC client, give the flag to the proxy.");
+                agent.log.write(
+                        AgentState.VERSION + " has found neither RocketMQ's remoting client nor its proxy in this"
+                                + " process, and does nothing until one starts."
+                                + " For a gRPC client, give the flag to the proxy.");
             }
         } catch (InterruptedException stopped) {
             Thread.currentThread().interrupt();

@@ -1,5 +1,6 @@
 package io.github.raftns.agent;
 
+import io.github.raftns.agent.decision.AgentLog;
 import io.github.raftns.agent.stock.Reflection;
 import java.lang.instrument.Instrumentation;
 import java.lang.reflect.Method;
@@ -46,10 +47,10 @@ public final class RaftnsAgent {
     private static synchronized void start(String given, Optional<Instrumentation> instrumentation) {
         boolean isFirst = agent == null;
         if (isFirst) {
-            agent = new Agent(LOG, System::nanoTime);
+            agent = new Agent(LOG);
         }
-        boolean changed = agent.addOptions(given == null ? "" : given);
-        changed |= agent.addOptions(System.getProperty(OPTIONS_PROPERTY, ""));
+        boolean changed = agent.state.addOptions(given == null ? "" : given, LOG);
+        changed |= agent.state.addOptions(System.getProperty(OPTIONS_PROPERTY, ""), LOG);
         if (isFirst && instrumentation.isPresent()) {
             detector = new ClientDetector(agent, instrumentation.get());
             if (agent.options().isEnabled()) {
@@ -77,7 +78,7 @@ public final class RaftnsAgent {
     }
 
     private static synchronized Map<String, Object> ownStatus() {
-        return agent == null ? Collections.emptyMap() : agent.describe();
+        return agent == null ? Collections.emptyMap() : agent.state.describe();
     }
 
     /** Writes once. Java 8's {@code println} writes the newline separately, so standard output can come between. */

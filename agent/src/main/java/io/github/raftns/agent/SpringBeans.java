@@ -1,5 +1,6 @@
 package io.github.raftns.agent;
 
+import io.github.raftns.agent.decision.Metric;
 import io.github.raftns.agent.stock.Reflection;
 import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.Method;
@@ -8,6 +9,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Supplier;
 import java.util.function.ToDoubleFunction;
+import java.util.stream.IntStream;
 
 /**
  * Reads the agent's options from a Spring bean factory, and adds the agent's metrics and health detail to it. It uses
@@ -54,16 +56,20 @@ final class SpringBeans {
     void addMetrics(Supplier<Map<String, Object>> status) {
         add("raftnsAgentMetrics", MICROMETER + "binder.MeterBinder", (proxy, method, arguments) -> {
             for (Metric metric : Metric.values()) {
-                ToDoubleFunction<Object> value = state -> ((Number) status.get().get(metric.attribute)).doubleValue();
-                Class<?> meter =
-                        Class.forName(MICROMETER + (metric.isCounter ? "FunctionCounter" : "Gauge"), true, loader);
-                // A meter holds its state only weakly, and a constant is never collected.
-                Object builder = meter.getMethod("builder", String.class, Object.class, ToDoubleFunction.class)
-                        .invoke(null, metric.meterName, metric, value);
-                call(call(builder, "description", metric.description), "register", arguments[0]);
+                RaftnsAgent.LOG.guard("add a meter", () -> addMeter(metric, status, arguments[0]));
             }
             return null;
         });
+    }
+
+    private void addMeter(Metric metric, Supplier<Map<String, Object>> status, Object registry) {
+        ToDoubleFunction<Object> value = state -> ((Number) status.get().get(metric.attribute)).doubleValue();
+        Class<?> meter = type(MICROMETER + (metric.isCounter ? "FunctionCounter" : "Gauge"))
+                .get();
+        // A meter holds its state only weakly, and a constant is never collected.
+        Object[] arguments = {metric.meterName, metric, value};
+        Object builder = Reflection.call(method(meter, "builder", arguments), null, arguments);
+        call(call(builder, "description", metric.description), "register", registry);
     }
 
     /** Does nothing without Actuator. The status is always up, because restarting the application mends no broker. */
@@ -75,12 +81,7 @@ final class SpringBeans {
                         .invoke(null);
                 boolean withDetails = arguments == null || (Boolean) arguments[0];
                 if (withDetails) {
-                    status.get()
-                            .forEach((name, value) -> call(
-                                    builder,
-                                    "withDetail",
-                                    uncapitalised(name),
-                                    value instanceof String[] ? Arrays.asList((String[]) value) : value));
+                    RaftnsAgent.LOG.guard("show its health", () -> addDetails(status.get(), builder));
                 }
                 return call(builder, "build");
             });
@@ -102,8 +103,11 @@ final class SpringBeans {
         }
     }
 
-    private static String uncapitalised(String name) {
-        return Character.toLowerCase(name.charAt(0)) + name.substring(1);
+    private static void addDetails(Map<String, Object> status, Object health) {
+        status.forEach((name, value) -> {
+            Object shown = value instanceof String[] ? Arrays.asList((String[]) value) : value;
+            call(health, "withDetail", Character.toLowerCase(name.charAt(0)) + name.substring(1), shown);
+        });
     }
 
     private static Object call(Object target, String name, Object... arguments) {
@@ -121,10 +125,7 @@ final class SpringBeans {
     }
 
     private static boolean accepts(Class<?>[] types, Object[] arguments) {
-        boolean accepts = types.length == arguments.length;
-        for (int i = 0; accepts && i < types.length; i++) {
-            accepts = types[i].isInstance(arguments[i]);
-        }
-        return accepts;
+        return types.length == arguments.length
+                && IntStream.range(0, types.length).allMatch(i -> types[i].isInstance(arguments[i]));
     }
 }

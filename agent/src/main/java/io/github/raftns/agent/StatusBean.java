@@ -27,28 +27,16 @@ final class StatusBean implements DynamicMBean {
 
     /** Registers one, and returns what unregisters it. Further copies of the agent in one JVM get a number. */
     static Runnable register(Supplier<Map<String, Object>> status) {
-        try {
-            int copy = 1;
-            while (!tryRegister(new StatusBean(status), nameOf(copy))) {
-                copy++;
+        for (int copy = 1; ; copy++) {
+            try {
+                ObjectName name = new ObjectName(copy == 1 ? NAME : NAME + ",copy=" + copy);
+                ManagementFactory.getPlatformMBeanServer().registerMBean(new StatusBean(status), name);
+                return () -> unregister(name);
+            } catch (JMException refused) {
+                if (!(refused instanceof InstanceAlreadyExistsException)) {
+                    throw new IllegalStateException(refused);
+                }
             }
-            ObjectName name = nameOf(copy);
-            return () -> unregister(name);
-        } catch (JMException refused) {
-            throw new IllegalStateException(refused);
-        }
-    }
-
-    private static ObjectName nameOf(int copy) throws JMException {
-        return new ObjectName(copy == 1 ? NAME : NAME + ",copy=" + copy);
-    }
-
-    private static boolean tryRegister(StatusBean bean, ObjectName name) throws JMException {
-        try {
-            ManagementFactory.getPlatformMBeanServer().registerMBean(bean, name);
-            return true;
-        } catch (InstanceAlreadyExistsException taken) {
-            return false;
         }
     }
 

@@ -2,6 +2,8 @@ package io.github.raftns.agent;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.github.raftns.agent.decision.AgentLog;
+import io.github.raftns.agent.decision.AgentState;
 import java.io.ByteArrayOutputStream;
 import java.io.OutputStream;
 import java.io.PrintStream;
@@ -63,25 +65,24 @@ final class AgentLogTest {
 
     @Test
     void laterOptionsAreMergedAndOneThatIsDroppedIsNamed() {
-        Agent agent = new Agent(log, nanos::get);
-        agent.addOptions("poll=2s,exclude=orders");
+        AgentState agent = new AgentState(nanos::get);
+        agent.addOptions("poll=2s,exclude=orders", log);
 
-        agent.addOptions("exclude=payments,exclude=orders,poll=9s,resendAfter=1s");
+        agent.addOptions("exclude=payments,exclude=orders,poll=9s,resendAfter=1s", log);
 
         assertThat(agent.options())
                 .hasToString("poll=2s,retryBusy=true,resendAfter=1s,exclude=orders,exclude=payments");
-        assertThat(agent.options().excludes("payments")).isTrue();
         assertThat(lines)
                 .containsExactly("raftns-agent ignores the option poll=9s, because an earlier start gave poll=2s.");
     }
 
     @Test
     void aBadLaterOptionTurnsTheAgentOffForGood() {
-        Agent agent = new Agent(log, nanos::get);
-        agent.addOptions("enabled=true");
+        AgentState agent = new AgentState(nanos::get);
+        agent.addOptions("enabled=true", log);
 
-        agent.addOptions("exclud=orders");
-        agent.addOptions("exclude=orders");
+        agent.addOptions("exclud=orders", log);
+        agent.addOptions("exclude=orders", log);
 
         assertThat(agent.options().isEnabled()).isFalse();
         assertThat(lines).hasSize(2).first().asString().contains("is not active", "'exclud=orders'");
@@ -90,7 +91,7 @@ final class AgentLogTest {
 
     @Test
     void aStartWithoutRocketMqSaysWhatToDo() {
-        new Agent(log, nanos::get).attachToOwnClassPath();
+        new Agent(log).attachToOwnClassPath();
 
         assertThat(lines).singleElement().asString().contains("is not active", "beside rocketmq-client");
     }

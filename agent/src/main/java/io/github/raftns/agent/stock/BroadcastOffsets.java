@@ -1,34 +1,92 @@
 package io.github.raftns.agent.stock;
 
+import static io.github.raftns.agent.stock.Reflection.call;
 import static io.github.raftns.agent.stock.Reflection.get;
 
-import java.lang.reflect.InvocationHandler;
 import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.Executor;
+import java.util.function.BiPredicate;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
- * Makes a broadcasting consumer keep the offsets of queues that have left its route, as it does by itself from 5.2.0 on.
- * Older clients write only their present queues to the offset file, and start a queue that comes back at its end. With
- * pushed routes they would thus skip messages after every restart of a broker, and after a fence by nodes of 0.4.0.
+ * Keeps an offset for each queue of a broadcasting consumer. A queue that comes back to the route without one starts at
+ * its end, so with pushed routes the consumer would skip messages after every restart of a broker.
  */
 final class BroadcastOffsets {
-    private BroadcastOffsets() {}
+    private final ConsumerMembers members;
+    private final Executor guard;
 
-    /** Returns whether the store is a {@code LocalFileOffsetStore}, with or without the wrapper. */
-    static boolean isLocalFile(ClientMembers members, Object store) {
-        return store.getClass() == members.offsetTable.getDeclaringClass() || Reflection.isImplementedHere(store);
+    BroadcastOffsets(ConsumerMembers members, Executor guard) {
+        this.members = members;
+        this.guard = guard;
     }
 
-    /** Wraps the consumer's offset store if that is a {@code LocalFileOffsetStore}, which the wrapper is not. */
-    static void keep(ClientMembers members, Object consumer) {
-        members.offsetStore(consumer).ifPresent(field -> {
+    /** Makes the consumer also write the queues that it has lost to its file, as it does by itself from 5.2.0 on. */
+    void keep(Object consumer, BiPredicate<String, Boolean> keeps) {
+        // Each kind of consumer declares this field itself.
+        Reflection.findField(consumer.getClass(), members.offsetStore.getName()).ifPresent(field -> {
             Object store = get(field, consumer);
-            if (store != null && store.getClass() == members.offsetTable.getDeclaringClass()) {
-                Map<?, ?> offsets = get(members.offsetTable, store);
-                Object[] allQueues = {offsets.keySet()};
-                InvocationHandler persistingAll = (proxy, method, arguments) -> Reflection.forward(
-                        method, store, method.getName().equals("persistAll") ? allQueues : arguments);
-                Reflection.set(field, consumer, Reflection.implement(field.getType(), persistingAll));
+            if (isLocalFile(store)) {
+                Reflection.set(field, consumer, Reflection.implement(field.getType(), (proxy, method, arguments) -> {
+                    if (method.getName().equals("persistAll")) {
+                        guard.execute(() -> arguments[0] = withLostQueues((Set<?>) arguments[0], store, keeps));
+                    }
+                    return Reflection.forward(method, store, arguments);
+                }));
             }
         });
+    }
+
+    private Set<?> withLostQueues(Set<?> present, Object store, BiPredicate<String, Boolean> keeps) {
+        return Reflection.<Map<?, ?>>get(members.offsetTable, store).keySet().stream()
+                .filter(queue -> keeps.test(topicOf(queue), !present.isEmpty()) || present.contains(queue))
+                .collect(Collectors.toSet());
+    }
+
+    /** A push consumer stores no offset for an idle queue until its first pull ends, after 15 s or more. */
+    Stream<?> queuesLackingOffset(Object consumer) {
+        Object store = get(members.offsetStore, consumer);
+        return isLocalFile(store) || (store != null && Reflection.isImplementedHere(store))
+                ? processQueues(consumer).keySet().stream().filter(queue -> lacksOffset(consumer, queue))
+                : Stream.empty();
+    }
+
+    /** A failure does not end the loop, or one hung broker would leave the queues of all others without offsets. */
+    boolean store(Object consumer, Set<String> topics) {
+        return queuesLackingOffset(consumer)
+                .filter(queue -> topics.contains(topicOf(queue)))
+                .map(queue -> fetchAndStore(consumer, queue))
+                .reduce(true, Boolean::logicalAnd);
+    }
+
+    String topicOf(Object queue) {
+        return call(members.getTopic, queue);
+    }
+
+    private boolean fetchAndStore(Object consumer, Object queue) {
+        long offset = call(members.computePullFromWhere, get(members.rebalanceImpl, consumer), queue);
+        if (offset >= 0 && lacksOffset(consumer, queue)) {
+            call(members.updateOffset, get(members.offsetStore, consumer), queue, offset, true);
+        }
+        return !lacksOffset(consumer, queue);
+    }
+
+    /** A queue that holds messages is left to the client, because its end lies beyond them. */
+    private boolean lacksOffset(Object consumer, Object queue) {
+        Object processQueue = processQueues(consumer).get(queue);
+        Object store = get(members.offsetStore, consumer);
+        return processQueue != null
+                && Reflection.<Number>call(members.getMsgCount, processQueue).longValue() == 0
+                && Reflection.<Long>call(members.readOffset, store, queue, members.fromMemory) < 0;
+    }
+
+    private Map<?, ?> processQueues(Object consumer) {
+        return call(members.getProcessQueueTable, get(members.rebalanceImpl, consumer));
+    }
+
+    private boolean isLocalFile(Object store) {
+        return store != null && store.getClass() == members.offsetTable.getDeclaringClass();
     }
 }

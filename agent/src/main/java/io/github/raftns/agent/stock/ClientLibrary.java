@@ -3,67 +3,55 @@ package io.github.raftns.agent.stock;
 import static io.github.raftns.agent.stock.Reflection.call;
 import static io.github.raftns.agent.stock.Reflection.get;
 
+import io.github.raftns.agent.client.Client;
 import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.Proxy;
 import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentMap;
-import java.util.function.BiConsumer;
 
 /** Finds the client instances of one loaded copy of RocketMQ's client, in the table of its {@code MQClientManager}. */
 public final class ClientLibrary {
-    /** The package of a client that has not been relocated. */
-    public static final String STOCK_PACKAGE = "org.apache.rocketmq";
 
     /** Follows the package in the name of the class that every producer and consumer uses when it starts. */
     public static final String MANAGER_CLASS = ".client.impl.MQClientManager";
 
-    private final ClientVersion version;
+    private final BoundParts bound;
     private final ClientMembers members;
+    private final Optional<ProxyInstance> proxy;
     private final Object manager;
     private final Map<?, ?> instances;
+    private final Map<Object, Client> wrappers = new HashMap<>();
 
-    private Optional<ProxyInstance> proxy = Optional.empty();
-
-    /** @param loader the class loader that defined {@link #MANAGER_CLASS} */
-    public ClientLibrary(ClassLoader loader, String rootPackage) throws UnsupportedClientException {
-        try {
-            ClientClasses classes = new ClientClasses(loader, rootPackage);
-            version = ClientVersion.of(classes);
-            members = new ClientMembers(classes);
-        } catch (ReflectiveOperationException missing) {
-            throw UnsupportedClientException.differs("client", missing);
-        }
-        manager = call(members.getInstance, null);
-        instances = get(members.factoryTable, manager);
-    }
-
-    /**
-     * Adds a proxy that has started on this copy of the client. Call it before {@link #listen}.
-     *
-     * @param guard runs the work of a named action, and logs what that throws
-     */
-    public void addProxy(ProxyParts parts, BiConsumer<String, Runnable> guard) {
-        proxy = Optional.of(new ProxyInstance(members, version, parts, guard));
+    /** @param proxy one that has started on this copy of the client */
+    public ClientLibrary(BoundParts bound, Optional<ProxyInstance> proxy) {
+        this.bound = bound;
+        this.members = bound.members;
+        this.proxy = proxy;
+        this.manager = call(members.getInstance, null);
+        this.instances = get(members.factoryTable, manager);
     }
 
     /** Returns a text such as "RocketMQ client 4.7.1". */
     public String describe() {
-        return proxy.map(found -> "RocketMQ proxy " + version + " in " + found.mode() + " mode")
-                .orElse("RocketMQ client " + version);
+        return proxy.map(found -> "RocketMQ proxy " + members.version + " in " + found.mode() + " mode")
+                .orElse("RocketMQ client " + members.version);
     }
 
     public boolean isTested() {
-        return version.isTested();
+        return members.version.isTested();
     }
 
-    /** Returns the instances that have been created and not shut down, and the proxy. */
+    /** Returns the instances that have been created and not shut down, and the proxy. One thread calls it. */
     public List<Client> instances() {
-        List<Client> all = new ArrayList<>();
+        wrappers.keySet().retainAll(new HashSet<>(instances.values()));
+        instances.values().forEach(found -> wrappers.computeIfAbsent(found, first -> new ClientInstance(bound, found)));
+        List<Client> all = new ArrayList<>(wrappers.values());
         proxy.ifPresent(all::add);
-        instances.values().forEach(instance -> all.add(new ClientInstance(members, version, instance)));
         return all;
     }
 

@@ -1,227 +1,63 @@
 package io.github.raftns.agent.stock;
 
-import static io.github.raftns.agent.stock.Reflection.field;
-import static io.github.raftns.agent.stock.Reflection.findField;
-import static io.github.raftns.agent.stock.Reflection.method;
-import static io.github.raftns.agent.stock.Reflection.methodNamed;
-
 import java.lang.reflect.Constructor;
 import java.lang.reflect.Field;
 import java.lang.reflect.Method;
-import java.util.Optional;
-import java.util.concurrent.ExecutorService;
 
-/**
- * Holds every member of RocketMQ's client that the agent uses, under RocketMQ's own names. All are looked up before any
- * is used, so a client that lacks one is left untouched.
- */
-final class ClientMembers {
-    // MQClientManager and MQClientInstance
-    final Method getInstance;
-    final Field factoryTable;
-    final Field serviceState;
-    final Field producerTable;
-    final Field consumerTable;
-    final Field topicRouteTable;
-    final Field lockHeartbeat;
-    final Method updateTopicRouteInfoFromNameServer;
-    final Method sendHeartbeatToAllBrokerWithLock;
-    final Method getClientId;
-    final Method rebalanceImmediately;
-    final Method getMQClientAPIImpl;
-    final Method getRemotingClient;
+/** Holds the members that all parts need: those that find the client's instances, and send requests on its connections. */
+final class ClientMembers extends Binding {
+    final ClientVersion version = ClientVersion.of(this);
+    final Method getInstance = method(type("client.impl.MQClientManager"), "getInstance");
+    final Field factoryTable = field(getInstance.getReturnType(), "factoryTable");
+    final Field serviceState = field(type(INSTANCE), "serviceState");
+    final Method getMQClientAPIImpl = method(type(INSTANCE), "getMQClientAPIImpl");
+    final Method getRemotingClient = method(getMQClientAPIImpl.getReturnType(), "getRemotingClient");
 
-    // Producers, consumers and routes
-    final Method getPublishTopicList;
-    final Field defaultMQProducer;
-    /** From 4.9.2 on. */
-    final Optional<Field> retryResponseCodes;
+    private final Class<?> command = type("remoting.protocol.RemotingCommand");
+    final Method createRequestCommand =
+            method(command, "createRequestCommand", int.class, type("remoting.CommandCustomHeader"));
+    final Method createResponseCommand = method(command, "createResponseCommand", int.class, String.class);
+    final Method markOnewayRPC = method(command, "markOnewayRPC");
+    final Object binaryHeader = Reflection.get(field(type("remoting.protocol.SerializeType"), "ROCKETMQ"), null);
+    final Method setSerializeTypeCurrentRPC = method(command, "setSerializeTypeCurrentRPC", binaryHeader.getClass());
+    final Method addExtField = method(command, "addExtField", String.class, String.class);
+    final Method getExtFields = method(command, "getExtFields");
+    final Method getOpaque = method(command, "getOpaque");
+    final Method getCode = method(command, "getCode");
+    final Method getRemark = method(command, "getRemark");
+    final Method getBody = method(command, "getBody");
+    final Method setBody = method(command, "setBody", byte[].class);
+    final Constructor<?> newRouteHeader = constructor(protocolType("header.namesrv.GetRouteInfoRequestHeader"));
+    final Method setTopic = method(newRouteHeader.getDeclaringClass(), "setTopic", String.class);
+    final Constructor<?> newKvHeader = constructor(protocolType("header.namesrv.GetKVConfigRequestHeader"));
+    final Method setNamespace = method(newKvHeader.getDeclaringClass(), "setNamespace", String.class);
+    final Method setKey = method(newKvHeader.getDeclaringClass(), "setKey", String.class);
 
-    final Field defaultMQPushConsumer;
-    final Field rebalanceImpl;
-    final Method isPostSubscriptionWhenPull;
-    final Method setPostSubscriptionWhenPull;
-    final Method subscriptions;
-    final Field offsetTable;
-    final Method getTopic;
-    final Method getSubVersion;
-    final Method getBrokerDatas;
-    final Method getBrokerAddrs;
-    final Method getQueueDatas;
-    final Method getPerm;
-    final Method getReadQueueNums;
-    final Method nameOfBrokerData;
-    final Method nameOfQueueData;
-    /** From 5.0.0 on. */
-    final Optional<Field> topicQueueMappingByBroker;
+    private final Class<?> client = type("remoting.netty.NettyRemotingClient");
+    final Field channelTables = field(client, "channelTables");
+    final Field lockChannelTables = field(client, "lockChannelTables");
+    final Field responseTable = field(client.getSuperclass(), "responseTable");
+    final Method getAndCreateChannel = method(client, "getAndCreateChannel", String.class);
+    final Method getChannel = method(type("remoting.netty.NettyRemotingClient$ChannelWrapper"), "getChannel");
+    final Class<?> rpcHookType = type("remoting.RPCHook");
+    final Method doBeforeRequest = method(rpcHookType, "doBeforeRequest", String.class, command);
 
-    // NettyRemotingClient and its channels
-    final Class<?> rpcHookType;
-    final Class<?> requestProcessorType;
-    /** A list from 4.4.0 on. Before that it is {@code rpcHook}, which holds one hook or null. */
-    final Field rpcHooks;
+    /** A list from 4.4.0 on. Before that it holds one hook or null. */
+    final Field rpcHooks = findField(client.getSuperclass(), "rpcHooks").orElseGet(() -> field(client, "rpcHook"));
 
-    final Field namesrvAddrList;
-    final Field namesrvAddrChoosed;
-    final Field channelTables;
-    final Field lockChannelTables;
-    final Field responseTable;
-    final Field nettyClientConfig;
-    final Method isUseTLS;
-    final Method getAndCreateChannel;
-    final Method registerProcessor;
-    final Method doBeforeRequest;
-    final Method getChannel;
-    final Method channelOfContext;
-    final Method isActive;
-    final Method writeAndFlush;
-    final Method close;
-    final Method pipeline;
-    final Method firstHandler;
+    // Netty may have been relocated, so its types come from the client's own signatures.
+    private final Class<?> channel = getAndCreateChannel.getReturnType();
+    final Method isActive = method(channel, "isActive");
+    final Method writeAndFlush = method(channel, "writeAndFlush", Object.class);
+    final Method close = method(channel, "close");
 
-    // RemotingCommand, its headers and ResponseFuture
-    final Method createRequestCommand;
-    final Method createResponseCommand;
-    final Method markOnewayRPC;
-    final Method setSerializeTypeCurrentRPC;
-    final Object binaryHeader;
-    final Method addExtField;
-    final Method getExtFields;
-    final Method getOpaque;
-    final Method getCode;
-    final Method setCode;
-    final Method getRemark;
-    final Method getBody;
-    final Method setBody;
-    final Constructor<?> newRouteHeader;
-    final Method setTopic;
-    final Constructor<?> newKvHeader;
-    final Method setNamespace;
-    final Method setKey;
-    final Constructor<?> newResponseFuture;
-    final Method waitResponse;
+    private final Class<?> future = type("remoting.netty.ResponseFuture");
+    private final Class<?> callback = type("remoting.InvokeCallback");
+    private final Class<?> permit = type("remoting.common.SemaphoreReleaseOnlyOnce");
+    final Constructor<?> newResponseFuture = constructor(future, channel, int.class, long.class, callback, permit);
+    final Method waitResponse = method(future, "waitResponse", long.class);
 
-    final SendMembers sends;
-    final HeartbeatMembers heartbeats;
-    final OffsetMembers offsets;
-    final Optional<PopMembers> pops;
-
-    ClientMembers(ClientClasses classes) throws ReflectiveOperationException {
-        Class<?> manager = classes.type("client.impl.MQClientManager");
-        Class<?> instance = classes.type("client.impl.factory.MQClientInstance");
-        getInstance = method(manager, "getInstance");
-        factoryTable = field(manager, "factoryTable");
-        serviceState = field(instance, "serviceState");
-        producerTable = field(instance, "producerTable");
-        consumerTable = field(instance, "consumerTable");
-        topicRouteTable = field(instance, "topicRouteTable");
-        lockHeartbeat = field(instance, "lockHeartbeat");
-        updateTopicRouteInfoFromNameServer = method(instance, "updateTopicRouteInfoFromNameServer", String.class);
-        sendHeartbeatToAllBrokerWithLock = method(instance, "sendHeartbeatToAllBrokerWithLock");
-        getClientId = method(instance, "getClientId");
-        rebalanceImmediately = method(instance, "rebalanceImmediately");
-        getMQClientAPIImpl = method(instance, "getMQClientAPIImpl");
-        getRemotingClient = method(getMQClientAPIImpl.getReturnType(), "getRemotingClient");
-
-        Class<?> subscription = classes.protocolType("heartbeat.SubscriptionData");
-        Class<?> route = classes.protocolType("route.TopicRouteData");
-        getPublishTopicList = method(classes.type("client.impl.producer.MQProducerInner"), "getPublishTopicList");
-        defaultMQProducer = field(classes.type("client.impl.producer.DefaultMQProducerImpl"), "defaultMQProducer");
-        retryResponseCodes = findField(defaultMQProducer.getType(), "retryResponseCodes");
-        defaultMQPushConsumer =
-                field(classes.type("client.impl.consumer.DefaultMQPushConsumerImpl"), "defaultMQPushConsumer");
-        rebalanceImpl = field(defaultMQPushConsumer.getDeclaringClass(), "rebalanceImpl");
-        isPostSubscriptionWhenPull = method(defaultMQPushConsumer.getType(), "isPostSubscriptionWhenPull");
-        setPostSubscriptionWhenPull =
-                method(defaultMQPushConsumer.getType(), "setPostSubscriptionWhenPull", boolean.class);
-        subscriptions = method(classes.type("client.impl.consumer.MQConsumerInner"), "subscriptions");
-        offsetTable = field(classes.type("client.consumer.store.LocalFileOffsetStore"), "offsetTable");
-        getTopic = method(subscription, "getTopic");
-        getSubVersion = method(subscription, "getSubVersion");
-        getBrokerDatas = method(route, "getBrokerDatas");
-        getBrokerAddrs = method(classes.protocolType("route.BrokerData"), "getBrokerAddrs");
-        getQueueDatas = method(route, "getQueueDatas");
-        getPerm = method(classes.protocolType("route.QueueData"), "getPerm");
-        getReadQueueNums = method(getPerm.getDeclaringClass(), "getReadQueueNums");
-        nameOfBrokerData = method(getBrokerAddrs.getDeclaringClass(), "getBrokerName");
-        nameOfQueueData = method(getPerm.getDeclaringClass(), "getBrokerName");
-        topicQueueMappingByBroker = findField(route, "topicQueueMappingByBroker");
-
-        Class<?> client = classes.type("remoting.netty.NettyRemotingClient");
-        Class<?> command = classes.type("remoting.protocol.RemotingCommand");
-        rpcHookType = classes.type("remoting.RPCHook");
-        requestProcessorType = classes.type("remoting.netty.NettyRequestProcessor");
-        Optional<Field> hookList = findField(client.getSuperclass(), "rpcHooks");
-        rpcHooks = hookList.isPresent() ? hookList.get() : field(client, "rpcHook");
-        namesrvAddrList = field(client, "namesrvAddrList");
-        namesrvAddrChoosed = field(client, "namesrvAddrChoosed");
-        channelTables = field(client, "channelTables");
-        lockChannelTables = field(client, "lockChannelTables");
-        responseTable = field(client.getSuperclass(), "responseTable");
-        nettyClientConfig = field(client, "nettyClientConfig");
-        isUseTLS = method(nettyClientConfig.getType(), "isUseTLS");
-        getAndCreateChannel = method(client, "getAndCreateChannel", String.class);
-        registerProcessor = method(client, "registerProcessor", int.class, requestProcessorType, ExecutorService.class);
-        doBeforeRequest = method(rpcHookType, "doBeforeRequest", String.class, command);
-
-        Class<?> channel = getAndCreateChannel.getReturnType();
-        getChannel = method(classes.type("remoting.netty.NettyRemotingClient$ChannelWrapper"), "getChannel");
-        // Netty may have been relocated, so its types come from the client's own signatures.
-        channelOfContext = methodNamed(requestProcessorType, "processRequest")
-                .getParameterTypes()[0]
-                .getMethod("channel");
-        isActive = channel.getMethod("isActive");
-        writeAndFlush = channel.getMethod("writeAndFlush", Object.class);
-        close = channel.getMethod("close");
-        pipeline = channel.getMethod("pipeline");
-        firstHandler = pipeline.getReturnType().getMethod("first");
-
-        createRequestCommand =
-                method(command, "createRequestCommand", int.class, classes.type("remoting.CommandCustomHeader"));
-        createResponseCommand = method(command, "createResponseCommand", int.class, String.class);
-        markOnewayRPC = method(command, "markOnewayRPC");
-        setSerializeTypeCurrentRPC = methodNamed(command, "setSerializeTypeCurrentRPC");
-        binaryHeader = setSerializeTypeCurrentRPC
-                .getParameterTypes()[0]
-                .getField("ROCKETMQ")
-                .get(null);
-        addExtField = method(command, "addExtField", String.class, String.class);
-        getExtFields = method(command, "getExtFields");
-        getOpaque = method(command, "getOpaque");
-        getCode = method(command, "getCode");
-        setCode = method(command, "setCode", int.class);
-        getRemark = method(command, "getRemark");
-        getBody = method(command, "getBody");
-        setBody = method(command, "setBody", byte[].class);
-
-        Class<?> routeHeader = classes.protocolType("header.namesrv.GetRouteInfoRequestHeader");
-        Class<?> kvHeader = classes.protocolType("header.namesrv.GetKVConfigRequestHeader");
-        Class<?> future = classes.type("remoting.netty.ResponseFuture");
-        newRouteHeader = routeHeader.getConstructor();
-        setTopic = method(routeHeader, "setTopic", String.class);
-        newKvHeader = kvHeader.getConstructor();
-        setNamespace = method(kvHeader, "setNamespace", String.class);
-        setKey = method(kvHeader, "setKey", String.class);
-        newResponseFuture = future.getConstructor(
-                channel,
-                int.class,
-                long.class,
-                classes.type("remoting.InvokeCallback"),
-                classes.type("remoting.common.SemaphoreReleaseOnlyOnce"));
-        waitResponse = method(future, "waitResponse", long.class);
-
-        sends = new SendMembers(classes);
-        heartbeats = new HeartbeatMembers(classes);
-        offsets = new OffsetMembers(classes);
-        pops = PopMembers.find(classes);
-    }
-
-    boolean isPushConsumer(Object consumer) {
-        return defaultMQPushConsumer.getDeclaringClass().isInstance(consumer);
-    }
-
-    /** Each kind of consumer declares this field itself. */
-    Optional<Field> offsetStore(Object consumer) {
-        return findField(consumer.getClass(), "offsetStore");
+    ClientMembers(ClassLoader loader, String rootPackage) {
+        super(loader, rootPackage);
     }
 }

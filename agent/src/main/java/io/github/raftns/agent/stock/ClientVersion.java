@@ -17,15 +17,14 @@ final class ClientVersion {
         patch = Integer.parseInt(name.group(3));
     }
 
-    static ClientVersion of(ClientClasses classes) throws ReflectiveOperationException, UnsupportedClientException {
-        Class<?> versions = classes.type("common.MQVersion");
-        Object current = versions.getField("CURRENT_VERSION").get(null);
-        return supported(
-                (String) versions.getMethod("getVersionDesc", int.class).invoke(null, current));
+    static ClientVersion of(Binding copy) {
+        Class<?> versions = copy.type("common.MQVersion");
+        Object current = Reflection.get(Binding.field(versions, "CURRENT_VERSION"), null);
+        return supported(Reflection.call(Binding.method(versions, "getVersionDesc", int.class), null, current));
     }
 
     /** Parses the name of a constant of {@code MQVersion.Version}, such as {@code V4_7_1}. */
-    static ClientVersion supported(String name) throws UnsupportedClientException {
+    static ClientVersion supported(String name) {
         Matcher parts = NAME.matcher(name);
         if (!parts.matches()) {
             throw unsupported(name);

@@ -3,11 +3,10 @@ package io.github.raftns.agent.stock;
 import static io.github.raftns.agent.stock.Reflection.call;
 import static io.github.raftns.agent.stock.Reflection.get;
 
+import io.github.raftns.agent.client.TopicQueues;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
-import java.util.function.Function;
-import java.util.stream.Collectors;
 
 /**
  * Wraps a {@code TopicPublishInfo}, which lists a topic's writable queues. The client replaces it when the route changes.
@@ -16,65 +15,49 @@ import java.util.stream.Collectors;
  * replaces only that. Selectors still get the whole list, and the client still applies its own rules to the result: it
  * leaves the broker of a failed attempt, and honours {@code sendLatencyFaultEnable}.
  */
-final class ProducerQueues implements TopicQueues {
-    private final ClientInstance instance;
+final class ProducerQueues extends TopicQueues {
+    private final ClientSends client;
     private final SendMembers members;
-    private final String topic;
     private final Object publishInfo;
 
-    ProducerQueues(ClientInstance instance, String topic, Object publishInfo) {
-        this.instance = instance;
-        this.members = instance.members.sends;
-        this.topic = topic;
+    ProducerQueues(ClientSends client, String topic, Object publishInfo) {
+        super(topic);
+        this.client = client;
+        this.members = client.sends;
         this.publishInfo = publishInfo;
-    }
-
-    @Override
-    public String topic() {
-        return topic;
-    }
-
-    @Override
-    public List<String> brokerNames() {
         List<?> queues = call(members.getMessageQueueList, publishInfo);
-        return queues.stream()
-                .map(queue -> Reflection.<String>call(members.getBrokerName, queue))
-                .collect(Collectors.toList());
+        queues.forEach(queue -> brokerNames.add(call(members.getBrokerName, queue)));
     }
 
     @Override
     public Optional<String> masterAddress(String brokerName) {
-        return instance.masterAddress(brokerName);
+        return client.masterAddress(brokerName);
     }
 
     @Override
-    public void chooseBy(Function<List<String>, Choice> newChoice) {
-        if (get(members.threadLocalIndex, call(members.getSendWhichQueue, publishInfo)) instanceof Counter) {
-            return;
-        }
-        List<String> names = brokerNames();
-        if (!names.isEmpty()) {
+    public void chooseBy(Choice choice) {
+        Object present = get(members.threadLocalIndex, call(members.getSendWhichQueue, publishInfo));
+        if (!(present instanceof Counter) && !brokerNames.isEmpty()) {
             Object index = Reflection.create(members.newThreadLocalIndex);
-            Reflection.set(members.threadLocalIndex, index, new Counter(names.size(), newChoice.apply(names)));
+            Reflection.set(members.threadLocalIndex, index, new Counter(choice));
             call(members.setSendWhichQueue, publishInfo, index);
         }
     }
 
     /** Every release adds one to this value, stores the sum, and uses it modulo the number of queues. */
-    private static final class Counter extends ThreadLocal<Integer> {
-        private final int queues;
+    private final class Counter extends ThreadLocal<Integer> {
         private final Choice choice;
 
-        Counter(int queues, Choice choice) {
-            this.queues = queues;
+        Counter(Choice choice) {
             this.choice = choice;
         }
 
         @Override
         public Integer get() {
             Integer last = super.get();
-            OptionalInt chosen =
-                    choice.choose(last == null ? OptionalInt.empty() : OptionalInt.of(Math.floorMod(last + 1, queues)));
+            int queues = brokerNames.size();
+            OptionalInt next = last == null ? OptionalInt.empty() : OptionalInt.of(Math.floorMod(last + 1, queues));
+            OptionalInt chosen = choice.choose(ProducerQueues.this, next);
             return chosen.isPresent() ? Integer.valueOf(chosen.getAsInt() + queues - 1) : last;
         }
     }

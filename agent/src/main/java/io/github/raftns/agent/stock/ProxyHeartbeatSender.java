@@ -3,6 +3,11 @@ package io.github.raftns.agent.stock;
 import static io.github.raftns.agent.stock.Reflection.call;
 import static io.github.raftns.agent.stock.Reflection.get;
 
+import io.github.raftns.agent.client.Connection;
+import io.github.raftns.agent.client.HeartbeatSender;
+import io.github.raftns.agent.client.RouteSummary;
+import java.lang.reflect.Field;
+import java.lang.reflect.Method;
 import java.util.Collections;
 import java.util.ConcurrentModificationException;
 import java.util.HashMap;
@@ -20,53 +25,73 @@ import java.util.concurrent.atomic.AtomicReference;
  * sent a message but no heartbeat yet.
  */
 final class ProxyHeartbeatSender implements HeartbeatSender {
+    static final class Members extends Binding {
+        final Field clientFactory = field(type(ProxyInstance.CLUSTER_SERVICES), "transactionClientAPIFactory");
+        final Field service = field(type(ProxyInstance.CLUSTER_SERVICES), "clusterTransactionService");
+        final Method getGroupClusterData = method(service.getType(), "getGroupClusterData");
+        final Method getCluster =
+                method(type("proxy.service.transaction.ClusterTransactionService$ClusterData"), "getCluster");
+        final Method clusterOfBrokerData = method(protocolType("route.BrokerData"), "getCluster");
+        final Field producerManager = field(service.getType(), "producerManager");
+        final Method groupOnline = method(producerManager.getType(), "groupOnline", String.class);
+        final Field brokerAddrNameMapRef = field(service.getType(), "brokerAddrNameMapRef");
+        final Field transHeartbeatClientId = field(service.getType(), "TRANS_HEARTBEAT_CLIENT_ID");
+        final RouteMembers routes = new RouteMembers(this);
+
+        Members(Binding copy) {
+            super(copy);
+        }
+    }
+
     private final ProxyInstance instance;
-    private final ProxyParts parts;
-    private final ProxyMembers members;
+    private final ProxyRoutes routes;
+    private final Members members;
 
     /** This is null until the proxy has started it, and stays so in local mode. */
     private volatile RemotingClient remoting;
 
-    ProxyHeartbeatSender(ProxyInstance instance, ProxyParts parts) {
+    ProxyHeartbeatSender(ProxyInstance instance, ProxyRoutes routes) {
         this.instance = instance;
-        this.parts = parts;
-        this.members = parts.members;
+        this.routes = routes;
+        this.members = new Members(instance.members);
     }
 
     /** This also tells the proxy the names of those masters. */
     @Override
     public Map<String, Set<String>> groupsByMaster(Set<String> topics) {
         if (remoting == null) {
-            parts.transactionClient()
-                    .ifPresent(client -> remoting = instance.remotingClientOf(client, Collections.emptyMap()));
+            remoting = instance.brokerClients(members.clientFactory).stream()
+                    .findFirst()
+                    .orElse(null);
         }
         Map<String, Set<String>> byCluster = remoting == null ? Collections.emptyMap() : onlineGroupsByCluster();
         Map<String, Set<String>> byMaster = new HashMap<>();
         if (!byCluster.isEmpty()) {
-            topics.forEach(topic -> instance.route(topic).ifPresent(route -> addMasters(route, byCluster, byMaster)));
+            topics.forEach(topic -> routes.route(topic).ifPresent(route -> addMasters(route, byCluster, byMaster)));
         }
         return byMaster;
     }
 
     private void addMasters(Object route, Map<String, Set<String>> byCluster, Map<String, Set<String>> byMaster) {
-        for (Object broker : Reflection.<List<?>>call(instance.members.getBrokerDatas, route)) {
-            Map<Long, String> addresses = call(instance.members.getBrokerAddrs, broker);
+        for (Object broker : Reflection.<List<?>>call(members.routes.getBrokerDatas, route)) {
+            Map<Long, String> addresses = call(members.routes.getBrokerAddrs, broker);
             String master = addresses.get(RouteSummary.MASTER_ID);
             Set<String> groups = byCluster.get(Reflection.<String>call(members.clusterOfBrokerData, broker));
             if (master != null && groups != null && byMaster.put(master, groups) == null) {
-                brokerNamesByAddress().putIfAbsent(master, call(instance.members.nameOfBrokerData, broker));
+                brokerNamesByAddress().putIfAbsent(master, call(members.routes.nameOfBrokerData, broker));
             }
         }
     }
 
     /** The proxy drops a check from an address that this table lacks. It makes a new one with each of its heartbeats. */
     private Map<String, String> brokerNamesByAddress() {
-        AtomicReference<Map<String, String>> table = get(members.brokerAddrNameMapRef, parts.transactionService());
+        AtomicReference<Map<String, String>> table =
+                get(members.brokerAddrNameMapRef, get(members.service, instance.services()));
         return table.updateAndGet(names -> names == null ? new ConcurrentHashMap<>() : names);
     }
 
     private Map<String, Set<String>> onlineGroupsByCluster() {
-        Object service = parts.transactionService();
+        Object service = get(members.service, instance.services());
         Map<String, Set<?>> clustersByGroup = call(members.getGroupClusterData, service);
         Map<String, Set<String>> byCluster = new HashMap<>();
         clustersByGroup.forEach((group, clusters) -> {
@@ -91,13 +116,13 @@ final class ProxyHeartbeatSender implements HeartbeatSender {
     }
 
     @Override
-    public Optional<?> connection(String address) {
+    public Optional<Connection> connection(String address) {
         return remoting.connection(address);
     }
 
     @Override
-    public Optional<?> send(String address, Set<String> groups) {
-        return remoting.connect(address)
-                .filter(connection -> connection.sendHeartbeat(get(members.transHeartbeatClientId, null), groups));
+    public Optional<Connection> send(String address, Set<String> groups) {
+        String clientId = get(members.transHeartbeatClientId, null);
+        return remoting.connect(address).filter(broker -> members.routes.sendHeartbeat(broker, clientId, groups));
     }
 }

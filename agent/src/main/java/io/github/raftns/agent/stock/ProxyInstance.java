@@ -1,163 +1,133 @@
 package io.github.raftns.agent.stock;
 
-import static io.github.raftns.agent.stock.Reflection.call;
 import static io.github.raftns.agent.stock.Reflection.get;
 
-import java.time.Duration;
+import io.github.raftns.agent.client.Client;
+import io.github.raftns.agent.client.Consumers;
+import io.github.raftns.agent.client.NameServers;
+import io.github.raftns.agent.client.Part;
+import io.github.raftns.agent.client.Routes;
+import io.github.raftns.agent.client.Sends;
+import java.lang.reflect.Field;
+import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Collections;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.Executor;
+import java.util.concurrent.ExecutorService;
 import java.util.function.BiConsumer;
-import java.util.stream.Collectors;
+import java.util.function.LongSupplier;
 
-/**
- * Wraps RocketMQ's proxy, which caches a {@code MessageQueueView} for each topic that it was asked for, also for one
- * without a route. Those topics include the names of brokers and of its cluster.
- *
- * <p>An entry expires when nobody uses it. So the agent's reads do not count as uses, and it writes only changes.
- */
-final class ProxyInstance extends Client {
-    /** As long as the proxy's own lookups wait. */
-    private static final Duration LOOKUP_TIMEOUT = Duration.ofSeconds(3);
+/** Wraps RocketMQ's proxy, whose services it finds in the list of those that the main class starts. */
+public final class ProxyInstance implements Client {
+    /** The proxy's main class. */
+    public static final String STARTUP_CLASS = STOCK_PACKAGE + ".proxy.ProxyStartup";
 
-    private final ProxyParts parts;
-    private final ProxyMembers proxy;
-    private final Map<String, Object> views;
-    private final Object cachePolicy;
-    private final Map<String, Object> topicConfigs;
-    private final BiConsumer<String, Runnable> guard;
-    private final ProxySends sends;
+    static final String CLUSTER_SERVICES = "proxy.service.ClusterServiceManager";
 
-    ProxyInstance(ClientMembers members, ClientVersion version, ProxyParts parts, BiConsumer<String, Runnable> guard) {
-        super(members, version);
-        this.parts = parts;
-        this.proxy = parts.members;
-        Object cache = get(proxy.topicCache, parts.routeService());
-        this.views = call(proxy.topicCacheAsMap, cache);
-        this.cachePolicy = call(proxy.policy, cache);
-        this.topicConfigs = parts.isInClusterMode()
-                ? call(proxy.topicConfigCacheAsMap, get(proxy.topicConfigCache, parts.metadataService()))
-                : Collections.emptyMap();
-        this.sends = new ProxySends(members.sends, proxy, work -> guard.accept("choose a queue", work));
-        this.guard = guard;
+    static final class Members extends Binding {
+        final Field startAndShutdown = field(type("proxy.ProxyStartup"), "PROXY_START_AND_SHUTDOWN");
+        final Field startAndShutdownList = field(startAndShutdown.getType().getSuperclass(), "startAndShutdownList");
+        final Field serviceManager = field(type("proxy.processor.DefaultMessagingProcessor"), "serviceManager");
+        final Field producerProcessorExecutor = field(serviceManager.getDeclaringClass(), "producerProcessorExecutor");
+        final Field mqClientAPIFactory = field(type("proxy.service.LocalServiceManager"), "mqClientAPIFactory");
+        final Field operationClientAPIFactory = field(type(CLUSTER_SERVICES), "operationClientAPIFactory");
+        final Field clients = field(mqClientAPIFactory.getType(), "clients");
+
+        Members(Binding copy) {
+            super(copy);
+        }
     }
 
-    /** Returns {@code cluster} or {@code local}. */
-    String mode() {
-        return parts.isInClusterMode() ? "cluster" : "local";
+    final ClientMembers members;
+    private final BoundParts bound;
+    private final Members own;
+    private final List<?> started;
+
+    public ProxyInstance(BoundParts bound) {
+        this.bound = bound;
+        this.members = bound.members;
+        this.own = new Members(members);
+        this.started = get(own.startAndShutdownList, get(own.startAndShutdown, null));
+    }
+
+    /** The other methods need this. The proxy makes its client for lookups after those for sends. */
+    public boolean hasStarted() {
+        return ownerOf(own.serviceManager).isPresent() && !lookupClients().isEmpty();
     }
 
     @Override
     public boolean isRunning() {
-        return !parts.isShuttingDown();
+        return !((ExecutorService) valueOf(own.producerProcessorExecutor)).isShutdown();
     }
 
     @Override
-    public RemotingClient newRemotingClient(Map<String, String> extensions) {
+    public Set<Part> parts() {
+        return Part.active(part -> part != Part.CONSUMERS && bound.active().contains(part));
+    }
+
+    @Override
+    public NameServers nameServers(Map<String, String> extensions) {
         Map<String, String> withMode = new HashMap<>(extensions);
         withMode.put("raftnsProxy", mode());
-        return remotingClientOf(parts.lookupClient(), withMode);
+        return new StockNameServers(members, lookupClients().get(0), withMode);
     }
 
     @Override
-    public List<RemotingClient> senders(RemotingClient ofLookups) {
-        return parts.messagingClients().stream()
-                .map(client -> remotingClientOf(client, Collections.emptyMap()))
-                .collect(Collectors.toList());
+    public Routes routes(BiConsumer<String, Runnable> guard) {
+        return new ProxyRoutes(this, guard);
     }
 
     @Override
-    public HeartbeatSender newHeartbeatSender(RemotingClient ofLookups) {
-        return new ProxyHeartbeatSender(this, parts);
+    public Sends sends(LongSupplier nanoClock, Executor guard) {
+        return new ProxySends(this, new ProxySends.Members(members), nanoClock, guard);
     }
 
     @Override
-    public Set<String> requestedTopics() {
-        return new HashSet<>(views.keySet());
+    public Consumers consumers(Executor guard) {
+        throw new UnsupportedOperationException("a proxy has no consumers");
     }
 
-    /** The proxy also caches that a topic without a route has no message type, and would go on refusing its messages. */
-    @Override
-    public void evictEmptyRoutes(Set<String> topics) {
-        topics.forEach(this::forgetEmptyConfig);
+    String mode() {
+        return isInClusterMode() ? "cluster" : "local";
     }
 
-    /** Removing an entry by its value does not count as a use of it. */
-    private void forgetEmptyConfig(String topic) {
-        if (topicConfigs.containsKey(topic) && view(topic).isPresent()) {
-            topicConfigs.remove(topic, get(proxy.emptyTopicConfig, null));
+    boolean isInClusterMode() {
+        return own.operationClientAPIFactory.getDeclaringClass().isInstance(services());
+    }
+
+    List<Object> lookupClients() {
+        return clientsOf(isInClusterMode() ? own.operationClientAPIFactory : own.mqClientAPIFactory);
+    }
+
+    /** Returns none in local mode, where the proxy hands all messages to its own broker. */
+    List<RemotingClient> brokerClients(Field factory) {
+        List<RemotingClient> clients = new ArrayList<>();
+        if (isInClusterMode()) {
+            clientsOf(factory).forEach(api -> clients.add(new RemotingClient(members, api, Collections.emptyMap())));
         }
+        return clients;
     }
 
-    /** Like a client, the proxy keeps the last route of a topic that has none, here until its own next lookup. */
-    @Override
-    public boolean updateRoute(String topic) {
-        Optional<Object> present = lookUp(topic);
-        Optional<Object> former = route(topic);
-        if (!present.isPresent() || present.equals(former)) {
-            return false;
-        }
-        // The proxy fails on an order configuration that names an absent broker. Repeating that would delay other
-        // topics.
-        guard.accept(
-                "give the proxy the route of " + topic,
-                () -> views.replace(
-                        topic, call(proxy.buildMessageQueueView, parts.routeService(), topic, present.get())));
-        forgetEmptyConfig(topic); // at once, since a gRPC client keeps the type for 30 s
-        return !route(topic).equals(former);
+    Object services() {
+        return valueOf(own.serviceManager);
     }
 
-    private Optional<Object> lookUp(String topic) {
-        try {
-            return Optional.ofNullable(call(
-                    proxy.getTopicRouteInfoFromNameServer, parts.lookupClient(), topic, LOOKUP_TIMEOUT.toMillis()));
-        } catch (IllegalStateException failed) {
-            if (Reflection.<Boolean>call(proxy.isTopicNotExistError, null, failed.getCause())) {
-                return Optional.empty();
-            }
-            throw failed;
-        }
+    Object valueOf(Field field) {
+        return get(field, ownerOf(field).orElseThrow(() -> new IllegalStateException("the proxy lacks " + field)));
     }
 
-    @Override
-    public Optional<Object> route(String topic) {
-        return view(topic).map(view -> call(proxy.getTopicRouteData, view));
+    /** Returns none until the factory has started all. */
+    private List<Object> clientsOf(Field factory) {
+        Object[] all = get(own.clients, get(factory, services()));
+        return all == null || Arrays.asList(all).contains(null) ? Collections.emptyList() : Arrays.asList(all);
     }
 
-    private Optional<Object> view(String topic) {
-        return Optional.ofNullable(call(proxy.getIfPresentQuietly, cachePolicy, topic))
-                .filter(view -> !Reflection.<Boolean>call(proxy.isEmptyCachedQueue, view));
-    }
-
-    @Override
-    public boolean hasDefaultRoute(String topic) {
-        return false;
-    }
-
-    @Override
-    public void interceptSends() {
-        if (parts.isInClusterMode()) {
-            sends.intercept(parts.sendMessageActivity());
-        }
-    }
-
-    @Override
-    public List<TopicQueues> topicQueues() {
-        return sends.topicQueues(this::view);
-    }
-
-    @Override
-    List<Object> applicationProducers() {
-        return Collections.emptyList();
-    }
-
-    /** The proxy never uses a broker's VIP channel. */
-    @Override
-    String addressInRoutes(String dialled) {
-        return dialled;
+    private Optional<?> ownerOf(Field field) {
+        return started.stream().filter(field.getDeclaringClass()::isInstance).findAny();
     }
 }

@@ -2,100 +2,49 @@ package io.github.raftns.agent.stock;
 
 import static io.github.raftns.agent.stock.Reflection.call;
 
-import java.util.ArrayList;
-import java.util.HashMap;
+import io.github.raftns.agent.client.TopicQueues;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
-import java.util.function.Function;
 
-/**
- * Lists the writable queues of one topic in RocketMQ's proxy. The proxy makes a new {@code MessageQueueView} at each of
- * its own lookups, and the agent's choice holds for that from its first send on.
- */
-final class ProxyQueues implements TopicQueues {
-    private final ProxyMembers members;
-    private final String topic;
+/** Lists the writable queues of one {@code MessageQueueView}. RocketMQ's proxy makes a new view at each of its lookups. */
+final class ProxyQueues extends TopicQueues {
+    private final ProxySends.Members members;
+    private final Object view;
+    private final List<?> queues;
+    private volatile Choice choice; // null until a broker has been sick
 
-    private volatile Queues latest;
-    private volatile Function<List<String>, Choice> newChoice; // null until a broker has been sick
-
-    ProxyQueues(ProxyMembers members, String topic, Object view) {
+    ProxyQueues(ProxySends.Members members, String topic, Object view, Choice choice) {
+        super(topic);
         this.members = members;
-        this.topic = topic;
-        this.latest = new Queues(members, view);
+        this.view = view;
+        this.choice = choice;
+        this.queues = call(members.getQueues, call(members.getWriteSelector, view));
+        queues.forEach(queue -> brokerNames.add(call(members.getBrokerName, queue)));
     }
 
-    @Override
-    public String topic() {
-        return topic;
-    }
-
-    @Override
-    public List<String> brokerNames() {
-        return latest.brokerNames;
+    /** Returns the queues of the topic's latest view, for which the same choice holds from its first send on. */
+    ProxyQueues at(Object latest) {
+        return latest == view ? this : new ProxyQueues(members, topic, latest, choice);
     }
 
     @Override
     public Optional<String> masterAddress(String brokerName) {
-        return Optional.ofNullable(latest.masterAddresses.get(brokerName));
+        return Optional.ofNullable(call(members.getBrokerAddr, queues.get(brokerNames.indexOf(brokerName))));
     }
 
     @Override
-    public void chooseBy(Function<List<String>, Choice> given) {
-        if (newChoice == null) {
-            newChoice = given;
-        }
+    public void chooseBy(Choice given) {
+        choice = given;
     }
 
     boolean hasChoice() {
-        return newChoice != null;
+        return choice != null;
     }
 
-    /** Makes the other methods describe this view. */
-    void follow(Object view) {
-        queuesOf(view);
-    }
-
-    /** Returns a queue of this view, or nothing to leave the choice to the proxy. */
-    Optional<Object> choose(Object view) {
-        return newChoice == null ? Optional.empty() : queuesOf(view).choose(newChoice);
-    }
-
-    private Queues queuesOf(Object view) {
-        Queues queues = latest;
-        if (queues.view != view) {
-            queues = new Queues(members, view);
-            latest = queues;
-        }
-        return queues;
-    }
-
-    /** Holds the queues of one view. */
-    private static final class Queues {
-        final Object view;
-        final List<String> brokerNames = new ArrayList<>();
-        final Map<String, String> masterAddresses = new HashMap<>();
-        private final List<?> queues;
-        private volatile Choice choice; // null until it is needed; it has no state, so two threads may each make one
-
-        Queues(ProxyMembers members, Object view) {
-            this.view = view;
-            this.queues = call(members.getQueues, call(members.getWriteSelector, view));
-            for (Object queue : queues) {
-                String name = call(members.getBrokerName, queue);
-                brokerNames.add(name);
-                masterAddresses.put(name, call(members.getBrokerAddr, queue));
-            }
-        }
-
-        Optional<Object> choose(Function<List<String>, Choice> newChoice) {
-            if (choice == null) {
-                choice = newChoice.apply(brokerNames);
-            }
-            OptionalInt position = choice.choose(OptionalInt.empty());
-            return position.isPresent() ? Optional.of(queues.get(position.getAsInt())) : Optional.empty();
-        }
+    /** Returns a queue, or nothing to leave the choice to the proxy. */
+    Optional<Object> choose() {
+        OptionalInt position = hasChoice() ? choice.choose(this, OptionalInt.empty()) : OptionalInt.empty();
+        return position.isPresent() ? Optional.of(queues.get(position.getAsInt())) : Optional.empty();
     }
 }

@@ -14,10 +14,6 @@ import java.util.Optional;
 public final class Reflection {
     private Reflection() {}
 
-    static Field field(Class<?> type, String name) throws NoSuchFieldException {
-        return findField(type, name).orElseThrow(() -> new NoSuchFieldException(type.getSimpleName() + "." + name));
-    }
-
     static Optional<Field> findField(Class<?> type, String name) {
         Optional<Field> found = Arrays.stream(type.getDeclaredFields())
                 .filter(field -> field.getName().equals(name))
@@ -26,10 +22,15 @@ public final class Reflection {
         return found;
     }
 
+    /** Finds a method that the class declares, or a public one that it inherits. */
     public static Method method(Class<?> type, String name, Class<?>... parameters) throws NoSuchMethodException {
-        Method method = type.getDeclaredMethod(name, parameters);
-        method.setAccessible(true);
-        return method;
+        try {
+            Method method = type.getDeclaredMethod(name, parameters);
+            method.setAccessible(true);
+            return method;
+        } catch (NoSuchMethodException inherited) {
+            return type.getMethod(name, parameters);
+        }
     }
 
     /** Finds a method that is not overloaded, whatever its parameters are. */
@@ -78,7 +79,7 @@ public final class Reflection {
         }
     }
 
-    private static Object unchecked(Access access) {
+    private static Object unchecked(Access<?> access) {
         try {
             return access.run();
         } catch (InvocationTargetException thrown) {
@@ -113,7 +114,7 @@ public final class Reflection {
         }
     }
 
-    private interface Access {
-        Object run() throws ReflectiveOperationException;
+    interface Access<T> {
+        T run() throws ReflectiveOperationException;
     }
 }

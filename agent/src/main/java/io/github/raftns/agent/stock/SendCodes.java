@@ -1,5 +1,8 @@
 package io.github.raftns.agent.stock;
 
+import io.github.raftns.agent.client.Reply;
+import io.github.raftns.agent.client.SendOutcome;
+
 /** Holds RocketMQ's codes for the requests that send messages, and for their responses. */
 final class SendCodes {
     static final int SYSTEM_ERROR = 1;
@@ -26,6 +29,7 @@ final class SendCodes {
             case SLAVE_NOT_AVAILABLE:
                 return SendOutcome.STORED;
             case SYSTEM_ERROR: // also a busy page cache in 4.x, and too few replicas in sync
+                return SendOutcome.SYSTEM_ERROR;
             case SYSTEM_BUSY:
             case SERVICE_NOT_AVAILABLE:
             case FLUSH_DISK_TIMEOUT:

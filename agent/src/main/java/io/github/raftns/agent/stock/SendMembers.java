@@ -1,86 +1,72 @@
 package io.github.raftns.agent.stock;
 
-import static io.github.raftns.agent.stock.Reflection.field;
-import static io.github.raftns.agent.stock.Reflection.findField;
-import static io.github.raftns.agent.stock.Reflection.method;
+import static io.github.raftns.agent.stock.Reflection.call;
 
 import java.lang.reflect.Constructor;
 import java.lang.reflect.Field;
 import java.lang.reflect.Method;
 import java.util.Optional;
 
-/** Holds the part of {@link ClientMembers} by which the agent watches sends, chooses queues and has a send repeated. */
-final class SendMembers {
-    // The choice of a queue
-    final Field brokerAddrTable;
-    final Field topicPublishInfoTable;
-    final Method getMessageQueueList;
-    final Method getBrokerName;
-    final Method getSendWhichQueue;
-    final Method setSendWhichQueue;
-    final Constructor<?> newThreadLocalIndex;
-    final Field threadLocalIndex;
+/** Holds the members by which the agent watches sends, chooses queues and has a send repeated. */
+final class SendMembers extends Binding {
+    private final Class<?> producer = type("client.impl.producer.DefaultMQProducerImpl");
+    private final Class<?> publishInfo = type("client.impl.producer.TopicPublishInfo");
+    final Field producerTable = field(type(INSTANCE), "producerTable");
+    final Field brokerAddrTable = field(type(INSTANCE), "brokerAddrTable");
+    final Field topicPublishInfoTable = field(producer, "topicPublishInfoTable");
+    final Method getMessageQueueList = method(publishInfo, "getMessageQueueList");
+    final Method getBrokerName = method(type(QUEUE), "getBrokerName");
+    final Method getSendWhichQueue = method(publishInfo, "getSendWhichQueue");
+    final Method setSendWhichQueue = method(publishInfo, "setSendWhichQueue", getSendWhichQueue.getReturnType());
+    final Constructor<?> newThreadLocalIndex = constructor(getSendWhichQueue.getReturnType());
+    final Field threadLocalIndex = field(getSendWhichQueue.getReturnType(), "threadLocalIndex");
 
     // A request that waits for its response
-    final Field channelOfFuture;
-    final Method getResponseCommand;
-    final Method getTimeoutMillis;
-    final Method putResponse;
-    final Method executeInvokeCallback;
-    final Method release;
-    final Method requestFail;
+    private final Class<?> future = type("remoting.netty.ResponseFuture");
+    private final Class<?> command = type("remoting.protocol.RemotingCommand");
+    final Field channelOfFuture = findField(future, "processChannel").orElseGet(() -> field(future, "channel"));
+    final Method pipeline = method(channelOfFuture.getType(), "pipeline");
+    final Method firstHandler = method(pipeline.getReturnType(), "first");
+    final Method getResponseCommand = method(future, "getResponseCommand");
+    final Method getTimeoutMillis = method(future, "getTimeoutMillis");
+    final Method putResponse = method(future, "putResponse", command);
+    final Method executeInvokeCallback = method(future, "executeInvokeCallback");
+    final Method release = method(future, "release");
+    final Method requestFail = method(type("remoting.netty.NettyRemotingAbstract"), "requestFail", int.class);
+    final Method setCode = method(command, "setCode", int.class);
 
-    // Where a send comes from
-    final Class<?> forbiddenHookType;
-    final Field checkForbiddenHookList;
-    final Method getMessage;
-    final Method getCommunicationMode;
-    final Method getTopic;
-    final Method getProperty;
-    final Method getBody;
-    final Method getRetryTimesWhenSendFailed;
-    final Method getRetryTimesWhenSendAsyncFailed;
-    final Method readCustomHeader;
-    final Method getProperties;
-    /** The same in the header with short names. */
-    final Method getI;
+    // Where a send comes from, and whether the client retries it
+    final Class<?> forbiddenHookType = type("client.hook.CheckForbiddenHook");
+    final Field checkForbiddenHookList = field(producer, "checkForbiddenHookList");
+    final Method getMessage = method(type("client.hook.CheckForbiddenContext"), "getMessage");
+    final Method getCommunicationMode = method(getMessage.getDeclaringClass(), "getCommunicationMode");
+    final Method getTopic = method(getMessage.getReturnType(), "getTopic");
+    final Method getProperty = method(getMessage.getReturnType(), "getProperty", String.class);
+    final Method getBody = method(getMessage.getReturnType(), "getBody");
+    final Field defaultMQProducer = field(producer, "defaultMQProducer");
+    private final Class<?> settings = defaultMQProducer.getType();
+    final Method getRetryTimesWhenSendFailed = method(settings, "getRetryTimesWhenSendFailed");
+    final Method getRetryTimesWhenSendAsyncFailed = method(settings, "getRetryTimesWhenSendAsyncFailed");
+    final Optional<Field> retryResponseCodes = findField(settings, "retryResponseCodes"); // from 4.9.2 on
 
-    SendMembers(ClientClasses classes) throws ReflectiveOperationException {
-        Class<?> producer = classes.type("client.impl.producer.DefaultMQProducerImpl");
-        Class<?> publishInfo = classes.type("client.impl.producer.TopicPublishInfo");
-        brokerAddrTable = field(classes.type("client.impl.factory.MQClientInstance"), "brokerAddrTable");
-        topicPublishInfoTable = field(producer, "topicPublishInfoTable");
-        getMessageQueueList = method(publishInfo, "getMessageQueueList");
-        getBrokerName = method(classes.type("common.message.MessageQueue"), "getBrokerName");
-        getSendWhichQueue = method(publishInfo, "getSendWhichQueue");
-        setSendWhichQueue = method(publishInfo, "setSendWhichQueue", getSendWhichQueue.getReturnType());
-        newThreadLocalIndex = getSendWhichQueue.getReturnType().getConstructor();
-        threadLocalIndex = field(getSendWhichQueue.getReturnType(), "threadLocalIndex");
+    private final Class<?> longHeader = protocolType("header.SendMessageRequestHeader");
+    private final Class<?> shortHeader = protocolType("header.SendMessageRequestHeaderV2");
+    private final Method readCustomHeader = method(command, "readCustomHeader");
+    final Method[] topicOfHeader = {method(shortHeader, "getB"), method(longHeader, "getTopic")};
+    final Method[] propertiesOfHeader = {method(shortHeader, "getI"), method(longHeader, "getProperties")};
 
-        Class<?> future = classes.type("remoting.netty.ResponseFuture");
-        Class<?> command = classes.type("remoting.protocol.RemotingCommand");
-        Optional<Field> formerName = findField(future, "processChannel");
-        channelOfFuture = formerName.isPresent() ? formerName.get() : field(future, "channel");
-        getResponseCommand = method(future, "getResponseCommand");
-        getTimeoutMillis = method(future, "getTimeoutMillis");
-        putResponse = method(future, "putResponse", command);
-        executeInvokeCallback = method(future, "executeInvokeCallback");
-        release = method(future, "release");
-        requestFail = method(classes.type("remoting.netty.NettyRemotingAbstract"), "requestFail", int.class);
+    SendMembers(Binding copy) {
+        super(copy);
+    }
 
-        Class<?> context = classes.type("client.hook.CheckForbiddenContext");
-        Class<?> settings = classes.type("client.producer.DefaultMQProducer");
-        forbiddenHookType = classes.type("client.hook.CheckForbiddenHook");
-        checkForbiddenHookList = field(producer, "checkForbiddenHookList");
-        getMessage = method(context, "getMessage");
-        getCommunicationMode = method(context, "getCommunicationMode");
-        getTopic = method(getMessage.getReturnType(), "getTopic");
-        getProperty = method(getMessage.getReturnType(), "getProperty", String.class);
-        getBody = method(getMessage.getReturnType(), "getBody");
-        getRetryTimesWhenSendFailed = method(settings, "getRetryTimesWhenSendFailed");
-        getRetryTimesWhenSendAsyncFailed = method(settings, "getRetryTimesWhenSendAsyncFailed");
-        readCustomHeader = method(command, "readCustomHeader");
-        getProperties = method(classes.protocolType("header.SendMessageRequestHeader"), "getProperties");
-        getI = method(classes.protocolType("header.SendMessageRequestHeaderV2"), "getI");
+    /** Reads a value by the getter that fits the header of a send. It is empty if none does. */
+    String read(Method[] getters, Object request) {
+        Object header = call(readCustomHeader, request);
+        for (Method getter : getters) {
+            if (getter.getDeclaringClass().isInstance(header)) {
+                return call(getter, header);
+            }
+        }
+        return "";
     }
 }

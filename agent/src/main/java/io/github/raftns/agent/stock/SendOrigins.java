@@ -29,24 +29,17 @@ final class SendOrigins {
 
     /** Describes the call of one attempt. Only the thread that polls examines it. */
     static final class Origin {
-        final String topic;
         final boolean isAsynchronous;
         private final long nanos;
         private final Optional<Throwable> stack;
         private final boolean isAmbiguous;
 
         /** @param stack is absent if the send may not be repeated wherever it comes from */
-        private Origin(
-                String topic, boolean isAsynchronous, long nanos, Optional<Throwable> stack, boolean isAmbiguous) {
-            this.topic = topic;
+        private Origin(boolean isAsynchronous, long nanos, Optional<Throwable> stack, boolean isAmbiguous) {
             this.isAsynchronous = isAsynchronous;
             this.nanos = nanos;
             this.stack = stack;
             this.isAmbiguous = isAmbiguous;
-        }
-
-        private Origin ambiguous() {
-            return new Origin(topic, isAsynchronous, nanos, Optional.empty(), true);
         }
 
         /** A send with a selector or a queue reaches {@code sendKernelImpl} from other methods. */
@@ -74,11 +67,11 @@ final class SendOrigins {
     @SuppressWarnings("ThreadLocalUsage") // it ends with its instance
     private final ThreadLocal<int[]> lastKeyAndAttempts = ThreadLocal.withInitial(() -> new int[2]);
 
-    SendOrigins(ClientMembers members, ClientVersion version, LongSupplier nanoClock, Executor guard) {
+    SendOrigins(ClientMembers members, SendMembers sends, LongSupplier nanoClock, Executor guard) {
         this.members = members;
-        this.sends = members.sends;
+        this.sends = sends;
         // Older clients give the retry of an asynchronous send a timeout of 0.
-        this.retriesAsynchronously = !version.isBefore(4, 7);
+        this.retriesAsynchronously = !members.version.isBefore(4, 7);
         this.nanoClock = nanoClock;
         this.guard = guard;
     }
@@ -87,7 +80,7 @@ final class SendOrigins {
     void watch(Object producer) {
         List<Object> hooks = new ArrayList<>(get(sends.checkForbiddenHookList, producer));
         if (hooks.stream().noneMatch(Reflection::isImplementedHere)) {
-            Object settings = get(members.defaultMQProducer, producer);
+            Object settings = get(sends.defaultMQProducer, producer);
             hooks.add(Reflection.implement(sends.forbiddenHookType, (proxy, method, arguments) -> {
                 if (method.getName().equals("hookName")) {
                     return "raftns-agent";
@@ -109,8 +102,7 @@ final class SendOrigins {
             return;
         }
         Object body = call(members.getBody, request);
-        Object key =
-                body != null && origins.containsKey(body) ? body : uniqueKey(call(sends.readCustomHeader, request));
+        Object key = body != null && origins.containsKey(body) ? body : uniqueKey(request);
         Origin origin = origins.get(key);
         if (origin != null && !origin.isAmbiguous && origins.remove(key, origin)) {
             origins.put(opaque, origin);
@@ -134,8 +126,8 @@ final class SendOrigins {
         boolean hasRetry =
                 (isAsynchronous ? retriesAsynchronously : mode.equals("SYNC")) && countAttempt(key) <= retries;
         Optional<Throwable> stack = hasRetry && !isTransactional ? Optional.of(new Throwable()) : Optional.empty();
-        Origin origin = new Origin(call(sends.getTopic, message), isAsynchronous, nanoClock.getAsLong(), stack, false);
-        origins.merge(key, origin, (earlier, later) -> later.ambiguous());
+        Origin origin = new Origin(isAsynchronous, nanoClock.getAsLong(), stack, false);
+        origins.merge(key, origin, (earlier, later) -> new Origin(isAsynchronous, later.nanos, Optional.empty(), true));
     }
 
     /** The attempts of a synchronous send follow each other on one thread. */
@@ -147,13 +139,8 @@ final class SendOrigins {
     }
 
     /** Returns an empty text if the header has none. */
-    private String uniqueKey(Object header) {
-        boolean hasShortNames = sends.getI.getDeclaringClass().isInstance(header);
-        if (!hasShortNames && !sends.getProperties.getDeclaringClass().isInstance(header)) {
-            return "";
-        }
-        String given = call(hasShortNames ? sends.getI : sends.getProperties, header);
-        String properties = AFTER_VALUE + given + AFTER_VALUE;
+    private String uniqueKey(Object request) {
+        String properties = AFTER_VALUE + sends.read(sends.propertiesOfHeader, request) + AFTER_VALUE;
         String name = AFTER_VALUE + UNIQUE_KEY + AFTER_NAME;
         int found = properties.indexOf(name);
         return found < 0 ? "" : properties.substring(found + name.length(), properties.indexOf(AFTER_VALUE, found + 1));

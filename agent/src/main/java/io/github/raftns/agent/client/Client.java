@@ -1,0 +1,29 @@
+package io.github.raftns.agent.client;
+
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.Executor;
+import java.util.function.BiConsumer;
+import java.util.function.LongSupplier;
+
+/**
+ * Stands for a client instance or a proxy. The agent asks once for each of its {@link #parts}, and for no other. A guard
+ * runs the agent's work on the calling thread, and keeps what that throws from the application.
+ */
+public interface Client {
+    /** The package of a client that has not been relocated. */
+    String STOCK_PACKAGE = "org.apache.rocketmq";
+
+    boolean isRunning();
+
+    Set<Part> parts();
+
+    /** @param extensions the ext-fields to add to every request of the agent */
+    NameServers nameServers(Map<String, String> extensions);
+
+    Routes routes(BiConsumer<String, Runnable> guard);
+
+    Sends sends(LongSupplier nanoClock, Executor guard);
+
+    Consumers consumers(Executor guard);
+}

@@ -1,0 +1,20 @@
+package io.github.raftns.agent.client;
+
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+
+/**
+ * Announces the producers of a {@link Client} to one broker. The client's own heartbeat goes through all brokers under one
+ * lock, waits for each hung one, and does not say which have failed.
+ */
+public interface HeartbeatSender {
+    /** Returns, by address, the producer groups that each master in the cached routes of these topics should know. */
+    Map<String, Set<String>> groupsByMaster(Set<String> topics);
+
+    /** Returns the client's open connection to the broker, and opens none. */
+    Optional<Connection> connection(String address);
+
+    /** Connects if needed and sends a heartbeat. Returns the connection that carried it, or nothing if it failed. */
+    Optional<Connection> send(String address, Set<String> groups);
+}

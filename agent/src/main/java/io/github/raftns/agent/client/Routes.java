@@ -1,0 +1,26 @@
+package io.github.raftns.agent.client;
+
+import java.util.Set;
+
+/** Gives access to the routes that a client caches. The names of topics include their namespaces. */
+public interface Routes {
+    /** Returns a new set of the topics that its producers or a proxy's clients have asked for. */
+    Set<String> requestedTopics();
+
+    /** Returns a new set of the topics of its consumers, retry topics included. */
+    Set<String> subscribedTopics();
+
+    boolean hasRoute(String topic);
+
+    /** Returns whether the cached route looks like that of the default topic, which a producer uses for an unknown one. */
+    boolean hasDefaultRoute(String topic);
+
+    /** Looks the topic up and returns whether its cached route changed. It waits, and may throw if the lookup fails. */
+    boolean updateRoute(String topic);
+
+    /** Forgets what a proxy has cached about these topics while they had no route, if they have one now. */
+    default void evictEmptyRoutes(Set<String> topics) {}
+
+    /** A pushed route is safe for transactions only if its masters get a heartbeat as early. */
+    HeartbeatSender heartbeatSender();
+}

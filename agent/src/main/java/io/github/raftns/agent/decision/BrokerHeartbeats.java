@@ -1,0 +1,109 @@
+package io.github.raftns.agent.decision;
+
+import io.github.raftns.agent.client.Connection;
+import io.github.raftns.agent.client.HeartbeatSender;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.LongSupplier;
+import java.util.function.Supplier;
+
+/**
+ * Sends a heartbeat to each master of a client's routes that has not accepted one for the present producer groups on the
+ * present connection. A broker checks a transaction only with a producer that it knows from a heartbeat, and discards the
+ * message after a number of attempts. The client's own next heartbeat may be 30 s away. {@link ConsumerController}
+ * announces the consumers.
+ */
+final class BrokerHeartbeats {
+    /** Each heartbeat in flight takes a thread, and a hung broker keeps it for 3 s. */
+    static final int IN_FLIGHT_MAX = 4;
+
+    private static final long BACKOFF_MAX_SECONDS = 30;
+
+    private final HeartbeatSender sender;
+    private final LongSupplier nanoClock;
+    private final Supplier<BackgroundTask> newTask;
+
+    /** The broker that was tried last comes last, so those that fail cannot keep the others waiting. */
+    private final Map<String, Broker> brokers = new LinkedHashMap<>();
+
+    BrokerHeartbeats(HeartbeatSender sender, Supplier<BackgroundTask> newTask, LongSupplier nanoClock) {
+        this.sender = sender;
+        this.nanoClock = nanoClock;
+        this.newTask = newTask;
+    }
+
+    /** Finds the masters of these topics, and forgets the heartbeats to former masters and of other groups. */
+    void scan(Set<String> topics) {
+        Map<String, Set<String>> wanted = sender.groupsByMaster(topics);
+        brokers.values().removeIf(broker -> !broker.groups.equals(wanted.get(broker.address)));
+        wanted.forEach((address, groups) -> brokers.computeIfAbsent(address, absent -> new Broker(address, groups)));
+    }
+
+    /** Starts the heartbeats that are due. */
+    void poll() {
+        long inFlight = brokers.values().stream()
+                .filter(broker -> !broker.task.isIdle())
+                .count();
+        for (Broker broker : new ArrayList<>(brokers.values())) {
+            if (inFlight < IN_FLIGHT_MAX && broker.isDue()) {
+                broker.startHeartbeat();
+                inFlight++;
+                brokers.remove(broker.address);
+                brokers.put(broker.address, broker);
+            }
+        }
+    }
+
+    /** Holds the state of the heartbeat to one master. */
+    private final class Broker {
+        final String address;
+        final Set<String> groups;
+        final BackgroundTask task = newTask.get();
+        private final Deadline nextAttempt = new Deadline(nanoClock);
+        private Optional<Connection> acceptedOn = Optional.empty();
+        private Optional<Connection> failedOn = Optional.empty();
+        private long backoffSeconds;
+
+        Broker(String address, Set<String> groups) {
+            this.address = address;
+            this.groups = groups;
+        }
+
+        /**
+         * A broker forgets a client whose connection closes. The agent leaves it to the client to open another, because
+         * recent clients send a heartbeat of their own on each new connection, also to a hung broker.
+         */
+        boolean isDue() {
+            if (!task.isIdle()) {
+                return false;
+            }
+            Optional<Connection> open = sender.connection(address);
+            if (!open.isPresent()) {
+                return !acceptedOn.isPresent() && nextAttempt.hasPassed();
+            }
+            return !open.equals(acceptedOn) && (!open.equals(failedOn) || nextAttempt.hasPassed());
+        }
+
+        void startHeartbeat() {
+            task.run(() -> {
+                Optional<Connection> connection = sender.send(address, groups);
+                if (connection.isPresent()) {
+                    acceptedOn = connection;
+                    backoffSeconds = 0;
+                } else {
+                    backOff(); // the task's own backoff would count as in flight
+                }
+            });
+        }
+
+        private void backOff() {
+            backoffSeconds = Math.min(Math.max(1, 2 * backoffSeconds), BACKOFF_MAX_SECONDS);
+            failedOn = sender.connection(address);
+            nextAttempt.reset(Duration.ofSeconds(backoffSeconds));
+        }
+    }
+}

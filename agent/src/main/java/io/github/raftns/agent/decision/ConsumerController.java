@@ -1,0 +1,113 @@
+package io.github.raftns.agent.decision;
+
+import io.github.raftns.agent.client.Consumers;
+import io.github.raftns.agent.client.RouteSummary;
+import io.github.raftns.agent.decision.ConsumerRules.Step;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+
+/** Gathers the facts for {@link ConsumerRules}, and carries out what those say. */
+final class ConsumerController implements PartController {
+    private final PartContext part;
+    private final Consumers consumers;
+    private final Supplier<Set<String>> subscribedTopics;
+    private final BackgroundTask heartbeatTask;
+    private final BackgroundTask offsetTask;
+    private final BackgroundTask popTask;
+    private final long startNanos;
+    private final ConsumerRules.Facts facts = new ConsumerRules.Facts();
+    private Map<String, RouteSummary> routes = Collections.emptyMap();
+    private volatile boolean isHeartbeatOutdated;
+
+    ConsumerController(PartContext part, Supplier<Set<String>> subscribedTopics) {
+        this.part = part;
+        this.consumers = part.client.consumers(work -> part.guard("keep a consumer's offsets", work));
+        this.subscribedTopics = subscribedTopics;
+        this.heartbeatTask = part.task("send a heartbeat");
+        this.offsetTask = part.task("store a queue's first offset");
+        this.popTask = part.task("ask for a pop consumer's queues");
+        this.startNanos = part.agent.nanoClock.getAsLong();
+    }
+
+    @Override
+    public void scan() {
+        // A consumer without queues would leave its file alone, and so keep the offsets of excluded topics too.
+        consumers.keepOffsets((topic, hasQueues) -> part.agent.serves(topic) || !hasQueues);
+        facts.servedTopics =
+                subscribedTopics.get().stream().filter(part.agent::serves).collect(Collectors.toSet());
+        facts.hasOnlyPopConsumers = consumers.hasOnlyPopConsumers();
+        facts.topicsLackingOffset = consumers.topicsLackingOffset();
+        facts.topicsLackingPopBroker = consumers.topicsLackingPopBroker();
+    }
+
+    @Override
+    public void observe() {
+        facts.now = TimeUnit.NANOSECONDS.toMillis(part.agent.nanoClock.getAsLong() - startNanos);
+        facts.isHeartbeatInFlight = !heartbeatTask.isIdle();
+        facts.isHeartbeatOutdated = isHeartbeatOutdated;
+        Map<String, RouteSummary> latest = consumers.routes(facts.servedTopics);
+        if (!latest.equals(routes)) {
+            facts.changedAt = facts.now;
+            facts.rebalancesSinceChange = 0;
+            if (RouteSummary.hasNewAddressOrMaster(routes.values(), latest.values())) {
+                facts.heartbeatsSinceNewBroker = 0;
+            }
+        }
+        routes = latest;
+    }
+
+    @Override
+    public void poll() {
+        ConsumerRules.Needs needs = ConsumerRules.needs(facts);
+        consumers.postSubscriptions(needs.postedSubscriptions);
+        if (needs.step == Step.REBALANCE) {
+            consumers.rebalance();
+        } else if (needs.step != Step.NOTHING) {
+            heartbeatTask.run(() -> sendHeartbeat(needs.step));
+            facts.heartbeatsSinceNewBroker++;
+            facts.heartbeatAt = facts.now;
+        }
+        if (needs.step != Step.NOTHING && needs.step != Step.HEARTBEAT) {
+            facts.rebalancesSinceChange++;
+            facts.rebalancedAt = facts.now;
+        }
+        if (!needs.storedOffsets.isEmpty() && offsetTask.isIdle()) {
+            offsetTask.start(() -> consumers.storeOffsets(needs.storedOffsets));
+            facts.topicsLackingOffset = Collections.emptySet();
+        }
+        if (!needs.popQueries.isEmpty() && popTask.isIdle()) {
+            popTask.run(() -> consumers.queryPopAssignments(needs.popQueries));
+            facts.popQueriedAt = facts.now;
+        }
+    }
+
+    @Override
+    public void stop() {
+        consumers.postSubscriptions(false);
+    }
+
+    /**
+     * Runs on a worker. A consumer that shuts down meanwhile would stay registered, and its queues unread: before 4.9.1 it
+     * gives up when it has waited 3 s for the heartbeat's lock, and in later releases the heartbeat registers it again.
+     */
+    private void sendHeartbeat(Step step) {
+        isHeartbeatOutdated = true;
+        Map<String, List<Long>> sent = consumers.subscriptionVersions();
+        consumers.sendHeartbeat(step == Step.REBALANCE_DURING_HEARTBEAT ? consumers::rebalance : () -> {});
+        boolean isCurrent = consumers.subscriptionVersions().equals(sent);
+        if (step == Step.HEARTBEAT_THEN_REBALANCE) {
+            consumers.rebalance();
+        }
+        for (String group : sent.keySet()) {
+            if (!isCurrent && !consumers.subscriptionVersions().containsKey(group) && part.client.isRunning()) {
+                consumers.unregister(group);
+            }
+        }
+        isHeartbeatOutdated = !isCurrent;
+    }
+}

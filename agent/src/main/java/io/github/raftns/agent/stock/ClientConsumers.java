@@ -1,0 +1,168 @@
+package io.github.raftns.agent.stock;
+
+import static io.github.raftns.agent.stock.Reflection.call;
+import static io.github.raftns.agent.stock.Reflection.get;
+
+import io.github.raftns.agent.client.Consumers;
+import io.github.raftns.agent.client.RouteSummary;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.Executor;
+import java.util.concurrent.locks.Lock;
+import java.util.function.BiPredicate;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Reads and drives the consumers of a {@link ClientInstance}. */
+final class ClientConsumers implements Consumers {
+    /** The queue id by which a pop consumer gets all queues of a broker. */
+    private static final int ALL_QUEUES = -1;
+
+    private final ClientInstance client;
+    private final ClientRoutes routes;
+    private final ConsumerMembers members;
+    private final BroadcastOffsets offsets;
+    private final List<Object> changedSettings = new ArrayList<>();
+
+    ClientConsumers(ClientInstance client, Executor guard) {
+        this.client = client;
+        this.routes = new ClientRoutes(client);
+        this.members = new ConsumerMembers(client.members);
+        this.offsets = new BroadcastOffsets(members, guard);
+    }
+
+    @Override
+    public Map<String, RouteSummary> routes(Set<String> topics) {
+        Map<String, RouteSummary> summaries = new HashMap<>();
+        topics.forEach(topic -> routes.summary(topic).ifPresent(summary -> summaries.put(topic, summary)));
+        return summaries;
+    }
+
+    @Override
+    public Map<String, List<Long>> subscriptionVersions() {
+        Map<String, List<Long>> byGroup = new HashMap<>();
+        routes.consumers().forEach((group, consumer) -> {
+            Stream<Long> versions = routes.subscriptions(consumer).map(each -> call(members.getSubVersion, each));
+            byGroup.put(group, versions.sorted().collect(Collectors.toList()));
+        });
+        return byGroup;
+    }
+
+    @Override
+    public void postSubscriptions(boolean posts) {
+        if (posts) {
+            pushConsumers()
+                    .map(consumer -> get(members.defaultMQPushConsumer, consumer))
+                    .filter(settings -> !Reflection.<Boolean>call(members.isPostSubscriptionWhenPull, settings))
+                    .forEach(changedSettings::add);
+        }
+        changedSettings.forEach(settings -> call(members.setPostSubscriptionWhenPull, settings, posts));
+        if (!posts) {
+            changedSettings.clear();
+        }
+    }
+
+    @Override
+    public void rebalance() {
+        call(members.rebalanceImmediately, client.instance);
+    }
+
+    @Override
+    public void sendHeartbeat(Runnable meanwhile) {
+        Lock lock = get(members.lockHeartbeat, client.instance);
+        boolean wasFree = lock.tryLock();
+        if (!wasFree) {
+            meanwhile.run();
+            lock.lock();
+        }
+        try {
+            if (wasFree) {
+                meanwhile.run();
+            }
+            call(members.sendHeartbeatToAllBrokerWithLock, client.instance);
+        } finally {
+            lock.unlock();
+        }
+    }
+
+    @Override
+    public void unregister(String group) {
+        call(members.unregisterClient, client.instance, null, group);
+    }
+
+    @Override
+    public boolean hasOnlyPopConsumers() {
+        return routes.consumers().values().stream().map(this::poppedBrokers).noneMatch(Map::isEmpty);
+    }
+
+    @Override
+    public Set<String> topicsLackingPopBroker() {
+        return pushConsumers().flatMap(this::lackingPopBroker).collect(Collectors.toSet());
+    }
+
+    @Override
+    public void queryPopAssignments(Set<String> topics) {
+        boolean isOrderly = false; // an orderly consumer never pops
+        pushConsumers().forEach(consumer -> {
+            Object rebalance = get(members.rebalanceImpl, consumer);
+            lackingPopBroker(consumer)
+                    .filter(topics::contains)
+                    .forEach(topic -> call(members.getRebalanceResultFromBroker.get(), rebalance, topic, isOrderly));
+        });
+    }
+
+    private Stream<String> lackingPopBroker(Object consumer) {
+        Map<String, Set<?>> readable = get(members.topicSubscribeInfoTable, get(members.rebalanceImpl, consumer));
+        Map<String, Set<String>> popped = poppedBrokers(consumer);
+        return popped.keySet().stream()
+                .filter(topic -> !readable.getOrDefault(topic, Collections.emptySet()).stream()
+                        .<String>map(queue -> call(members.getBrokerName, queue))
+                        .allMatch(popped.get(topic)::contains));
+    }
+
+    /** Returns, by topic, the brokers of which it pops all queues. A suspended consumer must not rebalance, and has none. */
+    private Map<String, Set<String>> poppedBrokers(Object consumer) {
+        Map<String, Set<String>> byTopic = new HashMap<>();
+        if (members.popProcessQueueTable.isPresent()
+                && members.pushConsumer.isInstance(consumer)
+                && !Reflection.<Boolean>call(members.isPause, consumer)) {
+            Map<?, ?> popped = get(members.popProcessQueueTable.get(), get(members.rebalanceImpl, consumer));
+            for (Object queue : popped.keySet()) {
+                if (Reflection.<Integer>call(members.getQueueId, queue) == ALL_QUEUES) {
+                    byTopic.computeIfAbsent(call(members.getTopic, queue), first -> new HashSet<>())
+                            .add(call(members.getBrokerName, queue));
+                }
+            }
+        }
+        return byTopic;
+    }
+
+    @Override
+    public void keepOffsets(BiPredicate<String, Boolean> keeps) {
+        if (client.members.version.isBefore(5, 2)) {
+            routes.consumers().values().forEach(consumer -> offsets.keep(consumer, keeps));
+        }
+    }
+
+    @Override
+    public Set<String> topicsLackingOffset() {
+        return pushConsumers()
+                .flatMap(offsets::queuesLackingOffset)
+                .map(offsets::topicOf)
+                .collect(Collectors.toSet());
+    }
+
+    @Override
+    public boolean storeOffsets(Set<String> topics) {
+        return pushConsumers().map(consumer -> offsets.store(consumer, topics)).reduce(true, Boolean::logicalAnd);
+    }
+
+    private Stream<Object> pushConsumers() {
+        return routes.consumers().values().stream().filter(members.pushConsumer::isInstance);
+    }
+}

@@ -1,0 +1,129 @@
+package io.github.raftns.agent.stock;
+
+import static io.github.raftns.agent.stock.Reflection.call;
+import static io.github.raftns.agent.stock.Reflection.get;
+
+import io.github.raftns.agent.client.Connection;
+import io.github.raftns.agent.client.HeartbeatSender;
+import io.github.raftns.agent.client.RouteSummary;
+import io.github.raftns.agent.client.Routes;
+import java.util.AbstractMap;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Reads and updates the routes of a {@link ClientInstance}, and announces its producers to single masters. */
+final class ClientRoutes implements Routes, HeartbeatSender {
+    private final ClientInstance client;
+    private final RouteMembers members;
+    private final RemotingClient remoting;
+
+    /** A summary takes many reflective calls, so each topic keeps its own until the client replaces the route. */
+    private final Map<String, Map.Entry<Object, RouteSummary>> summaries = new HashMap<>();
+
+    ClientRoutes(ClientInstance client) {
+        this.client = client;
+        this.members = new RouteMembers(client.members);
+        this.remoting = client.newRemotingClient();
+    }
+
+    @Override
+    public Set<String> requestedTopics() {
+        Set<String> topics = new HashSet<>();
+        client.table(members.producerTable)
+                .forEach((group, producer) -> topics.addAll(call(members.getPublishTopicList, producer)));
+        return topics;
+    }
+
+    @Override
+    public Set<String> subscribedTopics() {
+        return consumers().values().stream()
+                .flatMap(this::subscriptions)
+                .<String>map(subscription -> call(members.getTopic, subscription))
+                .collect(Collectors.toSet());
+    }
+
+    Map<String, Object> consumers() {
+        return client.table(members.consumerTable);
+    }
+
+    Stream<?> subscriptions(Object consumer) {
+        return Reflection.<Set<?>>call(members.subscriptions, consumer).stream();
+    }
+
+    @Override
+    public boolean hasRoute(String topic) {
+        return summary(topic).isPresent();
+    }
+
+    @Override
+    public boolean hasDefaultRoute(String topic) {
+        return summary(topic).filter(RouteSummary::isInheritable).isPresent();
+    }
+
+    @Override
+    public boolean updateRoute(String topic) {
+        return call(members.updateTopicRouteInfo, client.instance, topic);
+    }
+
+    Optional<RouteSummary> summary(String topic) {
+        Object route = client.table(members.topicRouteTable).get(topic);
+        Map.Entry<Object, RouteSummary> known = summaries.get(topic);
+        if (known == null || known.getKey() != route) {
+            known = new AbstractMap.SimpleImmutableEntry<>(route, route == null ? null : summarize(route));
+            summaries.put(topic, known);
+        }
+        return Optional.ofNullable(known.getValue());
+    }
+
+    private RouteSummary summarize(Object route) {
+        Optional<Map<?, ?>> mappings = members.topicQueueMappingByBroker.map(field -> get(field, route));
+        RouteSummary summary =
+                new RouteSummary(mappings.map(TreeMap<Object, Object>::new).toString());
+        for (Object broker : Reflection.<List<?>>call(members.getBrokerDatas, route)) {
+            summary.addBroker(call(members.nameOfBrokerData, broker), call(members.getBrokerAddrs, broker));
+        }
+        for (Object queues : Reflection.<List<?>>call(members.getQueueDatas, route)) {
+            String name = call(members.nameOfQueueData, queues);
+            summary.addQueues(name, call(members.getPerm, queues), call(members.getReadQueueNums, queues));
+        }
+        return summary;
+    }
+
+    @Override
+    public HeartbeatSender heartbeatSender() {
+        return this;
+    }
+
+    @Override
+    public Map<String, Set<String>> groupsByMaster(Set<String> topics) {
+        Set<String> groups = client.applicationProducers(members.producerTable).keySet();
+        Set<String> masters = new HashSet<>();
+        if (!groups.isEmpty()) {
+            topics.forEach(
+                    topic -> summary(topic).map(RouteSummary::masterAddresses).ifPresent(masters::addAll));
+        }
+        return masters.stream().collect(Collectors.toMap(address -> address, address -> groups));
+    }
+
+    @Override
+    public Optional<Connection> connection(String address) {
+        return remoting.connection(address);
+    }
+
+    @Override
+    public Optional<Connection> send(String address, Set<String> groups) {
+        return remoting.connect(address).filter(connection -> {
+            Set<String> running =
+                    client.applicationProducers(members.producerTable).keySet();
+            running.retainAll(groups); // a producer may have shut down meanwhile
+            return members.sendHeartbeat(connection, call(members.getClientId, client.instance), running);
+        });
+    }
+}

@@ -1,0 +1,139 @@
+package io.github.raftns.agent.stock;
+
+import static io.github.raftns.agent.stock.Reflection.call;
+import static io.github.raftns.agent.stock.Reflection.get;
+
+import io.github.raftns.agent.client.HeartbeatSender;
+import io.github.raftns.agent.client.Routes;
+import java.lang.reflect.Field;
+import java.lang.reflect.Method;
+import java.time.Duration;
+import java.util.Collections;
+import java.util.HashSet;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.BiConsumer;
+import java.util.function.Function;
+
+/**
+ * Updates the routes of RocketMQ's proxy, whose topics include the names of brokers and of its cluster. It writes only
+ * changes, so that unused entries still expire.
+ */
+final class ProxyRoutes implements Routes {
+    static final class Members extends ProxyViews {
+        final Method topicCacheAsMap = method(topicCache.getType(), "asMap");
+        final Method getTopicRouteData = method(viewType, "getTopicRouteData");
+        final Method buildView = method(
+                topicCache.getDeclaringClass(),
+                "buildMessageQueueView",
+                String.class,
+                protocolType("route.TopicRouteData"));
+        private final Class<?> api = type("client.impl.MQClientAPIImpl");
+        final Method getTopicRouteInfo = method(api, "getTopicRouteInfoFromNameServer", String.class, long.class);
+        final Method isTopicNotExistError =
+                method(type("proxy.service.route.TopicRouteHelper"), "isTopicNotExistError", Throwable.class);
+        final Method getMetadataService = method(getTopicRouteService.getDeclaringClass(), "getMetadataService");
+        final Field topicConfigCache = field(type("proxy.service.metadata.ClusterMetadataService"), "topicConfigCache");
+        final Method topicConfigCacheAsMap = method(topicConfigCache.getType(), "asMap");
+        final Field emptyTopicConfig = field(topicConfigCache.getDeclaringClass(), "EMPTY_TOPIC_CONFIG");
+
+        Members(Binding copy) {
+            super(copy);
+        }
+    }
+
+    /** As long as the proxy's own lookups wait. */
+    private static final Duration LOOKUP_TIMEOUT = Duration.ofSeconds(3);
+
+    private final ProxyInstance instance;
+    private final Members members;
+    private final BiConsumer<String, Runnable> guard;
+    private final Object routeService;
+    private final Map<String, Object> views;
+    private final Function<String, Optional<Object>> routedViews;
+    private final Map<String, Object> topicConfigs;
+
+    ProxyRoutes(ProxyInstance instance, BiConsumer<String, Runnable> guard) {
+        this.instance = instance;
+        this.guard = guard;
+        members = new Members(instance.members);
+        routeService = call(members.getTopicRouteService, instance.services());
+        views = call(members.topicCacheAsMap, get(members.topicCache, routeService));
+        routedViews = members.viewsOf(instance);
+        Object metadata = call(members.getMetadataService, instance.services());
+        topicConfigs = instance.isInClusterMode()
+                ? call(members.topicConfigCacheAsMap, get(members.topicConfigCache, metadata))
+                : Collections.emptyMap();
+    }
+
+    @Override
+    public HeartbeatSender heartbeatSender() {
+        return new ProxyHeartbeatSender(instance, this);
+    }
+
+    @Override
+    public Set<String> subscribedTopics() {
+        return new HashSet<>();
+    }
+
+    @Override
+    public Set<String> requestedTopics() {
+        return new HashSet<>(views.keySet());
+    }
+
+    /** The proxy also caches that a topic without a route has no message type, and would go on refusing its messages. */
+    @Override
+    public void evictEmptyRoutes(Set<String> topics) {
+        topics.forEach(this::forgetEmptyConfig);
+    }
+
+    /** Removing an entry by its value does not count as a use of it. */
+    private void forgetEmptyConfig(String topic) {
+        if (topicConfigs.containsKey(topic) && hasRoute(topic)) {
+            topicConfigs.remove(topic, get(members.emptyTopicConfig, null));
+        }
+    }
+
+    /** Like a client, the proxy keeps the last route of a topic that has none, here until its own next lookup. */
+    @Override
+    public boolean updateRoute(String topic) {
+        Optional<Object> present = lookUp(topic);
+        Optional<Object> former = route(topic);
+        if (!present.isPresent() || present.equals(former)) {
+            return false;
+        }
+        // The proxy fails on an order configuration that names an absent broker. Repeating that would delay the others.
+        guard.accept(
+                "give the proxy the route of " + topic,
+                () -> views.replace(topic, call(members.buildView, routeService, topic, present.get())));
+        forgetEmptyConfig(topic); // at once, since a gRPC client keeps the type for 30 s
+        return !route(topic).equals(former);
+    }
+
+    private Optional<Object> lookUp(String topic) {
+        try {
+            return Optional.ofNullable(
+                    call(members.getTopicRouteInfo, instance.lookupClients().get(0), topic, LOOKUP_TIMEOUT.toMillis()));
+        } catch (IllegalStateException failed) {
+            if (Reflection.<Boolean>call(members.isTopicNotExistError, null, failed.getCause())) {
+                return Optional.empty();
+            }
+            throw failed;
+        }
+    }
+
+    Optional<Object> route(String topic) {
+        return routedViews.apply(topic).map(view -> call(members.getTopicRouteData, view));
+    }
+
+    @Override
+    public boolean hasRoute(String topic) {
+        return routedViews.apply(topic).isPresent();
+    }
+
+    @Override
+    public boolean hasDefaultRoute(String topic) {
+        return false;
+    }
+}

@@ -1,0 +1,126 @@
+package io.github.raftns.agent.decision;
+
+import io.github.raftns.agent.client.Connection;
+import io.github.raftns.agent.client.PendingSend;
+import io.github.raftns.agent.client.SendOutcome;
+import io.github.raftns.agent.client.Sends;
+import io.github.raftns.agent.client.TopicQueues;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.Set;
+import java.util.function.BiConsumer;
+import java.util.function.LongSupplier;
+
+/** Sends to the topic {@code orders}, which has one queue on each of the brokers {@code a} and {@code b}. */
+final class FakeSends extends TopicQueues implements Sends {
+    final List<PendingSend> waiting = new ArrayList<>();
+    final Set<String> unreachable = new HashSet<>();
+    List<TopicQueues> topics = List.of(this);
+    boolean retriesBusy;
+    boolean hasRequestsOnClosedConnections;
+    BiConsumer<PendingSend, SendOutcome> ended;
+    private final LongSupplier nanoClock;
+    private boolean recordsOrigins;
+    Choice choice = (queues, next) -> OptionalInt.empty();
+
+    FakeSends(LongSupplier nanoClock) {
+        super("orders");
+        brokerNames.addAll(List.of("a", "b"));
+        this.nanoClock = nanoClock;
+    }
+
+    PendingSend begin(String broker, String topic, long timeoutMillis, boolean isRepeatable) {
+        PendingSend send = new PendingSend(broker, topic, nanoClock.getAsLong()) {
+            @Override
+            public long timeoutMillis() {
+                return timeoutMillis;
+            }
+
+            @Override
+            public boolean isRepeatable() {
+                return recordsOrigins && isRepeatable;
+            }
+
+            @Override
+            public boolean repeat() {
+                return waiting.remove(this);
+            }
+        };
+        waiting.add(send);
+        return send;
+    }
+
+    void send(String broker, String topic, SendOutcome outcome) {
+        PendingSend send = begin(broker, topic, 3_000, true);
+        waiting.remove(send);
+        ended.accept(send, outcome);
+    }
+
+    /** Chooses the queue of a send for which the client would use {@code b}. */
+    boolean usesB() {
+        return choice.choose(this, OptionalInt.of(1)).orElse(1) == 1;
+    }
+
+    @Override
+    public void retryBusy(boolean retries) {
+        retriesBusy = retries;
+    }
+
+    @Override
+    public void watch(BiConsumer<PendingSend, SendOutcome> listener) {
+        ended = listener;
+    }
+
+    @Override
+    public void recordOrigins() {
+        recordsOrigins = true;
+    }
+
+    @Override
+    public void stopWatching() {
+        ended = null;
+    }
+
+    @Override
+    public List<PendingSend> waiting() {
+        return List.copyOf(waiting);
+    }
+
+    @Override
+    public List<TopicQueues> topicQueues() {
+        return new ArrayList<>(topics);
+    }
+
+    @Override
+    public boolean isConnected(String address) {
+        return !unreachable.contains(address);
+    }
+
+    @Override
+    public Optional<Connection> connect(String address) {
+        return Optional.of(address).filter(this::isConnected).map(FakeConnection::new);
+    }
+
+    @Override
+    public boolean hasRequestsOnClosedConnections() {
+        return hasRequestsOnClosedConnections;
+    }
+
+    @Override
+    public void failRequestsOnClosedConnections() {
+        hasRequestsOnClosedConnections = false;
+    }
+
+    @Override
+    public Optional<String> masterAddress(String brokerName) {
+        return Optional.of(brokerName);
+    }
+
+    @Override
+    public void chooseBy(Choice given) {
+        choice = given;
+    }
+}
