@@ -109,7 +109,6 @@
       <groupId>io.github.raftns</groupId>
       <artifactId>raftns-agent</artifactId>
       <version>${project.version}</version>
-      <type>pom</type>
       <scope>test</scope>
     </dependency>
   </dependencies>

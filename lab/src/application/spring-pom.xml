@@ -28,6 +28,11 @@
       <groupId>org.springframework.boot</groupId>
       <artifactId>spring-boot-starter-actuator</artifactId>
     </dependency>
+    <!-- It restarts only an application that runs from unpacked classes. -->
+    <dependency>
+      <groupId>org.springframework.boot</groupId>
+      <artifactId>spring-boot-devtools</artifactId>
+    </dependency>
   </dependencies>
 
   <build>
@@ -49,6 +54,7 @@
         <version>${boot}</version>
         <configuration>
           <includeSystemScope>true</includeSystemScope>
+          <excludeDevtools>false</excludeDevtools>
         </configuration>
         <executions>
           <execution>

@@ -24,6 +24,7 @@ import com.tngtech.archunit.lang.ArchRule;
 import com.tngtech.archunit.lang.ConditionEvents;
 import com.tngtech.archunit.lang.SimpleConditionEvent;
 import com.tngtech.archunit.library.Architectures;
+import java.lang.reflect.Method;
 import java.util.List;
 import java.util.Set;
 import java.util.UUID;
@@ -34,10 +35,15 @@ import org.junit.jupiter.api.Test;
 class ArchitectureTest {
     private static final String ROOT = "io.github.raftns.";
 
-    private static final JavaClasses CLASSES = new ClassFileImporter()
+    private static final JavaClasses ALL = new ClassFileImporter()
             .withImportOption(ImportOption.Predefined.DO_NOT_INCLUDE_TESTS)
             .withImportOption(location -> !location.contains("-tests.jar") && !location.contains("/jmh_generated/"))
             .importPackages("io.github.raftns");
+
+    /** The agent runs inside applications, can use nothing of the other modules, and has rules of its own. */
+    private static final JavaClasses AGENT = ALL.that(in("agent.."));
+
+    private static final JavaClasses CLASSES = ALL.that(not(in("agent..")));
 
     /** The layers of the node, from the top. The generated messages lie below them all. */
     private static final List<String> LAYERS =
@@ -104,7 +110,44 @@ class ArchitectureTest {
     @Test
     void packagesFormNoCycle() {
         ArchRule rule = slices().matching("io.github.raftns.(**)").should().beFreeOfCycles();
-        rule.check(CLASSES);
+        rule.check(ALL);
+    }
+
+    @Test
+    void theAgentsDecisionsAndItsReflectionDoNotKnowEachOther() {
+        noClasses()
+                .that(in("agent.[decision|client]"))
+                .should()
+                .dependOnClassesThat(in("agent", "agent.stock").or(resideInAnyPackage("java.lang.reflect")))
+                .check(AGENT);
+        noClasses()
+                .that(in("agent.[stock|client]"))
+                .should()
+                .dependOnClassesThat(in("agent", "agent.decision"))
+                .check(AGENT);
+    }
+
+    @Test
+    void theAgentsDecisionsAreGivenTheirClockAndTheirThreads() {
+        noClasses()
+                .that(in("agent.decision"))
+                .should()
+                .callMethodWhere(clockOrEnvironment())
+                .orShould()
+                .dependOnClassesThat()
+                .areAssignableTo(Thread.class)
+                .check(AGENT);
+    }
+
+    @Test
+    void theAgentsInterfacesOfAClientHaveNoUntypedValue() {
+        assertThat(AGENT.that(in("agent.client")).stream()
+                        .flatMap(type -> Stream.of(type.reflect().getDeclaredMethods()))
+                        .filter(method ->
+                                !method.isSynthetic() && !method.getName().equals("equals"))
+                        .map(Method::toGenericString))
+                .isNotEmpty()
+                .noneMatch(signature -> signature.contains("java.lang.Object") || signature.contains("?"));
     }
 
     /** A library that is not listed may be used nowhere. */

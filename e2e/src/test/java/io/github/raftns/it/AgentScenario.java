@@ -133,7 +133,8 @@ public final class AgentScenario {
     /** Asserts that the agent has written one start line, with these parts, and has reported no fault of its own. */
     public static void assertStartedOnce(StockApplication application, String... parts) {
         assertThat(application.agentLog())
-                .noneMatch(line -> line.contains("could not") || line.contains("is not active"))
+                .noneMatch(line ->
+                        line.contains("could not") || line.contains("is not active") || line.contains("its part"))
                 .filteredOn(line -> line.contains("is active"))
                 .singleElement()
                 .matches(line -> Stream.of(parts).allMatch(line::contains), "has " + List.of(parts));

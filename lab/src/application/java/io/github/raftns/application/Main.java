@@ -1,5 +1,6 @@
 package io.github.raftns.application;
 
+import java.io.File;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
@@ -10,6 +11,7 @@ import java.util.TreeSet;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.concurrent.locks.LockSupport;
+import java.util.concurrent.locks.ReentrantLock;
 import javax.management.JMException;
 import org.apache.rocketmq.client.consumer.DefaultMQPushConsumer;
 import org.apache.rocketmq.client.consumer.listener.ConsumeConcurrentlyStatus;
@@ -63,6 +65,7 @@ public final class Main {
             LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(50));
             reported = reportNameServers(reported);
             PUSH_CONSUMERS.forEach(Main::reportAssignedBrokers);
+            shutDownConsumersIfAsked();
             if (Boolean.getBoolean("lab.readMBean")) {
                 Report.agentBean();
             }
@@ -75,6 +78,16 @@ public final class Main {
                 .filter(queue -> !queue.getTopic().startsWith("%RETRY%"))
                 .forEach(queue -> brokers.add(queue.getBrokerName()));
         Report.status("brokers-of-" + consumer.getConsumerGroup(), brokers);
+    }
+
+    private static void shutDownConsumersIfAsked() throws ReflectiveOperationException {
+        String signal = System.getProperty("lab.shutDownDuringHeartbeatAfter");
+        if (signal != null && new File(signal).exists()) {
+            ReentrantLock heartbeat = Fields.of(instances().iterator().next(), "lockHeartbeat");
+            if (heartbeat.isLocked()) {
+                PUSH_CONSUMERS.forEach(DefaultMQPushConsumer::shutdown);
+            }
+        }
     }
 
     private static void awaitPushes() throws JMException {

@@ -3,6 +3,7 @@ package io.github.raftns.application;
 import io.micrometer.core.instrument.Meter;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.util.concurrent.Executors;
+import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import org.apache.rocketmq.common.message.MessageExt;
 import org.apache.rocketmq.spring.annotation.RocketMQMessageListener;
@@ -12,6 +13,8 @@ import org.springframework.boot.SpringApplication;
 import org.springframework.boot.actuate.health.HealthEndpoint;
 import org.springframework.boot.autoconfigure.SpringBootApplication;
 import org.springframework.context.ApplicationContext;
+import org.springframework.context.ConfigurableApplicationContext;
+import org.springframework.context.event.ContextClosedEvent;
 import org.springframework.messaging.MessagingException;
 import org.springframework.stereotype.Component;
 
@@ -20,14 +23,14 @@ import org.springframework.stereotype.Component;
 public class SpringMain {
     public static void main(String[] arguments) {
         Report.endWithParent();
-        ApplicationContext context = SpringApplication.run(SpringMain.class, arguments);
+        ConfigurableApplicationContext context = SpringApplication.run(SpringMain.class, arguments);
         RocketMQTemplate template = context.getBean(RocketMQTemplate.class);
-        Executors.newSingleThreadScheduledExecutor()
-                .scheduleAtFixedRate(() -> reportStatus(context), 0, 200, TimeUnit.MILLISECONDS);
+        ScheduledExecutorService timers = Executors.newScheduledThreadPool(2);
+        context.addApplicationListener((ContextClosedEvent restart) -> timers.shutdown());
+        Report.status("start", Report.newId());
+        timers.scheduleAtFixedRate(() -> reportStatus(context), 0, 200, TimeUnit.MILLISECONDS);
         Report.print("READY");
-        Executors.newSingleThreadScheduledExecutor()
-                .scheduleAtFixedRate(
-                        () -> send(template, System.getProperty("lab.topic")), 0, 25, TimeUnit.MILLISECONDS);
+        timers.scheduleAtFixedRate(() -> send(template, System.getProperty("lab.topic")), 0, 25, TimeUnit.MILLISECONDS);
     }
 
     private static void reportStatus(ApplicationContext context) {

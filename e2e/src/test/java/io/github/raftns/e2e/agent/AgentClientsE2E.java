@@ -13,12 +13,10 @@ import static org.awaitility.Awaitility.await;
 import io.github.raftns.e2e.Jdks;
 import io.github.raftns.e2e.Rounds;
 import io.github.raftns.it.AgentScenario;
-import io.github.raftns.it.BrokerScenario;
 import io.github.raftns.it.SendClock;
 import io.github.raftns.lab.node.RaftnsNode;
 import io.github.raftns.lab.process.Lab;
 import io.github.raftns.lab.rocketmq.ApplicationSpec;
-import io.github.raftns.lab.rocketmq.BrokerSpec;
 import io.github.raftns.lab.rocketmq.ConsumeMode;
 import io.github.raftns.lab.rocketmq.Send;
 import io.github.raftns.lab.rocketmq.SendMode;
@@ -31,10 +29,7 @@ import io.github.raftns.rpc.model.HostPort;
 import io.github.raftns.rpc.wire.WatchRequest;
 import io.github.raftns.testkit.Group;
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.net.Socket;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -51,7 +46,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
-import org.junit.jupiter.params.provider.ValueSource;
 
 /** Runs the agent with the releases of the client, and with the kinds of topic that need care. */
 @Tag(Group.COMPAT)
@@ -71,12 +65,7 @@ final class AgentClientsE2E {
         serversLab = Lab.open("agent-clients", Duration.ofMinutes(30));
         servers = TwoBrokers.start(
                 serversLab, 1, (name, nodes) -> TwoBrokers.master(name, nodes).with("autoCreateTopicEnable", "true"));
-        // A broker without a free write buffer refuses every send as SYSTEM_BUSY.
-        BrokerSpec withoutBuffers = TwoBrokers.master(
-                        "broker-busy", servers.cluster().nameServers())
-                .with("transientStorePoolEnable", "true")
-                .with("transientStorePoolSize", "0");
-        busy = BrokerScenario.awaitRegistered(StockBroker.start(serversLab, withoutBuffers), servers.cluster());
+        busy = servers.startBusyBroker();
     }
 
     @AfterEach
@@ -92,11 +81,8 @@ final class AgentClientsE2E {
         serversLab.close();
     }
 
-    /** The long form has each minor release, and both sides of each change that matters to the agent. */
     static Stream<String> clients() {
-        return Rounds.releases(
-                "4.7.1 5.5.1",
-                "4.3.0 4.3.2 4.4.0 4.5.2 4.6.1 4.8.0 4.9.0 4.9.1 4.9.2 4.9.7 5.0.0 5.1.0 5.1.4 5.2.0 5.3.0 5.3.3 5.4.0");
+        return Rounds.releases("4.7.1 5.5.1", AgentBindingIT.OTHER_CLIENTS);
     }
 
     @ParameterizedTest
@@ -134,86 +120,6 @@ final class AgentClientsE2E {
         assertThat(servers.cluster().nodes().get(0).meters().of("raftns_watched_topics"))
                 .isPositive();
         assertStartedOnce(application);
-    }
-
-    @ParameterizedTest
-    @ValueSource(strings = {"4.7.1", "5.5.1"})
-    void aBroadcastingConsumerSkipsNothingInQueuesThatLeftItsRouteForAWhile(String client) throws Exception {
-        String topic = servers.newTopic(servers.a(), servers.b());
-        Path offsets = lab.directory("offsets");
-        StockApplication consumer = startReady(lab, broadcasting(client, topic, offsets));
-        StockApplication producer =
-                startReady(lab, servers.application(client).sending(SendMode.SYNC, topic, PER_SECOND));
-        awaitOffsetsWritten(offsets);
-
-        takeQueuesOfBrokerB(consumer, topic);
-        awaitOffsetsWritten(offsets);
-        BrokerScenario.updateTopic(servers.b(), topic, true);
-
-        awaitAllConsumed(producer, consumer, System.currentTimeMillis());
-    }
-
-    /**
-     * A consumer has no offset for an empty queue until its first pull ends, after 15 s. So the queues are taken away soon
-     * after the start. Waiting for an offset file first would wait for that pull, and hide a missing offset.
-     */
-    @ParameterizedTest
-    @MethodSource("clients")
-    void aBroadcastingConsumerSkipsNothingInQueuesThatLeftBeforeTheirFirstPullEnded(String client) throws Exception {
-        String topic = servers.newTopic(servers.a(), servers.b());
-        Path offsets = lab.directory("offsets");
-        StockApplication consumer = startReady(
-                lab,
-                broadcasting(client, topic, offsets).sending(SendMode.SYNC, servers.newTopic(servers.a()), PER_SECOND));
-        awaitAssigned(consumer, topic, "[broker-a, broker-b]");
-        long assigned = System.currentTimeMillis();
-        awaitState(
-                consumer,
-                "the agent's scans, of which it makes two a second",
-                () -> new SendClock(consumer).millisSince(assigned) > 2_000);
-
-        takeQueuesOfBrokerB(consumer, topic);
-        awaitOffsetsWritten(offsets);
-        StockApplication producer =
-                startReady(lab, servers.application(client).sending(SendMode.SYNC, topic, PER_SECOND));
-        awaitSendsTo(producer, topic, "broker-a", "broker-b");
-        BrokerScenario.updateTopic(servers.b(), topic, true);
-
-        awaitAllConsumed(producer, consumer, System.currentTimeMillis());
-        assertStartedOnce(consumer);
-    }
-
-    private static void takeQueuesOfBrokerB(StockApplication consumer, String topic) throws IOException {
-        awaitAssigned(consumer, topic, "[broker-a, broker-b]");
-        BrokerScenario.updateTopic(servers.b(), topic, false);
-        awaitAssigned(consumer, topic, "[broker-a]");
-    }
-
-    private static void awaitAssigned(StockApplication consumer, String group, String brokers) {
-        awaitState(
-                consumer,
-                "the queues of " + brokers,
-                () -> consumer.assignedBrokers(group).equals(brokers));
-    }
-
-    private static ApplicationSpec broadcasting(String client, String topic, Path offsets) {
-        return servers.application(client)
-                .withAgent()
-                .withFlags("-Drocketmq.client.localOffsetStoreDir=" + offsets)
-                .consuming(ConsumeMode.BROADCASTING, topic, topic);
-    }
-
-    private static void awaitOffsetsWritten(Path directory) {
-        long since = System.currentTimeMillis();
-        await("a new offset file")
-                .atMost(AgentScenario.TIMEOUT)
-                .ignoreException(UncheckedIOException.class)
-                .until(() -> {
-                    try (Stream<Path> files = Files.walk(directory)) {
-                        return files.anyMatch(file ->
-                                file.endsWith("offsets.json") && file.toFile().lastModified() > since);
-                    }
-                });
     }
 
     @Test

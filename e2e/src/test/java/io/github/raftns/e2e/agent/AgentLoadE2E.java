@@ -28,6 +28,8 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * Runs a producer with the agent at full load against healthy brokers, and checks that no send fails. What the agent
@@ -52,11 +54,15 @@ final class AgentLoadE2E {
         lab.close();
     }
 
-    @Test
-    void theAgentsCostIsMeasuredBesideAProducerWithoutIt() throws Exception {
+    @ParameterizedTest
+    @ValueSource(strings = {"off", "1s"})
+    void theAgentsCostIsMeasuredBesideAProducerWithoutIt(String resendAfter) throws Exception {
         RaftnsCluster cluster = startServers("127.0.0.1", "ASYNC_FLUSH");
-        StockApplication application =
-                startReady(lab, load(cluster.nameServers(), "compare").callingAgent());
+        StockApplication application = startReady(
+                lab,
+                load(cluster.nameServers(), "compare")
+                        .callingAgent()
+                        .withFlags("-Draftns.agent.options=resendAfter=" + resendAfter));
 
         List<Slice> slices = measure(application, Duration.ofMinutes(1));
 
@@ -64,7 +70,7 @@ final class AgentLoadE2E {
         double without =
                 rate(slices.stream().filter(slice -> !slice.withAgent()).toList());
         double percent = 100 * (1 - with / without);
-        new Figures("agent-cost")
+        new Figures("agent-cost-resend-" + resendAfter)
                 .round(
                         "under 2 %",
                         1,

@@ -13,6 +13,7 @@ import static org.awaitility.Awaitility.await;
 import io.github.raftns.e2e.Jdks;
 import io.github.raftns.e2e.Rounds;
 import io.github.raftns.it.AgentScenario;
+import io.github.raftns.lab.node.Ns;
 import io.github.raftns.lab.node.RaftnsNode;
 import io.github.raftns.lab.process.Lab;
 import io.github.raftns.lab.rocketmq.ApplicationSpec;
@@ -20,6 +21,7 @@ import io.github.raftns.lab.rocketmq.Send;
 import io.github.raftns.lab.rocketmq.SendMode;
 import io.github.raftns.lab.rocketmq.StockApplication;
 import io.github.raftns.testkit.Group;
+import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -97,23 +99,42 @@ final class AgentStartE2E {
         assertPushesReach(withDependency, spec.withAgent("poll=30s"));
     }
 
-    private void assertPushesReach(Path jar, ApplicationSpec spec) throws Exception {
-        String growing = servers.newTopic(servers.a());
-        Path properties = Files.writeString(
-                lab.directory("spring").resolve("application.properties"),
-                "raftns.agent.options=exclude=only-in-spring");
-        StockApplication application = StockApplication.startJar(
-                lab,
-                spec.withFlags(
-                                "-Dlab.topic=" + growing,
-                                "-Drocketmq.name-server=" + servers.cluster().nameServers(),
-                                "-Drocketmq.producer.group=lab-producer",
-                                "-Dspring.jmx.enabled=true")
-                        .running("SpringMain", "--spring.config.location=" + properties),
-                jar);
-        application.awaitReady();
-        awaitSendsTo(application, growing, "broker-a");
+    @Test
+    void afterEachHotRestartOfSpringBootTheNewClientsAreServedAndTheFormerOnesForgotten() throws Exception {
+        Path jar = ApplicationJars.spring(lab, "3.5.16", "2.3.5", true);
+        Path classes = jar.resolveSibling("classes");
+        String classPath = classes
+                + File.pathSeparator
+                + ApplicationJars.unpackLibraries(jar).resolve("*");
+        ApplicationSpec spec =
+                springWith(topic, servers.application("spring").withFlags("-Draftns.agent.options=poll=30s"));
+        StockApplication application = StockApplication.startFrom(lab, spec, classPath);
+        awaitSendsTo(application, topic, "broker-a");
 
+        for (int restart = 0; restart < 3; restart++) {
+            String former = application.status("start");
+            Files.createFile(classes.resolve("change-" + restart));
+            awaitState(
+                    application, "a restart", () -> !application.status("start").equals(former));
+            awaitSendsTo(application, topic, "broker-a");
+        }
+
+        addBrokerAndAwaitReads(application, topic);
+        assertThat(application.status("raftns.agent.instances")).isEqualTo("2.0");
+        assertStartedOnce(application);
+    }
+
+    private static ApplicationSpec springWith(String topic, ApplicationSpec spec, String... arguments) {
+        return spec.withFlags(
+                        "-Dlab.topic=" + topic,
+                        "-Drocketmq.name-server=" + servers.cluster().nameServers(),
+                        "-Drocketmq.producer.group=lab-producer",
+                        "-Dspring.jmx.enabled=true",
+                        "-Dspring.devtools.livereload.enabled=false")
+                .running("SpringMain", arguments);
+    }
+
+    private static void addBrokerAndAwaitReads(StockApplication application, String growing) throws IOException {
         createTopic(servers.b(), growing);
 
         awaitWithin(
@@ -122,6 +143,19 @@ final class AgentStartE2E {
                 "a message from the new broker, long before any poll",
                 () -> application.receipts().stream()
                         .anyMatch(receipt -> receipt.broker().equals("broker-b")));
+    }
+
+    private void assertPushesReach(Path jar, ApplicationSpec spec) throws Exception {
+        String growing = servers.newTopic(servers.a());
+        Path properties = Files.writeString(
+                lab.directory("spring").resolve("application.properties"),
+                "raftns.agent.options=exclude=only-in-spring");
+        StockApplication application = StockApplication.startJar(
+                lab, springWith(growing, spec, "--spring.config.location=" + properties), jar);
+        application.awaitReady();
+        awaitSendsTo(application, growing, "broker-a");
+
+        addBrokerAndAwaitReads(application, growing);
         awaitAllConsumed(application, application);
         assertStartedOnce(application, "poll=30s", "exclude=only-in-spring");
         assertThat(application.agentLog())
@@ -161,6 +195,22 @@ final class AgentStartE2E {
                 .singleElement()
                 .asString()
                 .contains(line);
+    }
+
+    @Test
+    void aClientThatLacksOneMemberLosesOnlyThatPartAndSaysSo() throws Exception {
+        ApplicationSpec spec =
+                servers.application("4.7.1").withAgent().readingMBean().sending(SendMode.SYNC, topic, 40);
+        StockApplication application =
+                StockApplication.startFrom(lab, spec, ApplicationJars.withoutHeartbeatLock(lab, spec));
+        servers.addBrokerAndAwaitSends(application, topic);
+
+        String parts = "nameservers,routes,sends";
+        assertThat(application.agentLog())
+                .anyMatch(line -> line.contains("is active") && line.endsWith("Parts: " + parts + "."))
+                .anyMatch(line -> line.contains("leaves its part consumers off") && line.contains("lockHeartbeat"));
+        assertThat(application.status("ActiveParts")).isEqualTo(parts);
+        assertThat(Ns.run(lab, servers.cluster(), "clients").output()).contains("only active parts: " + parts);
     }
 
     @Test

@@ -6,12 +6,18 @@ import io.github.raftns.lab.process.ChildProcess;
 import io.github.raftns.lab.process.Lab;
 import io.github.raftns.lab.process.TestJvm;
 import io.github.raftns.lab.rocketmq.ApplicationBuild;
+import io.github.raftns.lab.rocketmq.ApplicationSpec;
+import java.io.File;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.FileSystem;
+import java.nio.file.FileSystems;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 
 /** Builds the application in {@code lab/src/application} as an executable jar, with Maven. */
 final class ApplicationJars {
@@ -30,6 +36,34 @@ final class ApplicationJars {
     /** Builds it with a relocated Netty, and with the client in this package. */
     static Path relocated(Lab lab, String rootPackage) throws IOException, InterruptedException {
         return build(lab, "relocated-pom.xml", lab.directory(rootPackage), List.of("-DrootPackage=" + rootPackage));
+    }
+
+    /** Returns a directory with the libraries of a Spring Boot jar. */
+    static Path unpackLibraries(Path jar) throws IOException {
+        Path directory = Files.createDirectories(jar.resolveSibling("libraries"));
+        try (FileSystem archive = FileSystems.newFileSystem(jar);
+                Stream<Path> libraries = Files.list(archive.getPath("BOOT-INF/lib"))) {
+            for (Path library : libraries.toList()) {
+                Files.copy(library, directory.resolve(library.getFileName().toString()));
+            }
+        }
+        return directory;
+    }
+
+    /** Returns the application's class path with a client in which that private field has another name. */
+    static String withoutHeartbeatLock(Lab lab, ApplicationSpec spec) throws IOException, InterruptedException {
+        String classPath = ApplicationBuild.classPath(spec);
+        String client = Stream.of(classPath.split(File.pathSeparator))
+                .filter(jar -> jar.contains("rocketmq-client-"))
+                .findAny()
+                .orElseThrow();
+        Path changed = Files.copy(Path.of(client), lab.directory("changed").resolve("client.jar"));
+        try (FileSystem archive = FileSystems.newFileSystem(changed)) {
+            Path file = archive.getPath("org/apache/rocketmq/client/impl/factory/MQClientInstance.class");
+            String bytes = Files.readString(file, StandardCharsets.ISO_8859_1);
+            Files.writeString(file, bytes.replace("lockHeartbeat", "heartbeatLock"), StandardCharsets.ISO_8859_1);
+        }
+        return classPath.replace(client, changed.toString());
     }
 
     private static Path build(Lab lab, String pomName, Path directory, List<String> properties)

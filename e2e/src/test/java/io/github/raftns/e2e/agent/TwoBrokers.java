@@ -58,6 +58,21 @@ record TwoBrokers(Lab lab, RaftnsCluster cluster, StockBroker a, StockBroker b) 
         return cluster;
     }
 
+    /** Under this node, only the agent's own evidence moves sends away from a hung broker. */
+    static RaftnsCluster startNodeThatNeverFences(Lab lab) throws InterruptedException {
+        RaftnsCluster cluster = RaftnsCluster.start(lab, 1, new ReadyzLeaderLookup(), Map.of("raft.fenceAfter", "0s"));
+        cluster.awaitReady(AgentScenario.TIMEOUT);
+        return cluster;
+    }
+
+    /** A broker without a free write buffer refuses every send as {@code SYSTEM_BUSY}. */
+    StockBroker startBusyBroker() throws InterruptedException {
+        BrokerSpec spec = master("broker-busy", cluster.nameServers())
+                .with("transientStorePoolEnable", "true")
+                .with("transientStorePoolSize", "0");
+        return BrokerScenario.awaitRegistered(StockBroker.start(lab, spec), cluster);
+    }
+
     static BrokerSpec master(String name, String nameServers) {
         return BrokerSpec.master(RocketmqVersion.V4_9_7, name, nameServers);
     }

@@ -12,7 +12,6 @@ import io.github.raftns.lab.rocketmq.BrokerSpec;
 import io.github.raftns.lab.rocketmq.MqAdmin;
 import io.github.raftns.lab.rocketmq.RocketmqVersion;
 import io.github.raftns.lab.rocketmq.StockBroker;
-import io.github.raftns.lab.rocketmq.StockCredentials;
 import io.github.raftns.lab.traffic.RawClient;
 import io.github.raftns.lab.traffic.RawResponse;
 import io.github.raftns.rpc.auth.Credentials;
@@ -104,9 +103,10 @@ final class SignedProbesE2E {
     void aNoticePassesAclTwoOnceTheAccountMayUpdateTheCluster() throws Exception {
         StockBroker slave = StockBroker.start(
                 lab,
-                withAclTwo(BrokerSpec.master(RocketmqVersion.V5_5_0, "broker-a", cluster.nameServers())
+                BrokerSpec.master(RocketmqVersion.V5_5_0, "broker-a", cluster.nameServers())
                         .asSlave(2)
-                        .withFlag("-Dtls.server.mode=enforcing")));
+                        .withFlag("-Dtls.server.mode=enforcing")
+                        .withAclTwo(SUPER_USER));
         slave.awaitReady();
         for (RaftnsNode node : cluster.nodes()) {
             slave.awaitKnownTo(node.address());
@@ -140,20 +140,6 @@ final class SignedProbesE2E {
                         ACCOUNT.accessKey(),
                         "brokers.secret",
                         secret));
-    }
-
-    private static BrokerSpec withAclTwo(BrokerSpec spec) {
-        return spec.with("authenticationEnabled", "true")
-                .withLocalUsers()
-                .with("authorizationEnabled", "true")
-                .with(
-                        "authorizationMetadataProvider",
-                        "org.apache.rocketmq.auth.authorization.provider.LocalAuthorizationMetadataProvider")
-                .with(
-                        "initAuthenticationUser",
-                        "{\"username\":\"%s\",\"password\":\"%s\"}"
-                                .formatted(SUPER_USER.accessKey(), SUPER_USER.secret()))
-                .with("innerClientAuthenticationCredentials", StockCredentials.json(SUPER_USER));
     }
 
     private void administer(StockBroker broker, String... command) throws InterruptedException {

@@ -12,7 +12,9 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import javax.tools.ToolProvider;
 
@@ -34,7 +36,7 @@ public final class ApplicationBuild {
               <modelVersion>4.0.0</modelVersion>
               <groupId>io.github.raftns.lab</groupId>
               <artifactId>application</artifactId>
-              <version>1</version>
+              <version>%s</version>
               <packaging>pom</packaging>
               <dependencies>%s</dependencies>
             </project>
@@ -66,7 +68,7 @@ public final class ApplicationBuild {
     }
 
     /** Compiles what the specification needs, once for each state of the sources, and returns the application's class path. */
-    static String classPath(ApplicationSpec spec) throws InterruptedException {
+    public static String classPath(ApplicationSpec spec) throws InterruptedException {
         String libraries =
                 switch (spec.program()) {
                     case PROXY_PROGRAM -> classPathOf("rocketmq-proxy", spec.client());
@@ -95,14 +97,25 @@ public final class ApplicationBuild {
     }
 
     private static String classPathOf(String artifact, String release) throws InterruptedException {
-        return MavenClassPath.of(artifact + "-" + release, POM.formatted(DEPENDENCY.formatted(artifact, release)));
+        return MavenClassPath.of(artifact + "-" + release, pom(artifact, release));
+    }
+
+    /** Returns the jars of each of these releases of one of RocketMQ's artifacts. */
+    public static Map<String, String> classPaths(String artifact, List<String> releases) throws InterruptedException {
+        return MavenClassPath.ofAll(
+                artifact,
+                releases.stream().collect(Collectors.toMap(release -> release, release -> pom(artifact, release))));
+    }
+
+    private static String pom(String artifact, String release) {
+        return POM.formatted(release, DEPENDENCY.formatted(artifact, release));
     }
 
     /** Returns the jars of a release of the client, which Maven fetches when they are first asked for. */
     public static String clientClassPath(String release) throws InterruptedException {
         String acl = SEPARATE_ACL.matcher(release).matches() ? DEPENDENCY.formatted("rocketmq-acl", release) : "";
         return MavenClassPath.of(
-                "client-" + release, POM.formatted(DEPENDENCY.formatted("rocketmq-client", release) + acl));
+                "client-" + release, POM.formatted(release, DEPENDENCY.formatted("rocketmq-client", release) + acl));
     }
 
     private static void compile(String file, String libraries, Path classes) {

@@ -1,5 +1,6 @@
 package io.github.raftns.lab.rocketmq;
 
+import io.github.raftns.rpc.auth.Credentials;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -64,6 +65,21 @@ public record BrokerSpec(
         return with(
                 "authenticationMetadataProvider",
                 "org.apache.rocketmq.auth.authentication.provider.LocalAuthenticationMetadataProvider");
+    }
+
+    /** Turns ACL 2.0 on, with one user who may do everything. */
+    public BrokerSpec withAclTwo(Credentials superUser) {
+        return with("authenticationEnabled", "true")
+                .withLocalUsers()
+                .with("authorizationEnabled", "true")
+                .with(
+                        "authorizationMetadataProvider",
+                        "org.apache.rocketmq.auth.authorization.provider.LocalAuthorizationMetadataProvider")
+                .with(
+                        "initAuthenticationUser",
+                        "{\"username\":\"%s\",\"password\":\"%s\"}"
+                                .formatted(superUser.accessKey(), superUser.secret()))
+                .with("innerClientAuthenticationCredentials", StockCredentials.json(superUser));
     }
 
     /** A 5.x broker refuses pop requests without its timer, and those are how gRPC consumers read. */

@@ -67,6 +67,12 @@ public final class StockApplication {
                 List.of("-cp", ApplicationBuild.classPath(spec), ApplicationBuild.PACKAGE + "." + spec.program()));
     }
 
+    /** Starts it from another class path than its own. */
+    public static StockApplication startFrom(Lab lab, ApplicationSpec spec, String classPath) {
+        return new StockApplication(
+                lab, spec, List.of(), List.of("-cp", classPath, ApplicationBuild.PACKAGE + "." + spec.program()));
+    }
+
     /** Starts an executable jar that brings its own client and prints the same lines. */
     public static StockApplication startJar(Lab lab, ApplicationSpec spec, Path jar) {
         return new StockApplication(lab, spec, List.of(), List.of("-jar", jar.toString()));
