@@ -201,7 +201,10 @@ final class LifecycleRoundsE2E {
             StockBroker broker = BrokerScenario.awaitRegistered(StockBroker.start(lab, spec), cluster.members());
             BrokerScenario.createTopic(broker, TOPIC);
             BrokerScenario.awaitTopic(cluster.members().nodes(), TOPIC);
-            StockApplication producer = startProducer(lab, client(VERSION, cluster.nameServers()), TOPIC);
+            // The list also has future nodes, and a stock producer fails a send if its first lookup goes to one.
+            String member = cluster.members().nodes().get(0).address().toString();
+            StockApplication producer =
+                    startProducer(lab, client(VERSION, cluster.nameServers()).startingOn(member), TOPIC);
             return new Traffic(
                     cluster,
                     broker,

@@ -119,7 +119,8 @@ final class LivenessE2E {
     @Timeout(1_200)
     void steadyHeartbeatsOfEveryFormOfRegistrationWriteNothing() throws Exception {
         Duration steady = TestJvm.isFullForm() ? Duration.ofMinutes(10) : Duration.ofSeconds(10);
-        // brokers, slaves above all, have news to tell for a while after their start
+        // A slave first copies its master's topics a minute after its start, and registers them at its next period.
+        lab.broker(Role.SLAVE).awaitLogged(Pattern.compile("Update slave topic config from master"), 1, QUIET_TIMEOUT);
         awaitQuiet();
         List<Long> before = lab.cluster().appliedIndexes();
         long linesBefore = linesOfProbes();
