@@ -62,11 +62,16 @@ final class AgentAclE2E {
                     spec -> spec.with("aclEnable", "true").withFlag("-Drocketmq.home.dir=" + home);
             startBrokers(lab, cluster, RocketmqVersion.V4_9_7, withAcl);
             StockApplication application = startReady(lab, producers(cluster));
+            awaitState(
+                    application,
+                    "the agent's first polls",
+                    () -> application.agentLog().stream().anyMatch(line -> line.contains("gets pushed routes")));
+            long watched = System.currentTimeMillis();
 
             awaitState(
                     application,
                     "many refusals",
-                    () -> sendsSince(application, FORBIDDEN, 0).stream()
+                    () -> sendsSince(application, FORBIDDEN, watched).stream()
                                     .filter(send -> send.failure().contains("Send [3] times"))
                                     .count()
                             > 100);
