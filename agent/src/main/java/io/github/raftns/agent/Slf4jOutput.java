@@ -10,7 +10,7 @@ final class Slf4jOutput {
 
     private Slf4jOutput() {}
 
-    /** Returns a log that writes as the given one where the class loader has no SLF4J, or one that writes nowhere or fails. */
+    /** Returns a log that writes through SLF4J. It falls back to the given log if SLF4J is absent, silent or fails. */
     static AgentLog of(ClassLoader loader, AgentLog log) {
         // Without a provider, merely asking SLF4J for a logger makes it print a warning.
         boolean hasProvider = loader.getResource("org/slf4j/impl/StaticLoggerBinder.class") != null

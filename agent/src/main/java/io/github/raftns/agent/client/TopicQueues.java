@@ -29,6 +29,6 @@ public abstract class TopicQueues {
     /** Returns the address to which sends for one of those names go. */
     public abstract Optional<String> masterAddress(String brokerName);
 
-    /** Installs a choice unless there is one. */
+    /** Installs a choice. A repeated call may keep the former one, so the two must be equivalent. */
     public abstract void chooseBy(Choice choice);
 }

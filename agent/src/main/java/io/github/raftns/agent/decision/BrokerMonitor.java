@@ -42,6 +42,13 @@ final class BrokerMonitor implements BrokerHealth.Listener {
             this.storedAtNanos = nanos;
             this.health = health;
         }
+
+        /** Notes a system error, and returns whether a message has been stored lately, after the topic's first. */
+        boolean storesOthersWhileFailing(String topic, long now) {
+            long stored = storedAtNanos;
+            long failingSince = failingSinceNanos.computeIfAbsent(topic, first -> now);
+            return stored - failingSince > 0 && now - stored < STORING_FOR.toNanos();
+        }
     }
 
     private final LongSupplier nanoClock;
@@ -73,18 +80,16 @@ final class BrokerMonitor implements BrokerHealth.Listener {
         long now = nanoClock.getAsLong();
         SendOutcome meaning = outcome;
         if (outcome == SendOutcome.SYSTEM_ERROR) {
-            long stored = broker.storedAtNanos;
-            boolean isOfTopic = !storedTopics.contains(send.topic)
-                    || (stored - broker.failingSinceNanos.computeIfAbsent(send.topic, first -> now) > 0
-                            && now - stored < STORING_FOR.toNanos());
+            boolean isOfTopic = !storedTopics.contains(send.topic) || broker.storesOthersWhileFailing(send.topic, now);
             meaning = isOfTopic ? SendOutcome.MESSAGE_REJECTED : SendOutcome.REFUSED;
         } else if (outcome == SendOutcome.STORED) {
             broker.storedAtNanos = now;
             broker.failingSinceNanos.remove(send.topic);
-            if (!storedTopics.contains(send.topic)
-                    && storedTopics.add(send.topic)
-                    && storedTopics.size() > TOPICS_MAX) {
-                storedTopics.clear();
+            if (!storedTopics.contains(send.topic)) { // unlike adding, this takes no lock
+                if (storedTopics.size() >= TOPICS_MAX) {
+                    storedTopics.clear();
+                }
+                storedTopics.add(send.topic);
             }
         }
         broker.health.sendEnded(send.startNanos, meaning);

@@ -6,7 +6,7 @@ import java.util.Set;
 
 /**
  * Says what the consumers of a client instance need, as a pure function of {@link Facts}. By themselves they rebalance
- * only every 20 s. A change is one of a {@code RouteSummary}, so a fence, which takes only the write permission, is none.
+ * only every 20 s. Only a new {@code RouteSummary} counts as a change. A fence leaves that summary as it is.
  */
 final class ConsumerRules {
     /** The client reports no failure of a heartbeat or a rebalance, so both are repeated once. */
@@ -21,7 +21,7 @@ final class ConsumerRules {
     /** As often as the client repeats a rebalance that has failed. */
     private static final long POP_QUERY_INTERVAL_MILLIS = 1_000;
 
-    /** Holds what is known of the consumers. Times are milliseconds from 0 on, and those of steps are their starts. */
+    /** Holds what is known of the consumers. Times are in milliseconds from 0, and say when a step began. */
     static final class Facts {
         long now;
         long changedAt = -BROKERS_AGREE_AFTER_MILLIS;

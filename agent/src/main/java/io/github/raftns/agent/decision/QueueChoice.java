@@ -54,7 +54,10 @@ final class QueueChoice {
         return broker.isAvoided() || best.stream().anyMatch(broker::isFarWorseThan);
     }
 
-    /** Without a start it draws each time. Going on from one draw would give an avoided broker's share to a single queue. */
+    /**
+     * Returns the first wanted queue from the start on. Without a start it draws until it hits one, since counting on
+     * from a single draw would give an avoided broker's whole share to the queue after it.
+     */
     private static OptionalInt pick(List<String> queues, OptionalInt start, Predicate<String> isWanted) {
         IntStream positions = start.isPresent()
                 ? IntStream.iterate(start.getAsInt(), queue -> (queue + 1) % queues.size())

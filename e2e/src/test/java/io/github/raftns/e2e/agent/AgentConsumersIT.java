@@ -69,7 +69,7 @@ final class AgentConsumersIT {
     }
 
     static Stream<String> clients() {
-        return Rounds.releases("4.7.1", "5.5.1 " + AgentBindingIT.OTHER_CLIENTS);
+        return Rounds.releases("4.7.1 5.5.1", AgentBindingIT.OTHER_CLIENTS);
     }
 
     static Stream<String> popClients() {
