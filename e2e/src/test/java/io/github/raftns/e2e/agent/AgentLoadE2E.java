@@ -42,7 +42,9 @@ final class AgentLoadE2E {
     private static final String TOPIC = "orders";
     private static final String THREADS = "16";
     private static final int SLICES_PER_SECOND = 4;
-    private static final Duration WARM_UP = Duration.ofSeconds(20);
+
+    /** On two cores at full load, the JIT compilers of the producer and the brokers need about this long. */
+    private static final Duration WARM_UP = Duration.ofSeconds(TestJvm.isFullForm() ? 90 : 20);
 
     /** The lab's JVMs start quickly, but are not meant for load. */
     private static final String FULL_COMPILER = "-XX:TieredStopAtLevel=4";
@@ -64,7 +66,7 @@ final class AgentLoadE2E {
                         .callingAgent()
                         .withFlags("-Draftns.agent.options=resendAfter=" + resendAfter));
 
-        List<Slice> slices = measure(application, Duration.ofMinutes(1));
+        List<Slice> slices = measure(application, Duration.ofMinutes(TestJvm.isFullForm() ? 2 : 1));
 
         double with = rate(slices.stream().filter(Slice::withAgent).toList());
         double without =
