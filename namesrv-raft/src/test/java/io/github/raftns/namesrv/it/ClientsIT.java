@@ -84,21 +84,28 @@ class ClientsIT {
     }
 
     @Test
-    void anAgentsLatestActivePartsAreShownAndAMissingOneIsAWarning() throws Exception {
+    void aRowShowsThePartsThatAllItsAgentsHaveLastReportedAndAMissingOneIsAWarning() throws Exception {
         cluster = Cluster.start(directory, 1, Map.of());
         String report = TOPIC + ",'raftns':'1','raftnsAgent':'0.5.0','raftnsParts':";
         RawConnection changing = connect("127.0.1.1", 1);
         for (RawConnection connection : List.of(changing, connect("127.0.1.1", 1))) {
             send(connection, RequestCode.LOOKUP_ROUTE, "JAVA", 407, report + "'nameservers,routes,sends,consumers'");
         }
+        send(
+                connect("127.0.1.1", 1),
+                RequestCode.LOOKUP_ROUTE,
+                "JAVA",
+                407,
+                TOPIC + ",'raftns':'1','raftnsAgent':'0.5.0'");
+        assertThat(rows()).containsExactly("127.0.1.1 application JAVA 4.9.7 0.5.0 3 1 -");
+        assertThat(new Operator(cluster).run("clients")).contains("the parts nameservers,routes,sends,consumers: 3");
+
         send(changing, RequestCode.LOOKUP_ROUTE, "JAVA", 407, report + "'nameservers,sends'");
         send(changing, RequestCode.LOOKUP_ROUTE, "JAVA", 407, report + "'<no list>'");
 
         assertThat(rows())
                 .containsExactly(
-                        "127.0.1.1 application JAVA 4.9.7 0.5.0 1 1 -",
-                        "127.0.1.1 application JAVA 4.9.7 0.5.0 1 1 its agent's only active parts: nameservers,sends");
-        assertThat(new Operator(cluster).run("clients")).contains("the parts nameservers,routes,sends,consumers: 1");
+                        "127.0.1.1 application JAVA 4.9.7 0.5.0 3 1 its agent's only active parts: nameservers,sends");
     }
 
     @Test

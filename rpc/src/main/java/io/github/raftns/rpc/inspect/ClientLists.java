@@ -28,7 +28,6 @@ public final class ClientLists {
             .thenComparing(ClientGroup::getLanguage)
             .thenComparing(ClientGroup::getVersion)
             .thenComparing(ClientGroup::getAgent)
-            .thenComparing(ClientGroup::getAgentParts)
             .thenComparing(ClientGroup::getProxy);
 
     private static final int AVOIDED_BROKERS_MAX = 8;
@@ -50,7 +49,8 @@ public final class ClientLists {
     }
 
     /** Adds connections to a group, and returns it. */
-    public static ClientGroup.Builder add(ClientGroup.Builder group, int connections, List<String> avoidedBrokers) {
+    public static ClientGroup.Builder add(
+            ClientGroup.Builder group, int connections, String agentParts, List<String> avoidedBrokers) {
         List<String> former = group.getAvoidedBrokersList();
         List<String> avoided = Stream.concat(former.stream(), avoidedBrokers.stream())
                 .distinct()
@@ -58,8 +58,20 @@ public final class ClientLists {
                 .limit(AVOIDED_BROKERS_MAX)
                 .toList();
         return group.setConnections(group.getConnections() + connections)
+                .setAgentParts(commonParts(group.getAgentParts(), agentParts))
                 .clearAvoidedBrokers()
                 .addAllAvoidedBrokers(avoided);
+    }
+
+    /** An empty list is unknown, since an agent reports its parts only on the connection that it uses. */
+    private static String commonParts(String some, String others) {
+        if (some.isEmpty() || others.isEmpty()) {
+            return some + others;
+        }
+        List<String> common = Stream.of(some.split(","))
+                .filter(List.of(others.split(","))::contains)
+                .toList();
+        return common.isEmpty() ? "none" : String.join(",", common);
     }
 
     /**
@@ -81,7 +93,8 @@ public final class ClientLists {
             for (ClientGroup group : list.getGroupsList()) {
                 ClientGroup.Builder sum =
                         groups.computeIfAbsent(group, first -> first.toBuilder().clearConnections());
-                add(sum, group.getConnections(), group.getAvoidedBrokersList()).addNodes(node);
+                add(sum, group.getConnections(), group.getAgentParts(), group.getAvoidedBrokersList())
+                        .addNodes(node);
             }
         });
         all.addAllGroups(first(groups.values(), limit));

@@ -35,6 +35,7 @@ public final class ClientSearch {
                         ClientLists.add(
                                 groups.computeIfAbsent(group, ClientGroup::toBuilder),
                                 1,
+                                group.getAgentParts(),
                                 brokers.avoidedBy(connection.brokers()));
                     }
                 });
