@@ -217,8 +217,8 @@ public final class LabNetwork implements AutoCloseable {
             }
         }
 
-        void run(String... words) throws InterruptedException {
-            runIn(namespace, words);
+        String run(String... words) throws InterruptedException {
+            return runIn(namespace, words);
         }
     }
 }

@@ -30,6 +30,17 @@ public final class PacketFilter {
         return new PacketFilter(receivers).drop(senders, "tcp flags & (syn | ack) == syn");
     }
 
+    /** Drops the packets of the receiver's present connections, as when a virtual address moves from a lost host. */
+    public static PacketFilter dropPresentConnections(List<LabNetwork.Host> senders, LabNetwork.Host receiver)
+            throws InterruptedException {
+        String ports = receiver.run("ss", "--no-header", "--numeric", "--tcp", "state", "established")
+                .lines()
+                .map(line -> line.replaceAll(".*:(\\d+) .*:(\\d+) *", "$1 . $2"))
+                .distinct()
+                .collect(Collectors.joining(", "));
+        return new PacketFilter(List.of(receiver)).drop(senders, "tcp dport . tcp sport { " + ports + " }");
+    }
+
     private PacketFilter drop(List<LabNetwork.Host> senders, String condition) throws InterruptedException {
         String addresses = senders.stream().map(LabNetwork.Host::address).collect(Collectors.joining(", "));
         runAtReceivers("add table %s { chain input { type filter hook input priority 0; ip saddr { %s } %s drop; }; }"

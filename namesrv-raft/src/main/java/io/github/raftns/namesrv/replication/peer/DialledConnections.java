@@ -1,12 +1,21 @@
 package io.github.raftns.namesrv.replication.peer;
 
 import com.alipay.remoting.ExtendedNettyChannelHandler;
+import io.netty.channel.Channel;
 import io.netty.channel.ChannelHandler;
+import io.netty.channel.ChannelInitializer;
+import io.netty.channel.epoll.EpollChannelOption;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Puts TLS and a {@link FrameLimit} before bolt in each connection that this node dials. Any thread. */
+/** Gives each connection that this node dials TLS, a {@link FrameLimit} and a timeout. Any thread. */
 final class DialledConnections implements ExtendedNettyChannelHandler {
+    /**
+     * A connection whose data the peer's host has not acknowledged for this long is closed. A virtual address, such
+     * as that of a Kubernetes Service, keeps leading it to a lost host, and bolt would take a minute to give it up.
+     */
+    private static final int UNACKNOWLEDGED_MILLIS_MAX = 10_000;
+
     private final int frameBytesMax;
     private final PeerTls tls;
 
@@ -24,6 +33,12 @@ final class DialledConnections implements ExtendedNettyChannelHandler {
 
     @Override
     public List<ChannelHandler> backChannelHandlers() {
-        return List.of();
+        return List.of(new ChannelInitializer<>() {
+            @Override
+            protected void initChannel(Channel channel) {
+                // A channel without epoll ignores this.
+                channel.config().setOption(EpollChannelOption.TCP_USER_TIMEOUT, UNACKNOWLEDGED_MILLIS_MAX);
+            }
+        });
     }
 }
