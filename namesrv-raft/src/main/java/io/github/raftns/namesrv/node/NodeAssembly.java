@@ -535,6 +535,7 @@ final class NodeAssembly {
                 troubles,
                 Stream.of(
                                 memberState.status().warnings().stream(),
+                                memberState.status().cannotBeCalled().stream(),
                                 security.warnings().stream(),
                                 syncs
                                         .warning()

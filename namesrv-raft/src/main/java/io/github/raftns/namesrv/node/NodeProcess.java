@@ -120,10 +120,12 @@ final class NodeProcess {
         Thread stop = new Thread(
                 () -> {
                     try {
+                        LOG.info("event=stopping");
                         manager.stopping();
                         node.close();
 
                         manager.close();
+                        LOG.info("event=stopped");
                     } finally {
                         stopped.countDown();
                     }

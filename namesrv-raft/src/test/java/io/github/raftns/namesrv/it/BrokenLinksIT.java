@@ -28,7 +28,10 @@ class BrokenLinksIT {
 
             cluster.others(former).forEach(node -> items.put(node, "through " + node));
             assertThat(cluster.leader()).isNotEqualTo(former);
-            assertThat(new Operator(cluster).fail("status")).contains("cannot call this node");
+            Cluster.await(Cluster.PATIENCE.plusMinutes(1))
+                    .untilAsserted(() -> assertThat(cluster.status(former).getWarningsList())
+                            .anyMatch(line -> line.contains("cannot call this node")));
+            assertThat(cluster.status(former).getTroublesList()).noneMatch(line -> line.contains("cannot call"));
             items.healAndVerify();
         }
     }

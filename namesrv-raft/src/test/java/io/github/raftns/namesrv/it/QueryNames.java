@@ -13,13 +13,14 @@ import java.util.stream.Stream;
 /** Finds the metrics, labels and label values that a PromQL query names although no node exports them. */
 final class QueryNames {
     /** The labels that Prometheus gives to a target. */
-    private static final Set<String> TARGET_LABELS = Set.of("cluster", "namespace", "job", "instance");
+    private static final Set<String> TARGET_LABELS = Set.of("cluster", "namespace", "job", "instance", "pod");
 
     private static final Set<String> NO_METRICS = Set.of("and", "or", "unless", "offset", "up");
     private static final Pattern GROUPING =
             Pattern.compile("\\b(?:by|without|on|ignoring|group_left|group_right) \\(([^)]*)\\)");
     private static final Pattern SELECTOR = Pattern.compile("\\b([a-z]\\w*+)(?!\\s*\\()(?:\\{([^}]*)})?");
     private static final Pattern OPERATOR_BEFORE_GROUPING = Pattern.compile("\\b(?:sum|min|max|count) (?=by|without)");
+    private static final Pattern TEXT_ARGUMENT = Pattern.compile(",\\s+\"[^\"]*\"");
     private static final Pattern MATCHER = Pattern.compile("(\\w+)(=~|!~|!=|=)\"([^\"]*)\"");
     private static final Pattern LABEL_IN_TEXT = Pattern.compile("\\{\\{(\\w+)}}|\\$labels\\.(\\w+)");
 
@@ -55,7 +56,9 @@ final class QueryNames {
     }
 
     private static List<MatchResult> selectors(String expression) {
-        String withoutOperators = OPERATOR_BEFORE_GROUPING.matcher(expression).replaceAll("");
+        String withoutOperators = OPERATOR_BEFORE_GROUPING
+                .matcher(TEXT_ARGUMENT.matcher(expression).replaceAll(""))
+                .replaceAll("");
         return SELECTOR.matcher(GROUPING.matcher(withoutOperators).replaceAll(""))
                 .results()
                 .filter(selector -> !NO_METRICS.contains(selector.group(1)))

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.github.raftns.namesrv.replication.lifecycle.LifecycleStatus;
 import java.util.List;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 class MemberStateTest {
@@ -36,6 +37,7 @@ class MemberStateTest {
     }
 
     private void update(String waitingFor, boolean leaderReachable) {
-        state.update(new LifecycleStatus(waitingFor, leaderReachable, !leaderReachable, List.of(), List.of()));
+        state.update(new LifecycleStatus(
+                waitingFor, leaderReachable, !leaderReachable, List.of(), List.of(), Optional.empty()));
     }
 }

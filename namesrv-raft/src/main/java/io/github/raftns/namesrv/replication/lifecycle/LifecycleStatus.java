@@ -20,13 +20,15 @@ import java.util.stream.Collectors;
  * @param waitsForOthers whether only other nodes or the operator can bring it further
  * @param alarms what makes {@code ns status} fail, one line each
  * @param warnings what the operator should look at although the node is well, one line each
+ * @param cannotBeCalled the warning that some members cannot call this node
  */
 public record LifecycleStatus(
         String waitingFor,
         boolean leaderReachable,
         boolean waitsForOthers,
         List<String> alarms,
-        List<String> warnings) {
+        List<String> warnings,
+        Optional<String> cannotBeCalled) {
     public LifecycleStatus {
         alarms = List.copyOf(alarms);
         warnings = List.copyOf(warnings);
@@ -34,7 +36,7 @@ public record LifecycleStatus(
 
     /** Returns the status of a node that is busy with its directory and has not asked the others since. */
     public static LifecycleStatus busy(String with) {
-        return new LifecycleStatus(with, true, false, List.of(), List.of());
+        return new LifecycleStatus(with, true, false, List.of(), List.of(), Optional.empty());
     }
 
     public boolean isActiveMember() {
@@ -43,11 +45,12 @@ public record LifecycleStatus(
 
     /** Returns the status of a node that takes no part in Raft, for this reason. */
     static LifecycleStatus waiting(String why, Survey survey) {
-        return new LifecycleStatus(why, !survey.leaders().isEmpty(), true, List.of(), List.of());
+        return new LifecycleStatus(why, !survey.leaders().isEmpty(), true, List.of(), List.of(), Optional.empty());
     }
 
     /** Returns the status of a node whose runtime runs. */
-    static LifecycleStatus running(Survey survey, List<Member> listed, List<String> otherAlarms) {
+    static LifecycleStatus running(
+            Survey survey, List<Member> listed, List<String> otherAlarms, Optional<String> cannotBeCalled) {
         History own = survey.self().disk().history().orElseThrow();
         List<String> alarms = new ArrayList<>(otherAlarms);
         survey.leaders().stream()
@@ -59,7 +62,12 @@ public record LifecycleStatus(
                 || survey.others().stream()
                         .anyMatch(other -> other.id().equals(survey.self().id()));
         return new LifecycleStatus(
-                whyNotActive(survey), !survey.leaders().isEmpty(), waitsForOthers, alarms, warnings(survey, listed));
+                whyNotActive(survey),
+                !survey.leaders().isEmpty(),
+                waitsForOthers,
+                alarms,
+                warnings(survey, listed),
+                cannotBeCalled);
     }
 
     private static String whyNotActive(Survey survey) {

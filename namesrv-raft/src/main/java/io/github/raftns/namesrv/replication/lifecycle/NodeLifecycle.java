@@ -383,10 +383,7 @@ public final class NodeLifecycle implements PeerCallHandler, AutoCloseable {
                 now.runtime().standForElection();
             }
             publish(LifecycleStatus.running(
-                    survey,
-                    settings.listed(),
-                    Stream.concat(now.digests().alarms().stream(), links.alarm(survey.self()).stream())
-                            .toList()));
+                    survey, settings.listed(), now.digests().alarms(), links.warning(survey.self())));
             now.runtime().update(status);
         }
     }
@@ -449,6 +446,10 @@ public final class NodeLifecycle implements PeerCallHandler, AutoCloseable {
         next.warnings().stream()
                 .filter(warning -> !status.warnings().contains(warning))
                 .forEach(warning -> LOG.warn("event=membership-warning node={} reason=\"{}\"", id, quotable(warning)));
+        if (!next.cannotBeCalled().equals(status.cannotBeCalled())) {
+            next.cannotBeCalled()
+                    .ifPresent(why -> LOG.warn("event=cannot-be-called node={} reason=\"{}\"", id, quotable(why)));
+        }
         status = next;
     }
 

@@ -30,6 +30,9 @@ final class PeerLinks {
     /** A link counts as broken after this many rounds, and as many times the longest wait for an answer. */
     private static final int ROUNDS_MIN = 5;
 
+    /** DNS caches can hide a node's new address for a shorter time, and that heals by itself. */
+    private static final Duration WARN_AFTER = Duration.ofMinutes(1);
+
     private static final Duration HELLO_OVERDUE = IdleRounds.SKIP_FOR.multipliedBy(2);
 
     /** Counts rounds as well as time, so that a pause of this node proves nothing. */
@@ -63,7 +66,7 @@ final class PeerLinks {
         loggedNanos.values().removeIf(logged -> clock.nanoTime() - logged >= LOG_INTERVAL.toNanos());
         for (ClusterMember row : silent) {
             Streak streak = notAnswering.get(row.id());
-            if (isBroken(streak) && loggedNanos.putIfAbsent(row.id(), clock.nanoTime()) == null) {
+            if (hasLasted(streak, brokenAfter) && loggedNanos.putIfAbsent(row.id(), clock.nanoTime()) == null) {
                 LOG.warn(
                         "event=peer-down peer={} address={} seconds={}",
                         row.id(),
@@ -79,9 +82,9 @@ final class PeerLinks {
                 .anyMatch(streak -> clock.nanoTime() - streak.sinceNanos() > HELLO_OVERDUE.toNanos());
     }
 
-    /** Returns the line for {@code ns status} if some members cannot call this node. */
-    Optional<String> alarm(NodeReport self) {
-        return Optional.of(unableToCall())
+    /** Returns the line for {@code ns status} if some members have been unable to call this node for a minute. */
+    Optional<String> warning(NodeReport self) {
+        return Optional.of(unableToCall(WARN_AFTER))
                 .filter(ids -> !ids.isEmpty())
                 .map(ids -> "the members " + ids + " answer, but cannot call this node at "
                         + self.node().raft() + "; check the firewall and that address");
@@ -90,7 +93,7 @@ final class PeerLinks {
     /** Returns who should lead instead, if no quorum can call this leader and the others are a quorum without it. */
     Optional<Peer> successor(Survey survey) {
         NodeReport self = survey.self();
-        List<NodeId> unable = unableToCall();
+        List<NodeId> unable = unableToCall(brokenAfter);
         List<Peer> able = MembershipReconciler.runningPeers(survey).stream()
                 .filter(peer -> !unable.contains(peer.id()))
                 .toList();
@@ -101,9 +104,9 @@ final class PeerLinks {
                 : Optional.empty();
     }
 
-    private List<NodeId> unableToCall() {
+    private List<NodeId> unableToCall(Duration least) {
         return notCalling.entrySet().stream()
-                .filter(each -> isBroken(each.getValue()))
+                .filter(each -> hasLasted(each.getValue(), least))
                 .map(Map.Entry::getKey)
                 .sorted()
                 .toList();
@@ -123,7 +126,7 @@ final class PeerLinks {
                 (known, first) -> new Streak(known.sinceNanos(), Math.min(ROUNDS_MIN, known.rounds() + 1))));
     }
 
-    private boolean isBroken(Streak streak) {
-        return streak.rounds() == ROUNDS_MIN && clock.nanoTime() - streak.sinceNanos() >= brokenAfter.toNanos();
+    private boolean hasLasted(Streak streak, Duration least) {
+        return streak.rounds() == ROUNDS_MIN && clock.nanoTime() - streak.sinceNanos() >= least.toNanos();
     }
 }

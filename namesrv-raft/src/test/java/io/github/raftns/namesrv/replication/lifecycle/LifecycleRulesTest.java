@@ -228,7 +228,7 @@ class LifecycleRulesTest {
         TestNode one = leader(1).in(HISTORY.successor(new UUID(0, 3)));
         TestNode other = leader(2).in(HISTORY.successor(new UUID(0, 4)));
 
-        assertThat(LifecycleStatus.running(one.hearing(other), List.of(), List.of())
+        assertThat(LifecycleStatus.running(one.hearing(other), List.of(), List.of(), Optional.empty())
                         .alarms())
                 .singleElement()
                 .asString()
@@ -254,7 +254,8 @@ class LifecycleRulesTest {
 
     @Test
     void aDifferentPeerListIsOnlyAWarning() {
-        LifecycleStatus status = LifecycleStatus.running(leader(1).hearing(), List.of(member(1)), List.of());
+        LifecycleStatus status =
+                LifecycleStatus.running(leader(1).hearing(), List.of(member(1)), List.of(), Optional.empty());
 
         assertThat(status.isActiveMember()).isTrue();
         assertThat(status.warnings()).singleElement().asString().contains("raft.peers=n1=host-1:9876:9877,n2=");

@@ -20,15 +20,23 @@ class PeerLinksTest {
         rounds(7);
 
         assertThat(links.successor(survey)).isPresent();
-        assertThat(links.alarm(survey.self()).orElseThrow()).contains("[n2, n3]", "host-1:9877");
+    }
+
+    @Test
+    void membersThatCannotCallAreReportedOnlyAfterAMinute() {
+        rounds(59);
+        assertThat(links.warning(survey.self())).isEmpty();
+
+        rounds(1);
+        assertThat(links.warning(survey.self()).orElseThrow()).contains("[n2, n3]", "host-1:9877");
     }
 
     @Test
     void aLeaderThatAQuorumCallsStaysAndNamesTheOthers() {
-        rounds(7, 2);
+        rounds(60, 2);
 
         assertThat(links.successor(survey)).isEmpty();
-        assertThat(links.alarm(survey.self()).orElseThrow()).contains("[n3]");
+        assertThat(links.warning(survey.self()).orElseThrow()).contains("[n3]");
     }
 
     @Test
@@ -37,7 +45,7 @@ class PeerLinksTest {
         time.advance(Duration.ofMinutes(5));
         rounds(1);
 
-        assertThat(links.alarm(survey.self())).isEmpty();
+        assertThat(links.warning(survey.self())).isEmpty();
     }
 
     @Test
