@@ -218,6 +218,60 @@ tests:
           - {labels: '{alertname="RaftnsNodeRestarted",cluster="a",instance="n1"}', value: 1}
           - {labels: '{alertname="RaftnsNodeKeepsRestarting",cluster="a",instance="n1"}', value: 1}
 
+  - name: a pod is replaced again and again, each time at another address
+    interval: 1m
+    input_series:
+      - {series: 'raftns_leader{cluster="a",pod="p0",instance="ip0"}', values: '1+0x30'}
+      - {series: 'raftns_live{cluster="a",pod="p1",instance="ip1"}', values: '1 stale'}
+      - {series: 'process_start_time_seconds{cluster="a",pod="p1",instance="ip1"}', values: '0 stale'}
+      - {series: 'raftns_live{cluster="a",pod="p1",instance="ip2"}', values: '_ 1 stale'}
+      - {series: 'process_start_time_seconds{cluster="a",pod="p1",instance="ip2"}', values: '_ 1 stale'}
+      - {series: 'raftns_live{cluster="a",pod="p1",instance="ip3"}', values: '_ _ 1 stale'}
+      - {series: 'process_start_time_seconds{cluster="a",pod="p1",instance="ip3"}', values: '_ _ 2 stale'}
+      - {series: 'raftns_live{cluster="a",pod="p1",instance="ip4"}', values: '_ _ _ 1+0x9'}
+      - {series: 'process_start_time_seconds{cluster="a",pod="p1",instance="ip4"}', values: '_ _ _ 3+0x9'}
+    promql_expr_test:
+      - expr: *firing
+        eval_time: 2m
+        exp_samples:
+          - {labels: '{alertname="RaftnsNodeRestarted",cluster="a",instance="p1"}', value: 1}
+      - expr: *firing
+        eval_time: 5m
+        exp_samples:
+          - {labels: '{alertname="RaftnsNodeRestarted",cluster="a",instance="p1"}', value: 1}
+          - {labels: '{alertname="RaftnsNodeKeepsRestarting",cluster="a",instance="p1"}', value: 1}
+
+  - name: one pod stays pending and one has never run, while another cluster has shrunk
+    interval: 1m
+    input_series:
+      - {series: 'raftns_live{cluster="a",pod="p0",instance="ip0"}', values: '1+0x9'}
+      - {series: 'raftns_leader{cluster="a",pod="p0",instance="ip0"}', values: '1+0x9'}
+      - {series: 'raftns_members{cluster="a",pod="p0",instance="ip0"}', values: '3+0x9'}
+      - {series: 'raftns_live{cluster="a",pod="p1",instance="ip1"}', values: '1 stale'}
+      - {series: 'raftns_live{cluster="b",pod="p0",instance="ip0"}', values: '1+0x9'}
+      - {series: 'raftns_leader{cluster="b",pod="p0",instance="ip0"}', values: '1+0x9'}
+      - {series: 'raftns_members{cluster="b",pod="p0",instance="ip0"}', values: '1+0x9'}
+      - {series: 'raftns_live{cluster="b",pod="p1",instance="ip1"}', values: '1 stale'}
+      - {series: 'up{cluster="a",pod="p2",instance="ip2",container="raftns"}', values: '0+0x9'}
+      - {series: 'up{cluster="a",pod="broker",instance="ip3",container="broker"}', values: '0+0x9'}
+    promql_expr_test:
+      - expr: *firing
+        eval_time: 5m
+        exp_samples:
+          - {labels: '{alertname="RaftnsNodeDown",cluster="a",instance="p1"}', value: 1}
+          - {labels: '{alertname="RaftnsNodeDown",cluster="a",instance="p2"}', value: 1}
+
+  - name: a pod cannot be called
+    interval: 1m
+    input_series:
+      - {series: 'raftns_cannot_be_called{cluster="a",pod="p0",instance="ip0"}', values: '1+0x9'}
+      - {series: 'raftns_cannot_be_called{cluster="b",pod="p0",instance="ip0"}', values: '0+0x9'}
+    promql_expr_test:
+      - expr: *firing
+        eval_time: 1m
+        exp_samples:
+          - {labels: '{alertname="RaftnsNodeCannotBeCalled",cluster="a",instance="ip0"}', value: 1}
+
   - name: a thread is stuck
     interval: 1m
     input_series:

@@ -3,6 +3,8 @@
 # The nodes of one cluster are the targets that agree in the labels cluster, namespace and job. Any of these may be
 # absent, but two clusters must differ in at least one. Scrape at least every 30 s.
 #
+# A target with the label pod is known by that label, because a replaced pod has another address and other labels.
+#
 # The source tree has unit tests beside this file: promtool test rules alerts-test.yml
 groups:
   - name: raftns-cluster
@@ -52,7 +54,8 @@ groups:
         labels:
           severity: critical
         annotations:
-          summary: "{{ $labels.instance }} has found a node with another state, or another history with a leader."
+          summary: >-
+            {{ or $labels.pod $labels.instance }} has found a node with another state, or another history with a leader.
           description: >-
             Clients may get different routes from different nodes. `ns status` names the cause. See "A digest mismatch"
             or "Old members that return" in the recovery guide.
@@ -130,31 +133,55 @@ groups:
 
   - name: raftns-node
     rules:
+      # A pod that is pending is no target, and neither is one that was removed on purpose. It counts as removed if
+      # all members have been scraped since it was last seen. One that has never run is known by its container or label.
       - alert: RaftnsNodeDown
-        expr: up == 0 and on (cluster, namespace, job, instance) last_over_time(raftns_live[6h])
+        expr: |
+          up{pod=""} == 0 and on (cluster, namespace, job, instance) last_over_time(raftns_live[6h])
+          or label_replace(
+            count by (cluster, namespace, job, pod) (
+              last_over_time(raftns_live{pod!=""}[6h])
+                unless on (cluster, namespace, job, pod)
+                  max_over_time(timestamp(count by (cluster, namespace, job, pod) (raftns_live{pod!=""}))[6h:15s])
+                  < on (cluster, namespace, job) group_left ()
+                  max_over_time(timestamp(count by (cluster, namespace, job) (raftns_live{pod!=""})
+                    >= max by (cluster, namespace, job) (raftns_members{pod!=""} > 0))[6h:15s])
+              or up{pod!="", container="raftns"} or up{pod!="", app_kubernetes_io_name="raftns"}
+            ) unless on (cluster, namespace, job, pod) raftns_live,
+            "instance", "$1", "pod", "(.*)")
         for: 2m
         labels:
           severity: warning
         annotations:
-          summary: "{{ $labels.instance }} cannot be scraped."
+          summary: "{{ or $labels.pod $labels.instance }} cannot be scraped."
           description: >-
             If the process has ended, read its exit code and last log lines, and start it. If it is frozen, kill it
             first. The alert ends by itself after six hours; RaftnsFollowerUnreachable does not.
 
       - alert: RaftnsNodeRestarted
-        expr: changes(process_start_time_seconds[15m]) > 0 and raftns_live
+        expr: |
+          changes(process_start_time_seconds{pod=""}[15m]) > 0 and raftns_live
+          or label_replace(
+            changes(max by (cluster, namespace, job, pod) (process_start_time_seconds and raftns_live{pod!=""})[15m:15s])
+              > 0,
+            "instance", "$1", "pod", "(.*)")
         labels:
           severity: info
         annotations:
-          summary: "{{ $labels.instance }} has restarted."
+          summary: "{{ or $labels.pod $labels.instance }} has restarted."
           description: If that was not planned, read the exit code and the last log lines of the former process.
 
       - alert: RaftnsNodeKeepsRestarting
-        expr: changes(process_start_time_seconds[30m]) > 2 and last_over_time(raftns_live[30m])
+        expr: |
+          changes(process_start_time_seconds{pod=""}[30m]) > 2 and last_over_time(raftns_live[30m])
+          or label_replace(
+            changes(max by (cluster, namespace, job, pod) (process_start_time_seconds and raftns_live{pod!=""})[30m:15s])
+              > 2,
+            "instance", "$1", "pod", "(.*)")
         labels:
           severity: warning
         annotations:
-          summary: "{{ $labels.instance }} has restarted {{ $value }} times in 30 minutes."
+          summary: "{{ or $labels.pod $labels.instance }} has restarted {{ $value }} times in 30 minutes."
           description: Find its exit code under "Symptoms" in the recovery guide.
 
       - alert: RaftnsNodeStuck
@@ -163,7 +190,7 @@ groups:
         labels:
           severity: critical
         annotations:
-          summary: A watched thread of {{ $labels.instance }} makes no progress.
+          summary: A watched thread of {{ or $labels.pod $labels.instance }} makes no progress.
           description: Its /livez names the thread. Take a thread dump, check the disk, and restart the node.
 
       - alert: RaftnsNodeNotReady
@@ -172,7 +199,7 @@ groups:
         labels:
           severity: warning
         annotations:
-          summary: "{{ $labels.instance }} is not ready."
+          summary: "{{ or $labels.pod $labels.instance }} is not ready."
           description: Its /readyz says why. See "A node that waits" in the recovery guide.
 
       - alert: RaftnsNodeStale
@@ -181,8 +208,16 @@ groups:
         labels:
           severity: warning
         annotations:
-          summary: "{{ $labels.instance }} has no contact with a leader, or cannot catch up with it."
+          summary: "{{ or $labels.pod $labels.instance }} has no contact with a leader, or cannot catch up with it."
           description: Its routes may be out of date. Check the network between its Raft port and the other nodes'.
+
+      - alert: RaftnsNodeCannotBeCalled
+        expr: raftns_cannot_be_called == 1
+        labels:
+          severity: warning
+        annotations:
+          summary: Some members have been unable to call {{ or $labels.pod $labels.instance }} for a minute.
+          description: "`ns status` names them. Check the firewall of its Raft port, and the address that it announces."
 
       - alert: RaftnsApplyStalled
         expr: |
@@ -194,7 +229,7 @@ groups:
         labels:
           severity: warning
         annotations:
-          summary: "{{ $labels.instance }} applies no entries, while other nodes do."
+          summary: "{{ or $labels.pod $labels.instance }} applies no entries, while other nodes do."
           description: >-
             If the leader does not reach it, repair the network. Otherwise take a thread dump and restart the node.
 
@@ -204,7 +239,7 @@ groups:
         labels:
           severity: warning
         annotations:
-          summary: "{{ $labels.instance }} keeps rejecting requests of the class {{ $labels.lane }}."
+          summary: "{{ or $labels.pod $labels.instance }} keeps rejecting requests of the class {{ $labels.lane }}."
           description: >-
             Look for a client or broker that floods the node. Otherwise give it more CPU, and more heap if it rejects
             registrations.
@@ -215,7 +250,7 @@ groups:
         labels:
           severity: warning
         annotations:
-          summary: Every fsync of {{ $labels.instance }} takes at least {{ $value | humanizeDuration }}.
+          summary: Every fsync of {{ or $labels.pod $labels.instance }} takes at least {{ $value | humanizeDuration }}.
           description: >-
             An election needs seven, and may fail beyond 2 s for each. Check whether the volume is throttled, or move
             the data directory to a faster disk.
@@ -225,7 +260,7 @@ groups:
         labels:
           severity: warning
         annotations:
-          summary: The node {{ $labels.instance }} drops log lines, which may include audit lines.
+          summary: The node {{ or $labels.pod $labels.instance }} drops log lines, which may include audit lines.
           description: >-
             Check the program that reads its standard output, or the disk of raft.logDir.
 
@@ -235,7 +270,8 @@ groups:
         labels:
           severity: warning
         annotations:
-          summary: The slowest 1 % of the log writes of {{ $labels.instance }} take {{ $value | humanizeDuration }}.
+          summary: >-
+            The slowest 1 % of the log writes of {{ or $labels.pod $labels.instance }} take {{ $value | humanizeDuration }}.
           description: >-
             A slow disk delays commits and causes elections. Move the data directory to a disk that no broker writes to.
 
@@ -245,7 +281,7 @@ groups:
         labels:
           severity: warning
         annotations:
-          summary: The data directory of {{ $labels.instance }} has {{ $value | humanize1024 }}B free.
+          summary: The data directory of {{ or $labels.pod $labels.instance }} has {{ $value | humanize1024 }}B free.
           description: Make room before it falls below raft.minFreeBytes. See "A full disk" in the recovery guide.
 
       - alert: RaftnsDiskFull
@@ -254,7 +290,7 @@ groups:
         labels:
           severity: critical
         annotations:
-          summary: The data directory of {{ $labels.instance }} has less than raft.minFreeBytes free.
+          summary: The data directory of {{ or $labels.pod $labels.instance }} has less than raft.minFreeBytes free.
           description: >-
             The node is not ready, and only answers lookups once a write fails. Make room.
             See "A full disk" in the recovery guide.
@@ -265,7 +301,8 @@ groups:
         labels:
           severity: warning
         annotations:
-          summary: Live data fills {{ $value | humanizePercentage }} of the heap of {{ $labels.instance }}.
+          summary: >-
+            Live data fills {{ $value | humanizePercentage }} of the heap of {{ or $labels.pod $labels.instance }}.
           description: The node exits when the heap is full. Raise it, on one node after the other.
 
       - alert: RaftnsCertificateExpiring
@@ -274,7 +311,7 @@ groups:
         labels:
           severity: warning
         annotations:
-          summary: The TLS certificate of {{ $labels.instance }} expires within 14 days, or has expired.
+          summary: The TLS certificate of {{ or $labels.pod $labels.instance }} expires within 14 days, or has expired.
           description: Replace the certificate and key files. The node loads them without a restart.
 
       - alert: RaftnsRaftCertificateExpiring
@@ -283,7 +320,7 @@ groups:
         labels:
           severity: critical
         annotations:
-          summary: The Raft certificate of {{ $labels.instance }} expires within 14 days, or has expired.
+          summary: The Raft certificate of {{ or $labels.pod $labels.instance }} expires within 14 days, or has expired.
           description: >-
             The node drops out of the cluster when it expires. Replace the files of raft.tls.certPath and
             raft.tls.keyPath. The node loads them without a restart.
@@ -296,7 +333,8 @@ groups:
         labels:
           severity: warning
         annotations:
-          summary: "{{ $labels.instance }} cannot use its changed certificate files, and keeps the old certificate."
+          summary: >-
+            {{ or $labels.pod $labels.instance }} cannot use its changed certificate files, and keeps the old certificate.
           description: Search its log for event=tls-refused, and correct the files before the node restarts.
 
       - alert: RaftnsAccessPolicyRefused
@@ -305,7 +343,8 @@ groups:
         labels:
           severity: warning
         annotations:
-          summary: "{{ $labels.instance }} cannot use its changed access policy, and keeps the former one."
+          summary: >-
+            {{ or $labels.pod $labels.instance }} cannot use its changed access policy, and keeps the former one.
           description: "`ns status` names the line and the cause. Correct it, or the node will refuse its next start."
 
       - alert: RaftnsControllerMissing
@@ -314,7 +353,7 @@ groups:
         labels:
           severity: warning
         annotations:
-          summary: "{{ $labels.instance }} has enableControllerInNamesrv=true, but runs no controller."
+          summary: "{{ or $labels.pod $labels.instance }} has enableControllerInNamesrv=true, but runs no controller."
           description: >-
             Brokers that rely on it get no new master when theirs fails. Set raft.controllerPort as the failover guide
             describes, or run RocketMQ's mqcontroller and remove the key.

@@ -17,4 +17,9 @@ spec:
     - port: http
       path: /metrics
       interval: {{ .Values.metrics.podMonitor.interval }}
+      # By default the instance is the pod's address, so each replacement would start new series.
+      relabelings:
+        - action: replace
+          sourceLabels: [__meta_kubernetes_pod_name]
+          targetLabel: instance
 {{- end }}
