@@ -30,4 +30,5 @@ VOLUME /var/lib/raftns
 
 # Remoting, Raft and HTTP.
 EXPOSE 9876 19876 29876
+HEALTHCHECK --interval=5s --timeout=5s --start-period=2m CMD ["healthcheck"]
 ENTRYPOINT ["mqnamesrv"]

@@ -7,11 +7,6 @@ x-name-servers: &name-servers ns-1:9876;ns-2:9876;ns-3:9876
 x-node: &node
   build: ..
   stop_grace_period: 30s
-  healthcheck:
-    # A node opens this port when it has caught up with the cluster.
-    test: [CMD, bash, -c, ": < /dev/tcp/127.0.0.1/9876"]
-    interval: 5s
-    start_period: 2m
 
 x-node-settings: &node-settings
   # Give every real cluster its own id, from uuidgen.
@@ -66,7 +61,11 @@ services:
       - -ec
       - |
         for broker in broker-a broker-b; do
-          sh mqadmin updateTopic -b $$broker:10911 -t orders -a +message.type=NORMAL | grep success
+          attempt=1
+          until sh mqadmin updateTopic -b $$broker:10911 -t orders -a +message.type=NORMAL | grep success; do
+            [ $$((attempt += 1)) -le 20 ]
+            sleep 2
+          done
         done
     environment:
       NAMESRV_ADDR: *name-servers
@@ -76,9 +75,14 @@ services:
 
   proxy:
     image: *rocketmq
-    command: sh mqproxy
-    # The proxy exits if no broker has registered yet.
-    restart: on-failure
+    # The proxy exits if its first lookup finds no broker or takes 3 s. So it tries again, and the other programs wait
+    # for it instead of taking its CPU time.
+    command: [sh, -c, "until sh mqproxy; do sleep 2; done"]
+    init: true
+    healthcheck:
+      test: [CMD, bash, -c, ": < /dev/tcp/127.0.0.1/8081"]
+      interval: 5s
+      start_period: 10m
     environment:
       NAMESRV_ADDR: *name-servers
       JAVA_OPT_EXT: -Xms512m -Xmx512m -Xmn128m -javaagent:/opt/raftns-agent.jar
@@ -88,7 +92,7 @@ services:
         target: /opt/raftns-agent.jar
         read_only: true
     ports: ["127.0.0.1:8081:8081"]
-    depends_on: &topic-exists
+    depends_on:
       create-topic: {condition: service_completed_successfully}
 
   dashboard:
@@ -96,7 +100,8 @@ services:
     environment:
       NAMESRV_ADDR: *name-servers
     ports: ["127.0.0.1:8082:8082"]
-    depends_on: *topic-exists
+    depends_on: &proxy-has-started
+      proxy: {condition: service_healthy}
 
   orders:
     image: eclipse-temurin:17-jre-noble
@@ -108,7 +113,7 @@ services:
         source: spring-boot/target/orders.jar
         target: /opt/orders.jar
         read_only: true
-    depends_on: *topic-exists
+    depends_on: *proxy-has-started
 
 configs:
   broker-a:

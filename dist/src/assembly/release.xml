@@ -13,6 +13,7 @@
         <include>cluster</include>
         <include>mqnamesrv</include>
         <include>ns</include>
+        <include>healthcheck</include>
         <include>record-classes</include>
       </includes>
       <fileMode>0755</fileMode>

@@ -125,6 +125,7 @@ class LaunchScriptsIT {
                 "ns",
                 "cluster",
                 "record-classes",
+                "healthcheck",
                 "bench",
                 "test-group",
                 "sim",
