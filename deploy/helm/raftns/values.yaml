@@ -12,7 +12,7 @@ image:
 # Required. A UUID that no other cluster has, from uuidgen. It can never change, because the volumes record it.
 clusterId: ""
 
-# Required. A time in UTC, such as 2026-01-31T12:00:00Z. Pods that start before it found a new cluster if all their
+# Required. A time in UTC, such as 2026-01-31T12:00:00Z. Pods that start before it create a new cluster if all their
 # volumes are empty. Later they wait instead, so a cluster that has lost its volumes does not come back empty.
 # Set it to an hour from now when you install, and then leave it as it is.
 bootstrapUntil: ""
@@ -44,7 +44,7 @@ security:
   policySecret: ""
   # Holds tools.yml, with the key that "ns" uses inside the pods.
   nsCredentialsSecret: ""
-  # Holds tls.crt, tls.key and ca.crt for the Raft port. The certificate must name every pod's host.
+  # Holds tls.crt, tls.key and ca.crt for the Raft port. The certificate must name the pods in the headless Service.
   raftTlsSecret: ""
   # The same for the remoting and HTTP ports. Its ca.crt also verifies the certificates of clients.
   tlsSecret: ""
@@ -66,7 +66,12 @@ persistence:
   # The default is the default class of the Kubernetes cluster.
   storageClass: ""
 
-# The Service that leads to all pods, ready or not. The names of the pods are better where they resolve.
+# The names under which the nodes announce themselves. With "services" that is each pod's own Service, whose address
+# never changes. With "pods" it is the name in the headless Service, so a replaced pod waits for the DNS caches.
+# The default is "services", but "pods" with security.tlsSecret, whose certificate must have the announced names.
+announce: ""
+
+# The Service that leads to all pods, ready or not. The pods' own Services are better where they can be reached.
 service:
   type: ClusterIP
   annotations: {}

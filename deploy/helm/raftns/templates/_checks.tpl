@@ -37,7 +37,7 @@
 {{- $inAnHour := dateInZone $layout (dateModify "1h" now) "UTC" -}}
 {{- if ne $until (dateInZone $layout (toDate "2006-01-02T15:04:05Z07:00" $until) "UTC") -}}
   {{- include "raftns.refuse" (list
-    "bootstrapUntil" (quote $until) "is not a time in UTC. Until that time, empty pods may found a new cluster."
+    "bootstrapUntil" (quote $until) "is not a time in UTC. Until that time, empty pods may create a new cluster."
     "To install one, set it to an hour from now:" $inAnHour) -}}
 {{- else if gt $until (dateInZone $layout (dateModify "168h" now) "UTC") -}}
   {{- include "raftns.refuse" (list
@@ -149,10 +149,11 @@
     {{- if lt $ordinal (int $.Values.replicas) -}}
       {{- if $isReady }}{{ $ready = append $ready $pod }}{{ else }}{{ $unready = append $unready $pod }}{{ end -}}
     {{- else if $isReady -}}
-      {{- /* A node that was removed from the cluster exits, so a ready pod is still a member. */ -}}
+      {{- /* A node that was removed from the cluster exits, and its pod is unready a moment later. */ -}}
       {{- include "raftns.refuse" (list
-        "replicas is" $.Values.replicas "but" $pod "is still a voter, and stopping it could cost the majority."
-        "First run: kubectl -n" $.Release.Namespace "exec" (printf "%s-0" $name) "-- ns member remove" $pod) -}}
+        "replicas is" $.Values.replicas "but" $pod "is still ready, and stopping a voter could cost the majority."
+        "If you have just removed it, try again in a few seconds."
+        "Otherwise first run: kubectl -n" $.Release.Namespace "exec" (printf "%s-0" $name) "-- ns member remove" $pod) -}}
     {{- end -}}
   {{- end -}}
   {{- /* Kubernetes stops the highest pod whatever the state of the others. If none is ready, no majority is at stake. */ -}}

@@ -37,3 +37,21 @@
 {{- end -}}
 {{- toYaml $resources -}}
 {{- end -}}
+
+{{/* All ports of a pod, as a Service lists them. */}}
+{{- define "raftns.podPorts" -}}
+- name: remoting
+  port: 9876
+  targetPort: remoting
+- name: raft
+  port: 19876
+  targetPort: raft
+- name: http
+  port: 29876
+  targetPort: http
+{{- if .Values.failover }}
+- name: controller
+  port: 9878
+  targetPort: controller
+{{- end }}
+{{- end -}}

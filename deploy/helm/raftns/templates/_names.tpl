@@ -8,23 +8,43 @@
 {{ include "raftns.name" . }}-headless
 {{- end -}}
 
-{{/* What follows a pod's name in its DNS name. */}}
+{{/* What follows a pod's name in the DNS name of its own Service, whose address outlasts the pod. */}}
+{{- define "raftns.serviceDomain" -}}
+{{ .Release.Namespace }}.svc.{{ .Values.clusterDomain }}
+{{- end -}}
+
+{{/* What follows a pod's name in the DNS name of its present address. */}}
 {{- define "raftns.podDomain" -}}
-{{ include "raftns.headlessName" . }}.{{ .Release.Namespace }}.svc.{{ .Values.clusterDomain }}
+{{ include "raftns.headlessName" . }}.{{ include "raftns.serviceDomain" . }}
+{{- end -}}
+
+{{/* Gives "services" or "pods". Clients check announced names against the certificate, which may name only the pods. */}}
+{{- define "raftns.announce" -}}
+{{- $hasTlsSecret := hasKey (include "raftns.secrets" . | fromJson) "remoting-tls" -}}
+{{- .Values.announce | default (ternary "pods" "services" $hasTlsSecret) -}}
+{{- end -}}
+
+{{- define "raftns.announcedDomain" -}}
+{{- include (eq (include "raftns.announce" .) "pods" | ternary "raftns.podDomain" "raftns.serviceDomain") . -}}
+{{- end -}}
+
+{{/* A name that the certificates have under either value of announce. */}}
+{{- define "raftns.certifiedName" -}}
+{{ include "raftns.name" . }}-0.{{ include "raftns.podDomain" . }}
 {{- end -}}
 
 {{/* The value of raft.peers. */}}
 {{- define "raftns.peers" -}}
 {{- range $ordinal := until (int .Values.replicas) -}}
 {{- $pod := printf "%s-%d" (include "raftns.name" $) $ordinal -}}
-{{ if $ordinal }},{{ end }}{{ $pod }}={{ $pod }}.{{ include "raftns.podDomain" $ }}:9876:19876
+{{ if $ordinal }},{{ end }}{{ $pod }}={{ $pod }}.{{ include "raftns.announcedDomain" $ }}:9876:19876
 {{- end -}}
 {{- end -}}
 
 {{/* The value of namesrvAddr for brokers. */}}
 {{- define "raftns.namesrvAddr" -}}
 {{- range $ordinal := until (int .Values.replicas) -}}
-{{ if $ordinal }};{{ end }}{{ include "raftns.name" $ }}-{{ $ordinal }}.{{ include "raftns.podDomain" $ }}:9876
+{{ if $ordinal }};{{ end }}{{ include "raftns.name" $ }}-{{ $ordinal }}.{{ include "raftns.announcedDomain" $ }}:9876
 {{- end -}}
 {{- end -}}
 

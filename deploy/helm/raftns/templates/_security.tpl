@@ -45,6 +45,9 @@
 {{- if hasKey $secrets "remoting-tls" -}}
   {{- $_ := set $defaults "RAFTNS_TLS_SERVER_NEED_CLIENT_AUTH" "optional" -}}
 {{- end -}}
+{{- if hasKey $secrets "raft-tls" -}}
+  {{- $_ := set $defaults "RAFTNS_RAFT_TLS_SHARED_NAME" (include "raftns.certifiedName" .) -}}
+{{- end -}}
 {{- range .Values.extraEnv -}}
   {{- $_ := unset $defaults .name -}}
 {{- end -}}
@@ -70,7 +73,7 @@
     "RAFTNS_TLS_SERVER_TRUST_CERT_PATH" $trust
     "RAFTNS_TLS_SERVER_AUTH_CLIENT" "true"
     "NS_TLS_CA" $trust
-    "NS_TLS_SERVER_NAME" (printf "%s-0.%s" (include "raftns.name" .) (include "raftns.podDomain" .))) -}}
+    "NS_TLS_SERVER_NAME" (include "raftns.certifiedName" .)) -}}
 {{- $variables := dict -}}
 {{- range $volume, $_ := include "raftns.secrets" . | fromJson -}}
   {{- $_ := merge $variables (get $byVolume $volume) -}}

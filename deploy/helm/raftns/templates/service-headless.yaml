@@ -12,17 +12,4 @@ spec:
   selector:
     {{- include "raftns.selectorLabels" . | nindent 4 }}
   ports:
-    - name: remoting
-      port: 9876
-      targetPort: remoting
-    - name: raft
-      port: 19876
-      targetPort: raft
-    - name: http
-      port: 29876
-      targetPort: http
-    {{- if .Values.failover }}
-    - name: controller
-      port: 9878
-      targetPort: controller
-    {{- end }}
+    {{- include "raftns.podPorts" . | nindent 4 }}

@@ -76,8 +76,11 @@ final class MemberAddCommand implements Callable<Integer> {
         ns.print("");
         settings.forEach((key, value) -> ns.print(key + "=" + value));
         ns.print("");
+        boolean isInPod = System.getenv("KUBERNETES_SERVICE_HOST") != null;
         ns.print(
-                "Put them in a file, set raft.dataDir to an empty directory, and run 'mqnamesrv -c FILE' on its host.");
+                isInPod
+                        ? "Start its pod on an empty volume. With the Helm chart, which sets these, raise 'replicas' and upgrade."
+                        : "Put them in a file, set raft.dataDir to an empty directory, and run 'mqnamesrv -c FILE' on its host.");
         ns.print("Add " + member.remotingAddress() + " to namesrvAddr of the brokers, which do not discover members.");
     }
 
