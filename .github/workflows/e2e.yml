@@ -16,11 +16,12 @@ jobs:
     strategy:
       fail-fast: false
       matrix:
-        group: [applications, compat, faults, scale, simulation, slow]
+        group: [applications, compat, containers, faults, scale, simulation, slow]
         form: [short]
         # These add every RocketMQ version and kind of broker, and repeat the faults.
         include:
           - { group: compat, form: long, options: -Draftns.full=true -Draftns.sidebyside.seeds=200 }
+          - { group: containers, form: long, options: -Draftns.full=true -Dit.test=KubernetesPageE2E }
           - { group: faults, form: long, options: -Draftns.full=true }
           - { group: scale, form: long, options: -Draftns.full=true }
           - { group: faults, form: liveness, options: -Draftns.full=true -Draftns.rounds=20 -Dit.test=LivenessE2E }
@@ -39,10 +40,15 @@ jobs:
           java-version: 17
       - uses: mamba-org/setup-micromamba@v2
       - run: sudo env "PATH=$PATH" tools/install-test-tools
+      - if: matrix.group == 'containers'
+        uses: helm/kind-action@v1
+        with:
+          cluster_name: kind
       - name: Run the group as root, for network namespaces and loop mounts
         if: matrix.form == 'short' || github.ref_type != 'tag' # A release does not wait for the long forms.
         run: >
           sudo env "PATH=/opt/raftns-test-tools/bin:$PATH" "JAVA_HOME=$JAVA_HOME"
+          "KUBECONFIG=$HOME/.kube/config" "RAFTNS_LOAD_IMAGE=kind load docker-image"
           tools/test-group ${{ matrix.group }} ${{ matrix.options }}
       - name: Make root's logs readable
         if: failure()

@@ -8,6 +8,9 @@ public final class Group {
     /** Stock brokers, clients, proxies and tools work with raftns as they do with a stock NameServer. */
     public static final String COMPAT = "compat";
 
+    /** The image, the Compose example and the chart run under Docker and a kubelet. Needs {@code tools/test-group}. */
+    public static final String CONTAINERS = "containers";
+
     /** Nodes and brokers are killed, paused and cut off. Needs root. */
     public static final String FAULTS = "faults";
 

@@ -2,21 +2,15 @@ package io.github.raftns.e2e.agent;
 
 import static io.github.raftns.it.AgentScenario.TIMEOUT;
 import static io.github.raftns.it.BrokerScenario.createTopic;
-import static org.assertj.core.api.Assertions.assertThat;
 
 import io.github.raftns.lab.process.ChildProcess;
-import io.github.raftns.lab.process.Command;
 import io.github.raftns.lab.process.JavaProgram;
 import io.github.raftns.lab.process.Lab;
-import io.github.raftns.lab.process.TestJvm;
-import io.github.raftns.lab.rocketmq.ApplicationBuild;
 import io.github.raftns.lab.rocketmq.RocketmqVersion;
 import io.github.raftns.lab.rocketmq.StockBroker;
 import io.github.raftns.lab.rocketmq.StockHome;
 import io.github.raftns.testkit.Group;
 import java.nio.file.Path;
-import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Tag;
@@ -30,7 +24,7 @@ final class SpringExampleE2E {
     @Test
     void theExampleSendsAndConsumesAndAvoidsAHungBroker() throws Exception {
         try (Lab lab = Lab.open("spring-example")) {
-            Path jar = build(lab);
+            Path jar = SpringExample.build(lab, lab.directory("example"));
             TwoBrokers servers = TwoBrokers.start(lab, 1);
             for (StockBroker broker : List.of(servers.a(), servers.b())) {
                 createTopic(broker, "orders");
@@ -59,36 +53,5 @@ final class SpringExampleE2E {
         for (String text : texts) {
             example.awaitLine(text, line -> line.contains(text), TIMEOUT);
         }
-    }
-
-    private static Path build(Lab lab) throws InterruptedException {
-        Path example = TestJvm.projectDirectory().resolve("examples/spring-boot");
-        Path copy = lab.directory("example");
-        Command.run("cp", "-r", example + "/pom.xml", example + "/src", copy.toString());
-        Path agent = ApplicationBuild.agentJar();
-        String version = agent.getFileName().toString().replaceAll("^raftns-agent-|\\.jar$", "");
-        assertThat(copy.resolve("pom.xml")).content().contains("<version>" + version + "</version>");
-
-        maven(
-                lab,
-                copy,
-                "install:install-file",
-                "-Dfile=" + agent,
-                "-DgroupId=io.github.raftns",
-                "-DartifactId=raftns-agent",
-                "-Dversion=" + version,
-                "-Dpackaging=jar",
-                "-DgeneratePom=true");
-        maven(lab, copy, "package");
-        return copy.resolve("target/orders.jar");
-    }
-
-    /** Uses a repository of its own, so that the agent is neither taken from the developer's nor left there. */
-    private static void maven(Lab lab, Path project, String... arguments) throws InterruptedException {
-        List<String> words = new ArrayList<>(List.of(TestJvm.maven(), "-f", project.toString()));
-        words.add("-Dmaven.repo.local=" + TestJvm.buildDirectory().resolve("example-repository"));
-        words.addAll(List.of(arguments));
-        ChildProcess maven = lab.startCommand("mvn", words);
-        assertThat(maven.awaitExit(Duration.ofMinutes(10))).as("%s", maven).isZero();
     }
 }

@@ -57,12 +57,6 @@ record Chart(List<String> options) {
         return new Manifests(YamlNode.parse(helm(List.of(), "template", RELEASE)));
     }
 
-    /** Only "helm install" prints the notes. It gets no network, so that it cannot reach the developer's cluster. */
-    String notes() throws InterruptedException {
-        String output = helm(List.of("unshare", "-n"), "install", "--dry-run=client", RELEASE);
-        return output.substring(output.indexOf("\nNOTES:"));
-    }
-
     private String helm(List<String> wrapper, String... command) throws InterruptedException {
         List<String> words = new ArrayList<>(wrapper);
         words.addAll(List.of("env", "KUBECONFIG=" + DIRECTORY.resolve("no-such-file"), "helm"));

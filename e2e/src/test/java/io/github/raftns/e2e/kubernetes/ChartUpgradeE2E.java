@@ -78,7 +78,8 @@ final class ChartUpgradeE2E {
         kubernetes.report(0, true);
         kubernetes.report(2, true);
         assertThatThrownBy(() -> upgrade("replicas=1"))
-                .hasMessageContaining("kubectl -n mq exec raftns-0 -- ns member remove raftns-2");
+                .hasMessageContainingAll(
+                        "If you have just removed it", "kubectl -n mq exec raftns-0 -- ns member remove raftns-2");
         kubernetes.report(2, false);
         upgrade("image.tag=a,replicas=1,clusterId=" + Chart.CLUSTER_ID.toUpperCase(Locale.ROOT));
         awaitTags("a");

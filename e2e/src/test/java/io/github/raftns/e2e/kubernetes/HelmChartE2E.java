@@ -3,7 +3,6 @@ package io.github.raftns.e2e.kubernetes;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.github.raftns.e2e.kubernetes.Dockerfile.Keyword;
 import io.github.raftns.lab.process.Command;
 import io.github.raftns.lab.process.TestJvm;
 import io.github.raftns.testkit.Group;
@@ -131,7 +130,7 @@ final class HelmChartE2E {
                         "RAFTNS_JAVA_OPTS", "-Dtls.server.mode=enforcing -Dtls.config.file=/etc/tls/tls.properties",
                         "TZ", "Asia/Shanghai"));
         assertThat(manifests.environment().get("RAFTNS_RAFT_PEERS"))
-                .endsWith(",names-4=names-4.names-headless.mq.svc.k8s.example:9876:19876");
+                .endsWith(",names-4=names-4.mq.svc.k8s.example:9876:19876");
         YamlNode container = manifests.container();
         assertThat(container.text("image")).isEqualTo("registry.example/raftns:custom");
         assertThat(container.text("resources", "limits", "memory")).isEqualTo("6Gi");
@@ -180,6 +179,18 @@ final class HelmChartE2E {
         });
     }
 
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            announce=null                            | raftns-0.mq
+            announce=pods                            | raftns-0.raftns-headless.mq
+            security.tlsSecret=tls                   | raftns-0.raftns-headless.mq
+            security.tlsSecret=tls,announce=services | raftns-0.mq
+            """)
+    void nodesAnnounceTheirServicesUnlessACertificateMayLackThoseNames(String values, String host) throws Exception {
+        assertThat(chart.set(values).render().environment().get("RAFTNS_RAFT_PEERS"))
+                .startsWith("raftns-0=" + host + ".svc.");
+    }
+
     @Test
     void dollarSignsAreDoubledSoThatKubernetesPassesThemOn() throws Exception {
         Manifests manifests = chart.set("config.productEnvName=$(RAFTNS_HEAP)")
@@ -201,21 +212,19 @@ final class HelmChartE2E {
     void theChartAndTheDockerfileNameTheProjectsVersionAndTheSameUserAndDirectory() throws Exception {
         YamlNode description = YamlNode.parse(Files.readString(Chart.DIRECTORY.resolve("Chart.yaml")))
                 .get(0);
-        Dockerfile dockerfile = Dockerfile.read();
+        String dockerfile = Files.readString(TestJvm.projectDirectory().resolve("Dockerfile"));
         Manifests manifests = chart.render();
 
         String version = projectVersion();
         assertThat(description.text("version")).isEqualTo(version);
         assertThat(description.text("appVersion")).isEqualTo(version);
-        assertThat(dockerfile.text(Keyword.ARG)).isEqualTo("VERSION=" + version);
-        assertThat(dockerfile.text(Keyword.USER))
-                .startsWith(manifests.pod().text("spec", "securityContext", "runAsUser") + ":");
-        assertThat(manifests.environment().get("RAFTNS_RAFT_DATA_DIR"))
-                .isEqualTo(dockerfile.environment().get("RAFTNS_DEFAULT_DATA_DIR"));
-        assertThat(dockerfile.environment().keySet())
+        assertThat(dockerfile)
+                .contains(
+                        "ARG VERSION=" + version + "\n",
+                        "USER " + manifests.pod().text("spec", "securityContext", "runAsUser") + ":",
+                        "RAFTNS_DEFAULT_DATA_DIR=" + manifests.environment().get("RAFTNS_RAFT_DATA_DIR") + " ")
                 .as("the variable of a key would win over the user's file")
-                .filteredOn(name -> name.startsWith("RAFTNS_"))
-                .containsExactlyInAnyOrder("RAFTNS_DEFAULT_DATA_DIR");
+                .containsOnlyOnce("RAFTNS_");
     }
 
     @ParameterizedTest

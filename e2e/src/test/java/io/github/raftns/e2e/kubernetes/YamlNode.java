@@ -8,9 +8,9 @@ import org.yaml.snakeyaml.LoaderOptions;
 import org.yaml.snakeyaml.Yaml;
 
 /** Reads one part of a YAML document. Asking for something that is not there fails the test. */
-record YamlNode(Object value) {
+public record YamlNode(Object value) {
     /** Returns the documents that are not empty. A key that occurs twice is an error. */
-    static List<YamlNode> parse(String text) {
+    public static List<YamlNode> parse(String text) {
         LoaderOptions options = new LoaderOptions();
         options.setAllowDuplicateKeys(false);
         List<YamlNode> documents = new ArrayList<>();
@@ -34,11 +34,11 @@ record YamlNode(Object value) {
         return find(path).orElseThrow(() -> new AssertionError("no " + List.of(path) + " in " + value));
     }
 
-    String text(String... path) {
+    public String text(String... path) {
         return at(path).value.toString();
     }
 
-    List<YamlNode> items(String... path) {
+    public List<YamlNode> items(String... path) {
         return ((List<?>) at(path).value).stream().map(YamlNode::new).toList();
     }
 

@@ -1,6 +1,5 @@
 /**
- * Checks the Dockerfile and the Helm chart without a container engine. {@code Chart} runs the real {@code helm}, which
- * must be on the PATH. {@code Image} and {@code StatefulSet} stand in for a container engine and for Kubernetes, with
- * the kernel's namespaces, and need root. The test thread owns everything.
+ * Checks the Helm chart and the Compose example without running a container. {@code Chart} runs the real {@code helm},
+ * which must be on the PATH, and {@code ControlPlane} an API server. The test thread owns everything.
  */
 package io.github.raftns.e2e.kubernetes;

@@ -47,6 +47,17 @@ public enum FormerRelease {
         return target("agent").resolve("raftns-agent-" + version + ".jar");
     }
 
+    /** Returns its source tree with the release archive, from which its Dockerfile builds an image. */
+    public Path treeWithArchive() throws InterruptedException {
+        return BuildCache.alone(cache -> {
+            Path tree = built(cache);
+            if (Files.notExists(tree.resolve("dist/target/raftns-" + version + ".tar.gz"))) {
+                packageModules(tree, "dist");
+            }
+            return tree;
+        });
+    }
+
     private Path target(String module) throws InterruptedException {
         return BuildCache.alone(this::built).resolve(module).resolve("target");
     }
@@ -85,12 +96,15 @@ public enum FormerRelease {
         Path pom = tree.resolve("pom.xml");
         Files.writeString(
                 pom, Files.readString(pom).replace("-Xplugin:ErrorProne", "-Xplugin:ErrorProne -XepDisableAllChecks"));
+        packageModules(tree, "client,namesrv-raft" + (Files.isDirectory(tree.resolve("agent")) ? ",agent" : ""));
+    }
+
+    private void packageModules(Path tree, String modules) throws InterruptedException {
         List<String> words = new ArrayList<>(List.of(TestJvm.maven(), "-B", "-ntp"));
         TestJvm.mavenRepository().ifPresent(repository -> words.add("-Dmaven.repo.local=" + repository));
         words.addAll(List.of("-DskipTests", "-Dtests.uncompiled=true"));
         words.addAll(List.of("-Dcheckstyle.skip", "-Dspotless.check.skip", "-Dmdep.analyze.skip"));
-        String agent = Files.isDirectory(tree.resolve("agent")) ? ",agent" : "";
-        words.addAll(List.of("-pl", "client,namesrv-raft" + agent, "-am", "package"));
+        words.addAll(List.of("-pl", modules, "-am", "package"));
         ChildProcess maven = ChildProcess.start(new ChildSpec(
                 "mvn for commit " + commit,
                 words,

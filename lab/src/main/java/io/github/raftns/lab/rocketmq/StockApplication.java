@@ -37,19 +37,30 @@ public final class StockApplication {
     private volatile Set<String> nameServers = Set.of();
     private final ChildProcess child;
 
-    private StockApplication(Lab lab, ApplicationSpec spec, List<String> wrapper, List<String> launch) {
-        String name = "application-" + spec.client();
+    private StockApplication(Lab lab, ApplicationSpec spec, List<String> java, List<String> launch) {
+        List<String> words = Stream.of(java, spec.flags(), launch, spec.arguments())
+                .flatMap(List::stream)
+                .toList();
+        child = lab.startCommand(name(spec), words, this::read);
+    }
+
+    private static String name(ApplicationSpec spec) {
+        return "application-" + spec.client();
+    }
+
+    private static List<String> mainClass(ApplicationSpec spec, String classPath) {
+        return List.of("-cp", classPath, ApplicationBuild.PACKAGE + "." + spec.program());
+    }
+
+    private static List<String> localJava(Lab lab, ApplicationSpec spec, List<String> wrapper) {
         List<String> words = new ArrayList<>(wrapper);
         words.add(spec.javaHome().resolve("bin/java").toString());
         words.add("-XX:+IgnoreUnrecognizedVMOptions"); // Java 8 has no --add-opens
         words.addAll(JavaProgram.SMALL);
         words.add("-Djava.io.tmpdir=" + lab.directory("tmp"));
         // Every release needs the same flags.
-        words.addAll(StockHome.flags(OtherRelease.V4_7_1, lab.directory(name + "-" + UUID.randomUUID()), "256m"));
-        words.addAll(spec.flags());
-        words.addAll(launch);
-        words.addAll(spec.arguments());
-        child = lab.startCommand(name, words, this::read);
+        words.addAll(StockHome.flags(OtherRelease.V4_7_1, lab.directory(name(spec) + "-" + UUID.randomUUID()), "256m"));
+        return words;
     }
 
     /** Starts it, and does not wait. */
@@ -61,21 +72,22 @@ public final class StockApplication {
     public static StockApplication start(Lab lab, ApplicationSpec spec, List<String> wrapper)
             throws InterruptedException {
         return new StockApplication(
-                lab,
-                spec,
-                wrapper,
-                List.of("-cp", ApplicationBuild.classPath(spec), ApplicationBuild.PACKAGE + "." + spec.program()));
+                lab, spec, localJava(lab, spec, wrapper), mainClass(spec, ApplicationBuild.classPath(spec)));
     }
 
     /** Starts it from another class path than its own. */
     public static StockApplication startFrom(Lab lab, ApplicationSpec spec, String classPath) {
-        return new StockApplication(
-                lab, spec, List.of(), List.of("-cp", classPath, ApplicationBuild.PACKAGE + "." + spec.program()));
+        return new StockApplication(lab, spec, localJava(lab, spec, List.of()), mainClass(spec, classPath));
+    }
+
+    /** Starts it with a command that runs Java elsewhere, such as in a container, and passes standard input on. */
+    public static StockApplication startElsewhere(Lab lab, ApplicationSpec spec, List<String> java, String classPath) {
+        return new StockApplication(lab, spec, java, mainClass(spec, classPath));
     }
 
     /** Starts an executable jar that brings its own client and prints the same lines. */
     public static StockApplication startJar(Lab lab, ApplicationSpec spec, Path jar) {
-        return new StockApplication(lab, spec, List.of(), List.of("-jar", jar.toString()));
+        return new StockApplication(lab, spec, localJava(lab, spec, List.of()), List.of("-jar", jar.toString()));
     }
 
     private void read(String line) {

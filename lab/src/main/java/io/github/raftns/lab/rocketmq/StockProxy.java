@@ -102,7 +102,12 @@ public record StockProxy(HostPort remoting, HostPort grpc, StockApplication proc
 
     /** Returns an application with the gRPC client that uses this proxy, and has no producer or consumer yet. */
     public ApplicationSpec grpcApplication() {
-        return ApplicationSpec.of(GRPC_CLIENT, grpc.toString()).running(ApplicationBuild.GRPC_PROGRAM);
+        return grpcApplicationAt(grpc.toString());
+    }
+
+    /** Describes an application with the gRPC client, for any proxy. */
+    public static ApplicationSpec grpcApplicationAt(String address) {
+        return ApplicationSpec.of(GRPC_CLIENT, address).running(ApplicationBuild.GRPC_PROGRAM);
     }
 
     /** The same with TLS, which is that client's default. Its producer connects and looks this topic up as it starts. */
