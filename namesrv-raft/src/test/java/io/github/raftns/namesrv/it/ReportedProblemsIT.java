@@ -71,7 +71,9 @@ class ReportedProblemsIT {
 
         Process node = mqnamesrv(output, "-c", file.toString());
         try {
-            Cluster.await(Cluster.PATIENCE).until(() -> Files.readString(output).contains("boot success"));
+            // A new JVM needs seconds of CPU time, and shares the cores with the clusters of other tests.
+            Cluster.await(Cluster.PATIENCE.multipliedBy(4))
+                    .untilAsserted(() -> assertThat(output).content().contains("boot success"));
             assertThat(Files.readAllLines(output))
                     .filteredOn(line -> line.contains("enableControllerInNamesrv"))
                     .singleElement()
