@@ -66,10 +66,10 @@ persistence:
   # The default is the default class of the Kubernetes cluster.
   storageClass: ""
 
-# The names under which the nodes announce themselves. With "services" that is each pod's own Service, whose address
+# The names under which the nodes advertise themselves. With "services" that is each pod's own Service, whose address
 # never changes. With "pods" it is the name in the headless Service, so a replaced pod waits for the DNS caches.
-# The default is "services", but "pods" with security.tlsSecret, whose certificate must have the announced names.
-announce: ""
+# The default is "services", but "pods" with security.tlsSecret, whose certificate must have the advertised names.
+advertise: ""
 
 # The Service that leads to all pods, ready or not. The pods' own Services are better where they can be reached.
 service:

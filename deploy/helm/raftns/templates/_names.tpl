@@ -18,17 +18,17 @@
 {{ include "raftns.headlessName" . }}.{{ include "raftns.serviceDomain" . }}
 {{- end -}}
 
-{{/* Gives "services" or "pods". Clients check announced names against the certificate, which may name only the pods. */}}
-{{- define "raftns.announce" -}}
+{{/* Gives "services" or "pods". Clients check advertised names against the certificate, which may name only the pods. */}}
+{{- define "raftns.advertise" -}}
 {{- $hasTlsSecret := hasKey (include "raftns.secrets" . | fromJson) "remoting-tls" -}}
-{{- .Values.announce | default (ternary "pods" "services" $hasTlsSecret) -}}
+{{- .Values.advertise | default (ternary "pods" "services" $hasTlsSecret) -}}
 {{- end -}}
 
-{{- define "raftns.announcedDomain" -}}
-{{- include (eq (include "raftns.announce" .) "pods" | ternary "raftns.podDomain" "raftns.serviceDomain") . -}}
+{{- define "raftns.advertisedDomain" -}}
+{{- include (eq (include "raftns.advertise" .) "pods" | ternary "raftns.podDomain" "raftns.serviceDomain") . -}}
 {{- end -}}
 
-{{/* A name that the certificates have under either value of announce. */}}
+{{/* A name that the certificates have under either value of advertise. */}}
 {{- define "raftns.certifiedName" -}}
 {{ include "raftns.name" . }}-0.{{ include "raftns.podDomain" . }}
 {{- end -}}
@@ -37,14 +37,14 @@
 {{- define "raftns.peers" -}}
 {{- range $ordinal := until (int .Values.replicas) -}}
 {{- $pod := printf "%s-%d" (include "raftns.name" $) $ordinal -}}
-{{ if $ordinal }},{{ end }}{{ $pod }}={{ $pod }}.{{ include "raftns.announcedDomain" $ }}:9876:19876
+{{ if $ordinal }},{{ end }}{{ $pod }}={{ $pod }}.{{ include "raftns.advertisedDomain" $ }}:9876:19876
 {{- end -}}
 {{- end -}}
 
 {{/* The value of namesrvAddr for brokers. */}}
 {{- define "raftns.namesrvAddr" -}}
 {{- range $ordinal := until (int .Values.replicas) -}}
-{{ if $ordinal }};{{ end }}{{ include "raftns.name" $ }}-{{ $ordinal }}.{{ include "raftns.announcedDomain" $ }}:9876
+{{ if $ordinal }};{{ end }}{{ include "raftns.name" $ }}-{{ $ordinal }}.{{ include "raftns.advertisedDomain" $ }}:9876
 {{- end -}}
 {{- end -}}
 

@@ -123,7 +123,7 @@ spec:
               value: "true"
             - name: RAFTNS_RAFT_PEERS
               value: {{ include "raftns.peers" . | quote }}
-            # The announced name leads to a Service, or may still lead to the pod's former address.
+            # The advertised name leads to a Service, or may still lead to the pod's former address.
             - name: RAFTNS_RAFT_BIND_ADDRESS
               value: 0.0.0.0
             {{- if .Values.failover }}

@@ -181,12 +181,12 @@ final class HelmChartE2E {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
-            announce=null                            | raftns-0.mq
-            announce=pods                            | raftns-0.raftns-headless.mq
+            advertise=null                            | raftns-0.mq
+            advertise=pods                            | raftns-0.raftns-headless.mq
             security.tlsSecret=tls                   | raftns-0.raftns-headless.mq
-            security.tlsSecret=tls,announce=services | raftns-0.mq
+            security.tlsSecret=tls,advertise=services | raftns-0.mq
             """)
-    void nodesAnnounceTheirServicesUnlessACertificateMayLackThoseNames(String values, String host) throws Exception {
+    void nodesAdvertiseTheirServicesUnlessACertificateMayLackThoseNames(String values, String host) throws Exception {
         assertThat(chart.set(values).render().environment().get("RAFTNS_RAFT_PEERS"))
                 .startsWith("raftns-0=" + host + ".svc.");
     }
