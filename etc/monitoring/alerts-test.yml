@@ -261,16 +261,16 @@ tests:
           - {labels: '{alertname="RaftnsNodeDown",cluster="a",instance="p1"}', value: 1}
           - {labels: '{alertname="RaftnsNodeDown",cluster="a",instance="p2"}', value: 1}
 
-  - name: a pod cannot be called
+  - name: a pod is unreachable
     interval: 1m
     input_series:
-      - {series: 'raftns_cannot_be_called{cluster="a",pod="p0",instance="ip0"}', values: '1+0x9'}
-      - {series: 'raftns_cannot_be_called{cluster="b",pod="p0",instance="ip0"}', values: '0+0x9'}
+      - {series: 'raftns_unreachable{cluster="a",pod="p0",instance="ip0"}', values: '1+0x9'}
+      - {series: 'raftns_unreachable{cluster="b",pod="p0",instance="ip0"}', values: '0+0x9'}
     promql_expr_test:
       - expr: *firing
         eval_time: 1m
         exp_samples:
-          - {labels: '{alertname="RaftnsNodeCannotBeCalled",cluster="a",instance="ip0"}', value: 1}
+          - {labels: '{alertname="RaftnsNodeUnreachable",cluster="a",instance="ip0"}', value: 1}
 
   - name: a thread is stuck
     interval: 1m

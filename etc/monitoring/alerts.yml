@@ -211,8 +211,8 @@ groups:
           summary: "{{ or $labels.pod $labels.instance }} has no contact with a leader, or cannot catch up with it."
           description: Its routes may be out of date. Check the network between its Raft port and the other nodes'.
 
-      - alert: RaftnsNodeCannotBeCalled
-        expr: raftns_cannot_be_called == 1
+      - alert: RaftnsNodeUnreachable
+        expr: raftns_unreachable == 1
         labels:
           severity: warning
         annotations:

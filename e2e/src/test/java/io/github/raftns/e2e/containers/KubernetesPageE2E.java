@@ -95,7 +95,7 @@ final class KubernetesPageE2E {
 
         for (String pod : PODS) {
             String log = nodes.kubectl("logs --timestamps " + pod);
-            assertThat(log).contains("raft.bootstrap=never").doesNotContain("event=alarm", "event=cannot-be-called");
+            assertThat(log).contains("raft.bootstrap=never").doesNotContain("event=alarm", "event=unreachable");
             Duration waited = Duration.between(timeOf("is in group", log), timeOf("event=serving", log));
             LOG.info("{} served {} ms after it had loaded its state", pod, waited.toMillis());
             Rounds.assertInLongForm("the wait of " + pod, waited, Duration.ofSeconds(10));

@@ -535,7 +535,7 @@ final class NodeAssembly {
                 troubles,
                 Stream.of(
                                 memberState.status().warnings().stream(),
-                                memberState.status().cannotBeCalled().stream(),
+                                memberState.status().unreachable().stream(),
                                 security.warnings().stream(),
                                 syncs
                                         .warning()

@@ -85,9 +85,9 @@ final class NodeGauges {
                 "Nodes with another state digest, and other histories of this cluster that have a leader",
                 () -> parts.memberState.status().alarms().size());
         metrics.gauge(
-                "raftns.cannot.be.called",
+                "raftns.unreachable",
                 "1 if a member that answers this node has been unable to call it for a minute",
-                () -> parts.memberState.status().cannotBeCalled().isPresent() ? 1 : 0);
+                () -> parts.memberState.status().unreachable().isPresent() ? 1 : 0);
     }
 
     private static void registerRaft(NodeMetrics metrics, NodeAssembly parts) {

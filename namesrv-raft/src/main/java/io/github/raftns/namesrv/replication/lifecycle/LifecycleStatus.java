@@ -20,7 +20,7 @@ import java.util.stream.Collectors;
  * @param waitsForOthers whether only other nodes or the operator can bring it further
  * @param alarms what makes {@code ns status} fail, one line each
  * @param warnings what the operator should look at although the node is well, one line each
- * @param cannotBeCalled the warning that some members cannot call this node
+ * @param unreachable the warning that some members cannot call this node
  */
 public record LifecycleStatus(
         String waitingFor,
@@ -28,7 +28,7 @@ public record LifecycleStatus(
         boolean waitsForOthers,
         List<String> alarms,
         List<String> warnings,
-        Optional<String> cannotBeCalled) {
+        Optional<String> unreachable) {
     public LifecycleStatus {
         alarms = List.copyOf(alarms);
         warnings = List.copyOf(warnings);
@@ -50,7 +50,7 @@ public record LifecycleStatus(
 
     /** Returns the status of a node whose runtime runs. */
     static LifecycleStatus running(
-            Survey survey, List<Member> listed, List<String> otherAlarms, Optional<String> cannotBeCalled) {
+            Survey survey, List<Member> listed, List<String> otherAlarms, Optional<String> unreachable) {
         History own = survey.self().disk().history().orElseThrow();
         List<String> alarms = new ArrayList<>(otherAlarms);
         survey.leaders().stream()
@@ -67,7 +67,7 @@ public record LifecycleStatus(
                 waitsForOthers,
                 alarms,
                 warnings(survey, listed),
-                cannotBeCalled);
+                unreachable);
     }
 
     private static String whyNotActive(Survey survey) {

@@ -446,9 +446,8 @@ public final class NodeLifecycle implements PeerCallHandler, AutoCloseable {
         next.warnings().stream()
                 .filter(warning -> !status.warnings().contains(warning))
                 .forEach(warning -> LOG.warn("event=membership-warning node={} reason=\"{}\"", id, quotable(warning)));
-        if (!next.cannotBeCalled().equals(status.cannotBeCalled())) {
-            next.cannotBeCalled()
-                    .ifPresent(why -> LOG.warn("event=cannot-be-called node={} reason=\"{}\"", id, quotable(why)));
+        if (!next.unreachable().equals(status.unreachable())) {
+            next.unreachable().ifPresent(why -> LOG.warn("event=unreachable node={} reason=\"{}\"", id, quotable(why)));
         }
         status = next;
     }
