@@ -1,19 +1,16 @@
 package io.github.raftns.e2e.containers;
 
 import static io.github.raftns.e2e.containers.Shell.eventually;
+import static io.github.raftns.it.AgentScenario.awaitNothingLost;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.github.raftns.e2e.kubernetes.YamlNode;
 import io.github.raftns.lab.rocketmq.ApplicationSpec;
 import io.github.raftns.lab.rocketmq.ConsumeMode;
-import io.github.raftns.lab.rocketmq.Send;
 import io.github.raftns.lab.rocketmq.SendMode;
 import io.github.raftns.lab.rocketmq.StockApplication;
-import java.util.HashSet;
 import java.util.List;
-import java.util.Set;
 import java.util.concurrent.atomic.AtomicReference;
-import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -72,7 +69,7 @@ final class BrokerPair {
     /** Waits until sends succeed, and the running consumer has every acknowledged message. */
     void assertNothingIsLost() {
         application.awaitMoreSends(SENDS_PER_SECOND);
-        awaitAllAt(application);
+        awaitNothingLost(application, application);
         LOG.info(
                 "{} of {} sends have failed so far",
                 application.failedSends().size(),
@@ -81,18 +78,7 @@ final class BrokerPair {
 
     /** Shows that the present master has every acknowledged message. */
     void assertNewGroupReadsEverything() throws InterruptedException {
-        awaitAllAt(start(client.consuming(ConsumeMode.PUSH, TOPIC, "late")));
-    }
-
-    private void awaitAllAt(StockApplication consumer) {
-        Set<String> unread = application.sends().stream()
-                .filter(send -> !send.failed())
-                .map(Send::id)
-                .collect(Collectors.toCollection(HashSet::new));
-        eventually("every acknowledged message").untilAsserted(() -> {
-            consumer.receipts().forEach(receipt -> unread.remove(receipt.id()));
-            assertThat(unread).isEmpty();
-        });
+        awaitNothingLost(application, start(client.consuming(ConsumeMode.PUSH, TOPIC, "late")));
     }
 
     /** Returns the group once it is not held, and both present pods are in its SyncStateSet. */

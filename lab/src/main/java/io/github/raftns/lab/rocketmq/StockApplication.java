@@ -48,10 +48,6 @@ public final class StockApplication {
         return "application-" + spec.client();
     }
 
-    private static List<String> mainClass(ApplicationSpec spec, String classPath) {
-        return List.of("-cp", classPath, ApplicationBuild.PACKAGE + "." + spec.program());
-    }
-
     private static List<String> localJava(Lab lab, ApplicationSpec spec, List<String> wrapper) {
         List<String> words = new ArrayList<>(wrapper);
         words.add(spec.javaHome().resolve("bin/java").toString());
@@ -71,18 +67,18 @@ public final class StockApplication {
     /** Starts it through a command such as that of a lab's host, and does not wait. */
     public static StockApplication start(Lab lab, ApplicationSpec spec, List<String> wrapper)
             throws InterruptedException {
-        return new StockApplication(
-                lab, spec, localJava(lab, spec, wrapper), mainClass(spec, ApplicationBuild.classPath(spec)));
+        return startElsewhere(lab, spec, localJava(lab, spec, wrapper), ApplicationBuild.classPath(spec));
     }
 
     /** Starts it from another class path than its own. */
     public static StockApplication startFrom(Lab lab, ApplicationSpec spec, String classPath) {
-        return new StockApplication(lab, spec, localJava(lab, spec, List.of()), mainClass(spec, classPath));
+        return startElsewhere(lab, spec, localJava(lab, spec, List.of()), classPath);
     }
 
-    /** Starts it with a command that runs Java elsewhere, such as in a container, and passes standard input on. */
+    /** Starts it with any command that runs Java, such as in a container, and passes standard input on. */
     public static StockApplication startElsewhere(Lab lab, ApplicationSpec spec, List<String> java, String classPath) {
-        return new StockApplication(lab, spec, java, mainClass(spec, classPath));
+        return new StockApplication(
+                lab, spec, java, List.of("-cp", classPath, ApplicationBuild.PACKAGE + "." + spec.program()));
     }
 
     /** Starts an executable jar that brings its own client and prints the same lines. */
