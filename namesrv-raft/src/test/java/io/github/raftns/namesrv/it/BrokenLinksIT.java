@@ -2,6 +2,8 @@ package io.github.raftns.namesrv.it;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.github.raftns.namesrv.replication.lifecycle.NodeLifecycle;
+import io.github.raftns.testkit.CapturedLog;
 import io.github.raftns.testkit.Group;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -10,6 +12,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.slf4j.event.Level;
 
 /** Checks the faults of links that Raft alone does not notice. */
 @Tag(Group.SLOW)
@@ -20,7 +23,8 @@ class BrokenLinksIT {
 
     @Test
     void aLeaderThatItsFollowersCannotCallHandsOverAndSaysWhy() throws IOException {
-        try (Cluster cluster = Cluster.start(directory, Map.of())) {
+        try (CapturedLog log = new CapturedLog(NodeLifecycle.class);
+                Cluster cluster = Cluster.start(directory, Map.of())) {
             Items items = new Items(cluster, "items");
             int former = cluster.leader();
 
@@ -32,6 +36,10 @@ class BrokenLinksIT {
                     .untilAsserted(() -> assertThat(cluster.status(former).getWarningsList())
                             .anyMatch(line -> line.contains("cannot call this node")));
             assertThat(cluster.status(former).getTroublesList()).noneMatch(line -> line.contains("cannot call"));
+            assertThat(cluster.counter(former, "raftns_unreachable")).isEqualTo(1);
+            assertThat(cluster.others(former)).allMatch(node -> cluster.counter(node, "raftns_unreachable") == 0);
+            assertThat(log.messages(Level.WARN))
+                    .anyMatch(line -> line.matches("event=unreachable node=" + former + " .*cannot call this node.*"));
             items.healAndVerify();
         }
     }
