@@ -76,6 +76,25 @@ final class ImageE2E {
                 .contains("data/raftns-rocksdb", "data/libnetty_");
     }
 
+    /** A JVM without the archive of its own classes cannot record ours. */
+    @Test
+    void aFailedRecordingOfClassesStillGivesAnImageThatServes() throws Exception {
+        String base = Images.REGISTRY + "/java:no-archive";
+        String unrecorded = Images.REGISTRY + "/raftns:no-archive";
+        shell.run("""
+        docker build --quiet --tag $1 - << 'END'
+        FROM eclipse-temurin:17-jre-noble
+        RUN find "$JAVA_HOME/" -name 'classes*.jsa' -delete
+        END
+        """, base);
+
+        assertThat(shell.run("docker build --no-cache --build-arg BASE=$1 --tag $2 .", base, unrecorded))
+                .contains("no class archive was recorded");
+
+        shell.run("docker run -d --name raftns $1", unrecorded);
+        awaitHealth("healthy");
+    }
+
     private void awaitHealth(String state) {
         eventually("the health")
                 .until(() -> shell.run("docker inspect --format '{{.State.Health.Status}}' raftns"), state::equals);

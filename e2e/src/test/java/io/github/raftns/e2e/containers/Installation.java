@@ -73,6 +73,15 @@ final class Installation {
         writtenKeys.add(key);
     }
 
+    /** Deletes three pods with their claims after {@code bootstrapUntil}, and waits until the new ones refuse to start empty. */
+    void loseAllVolumes() throws InterruptedException {
+        kubectl("delete pvc,pod -l app.kubernetes.io/instance=raftns");
+        for (String pod : List.of("raftns-0", "raftns-1", "raftns-2")) {
+            eventually("a waiting pod")
+                    .untilAsserted(() -> assertThat(kubectl("logs " + pod)).contains("raft.bootstrap=never forbids"));
+        }
+    }
+
     /** Checks that so many nodes vote, and have equal states with every written item. */
     void assertHealthy(int voters) throws InterruptedException {
         kubectl("wait --for=jsonpath={.status.readyReplicas}=" + voters + " --timeout=5m statefulset/raftns");

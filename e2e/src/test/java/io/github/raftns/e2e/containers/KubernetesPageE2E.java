@@ -170,12 +170,7 @@ final class KubernetesPageE2E {
     @Order(8)
     void podsWithoutVolumesWaitAndAreRestoredFromABackup() throws Exception {
         nodes.follow("Backup and restore", 1);
-        nodes.kubectl("delete pvc,pod -l app.kubernetes.io/instance=raftns");
-        for (String pod : PODS) {
-            eventually("a waiting pod")
-                    .untilAsserted(
-                            () -> assertThat(nodes.kubectl("logs " + pod)).contains("raft.bootstrap=never forbids"));
-        }
+        nodes.loseAllVolumes();
 
         nodes.follow("Backup and restore", 2);
         nodes.assertHealthy(3);
