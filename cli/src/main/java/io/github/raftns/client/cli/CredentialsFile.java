@@ -1,12 +1,6 @@
 package io.github.raftns.client.cli;
 
 import io.github.raftns.rpc.auth.Credentials;
-import java.io.IOException;
-import java.io.InputStream;
-import java.nio.ByteBuffer;
-import java.nio.charset.CharacterCodingException;
-import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
@@ -35,7 +29,9 @@ final class CredentialsFile {
 
     static Credentials read(Path file) throws CliFailure {
         Map<String, String> values = new HashMap<>();
-        List<String> lines = text(file).lines().toList();
+        List<String> lines = TextFile.read(file, "credentials file", BYTES_MAX, "give one like RocketMQ's tools.yml")
+                .lines()
+                .toList();
         for (int number = 1; number <= lines.size(); number++) {
             String line = lines.get(number - 1);
             if (SKIPPED.matcher(line).matches()) {
@@ -62,24 +58,5 @@ final class CredentialsFile {
                 .filter(Objects::nonNull)
                 .findFirst()
                 .orElseThrow();
-    }
-
-    private static String text(Path file) throws CliFailure {
-        try (InputStream in = Files.newInputStream(file)) {
-            byte[] content = in.readNBytes(BYTES_MAX + 1);
-            if (content.length > BYTES_MAX) {
-                throw new CliFailure(
-                        file + " is too large for a file of credentials; give one like RocketMQ's tools.yml");
-            }
-            return StandardCharsets.UTF_8
-                    .newDecoder()
-                    .decode(ByteBuffer.wrap(content))
-                    .toString()
-                    .replaceFirst("^\\x{feff}", "");
-        } catch (CharacterCodingException otherEncoding) {
-            throw new CliFailure(file + " is not UTF-8 text; save it as UTF-8");
-        } catch (IOException unreadable) {
-            throw new CliFailure("cannot read the credentials file " + file + ": " + FileProblems.text(unreadable));
-        }
     }
 }

@@ -6,6 +6,7 @@ import io.github.raftns.client.api.NameServerException;
 import io.github.raftns.client.api.NodeView;
 import io.github.raftns.client.node.NodeConnection;
 import io.github.raftns.client.node.NodeConnector;
+import io.github.raftns.rpc.model.BrokerAddress;
 import io.github.raftns.rpc.model.BrokerName;
 import io.github.raftns.rpc.model.HostPort;
 import io.github.raftns.rpc.model.KvNamespace;
@@ -64,6 +65,7 @@ import picocli.CommandLine.Spec;
             EventsCommand.class,
             WatchCommand.class,
             KvCommand.class,
+            AddressCommand.class,
             DrainCommand.Drain.class,
             DrainCommand.Undrain.class,
             FailoverCommand.class,
@@ -167,6 +169,7 @@ public final class NsMain {
                 .registerConverter(KvValue.class, text -> converted(text, KvValue::new))
                 .registerConverter(TopicName.class, text -> converted(text, TopicName::new))
                 .registerConverter(BrokerName.class, text -> converted(text, BrokerName::new))
+                .registerConverter(BrokerAddress.class, text -> converted(text, BrokerAddress::new))
                 .registerConverter(Duration.class, text -> converted(text, Timeouts::parse))
                 .registerConverter(NewMember.class, text -> converted(text, NewMember::parse))
                 .registerConverter(int.class, text -> converted(text, Converters::toInt))

@@ -27,6 +27,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.Callable;
+import java.util.concurrent.CompletableFuture;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
@@ -52,6 +53,9 @@ final class RouteCommand implements Callable<Integer> {
             description = "Ask every node and say whether all answer the same bytes; exits with 1 when not.")
     private boolean all;
 
+    @Option(names = "--outer", description = "Show the addresses that a client of the outer port gets.")
+    private boolean outer;
+
     RouteCommand() {}
 
     @Override
@@ -59,13 +63,20 @@ final class RouteCommand implements Callable<Integer> {
         if (topic.isBlank()) {
             throw new CliFailure("the topic's name is blank");
         }
+        if (outer) {
+            OuterPorts.warnUnlessOnEverywhere(ns);
+        }
         return all ? askAll() : askOne();
+    }
+
+    private CompletableFuture<Optional<MarkedRoute>> lookUp(NodeConnection node) {
+        return outer ? node.outerRoute(topic) : node.markedRoute(topic);
     }
 
     private int askOne() throws CliFailure {
         Answer<Optional<MarkedRoute>> answer;
         try (Nodes nodes = ns.connect()) {
-            answer = FirstAnswer.of(ns, nodes, ns.addresses(), node -> node.markedRoute(topic));
+            answer = FirstAnswer.of(ns, nodes, ns.addresses(), this::lookUp);
             Answer<NodeStatus> status = nodes.ask(answer.address(), NodeConnection::status);
             if (status.given()) {
                 ProvisionalNote.print(ns, answer.address(), status.value());
@@ -89,7 +100,7 @@ final class RouteCommand implements Callable<Integer> {
         List<Answer<Optional<MarkedRoute>>> answers;
         try (Nodes nodes = ns.connect()) {
             survey = Survey.take(nodes, ns.addresses());
-            answers = nodes.askAll(survey.addresses(), node -> node.markedRoute(topic));
+            answers = nodes.askAll(survey.addresses(), this::lookUp);
             survey.present().stream()
                     .findFirst()
                     .ifPresent(node -> noteFencedMasters(nodes, node.address(), node.status()));

@@ -116,6 +116,7 @@ final class StatusCommand implements Callable<Integer> {
         if (ports.isOnAnywhere() || leader.getGroupProblemsCount() > 0) {
             ports.warning().ifPresent(warning -> ns.note("warning: " + warning));
         }
+        leader.getAddressWarningsList().forEach(warning -> ns.note("warning: " + warning));
         survey.mixedPoliciesNote().ifPresent(ns::note);
         survey.fencedBrokersNote().ifPresent(ns::note);
         survey.nonMemberNotes().forEach(ns::note);
@@ -135,6 +136,10 @@ final class StatusCommand implements Callable<Integer> {
         }
         if (failover) {
             headers.add("CONTROLLER");
+        }
+        boolean outer = OuterPorts.isOnAnywhere(survey);
+        if (outer) {
+            headers.add("OUTER");
         }
         boolean someAbsent = !survey.absent().isEmpty();
         if (someAbsent) {
@@ -162,6 +167,9 @@ final class StatusCommand implements Callable<Integer> {
             }
             if (failover) {
                 row.add(ControllerPorts.text(status));
+            }
+            if (outer) {
+                row.add(status.getOuterPort() == 0 ? "off" : status.getOuterPort());
             }
             if (someAbsent) {
                 row.add("");
@@ -224,6 +232,8 @@ final class StatusCommand implements Callable<Integer> {
             }
             Json.texts(json, "groupProblems", status.getGroupProblemsList());
             Json.texts(json, "groupWarnings", status.getGroupWarningsList());
+            json.writeNumberField("outerPort", status.getOuterPort());
+            Json.texts(json, "addressWarnings", status.getAddressWarningsList());
             json.writeEndObject();
         }
         for (Survey.Absent node : survey.absent()) {

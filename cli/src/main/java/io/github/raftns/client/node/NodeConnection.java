@@ -4,8 +4,13 @@ import com.google.protobuf.InvalidProtocolBufferException;
 import com.google.protobuf.MessageLite;
 import com.google.protobuf.Parser;
 import io.github.raftns.rpc.client.RpcConnection;
+import io.github.raftns.rpc.codec.BodyDialect;
+import io.github.raftns.rpc.codec.BodyException;
+import io.github.raftns.rpc.codec.KvTableBody;
+import io.github.raftns.rpc.codec.RouteBody;
 import io.github.raftns.rpc.message.ExtensionFields;
 import io.github.raftns.rpc.message.IncomingResponse;
+import io.github.raftns.rpc.message.OuterAddresses;
 import io.github.raftns.rpc.message.OutgoingRequest;
 import io.github.raftns.rpc.message.RequestCode;
 import io.github.raftns.rpc.message.RequestText;
@@ -15,6 +20,7 @@ import io.github.raftns.rpc.model.HostPort;
 import io.github.raftns.rpc.model.KvKey;
 import io.github.raftns.rpc.model.KvNamespace;
 import io.github.raftns.rpc.model.KvValue;
+import io.github.raftns.rpc.model.OuterAddressItem;
 import io.github.raftns.rpc.wire.AdminReply;
 import io.github.raftns.rpc.wire.AdminRequest;
 import io.github.raftns.rpc.wire.BrokerTable;
@@ -43,6 +49,7 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
 import java.util.function.Function;
 
 /**
@@ -178,6 +185,27 @@ public final class NodeConnection implements AutoCloseable {
                     .apply(response)
                     .thenApply(found -> found.map(body -> new MarkedRoute(body, mark)));
         });
+    }
+
+    /** Returns what the node's outer port would answer, which need not be on or within reach. */
+    public CompletableFuture<Optional<MarkedRoute>> outerRoute(String topic) {
+        return markedRoute(topic)
+                .thenCombine(
+                        kvTable(OuterAddressItem.NAMESPACE),
+                        (found, items) ->
+                                items.isEmpty() ? found : found.map(route -> withOuterAddresses(route, items.get())));
+    }
+
+    private static MarkedRoute withOuterAddresses(MarkedRoute route, EncodedBody items) {
+        try {
+            OuterAddresses addresses = new OuterAddresses(KvTableBody.decode(items));
+            return new MarkedRoute(
+                    RouteBody.encode(addresses.applyTo(RouteBody.decode(route.body())), BodyDialect.STANDARD),
+                    route.orderMark());
+        } catch (BodyException unreadable) {
+            throw new CompletionException(
+                    new CallFailed("its answer cannot be read: " + unreadable.getMessage(), unreadable));
+        }
     }
 
     /** The names of all topics, as the JSON that the node sent. */

@@ -35,8 +35,8 @@ public final class Haproxy {
     public static Haproxy start(Lab lab, List<String> wrapper, Map<HostPort, HostPort> servers) throws IOException {
         StringBuilder config =
                 new StringBuilder("defaults\n mode tcp\n timeout connect 1s\n timeout client 5m\n timeout server 5m\n");
-        servers.forEach((front, server) ->
-                config.append("listen %1$s%n bind %1$s%n server only %2$s%n".formatted(front, server)));
+        servers.forEach((front, server) -> config.append("listen %1$s:%2$d%n bind %1$s:%2$d%n server only %3$s%n"
+                .formatted(front.host(), front.port(), server)));
         Path file = Files.writeString(Files.createTempFile(lab.directory("haproxy"), "haproxy", ".cfg"), config);
         List<String> command = new ArrayList<>(wrapper);
         command.addAll(List.of("setpriv", "--pdeathsig", "KILL", "haproxy", "-db", "-n", "200", "-f", file.toString()));

@@ -29,6 +29,9 @@ public final class RaftnsNode {
     /** With this setting, a node also gets a controller port. */
     public static final Map<String, String> WITH_CONTROLLER = Map.of("enableControllerInNamesrv", "true");
 
+    /** Among the settings of a node, this gives it a free outer port. */
+    public static final Map<String, String> WITH_OUTER_PORT = Map.of("raft.outerPort", "any");
+
     private static final String CONFIG = "node.properties";
     private static final Duration HTTP_TIMEOUT = Duration.ofSeconds(2);
 
@@ -116,6 +119,9 @@ public final class RaftnsNode {
             properties.put("raft.controllerPort", Integer.toString(lab.freePort()));
         }
         properties.putAll(extra);
+        if (extra.entrySet().containsAll(WITH_OUTER_PORT.entrySet())) {
+            properties.put("raft.outerPort", Integer.toString(lab.freePort()));
+        }
         Path config = PropertiesFile.write(home.resolve(CONFIG), properties);
         JavaProgram program = NodeProgram.of(home, flags, "-c", config.toString())
                 .withClassPath(classPath)
@@ -171,6 +177,10 @@ public final class RaftnsNode {
 
     public HostPort controllerAddress() {
         return new HostPort(ports.host(), Integer.parseInt(properties.get("raft.controllerPort")));
+    }
+
+    public HostPort outerAddress() {
+        return new HostPort(ports.host(), Integer.parseInt(properties.get("raft.outerPort")));
     }
 
     /** As clients name it. */

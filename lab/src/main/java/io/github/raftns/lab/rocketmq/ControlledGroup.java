@@ -51,15 +51,20 @@ public record ControlledGroup(
     public static ControlledGroup start(
             Lab lab, BrokerSpec master, int size, List<HostPort> controllers, List<String> topics)
             throws InterruptedException {
-        BrokerSpec spec = master.asSlave(-1)
-                .with("enableControllerMode", "true")
-                .with("allAckInSyncStateSet", "true")
-                .with("controllerAddr", joined(controllers));
+        BrokerSpec spec = replicaOf(master, controllers);
         List<StockBroker> brokers = new ArrayList<>();
         for (int i = 0; i < size; i++) {
             brokers.add(StockBroker.startWithTopics(lab, spec, topics));
         }
         return new ControlledGroup(spec.name(), brokers, controllers);
+    }
+
+    /** Describes the same broker as a replica in controller mode. */
+    public static BrokerSpec replicaOf(BrokerSpec master, List<HostPort> controllers) {
+        return master.asSlave(-1)
+                .with("enableControllerMode", "true")
+                .with("allAckInSyncStateSet", "true")
+                .with("controllerAddr", joined(controllers));
     }
 
     /** Returns addresses as a broker's file lists them. */

@@ -47,6 +47,13 @@ final class ConfiguredLimits {
                 .withFrame(defaults.frame().withFrameBytesMax(config.frameBytesMax()));
     }
 
+    /** Outer clients get less direct memory, so that the main port can still have all of its own. */
+    static ServerLimits outerServer(NodeConfig config) {
+        ServerLimits main = server(config);
+        return main.withUnreadBytesMax(main.unreadBytesMax() / 4)
+                .withFrame(main.frame().withUnfinishedBytesMax(config.frameBytesMax()));
+    }
+
     static LivenessLimits liveness(NodeConfig config) {
         LivenessConfig times = config.liveness();
         return LivenessLimits.DEFAULT

@@ -438,12 +438,28 @@ final class NodeAssembly {
                 () -> OpenFiles.ofProcess().controllerConnections(views.view().brokerCount(), failoverReplicas()));
     }
 
+    /** The outer port has its own handlers, and so its own limits on the requests in flight. */
+    RpcServer bindOuter() throws IOException {
+        return RpcServer.bind(
+                new InetSocketAddress(config.bindAddress(), config.outer().port()),
+                HandlerWiring.createOuterRouter(dependencies(metrics, security.access), handlerLimits(), clients),
+                ConfiguredLimits.outerServer(config),
+                loops,
+                security.remoting,
+                () -> clientConnections().outer());
+    }
+
     /** Returns how many connections the remoting port may have now. */
     int connectionsMax() {
+        return clientConnections().main();
+    }
+
+    private OpenFiles.ClientConnections clientConnections() {
         return OpenFiles.ofProcess()
-                .remotingConnections(
+                .clientConnections(
                         views.view().brokerCount(),
-                        config.failover().isOn() ? OptionalInt.of(failoverReplicas()) : OptionalInt.empty());
+                        config.failover().isOn() ? OptionalInt.of(failoverReplicas()) : OptionalInt.empty(),
+                        config.outer().connectionsMax());
     }
 
     private int failoverReplicas() {
@@ -465,7 +481,8 @@ final class NodeAssembly {
                         config.self(),
                         ProcessHandle.current().pid(),
                         RunningBuild.VERSION,
-                        config.members()),
+                        config.members(),
+                        config.outer().port()),
                 new ConfiguredNode(config),
                 views,
                 leadership,

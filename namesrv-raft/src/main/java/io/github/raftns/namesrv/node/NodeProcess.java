@@ -75,6 +75,9 @@ final class NodeProcess {
                     config.bindAddress(),
                     config.failover().port());
         }
+        if (config.outer().isOn()) {
+            Ports.probe("raft.outerPort", config.bindAddress(), config.outer().port());
+        }
         LOG.info(
                 "event=starting version={} node={} java={} build={} dataDir={}",
                 RunningBuild.VERSION,

@@ -48,15 +48,21 @@ record OpenFiles(long limit, int cores) {
         return withinDefault(part() + Math.min(ofBrokers, forPorts() / 4));
     }
 
+    /** Holds how many connections the main and the outer port may have. */
+    record ClientConnections(int main, int outer) {}
+
     /**
      * Leaves one file for each broker, because a node keeps at most one connection to probe it.
      *
      * @param replicas empty without a controller port
+     * @param outerMax the outer port gets no more than this, nor more than a third, since the brokers use the main port
      */
-    int remotingConnections(int brokers, OptionalInt replicas) {
+    ClientConnections clientConnections(int brokers, OptionalInt replicas, int outerMax) {
         long dials = Math.min(brokers, forPorts() / 3);
         int controller = replicas.isPresent() ? controllerConnections(brokers, replicas.getAsInt()) : 0;
-        return withinDefault(forPorts() - dials - httpConnections() - controller);
+        long both = forPorts() - dials - httpConnections() - controller;
+        int outer = (int) Math.min(outerMax, both / 3);
+        return new ClientConnections(withinDefault(both - outer), outer);
     }
 
     private long part() {

@@ -16,7 +16,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Opens and closes the port on which a node serves brokers and clients, and with it the controller port.
+ * Opens and closes the port on which a node serves brokers and clients, and with it the controller and outer ports.
  * The port opens at most once, and never after
  * it has been closed. Thread-safe; the socket is bound on a worker thread.
  */
@@ -67,8 +67,8 @@ final class RemotingPort {
         } catch (IOException taken) {
             // Reported outside the lock, which the thread that closes the node needs.
             fatal.fault(
-                    (parts.config.failover().isOn() ? "listenPort or raft.controllerPort: " : "listenPort: ")
-                            + taken.getMessage(),
+                    "listenPort" + (parts.config.failover().isOn() ? " or raft.controllerPort" : "")
+                            + (parts.config.outer().isOn() ? " or raft.outerPort" : "") + ": " + taken.getMessage(),
                     taken);
             return;
         }
@@ -86,6 +86,9 @@ final class RemotingPort {
             servers.add(parts.bindServer(address, parts.metrics, parts.security.access));
             if (parts.config.failover().isOn()) {
                 servers.add(parts.bindController(parts.config.failover().port()));
+            }
+            if (parts.config.outer().isOn()) {
+                servers.add(parts.bindOuter());
             }
             // A leader without the controller port elects too, by the heartbeats that reach the other members.
             parts.failover.start();

@@ -12,9 +12,16 @@ import java.util.Objects;
  * @param self this node as configured
  * @param version the raftns version
  * @param members the nodes of {@code raft.peers}, which stand in for the membership until the state has one
+ * @param outerPort 0 if it has none
  */
 public record NodeInfo(
-        String clusterId, History history, Member self, long processId, String version, List<Member> members) {
+        String clusterId,
+        History history,
+        Member self,
+        long processId,
+        String version,
+        List<Member> members,
+        int outerPort) {
     public NodeInfo {
         Objects.requireNonNull(clusterId, "clusterId");
         Objects.requireNonNull(self, "self");

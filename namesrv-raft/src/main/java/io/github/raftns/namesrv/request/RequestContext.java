@@ -3,6 +3,7 @@ package io.github.raftns.namesrv.request;
 import io.github.raftns.namesrv.request.access.Decision;
 import io.github.raftns.namesrv.state.command.Outcome;
 import io.github.raftns.namesrv.state.command.ReplicaRecord;
+import io.github.raftns.namesrv.state.view.AddressView;
 import io.github.raftns.namesrv.state.view.RouteView;
 import io.github.raftns.rpc.message.RequestHeader;
 import io.github.raftns.rpc.message.Response;
@@ -93,6 +94,11 @@ public final class RequestContext {
 
     public RouteView view() {
         return view;
+    }
+
+    /** Returns which addresses of the brokers the sender gets. */
+    public AddressView addresses() {
+        return node.addresses();
     }
 
     /** Switches to the newest view and returns it. Call it after a wait or a write. */

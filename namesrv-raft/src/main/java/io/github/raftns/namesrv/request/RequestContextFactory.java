@@ -4,6 +4,7 @@ import io.github.raftns.namesrv.replication.leadership.LeaderAge;
 import io.github.raftns.namesrv.replication.leadership.Leadership;
 import io.github.raftns.namesrv.replication.leadership.LeadershipWatch;
 import io.github.raftns.namesrv.request.access.Decision;
+import io.github.raftns.namesrv.state.view.AddressView;
 import io.github.raftns.namesrv.state.view.RouteView;
 import io.github.raftns.rpc.message.NodeStamp;
 import io.github.raftns.rpc.server.Call;
@@ -16,6 +17,7 @@ import java.util.function.Supplier;
  */
 public final class RequestContextFactory {
     private final String nodeId;
+    private final AddressView addresses;
     private final Supplier<RouteView> views;
     private final LeadershipWatch leadership;
     private final LeaderAge leaderAge;
@@ -24,12 +26,14 @@ public final class RequestContextFactory {
 
     public RequestContextFactory(
             String nodeId,
+            AddressView addresses,
             Supplier<RouteView> views,
             LeadershipWatch leadership,
             LeaderAge leaderAge,
             MonotonicClock clock,
             RequestTimer timer) {
         this.nodeId = nodeId;
+        this.addresses = addresses;
         this.views = views;
         this.leadership = leadership;
         this.leaderAge = leaderAge;
@@ -44,11 +48,15 @@ public final class RequestContextFactory {
 
     /** Returns a factory whose contexts read other views. */
     public RequestContextFactory reading(Supplier<RouteView> other) {
-        return new RequestContextFactory(nodeId, other, leadership, leaderAge, clock, timer);
+        return new RequestContextFactory(nodeId, addresses, other, leadership, leaderAge, clock, timer);
     }
 
     public RouteView currentView() {
         return views.get();
+    }
+
+    AddressView addresses() {
+        return addresses;
     }
 
     long nanoTime() {
@@ -63,6 +71,7 @@ public final class RequestContextFactory {
         return leadership.current().hasLeader();
     }
 
+    /** Outer clients are not told the leader's address, which they could not reach. */
     NodeStamp stamp(RouteView view) {
         Leadership current = leadership.current();
         return new NodeStamp(
@@ -70,6 +79,7 @@ public final class RequestContextFactory {
                 current.term(),
                 nodeId,
                 current.leader()
+                        .filter(leader -> addresses == AddressView.REGISTERED)
                         .map(leader -> leader.id() + "@" + leader.remoting())
                         .orElse(""),
                 leaderAge.millis());

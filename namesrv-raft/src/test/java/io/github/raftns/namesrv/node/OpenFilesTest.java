@@ -13,9 +13,10 @@ class OpenFilesTest {
     void thePortsLeaveFilesForTheDiskThePeersAndTheBrokers(int limit, int cores, int brokers) {
         OpenFiles files = new OpenFiles(limit, cores);
 
-        int connections = files.remotingConnections(brokers, OptionalInt.of(brokers))
-                + files.controllerConnections(brokers, brokers)
-                + files.httpConnections();
+        int connections =
+                files.clientConnections(brokers, OptionalInt.of(brokers), 0).main()
+                        + files.controllerConnections(brokers, brokers)
+                        + files.httpConnections();
 
         assertThat(connections).isBetween(limit / 3, limit - 256 - brokers);
     }
@@ -24,20 +25,35 @@ class OpenFilesTest {
     void nearlyAllOfACommonLimitGoesToTheRemotingPort() {
         OpenFiles files = new OpenFiles(4_096, 2);
 
-        assertThat(files.remotingConnections(1, OptionalInt.of(0))).isGreaterThan(3_700);
-        assertThat(files.remotingConnections(300, OptionalInt.of(0))).isGreaterThan(3_100);
+        assertThat(files.clientConnections(1, OptionalInt.of(0), 0).main()).isGreaterThan(3_700);
+        assertThat(files.clientConnections(300, OptionalInt.of(0), 0).main()).isGreaterThan(3_100);
         assertThat(files.controllerConnections(300, 0)).isGreaterThan(300);
     }
 
     @Test
     void theLimitOfTheSystemdUnitAllowsAllConnections() {
-        assertThat(new OpenFiles(65_536, 64).remotingConnections(1_000, OptionalInt.of(1_000)))
+        assertThat(new OpenFiles(65_536, 64)
+                        .clientConnections(1_000, OptionalInt.of(1_000), 0)
+                        .main())
                 .isEqualTo(20_000);
     }
 
     @Test
     void neitherManyBrokersNorATinyLimitCloseTheRemotingPort() {
-        assertThat(new OpenFiles(200, 64).remotingConnections(10_000, OptionalInt.of(10_000)))
+        assertThat(new OpenFiles(200, 64)
+                        .clientConnections(10_000, OptionalInt.of(10_000), 0)
+                        .main())
                 .isGreaterThan(16);
+    }
+
+    @Test
+    void theOuterPortTakesItsFilesFromTheMainPortAndAtMostAThird() {
+        OpenFiles files = new OpenFiles(4_096, 2);
+        int both = files.clientConnections(10, OptionalInt.empty(), 0).main();
+
+        assertThat(files.clientConnections(10, OptionalInt.empty(), 100))
+                .isEqualTo(new OpenFiles.ClientConnections(both - 100, 100));
+        assertThat(files.clientConnections(10, OptionalInt.empty(), 10_000))
+                .isEqualTo(new OpenFiles.ClientConnections(both - both / 3, both / 3));
     }
 }

@@ -3,6 +3,7 @@ package io.github.raftns.namesrv.request;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.github.raftns.namesrv.request.access.Decision;
+import io.github.raftns.namesrv.state.view.AddressView;
 import io.github.raftns.namesrv.testing.RecordedCall;
 import io.github.raftns.namesrv.testing.TestNode;
 import io.github.raftns.rpc.message.ClusterInfoRequest;
@@ -33,7 +34,13 @@ class RequestContextTest {
     void oneThatIsOverHoldsNoView(Consumer<RequestContext> end) {
         RequestHeader header = new RequestHeader(0, 0, 1, false, HeaderForm.JSON, null);
         RequestContextFactory contexts = new RequestContextFactory(
-                "n1", node.log.window()::view, node.leadership, () -> 0, node.time, new IgnoringTimer());
+                "n1",
+                AddressView.REGISTERED,
+                node.log.window()::view,
+                node.leadership,
+                () -> 0,
+                node.time,
+                new IgnoringTimer());
         RequestContext context =
                 contexts.create(new RecordedCall(header, new ClusterInfoRequest(), node.peer), Decision.UNCHECKED);
         assertThat(context.view()).isNotNull();

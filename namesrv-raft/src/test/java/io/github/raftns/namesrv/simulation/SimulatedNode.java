@@ -334,7 +334,7 @@ final class SimulatedNode {
         PauseDetector pauses = new PauseDetector(time);
         router = HandlerWiring.createRouter(
                 new HandlerDependencies(
-                        new NodeInfo("simulated", History.first(new UUID(0, 1)), member(), number, "1", members),
+                        new NodeInfo("simulated", History.first(new UUID(0, 1)), member(), number, "1", members, 0),
                         new NoConfiguration(),
                         views,
                         leadership,

@@ -156,7 +156,7 @@ public final class TestNode {
                         Nodes.N1.id(), leadership, proposals, forwarder, barrier, time, time, Runnable::run, metrics),
                 SubmitLimits.DEFAULT);
         HandlerDependencies dependencies = new HandlerDependencies(
-                new NodeInfo("test", HISTORY, Nodes.N1, 42, "1.0", List.of(Nodes.N1, Nodes.N2, Nodes.N3)),
+                new NodeInfo("test", HISTORY, Nodes.N1, 42, "1.0", List.of(Nodes.N1, Nodes.N2, Nodes.N3), 0),
                 configuration,
                 log.window(),
                 leadership,

@@ -105,6 +105,8 @@ public final class ConfigReader {
         TlsSettings tls = TlsProperties.read(values, inputs.defaultTlsFile(), misplacedTls);
         SecurityConfig security = SecurityConfig.read(values, tls);
         FailoverConfig failover = FailoverConfig.read(values, self, httpPort);
+        OuterPortConfig outer =
+                OuterPortConfig.read(values, List.of(listenPort, self.raft().port(), httpPort, failover.port()));
         EffectiveValues effective = values.effective();
         return new NodeConfig(
                 clusterId,
@@ -129,6 +131,7 @@ public final class ConfigReader {
                 new HealthConfig(values.value(Settings.STUCK_AFTER), values.value(Settings.MIN_FREE_BYTES)),
                 liveness(),
                 failover,
+                outer,
                 tls,
                 security,
                 log(dataDirectory),

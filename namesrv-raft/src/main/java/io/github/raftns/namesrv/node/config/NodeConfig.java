@@ -57,6 +57,7 @@ public record NodeConfig(
         HealthConfig health,
         LivenessConfig liveness,
         FailoverConfig failover,
+        OuterPortConfig outer,
         TlsSettings tls,
         SecurityConfig security,
         Optional<LogConfig> log,

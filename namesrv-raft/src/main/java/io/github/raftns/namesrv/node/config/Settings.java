@@ -82,6 +82,13 @@ final class Settings {
             add(Setting.of("enableControllerInNamesrv", "false", Values.FLAG, Values::flag));
     static final Setting<Integer> CONTROLLER_PORT =
             add(Setting.of("raft.controllerPort", "0", Values.OPTIONAL_PORT, Values::optionalPort));
+    static final Setting<Integer> OUTER_PORT =
+            add(Setting.of("raft.outerPort", "0", Values.OPTIONAL_PORT, Values::optionalPort));
+    static final Setting<Integer> OUTER_CONNECTIONS_MAX = add(Setting.of(
+            "raft.outerConnectionsMax",
+            "10000",
+            "a number of connections, 1 to 20000",
+            text -> Values.between(1, 20_000, text)));
     static final Setting<ElectionProfile> PROFILE =
             add(Setting.of("raft.profile", "steady", ElectionProfile.FORM, ElectionProfile::of));
     static final Setting<Duration> ELECTION_TIMEOUT = add(Setting.of(

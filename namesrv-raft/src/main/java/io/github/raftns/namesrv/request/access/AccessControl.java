@@ -186,6 +186,15 @@ public final class AccessControl {
                 enforced ? Optional.of(what + " is refused: " + reason) : Optional.empty());
     }
 
+    /** Counts and logs a refusal that is not the policy's. */
+    void recordRefusal(Call call, Decision sender, String reason) {
+        refusals.record(
+                RefusalLog.Result.REFUSED,
+                sender.requesterAt(call.peer().host()),
+                RequestText.of(call.header().code()),
+                reason);
+    }
+
     private Proof proofOf(Call call) {
         Optional<Proof.Key> key = call.signed().map(signed -> keyOf(signed, call.request()));
         Peer peer = call.peer();

@@ -3,6 +3,7 @@ package io.github.raftns.namesrv.server.console;
 import com.fasterxml.jackson.core.JsonGenerator;
 import io.github.raftns.namesrv.state.command.FailoverGroup;
 import io.github.raftns.namesrv.state.inspect.LostBrokers;
+import io.github.raftns.namesrv.state.inspect.OuterAddressReport;
 import io.github.raftns.namesrv.state.view.GroupView;
 import io.github.raftns.namesrv.state.view.RouteView;
 import io.github.raftns.rpc.inspect.GroupHealth;
@@ -18,7 +19,7 @@ import java.util.stream.Stream;
 
 /**
  * Answers {@code /api/problems} with the names that lack a master or are held, the lost brokers, the failover groups
- * without a successor, the avoided brokers and the old wipes.
+ * without a successor, the avoided brokers, the old wipes, and the outer addresses that are missing or ignored.
  */
 final class ProblemList {
     private final List<Problem> problems = new ArrayList<>();
@@ -63,6 +64,20 @@ final class ProblemList {
                 .filter(group -> group.hasOldWipe(nowMillis))
                 .map(group -> new Problem(
                         "old-wipe", group.name().value(), "", group.row().mask().sinceMillis())));
+        OuterAddressReport outer = new OuterAddressReport(view);
+        add(outer.brokersWithoutItem()
+                .map(broker -> new Problem(
+                        "no-outer-address",
+                        broker.name().value(),
+                        broker.address().value(),
+                        0)));
+        add(outer.ignoredKeys().stream().map(ProblemList::ignoredOuterAddress));
+    }
+
+    /** A malformed key may lack the registered address. */
+    private static Problem ignoredOuterAddress(String key) {
+        String[] parts = key.split("@(?=[^@]*$)", 2);
+        return new Problem("bad-outer-address", parts[0], parts.length > 1 ? parts[1] : "", 0);
     }
 
     private static Stream<String> names(List<GroupHealth> groups, Predicate<GroupHealth> wanted) {

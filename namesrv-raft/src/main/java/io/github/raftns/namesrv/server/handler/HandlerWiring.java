@@ -19,8 +19,11 @@ import io.github.raftns.namesrv.broker.registration.TopicRemover;
 import io.github.raftns.namesrv.broker.registration.UnregisterBrokerHandler;
 import io.github.raftns.namesrv.request.HandlerLimits;
 import io.github.raftns.namesrv.request.RequestContextFactory;
+import io.github.raftns.namesrv.request.access.OuterPortRules;
+import io.github.raftns.namesrv.state.view.AddressView;
 import io.github.raftns.rpc.model.HostPort;
 import io.github.raftns.rpc.server.RequestHandler;
+import java.util.Optional;
 
 /**
  * Builds the request handlers of a node and the {@link RequestRouter} in front of them. It is the only class that reads
@@ -40,12 +43,14 @@ public final class HandlerWiring {
     private final WorkerReplies workerReplies;
     private final AdminWrites adminWrites;
 
-    private HandlerWiring(HandlerDependencies node, HandlerLimits limits, ConnectedClients clients) {
+    private HandlerWiring(
+            HandlerDependencies node, HandlerLimits limits, ConnectedClients clients, AddressView addresses) {
         this.clients = clients;
         this.node = node;
         this.limits = limits;
         this.contexts = new RequestContextFactory(
                 node.nodeInfo().self().id().value(),
+                addresses,
                 node.views()::view,
                 node.leadership(),
                 node.leaderAge(),
@@ -72,13 +77,21 @@ public final class HandlerWiring {
     /** Returns a router that keeps its connections in the given list. */
     public static RequestRouter createRouter(
             HandlerDependencies dependencies, HandlerLimits limits, ConnectedClients clients) {
-        return new HandlerWiring(dependencies, limits, clients).router();
+        return new HandlerWiring(dependencies, limits, clients, AddressView.REGISTERED).router(Optional.empty());
+    }
+
+    /** Returns the router of the outer port. */
+    public static RequestRouter createOuterRouter(
+            HandlerDependencies node, HandlerLimits limits, ConnectedClients clients) {
+        OuterPortRules rules = new OuterPortRules(
+                node.access(), node.nodeInfo().self().remoting().port());
+        return new HandlerWiring(node, limits, clients, AddressView.OUTER).router(Optional.of(rules));
     }
 
     /** Returns the handler of the controller port. */
     public static RequestHandler createControllerRouter(
             HandlerDependencies node, HandlerLimits limits, FailoverService failover) {
-        HandlerWiring wiring = new HandlerWiring(node, limits, new ConnectedClients());
+        HandlerWiring wiring = new HandlerWiring(node, limits, new ConnectedClients(), AddressView.REGISTERED);
         return new ControllerRouter(
                 node.nodeInfo().self(),
                 node.controllerAddress().orElseThrow(),
@@ -88,10 +101,11 @@ public final class HandlerWiring {
                 new ConfigHandler(node.configuration(), wiring.adminWrites));
     }
 
-    private RequestRouter router() {
+    private RequestRouter router(Optional<OuterPortRules> outerPort) {
         return new RequestRouter(
                 node.nodeInfo().history().id().toString(),
                 node.access(),
+                outerPort,
                 contexts,
                 connectionTracker(),
                 clients,

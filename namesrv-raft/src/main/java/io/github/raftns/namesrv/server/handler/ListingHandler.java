@@ -40,7 +40,10 @@ final class ListingHandler {
 
     void clusterInfo(RequestContext context) {
         RouteView view = context.view();
-        answer(context, view.isClusterInfoEncoded() || view.brokerCount() <= INLINE_MAX, RouteView::clusterInfo);
+        answer(
+                context,
+                view.isClusterInfoEncoded(context.addresses()) || view.brokerCount() <= INLINE_MAX,
+                latest -> latest.clusterInfo(context.addresses()));
     }
 
     void topicList(RequestContext context) {
@@ -62,7 +65,7 @@ final class ListingHandler {
 
     /** Lists the system topics. As in stock RocketMQ, no setting disables this listing. */
     void systemTopics(RequestContext context) {
-        answer(context, context.view().brokerCount() <= INLINE_MAX, RouteView::systemTopics);
+        answer(context, context.view().brokerCount() <= INLINE_MAX, view -> view.systemTopics(context.addresses()));
     }
 
     private void filteredTopics(RequestContext context, Function<RouteView, EncodedBody> body) {

@@ -7,6 +7,7 @@ import io.github.raftns.namesrv.request.HandlerLimits;
 import io.github.raftns.namesrv.request.RequestContext;
 import io.github.raftns.namesrv.request.admission.AdmissionControl;
 import io.github.raftns.namesrv.request.admission.Permit;
+import io.github.raftns.namesrv.state.view.AddressView;
 import io.github.raftns.namesrv.state.view.Configuration;
 import io.github.raftns.namesrv.state.view.RouteView;
 import io.github.raftns.rpc.message.FrameworkReplies;
@@ -74,16 +75,18 @@ final class LookupRouteHandler {
 
     /** Replies and returns true, unless the topic is unknown and this node may be out of date. */
     private boolean tryAnswer(RequestContext context, LookupRouteRequest request) {
-        Optional<EncodedBody> route = route(context.view(), request);
+        Optional<EncodedBody> route = route(context.view(), request, context.addresses());
         if (route.isEmpty()) {
             if (!hasRecentLeaderContact()) {
                 return false;
             }
-            route = route(context.refreshView(), request); // the leader contact may have added the topic
+            // The leader contact may have added the topic.
+            route = route(context.refreshView(), request, context.addresses());
         }
         if (route.isPresent()) {
             metrics.lookup(LookupResult.FOUND);
-            if (Configuration.isMemberGroupTopic(request.topic())) {
+            // Outer clients copy from no master, and must not use up the checks that slaves need.
+            if (Configuration.isMemberGroupTopic(request.topic()) && context.addresses() == AddressView.REGISTERED) {
                 memberGroups.handle(context, request);
             } else {
                 context.reply(Response.ok(route.get()));
@@ -95,8 +98,8 @@ final class LookupRouteHandler {
         return true;
     }
 
-    private static Optional<EncodedBody> route(RouteView view, LookupRouteRequest request) {
-        return view.route(request.topic(), request.standardJson(), request.zone());
+    private static Optional<EncodedBody> route(RouteView view, LookupRouteRequest request, AddressView addresses) {
+        return view.route(request.topic(), request.standardJson(), request.zone(), addresses);
     }
 
     private boolean hasRecentLeaderContact() {

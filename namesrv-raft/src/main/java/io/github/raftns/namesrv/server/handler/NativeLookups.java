@@ -74,7 +74,8 @@ final class NativeLookups {
         }
         boolean upToDate = isUpToDate(context); // before the view is read: the leader contact may add the topic
         RouteView view = context.refreshView();
-        Optional<EncodedBody> route = view.route(request.topic(), request.standardJson(), request.zone());
+        Optional<EncodedBody> route =
+                view.route(request.topic(), request.standardJson(), request.zone(), context.addresses());
         if (route.isEmpty()) {
             metrics.lookup(upToDate ? LookupResult.UNKNOWN_TOPIC : LookupResult.UNSURE);
             context.reply(
@@ -88,7 +89,7 @@ final class NativeLookups {
         }
         SortedMap<String, String> fields = new TreeMap<>();
         if (request.zone() == null) {
-            String tag = view.routeTag(request.topic());
+            String tag = view.routeTag(request.topic(), context.addresses());
             fields.put(ExtensionFields.TAG, tag);
             if (tag.equals(context.header().extensions().tag())) {
                 metrics.lookup(LookupResult.NOT_CHANGED);

@@ -19,6 +19,7 @@ import io.github.raftns.namesrv.state.command.GroupRecord;
 import io.github.raftns.namesrv.state.command.ReplicaRecord;
 import io.github.raftns.namesrv.state.inspect.FenceReasons;
 import io.github.raftns.namesrv.state.inspect.GroupReport;
+import io.github.raftns.namesrv.state.inspect.OuterAddressReport;
 import io.github.raftns.namesrv.state.view.GroupView;
 import io.github.raftns.namesrv.state.view.RouteView;
 import io.github.raftns.rpc.model.ActingMaster;
@@ -106,10 +107,12 @@ final class NativeReplies {
                 .setAccessMode(health.security().accessMode())
                 .setAccessPolicyDigest(health.security().accessPolicyDigest())
                 .setRaftTlsMode(health.security().raftTlsMode())
-                .setControllerPort(controllerPort);
+                .setControllerPort(controllerPort)
+                .setOuterPort(nodeInfo.outerPort());
         if (withGroups && raft.isLeader()) { // a follower may not hear every broker
             GroupReport groups = new GroupReport(failoverGroups.get(), view);
             status.addAllGroupProblems(groups.problems()).addAllGroupWarnings(groups.warnings());
+            status.addAllAddressWarnings(new OuterAddressReport(view).warnings());
         }
         List<String> restricted = health.security().operatorWarnings();
         if (forOperator) {

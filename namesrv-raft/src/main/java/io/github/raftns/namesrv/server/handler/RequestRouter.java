@@ -12,6 +12,7 @@ import io.github.raftns.namesrv.request.RequestContextFactory;
 import io.github.raftns.namesrv.request.access.AccessControl;
 import io.github.raftns.namesrv.request.access.BrokerScope;
 import io.github.raftns.namesrv.request.access.Decision;
+import io.github.raftns.namesrv.request.access.OuterPortRules;
 import io.github.raftns.namesrv.request.access.Privilege;
 import io.github.raftns.namesrv.state.view.GroupView;
 import io.github.raftns.rpc.message.ChangePermissionRequest;
@@ -55,8 +56,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Dispatches each decoded request on the remoting port to its handler, unless {@link AccessControl} refuses it. {@code
- * rpc.server} calls it on the connection's event loop. Connection events are passed on to the {@link ConnectionTracker}.
+ * Dispatches each decoded request on the main or the outer port to its handler, unless {@link AccessControl} or
+ * the {@link OuterPortRules} refuse it. {@code rpc.server} calls it on the connection's event loop. Connection events
+ * are passed on to the {@link ConnectionTracker}.
  *
  * <p>To add a request code:
  *
@@ -65,7 +67,7 @@ import org.slf4j.LoggerFactory;
  *       RequestVisitor}, and a case in {@code RequestDecoder}.
  *   <li>Implement the new visitor method in {@link Dispatch}. Wrap a read in {@link FreshReads#whenFresh}, and send a
  *       write through {@link AdminWrites}.
- *   <li>Give the code its roles in {@link Privilege#of}.
+ *   <li>Give the code its roles in {@link Privilege#of}. If applications send it, list it in {@link OuterPortRules}.
  *   <li>If it needs a new handler class, add that to {@link Handlers} and build it in {@link HandlerWiring}.
  *   <li>If its duration is not to be counted as {@code other}, give it a case in {@link RequestDurations}.
  * </ol>
@@ -97,6 +99,7 @@ public final class RequestRouter implements RequestHandler {
 
     private final String clusterId;
     private final AccessControl access;
+    private final Optional<OuterPortRules> outerPort;
     private final BrokerScope.Registered registered = this::clusterOf;
     private final RequestContextFactory contexts;
     private final ConnectionTracker connections;
@@ -109,6 +112,7 @@ public final class RequestRouter implements RequestHandler {
     RequestRouter(
             String clusterId,
             AccessControl access,
+            Optional<OuterPortRules> outerPort,
             RequestContextFactory contexts,
             ConnectionTracker connections,
             ConnectedClients clients,
@@ -119,6 +123,7 @@ public final class RequestRouter implements RequestHandler {
         this.provisional = provisional;
         this.clusterId = clusterId;
         this.access = access;
+        this.outerPort = outerPort;
         this.contexts = contexts;
         this.connections = connections;
         this.clients = clients;
@@ -130,7 +135,13 @@ public final class RequestRouter implements RequestHandler {
     @Override
     public void handle(Call call) {
         clients.requestReceived(call.peer(), call.header(), call.request());
-        Decision decision = access.decide(call, registered);
+        Optional<Response> wrongPort = outerPort.isPresent() ? outerPort.get().wrongPort(call) : Optional.empty();
+        if (wrongPort.isPresent()) {
+            call.reply(wrongPort.get());
+            return;
+        }
+        Decision decision =
+                outerPort.isPresent() ? outerPort.get().decide(call, registered) : access.decide(call, registered);
         // A cluster command has rules of its own, which the AdminGateway applies.
         if (decision.refusal().isPresent() && call.header().code() != RequestCode.ADMINISTER_CLUSTER) {
             refuse(call, decision);

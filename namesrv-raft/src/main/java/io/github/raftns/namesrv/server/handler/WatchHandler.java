@@ -4,6 +4,8 @@ import com.google.protobuf.InvalidProtocolBufferException;
 import io.github.raftns.namesrv.request.RequestContext;
 import io.github.raftns.namesrv.request.admission.Permit;
 import io.github.raftns.namesrv.server.watch.WatchManager;
+import io.github.raftns.namesrv.state.view.AddressView;
+import io.github.raftns.rpc.message.FrameworkReplies;
 import io.github.raftns.rpc.message.NativeRequest;
 import io.github.raftns.rpc.message.Response;
 import io.github.raftns.rpc.message.ResponseCode;
@@ -25,6 +27,10 @@ final class WatchHandler {
     }
 
     void begin(RequestContext context, NativeRequest request) throws InvalidProtocolBufferException {
+        if (context.addresses() == AddressView.OUTER && watches.isHalfFull()) {
+            context.reply(FrameworkReplies.busy());
+            return;
+        }
         WatchRequest asked = WatchRequest.parseFrom(request.body().buffer());
         Set<TopicName> topics = new LinkedHashSet<>();
         try {

@@ -154,6 +154,11 @@ public final class WatchManager {
         });
     }
 
+    /** Returns whether half of the limit on watched topics is used. The other half is kept for the main port. */
+    public boolean isHalfFull() {
+        return weight.get() >= limits.topicsMax() / 2;
+    }
+
     /** Names that are watched, each watch counted as one more. */
     public long weight() {
         return weight.get();

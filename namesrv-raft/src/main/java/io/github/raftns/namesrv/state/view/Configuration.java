@@ -4,10 +4,12 @@ import io.github.raftns.namesrv.state.cluster.Membership;
 import io.github.raftns.namesrv.state.command.ClusterSetting;
 import io.github.raftns.namesrv.state.command.ClusterSettings;
 import io.github.raftns.namesrv.state.command.RouteChange;
+import io.github.raftns.rpc.message.OuterAddresses;
 import io.github.raftns.rpc.model.EncodedBody;
 import io.github.raftns.rpc.model.KvKey;
 import io.github.raftns.rpc.model.KvNamespace;
 import io.github.raftns.rpc.model.KvValue;
+import io.github.raftns.rpc.model.OuterAddressItem;
 import io.github.raftns.rpc.model.TopicName;
 import java.util.Collections;
 import java.util.Map;
@@ -17,6 +19,7 @@ import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Consumer;
+import java.util.stream.Collectors;
 
 /**
  * Holds the replicated configuration: the key-value items by namespace, the cluster-wide settings and the
@@ -26,20 +29,23 @@ import java.util.function.Consumer;
 public final class Configuration {
     public static final String MEMBER_GROUP_TOPIC_PREFIX = "rmq_sys_SYNC_BROKER_MEMBER_";
 
-    static final Configuration EMPTY =
-            new Configuration(Collections.emptySortedMap(), ClusterSettings.DEFAULT, Membership.NONE, 0);
+    static final Configuration EMPTY = new Configuration(
+            Collections.emptySortedMap(), OuterAddresses.NONE, ClusterSettings.DEFAULT, Membership.NONE, 0);
 
     private final SortedMap<KvNamespace, KvItems> namespaces;
+    private final OuterAddresses outerAddresses;
     private final ClusterSettings settings;
     private final Membership membership;
     private final long weightBytes;
 
     private Configuration(
             SortedMap<KvNamespace, KvItems> namespaces,
+            OuterAddresses outerAddresses,
             ClusterSettings settings,
             Membership membership,
             long weightBytes) {
         this.namespaces = Collections.unmodifiableSortedMap(namespaces);
+        this.outerAddresses = outerAddresses;
         this.settings = settings;
         this.membership = membership;
         this.weightBytes = weightBytes;
@@ -76,14 +82,20 @@ public final class Configuration {
         return membership;
     }
 
-    RouteOptions routeOptions(TopicName topic) {
+    /** Returns what replaces the registered addresses. It is the same instance until an item changes. */
+    public OuterAddresses addresses(AddressView addresses) {
+        return addresses == AddressView.OUTER ? outerAddresses : OuterAddresses.NONE;
+    }
+
+    RouteOptions routeOptions(TopicName topic, AddressView addresses) {
         SortedMap<String, KvValue> items = items(KvNamespace.ORDER_TOPIC_CONFIG);
         KvValue order = items == null ? null : items.get(topic.value());
         return new RouteOptions(
                 settings.isOn(ClusterSetting.ORDER_MESSAGE_ENABLE) ? order : null,
                 order != null,
                 settings.isOn(ClusterSetting.SUPPORT_ACTING_MASTER) && !isMemberGroupTopic(topic),
-                settings.isOn(ClusterSetting.STOCK_QUEUE_ORDER));
+                settings.isOn(ClusterSetting.STOCK_QUEUE_ORDER),
+                addresses(addresses));
     }
 
     /** Returns whether brokers look this topic up to find their own group. They must see its real ids, as in stock. */
@@ -94,6 +106,7 @@ public final class Configuration {
     /** Returns true only if every topic has the same {@link #routeOptions} there. */
     boolean sameRouteOptions(Configuration other) {
         return settings.equals(other.settings)
+                && outerAddresses == other.outerAddresses
                 && Objects.equals(items(KvNamespace.ORDER_TOPIC_CONFIG), other.items(KvNamespace.ORDER_TOPIC_CONFIG));
     }
 
@@ -114,7 +127,15 @@ public final class Configuration {
             long weightChange) {
         SortedMap<KvNamespace, KvItems> more = new TreeMap<>(namespaces);
         changed.forEach((namespace, items) -> more.put(namespace, new KvItems(items)));
-        return new Configuration(more, switches, members, weightBytes + weightChange);
+        SortedMap<String, KvValue> outerItems = changed.get(OuterAddressItem.NAMESPACE);
+        OuterAddresses outer = outerItems == null ? outerAddresses : parse(outerItems);
+        return new Configuration(more, outer, switches, members, weightBytes + weightChange);
+    }
+
+    private static OuterAddresses parse(SortedMap<String, KvValue> items) {
+        return new OuterAddresses(items.entrySet().stream()
+                .collect(Collectors.toMap(
+                        Map.Entry::getKey, item -> item.getValue().text())));
     }
 
     void forEachRow(Consumer<RouteChange> sink) {

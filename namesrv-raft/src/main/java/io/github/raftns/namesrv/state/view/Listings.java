@@ -4,6 +4,7 @@ import io.github.raftns.rpc.codec.ClusterInfoBody;
 import io.github.raftns.rpc.codec.SystemTopicsBody;
 import io.github.raftns.rpc.codec.TopicListBody;
 import io.github.raftns.rpc.message.ClusterInfo;
+import io.github.raftns.rpc.message.OuterAddresses;
 import io.github.raftns.rpc.message.RouteGroup;
 import io.github.raftns.rpc.message.UnitTopicsRequest;
 import io.github.raftns.rpc.model.BrokerAddress;
@@ -27,13 +28,13 @@ final class Listings {
     private Listings() {}
 
     /** Answers {@code CLUSTER_INFO} (code 106): the broker names as routes list them. */
-    static EncodedBody clusterInfo(RouteView view) {
+    static EncodedBody clusterInfo(RouteView view, OuterAddresses addresses) {
         SortedMap<BrokerName, RouteGroup> shown = new TreeMap<>();
         SortedMap<ClusterName, SortedSet<BrokerName>> clusters = new TreeMap<>();
         view.groupMap().forEach((name, group) -> {
             BrokerGroupSummary summary = group.listed();
             if (summary != null) {
-                shown.put(name, summary.group());
+                shown.put(name, addresses.applyTo(summary.group()));
                 summary.clusters()
                         .forEach(cluster -> clusters.computeIfAbsent(cluster, any -> new TreeSet<>())
                                 .add(name));
@@ -69,7 +70,7 @@ final class Listings {
      * that the client may ask for its own system topics: the first by name that has a live replica, or else a silent
      * one, at the address of its lowest id. A name that occurs twice is written once.
      */
-    static EncodedBody systemTopics(RouteView view) {
+    static EncodedBody systemTopics(RouteView view, OuterAddresses addresses) {
         SortedSet<String> names = new TreeSet<>();
         List<GroupView> groups =
                 view.groups().stream().filter(group -> group.listed() != null).toList();
@@ -80,7 +81,7 @@ final class Listings {
         BrokerAddress asked = Stream.concat(
                         groups.stream().filter(GroupView::hasLiveReplica).map(GroupView::summary),
                         groups.stream().map(GroupView::listed))
-                .flatMap(summary -> summary.group().addresses().values().stream())
+                .flatMap(summary -> addresses.applyTo(summary.group()).addresses().values().stream())
                 .findFirst()
                 .orElse(null);
         return SystemTopicsBody.encode(names, asked);

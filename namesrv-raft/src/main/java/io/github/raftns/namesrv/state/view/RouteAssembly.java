@@ -79,7 +79,7 @@ final class RouteAssembly {
             queues.sort(Comparator.comparing(entry -> entry.broker().value(), names));
         }
         String order = options.order() == null ? null : options.order().text();
-        return new TopicRoute(groups, queues, filterServers, mappings, order);
+        return options.addresses().applyTo(new TopicRoute(groups, queues, filterServers, mappings, order));
     }
 
     private static boolean hasWritableMaster(

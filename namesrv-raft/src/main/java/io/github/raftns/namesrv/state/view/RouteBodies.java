@@ -26,6 +26,7 @@ final class RouteBodies {
 
     private final List<TopicReport> reports;
     private final BrokerGroupSummary[] summaries;
+    private final AddressView addresses;
     private final RouteOptions options;
     private final Optional<OrderMark> orderMark;
     /**
@@ -40,18 +41,23 @@ final class RouteBodies {
     /** Copied at each write: zones are few and asked for again and again. */
     private volatile Map<String, EncodedBody> zoned = Collections.emptyMap();
 
-    RouteBodies(TopicName topic, List<TopicReport> reports, RouteView view) {
+    RouteBodies(TopicName topic, List<TopicReport> reports, RouteView view, AddressView addresses) {
+        this.addresses = addresses;
         this.reports = reports;
         this.summaries = reports.stream()
                 .map(report -> view.listed(report.broker(), topic))
                 .toArray(BrokerGroupSummary[]::new);
-        this.options = view.configuration().routeOptions(topic);
+        this.options = view.configuration().routeOptions(topic, addresses);
         this.orderMark = OrderMark.of(reports, options);
         this.basis = view.routeBasis();
     }
 
     Optional<OrderMark> orderMark() {
         return orderMark;
+    }
+
+    AddressView addresses() {
+        return addresses;
     }
 
     List<TopicReport> reports() {
@@ -74,7 +80,7 @@ final class RouteBodies {
                 return false;
             }
         }
-        if (!options.equals(view.configuration().routeOptions(topic))) {
+        if (!options.equals(view.configuration().routeOptions(topic, addresses))) {
             return false;
         }
         basis = view.routeBasis();

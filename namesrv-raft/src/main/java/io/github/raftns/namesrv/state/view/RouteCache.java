@@ -2,7 +2,6 @@ package io.github.raftns.namesrv.state.view;
 
 import io.github.raftns.rpc.model.TopicChunk;
 import io.github.raftns.rpc.model.TopicName;
-import java.util.Iterator;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 
@@ -18,7 +17,8 @@ final class RouteCache {
     private static final long ROUTE_BYTES = 400;
     private static final long BYTES_PER_BROKER_NAME = 250;
 
-    private final Map<TopicName, RouteBodies> routes = new ConcurrentHashMap<>();
+    private final Map<TopicName, RouteBodies> registered = new ConcurrentHashMap<>();
+    private final Map<TopicName, RouteBodies> outer = new ConcurrentHashMap<>();
     private final long bytesMax;
     private long bytes; // guarded by this
 
@@ -32,17 +32,23 @@ final class RouteCache {
     }
 
     /** Returns null if the route is not cached. */
-    RouteBodies get(TopicName topic) {
-        return routes.get(topic);
+    RouteBodies get(TopicName topic, AddressView addresses) {
+        return routesOf(addresses).get(topic);
     }
 
+    /** The view with more routes gives some up, so the clients of one port cannot empty the cache of the other. */
     synchronized void put(TopicName topic, RouteBodies route) {
+        Map<TopicName, RouteBodies> routes = routesOf(route.addresses());
         bytes += bytesOf(route) - bytesOf(routes.remove(topic));
-        for (Iterator<RouteBodies> others = routes.values().iterator(); bytes > bytesMax && others.hasNext(); ) {
-            bytes -= bytesOf(others.next());
-            others.remove();
+        while (bytes > bytesMax && !(registered.isEmpty() && outer.isEmpty())) {
+            Map<TopicName, RouteBodies> larger = outer.size() >= registered.size() ? outer : registered;
+            bytes -= bytesOf(larger.remove(larger.keySet().iterator().next()));
         }
         routes.put(topic, route);
+    }
+
+    private Map<TopicName, RouteBodies> routesOf(AddressView addresses) {
+        return addresses == AddressView.OUTER ? outer : registered;
     }
 
     private static long bytesOf(RouteBodies route) {

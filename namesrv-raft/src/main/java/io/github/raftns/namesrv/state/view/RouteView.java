@@ -61,7 +61,7 @@ public final class RouteView {
             0,
             0,
             new RouteBasis(),
-            new LazyBody(),
+            new ClusterInfoBodies(),
             new LazyBody(),
             Configuration.EMPTY);
 
@@ -75,7 +75,7 @@ public final class RouteView {
     private final long weightBytes; // without the cleaned failover groups
     private final long cleanedBytes;
     private final RouteBasis routeBasis;
-    private final LazyBody clusterInfo;
+    private final ClusterInfoBodies clusterInfo;
     private final LazyBody topicList;
     private final Configuration configuration;
 
@@ -90,7 +90,7 @@ public final class RouteView {
             long weightBytes,
             long cleanedBytes,
             RouteBasis routeBasis,
-            LazyBody clusterInfo,
+            ClusterInfoBodies clusterInfo,
             LazyBody topicList,
             Configuration configuration) {
         this.at = at;
@@ -121,7 +121,12 @@ public final class RouteView {
      * @return empty when the topic is unknown or none of its broker names has a live or merely silent replica
      */
     public Optional<EncodedBody> route(TopicName topic, boolean standardJson, String zone) {
-        RouteBodies bodies = topics.bucketOf(topic).route(topic, this);
+        return route(topic, standardJson, zone, AddressView.REGISTERED);
+    }
+
+    /** Returns that body with the addresses of either port. */
+    public Optional<EncodedBody> route(TopicName topic, boolean standardJson, String zone, AddressView addresses) {
+        RouteBodies bodies = topics.bucketOf(topic).route(topic, this, addresses);
         if (bodies == null) {
             return Optional.empty();
         }
@@ -136,7 +141,7 @@ public final class RouteView {
             return new TopicRoute(
                     List.of(), List.of(), Collections.emptySortedMap(), Collections.emptySortedMap(), null);
         }
-        return new RouteBodies(topic, reports, this).describe(zone);
+        return new RouteBodies(topic, reports, this, AddressView.REGISTERED).describe(zone);
     }
 
     /**
@@ -146,13 +151,21 @@ public final class RouteView {
      * @return empty when the topic has no route
      */
     public String routeTag(TopicName topic) {
-        RouteBodies bodies = topics.bucketOf(topic).route(topic, this);
+        return routeTag(topic, AddressView.REGISTERED);
+    }
+
+    public String routeTag(TopicName topic, AddressView addresses) {
+        RouteBodies bodies = topics.bucketOf(topic).route(topic, this, addresses);
         return bodies == null ? "" : bodies.tag();
     }
 
     /** The body of a reply to {@code CLUSTER_INFO} (code 106): the broker names as routes list them. */
     public EncodedBody clusterInfo() {
-        return clusterInfo.get(() -> Listings.clusterInfo(this));
+        return clusterInfo(AddressView.REGISTERED);
+    }
+
+    public EncodedBody clusterInfo(AddressView addresses) {
+        return clusterInfo.of(addresses).get(() -> Listings.clusterInfo(this, configuration.addresses(addresses)));
     }
 
     /**
@@ -183,13 +196,13 @@ public final class RouteView {
      * The body of a reply to {@code SYSTEM_TOPICS} (code 304): names of clusters and brokers. Walks over all groups
      * each time.
      */
-    public EncodedBody systemTopics() {
-        return Listings.systemTopics(this);
+    public EncodedBody systemTopics(AddressView addresses) {
+        return Listings.systemTopics(this, configuration.addresses(addresses));
     }
 
     /** Whether the body of {@link #clusterInfo} is cached already. */
-    public boolean isClusterInfoEncoded() {
-        return clusterInfo.isEncoded();
+    public boolean isClusterInfoEncoded(AddressView addresses) {
+        return clusterInfo.of(addresses).isEncoded();
     }
 
     /** Whether the body of {@link #topicList} is cached already. */
@@ -205,7 +218,7 @@ public final class RouteView {
 
     /** Returns what marks the topic as ordered, so that no fence takes a write permission from its route. */
     public Optional<OrderMark> orderMark(TopicName topic) {
-        RouteBodies bodies = topics.bucketOf(topic).route(topic, this);
+        RouteBodies bodies = topics.bucketOf(topic).route(topic, this, AddressView.REGISTERED);
         return bodies == null ? Optional.empty() : bodies.orderMark();
     }
 
@@ -455,7 +468,7 @@ public final class RouteView {
         return sessions;
     }
 
-    LazyBody clusterInfoBody() {
+    ClusterInfoBodies clusterInfoBodies() {
         return clusterInfo;
     }
 

@@ -138,8 +138,8 @@ final class TopicBucket {
      * Returns the bodies of a topic's route in a view that has this bucket, or null if no broker name has the topic.
      * Views with different brokers may overwrite each other's cached bodies, and each still gets its own.
      */
-    RouteBodies route(TopicName topic, RouteView view) {
-        RouteBodies cached = routes.get(topic);
+    RouteBodies route(TopicName topic, RouteView view, AddressView addresses) {
+        RouteBodies cached = routes.get(topic, addresses);
         if (cached != null && cached.areValidFor(topic, view)) {
             return cached;
         }
@@ -147,7 +147,7 @@ final class TopicBucket {
         if (reports.isEmpty()) {
             return null;
         }
-        RouteBodies fresh = new RouteBodies(topic, reports, view);
+        RouteBodies fresh = new RouteBodies(topic, reports, view, addresses);
         routes.put(topic, fresh);
         return fresh;
     }

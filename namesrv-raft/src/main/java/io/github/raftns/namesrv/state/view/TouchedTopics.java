@@ -5,16 +5,19 @@ import io.github.raftns.namesrv.state.command.FailoverGroup;
 import io.github.raftns.namesrv.state.command.GroupRecord;
 import io.github.raftns.namesrv.state.command.ReplicaRecord;
 import io.github.raftns.namesrv.state.command.RouteChange;
+import io.github.raftns.rpc.message.OuterAddresses;
 import io.github.raftns.rpc.model.BrokerKey;
 import io.github.raftns.rpc.model.BrokerName;
 import io.github.raftns.rpc.model.KvKey;
 import io.github.raftns.rpc.model.KvNamespace;
+import io.github.raftns.rpc.model.OuterAddressItem;
 import io.github.raftns.rpc.model.ReportedTopic;
 import io.github.raftns.rpc.model.TopicChunk;
 import io.github.raftns.rpc.model.TopicName;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 
@@ -137,6 +140,12 @@ public final class TouchedTopics implements RouteChange.Visitor {
     @Override
     public void on(RouteChange.KvPut change) {
         touch(change.item());
+        if (change.item().namespace().equals(OuterAddressItem.NAMESPACE)) {
+            touch(
+                    change.item(),
+                    new OuterAddresses(
+                            Map.of(change.item().key(), change.value().text())));
+        }
     }
 
     @Override
@@ -147,6 +156,20 @@ public final class TouchedTopics implements RouteChange.Visitor {
     private void touch(KvKey item) {
         if (item.namespace().equals(KvNamespace.ORDER_TOPIC_CONFIG)) {
             topics.add(new TopicName(item.key()));
+        } else if (item.namespace().equals(OuterAddressItem.NAMESPACE)) {
+            touch(item, before.configuration().addresses(AddressView.OUTER));
+        }
+    }
+
+    /** A well-formed outer address affects its own broker name, and the names of the items that clash with it. */
+    private void touch(KvKey key, OuterAddresses holder) {
+        OuterAddressItem item = holder.items().get(key.key());
+        if (item != null) {
+            groups.add(item.broker());
+            before.configuration()
+                    .addresses(AddressView.OUTER)
+                    .clashesOf(item)
+                    .forEach(other -> groups.add(other.broker()));
         }
     }
 

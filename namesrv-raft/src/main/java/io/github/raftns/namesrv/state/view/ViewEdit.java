@@ -193,6 +193,8 @@ final class ViewEdit implements RouteChange.Visitor {
                     - (old == null ? 0 : old.replicas().size());
             weight += (fresh == null ? 0 : fresh.weightBytes()) - (old == null ? 0 : old.weightBytes());
         }
+        boolean addressesChanged = nextConfiguration.addresses(AddressView.OUTER)
+                != before.configuration().addresses(AddressView.OUTER);
         return new RouteView(
                 at,
                 nextGroups,
@@ -206,7 +208,7 @@ final class ViewEdit implements RouteChange.Visitor {
                 !summariesChanged && nextConfiguration.sameRouteOptions(before.configuration())
                         ? before.routeBasis()
                         : new RouteBasis(),
-                summariesChanged ? new LazyBody() : before.clusterInfoBody(),
+                summariesChanged || addressesChanged ? new ClusterInfoBodies() : before.clusterInfoBodies(),
                 presenceChanged ? new LazyBody() : before.topicListBody(),
                 nextConfiguration);
     }

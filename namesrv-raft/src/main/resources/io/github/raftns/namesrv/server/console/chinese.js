@@ -207,6 +207,10 @@ export const TEXTS = {
   Details: "详情",
   "It has no master, so it takes no messages.": "它没有 Master，无法写入消息。",
   "No live slave is in its SyncStateSet.": "它的 SyncStateSet 中没有存活的 Slave。",
+  'Outer clients dial {0}. "ns address set" gives it an outer address.':
+    "外部客户端会连接 {0}。可用 ns address set 为它设置外部地址。",
+  'An item for it is malformed or clashes, and is ignored. "ns address list" says why.':
+    "它的一条外部地址格式错误或有冲突，已被忽略。原因见 ns address list。",
   "Applications avoid it.": "应用正在避开它。",
 
   // topics.js
@@ -279,6 +283,8 @@ export const LABELS = {
   starting: "启动中",
   lost: "已失联",
   "old-wipe": "写权限长期未恢复",
+  "no-outer-address": "缺少外部地址",
+  "bad-outer-address": "外部地址无效",
   fenced: "已隔离",
   "no-master": "无 Master",
   drained: "已禁写",

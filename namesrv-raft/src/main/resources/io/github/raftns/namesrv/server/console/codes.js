@@ -17,6 +17,7 @@ const TONES = [
   ["bad", ["silent", "damaged", "format-1", "other-history"]],
   // brokers
   ["warn", ["suspect", "drained", "wiped", "old-wipe", "starting", "no-successor", "avoided", "unregistered"]],
+  ["warn", ["no-outer-address", "bad-outer-address"]],
   ["bad", ["fenced", "no-master", "down", "lost", "held", "expired"]],
   // topics
   ["warn", ["never-reported", "deleted", "dropped", "read-only", "not-readable", "zone-filtered", "skipped"]],

@@ -1,5 +1,5 @@
 // @ts-check
-// Shows lost and avoided brokers, names without a master, failover groups that are held or have no successor, and old wipes.
+// Shows the problems of brokers, such as a name without a master, each with a sentence.
 
 import { codeBadge, explained } from "./codes.js";
 import { html } from "./dom.js";
@@ -46,5 +46,9 @@ function sentence({ kind, address, sinceMillis }) {
       return t("Applications avoid it.");
     case "old-wipe":
       return phrase('Its write permission was wiped {0}. "ns undrain" gives it back.', ago(sinceMillis));
+    case "no-outer-address":
+      return phrase('Outer clients dial {0}. "ns address set" gives it an outer address.', name(address));
+    case "bad-outer-address":
+      return t('An item for it is malformed or clashes, and is ignored. "ns address list" says why.');
   }
 }

@@ -144,7 +144,15 @@ export interface ItemsReply {
 }
 
 export interface Problem {
-  kind: "lost" | "no-master" | "held" | "no-successor" | "avoided" | "old-wipe";
+  kind:
+    | "lost"
+    | "no-master"
+    | "held"
+    | "no-successor"
+    | "avoided"
+    | "old-wipe"
+    | "no-outer-address"
+    | "bad-outer-address";
   name: string;
   address: string;
   sinceMillis: number;

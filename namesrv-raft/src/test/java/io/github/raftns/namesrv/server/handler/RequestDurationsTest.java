@@ -8,6 +8,7 @@ import io.github.raftns.namesrv.metrics.RequestKind;
 import io.github.raftns.namesrv.request.RequestContext;
 import io.github.raftns.namesrv.request.RequestContextFactory;
 import io.github.raftns.namesrv.request.access.Decision;
+import io.github.raftns.namesrv.state.view.AddressView;
 import io.github.raftns.namesrv.testing.RecordedCall;
 import io.github.raftns.namesrv.testing.TestNode;
 import io.github.raftns.rpc.message.ClusterInfoRequest;
@@ -23,7 +24,13 @@ class RequestDurationsTest {
     private final NodeMetrics metrics = NodeMetrics.discarding();
     private int clockReads;
     private final RequestContextFactory contexts = new RequestContextFactory(
-            "n1", node.log.window()::view, node.leadership, () -> 0, this::readClock, new RequestDurations(metrics));
+            "n1",
+            AddressView.REGISTERED,
+            node.log.window()::view,
+            node.leadership,
+            () -> 0,
+            this::readClock,
+            new RequestDurations(metrics));
 
     @Test
     void aRequestIsTimedUntilItsReplyOrUntilItIsDropped() {

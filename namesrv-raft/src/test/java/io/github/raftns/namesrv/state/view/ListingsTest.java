@@ -150,7 +150,7 @@ class ListingsTest {
     }
 
     private String system() {
-        return text(views.view().systemTopics());
+        return text(views.view().systemTopics(AddressView.REGISTERED));
     }
 
     private static String text(EncodedBody body) {

@@ -18,10 +18,12 @@ class RouteCacheTest {
         for (TopicName topic : TOPICS) {
             RouteBodies route = route(topic);
             cache.put(topic, route);
-            assertThat(cache.get(topic)).isSameAs(route);
+            assertThat(cache.get(topic, AddressView.REGISTERED)).isSameAs(route);
         }
 
-        assertThat(TOPICS).filteredOn(topic -> cache.get(topic) != null).hasSize(10);
+        assertThat(TOPICS)
+                .filteredOn(topic -> cache.get(topic, AddressView.REGISTERED) != null)
+                .hasSize(10);
     }
 
     @Test
@@ -33,7 +35,7 @@ class RouteCacheTest {
             cache.put(TOPICS.get(1), route(TOPICS.get(1)));
         }
 
-        assertThat(cache.get(TOPICS.get(0))).isNotNull();
+        assertThat(cache.get(TOPICS.get(0), AddressView.REGISTERED)).isNotNull();
     }
 
     @Test
@@ -42,10 +44,27 @@ class RouteCacheTest {
 
         TOPICS.forEach(topic -> cache.put(topic, route(topic)));
 
-        assertThat(TOPICS).filteredOn(topic -> cache.get(topic) != null).containsExactly(TOPICS.get(99));
+        assertThat(TOPICS)
+                .filteredOn(topic -> cache.get(topic, AddressView.REGISTERED) != null)
+                .containsExactly(TOPICS.get(99));
+    }
+
+    @Test
+    void outerRoutesShareTheLimitAndLeaveHalfOfIt() {
+        RouteCache cache = new RouteCache(4_000);
+        TOPICS.forEach(topic -> cache.put(topic, route(topic)));
+
+        TOPICS.forEach(
+                topic -> cache.put(topic, new RouteBodies(topic, List.of(), RouteView.EMPTY, AddressView.OUTER)));
+
+        for (AddressView addresses : AddressView.values()) {
+            assertThat(TOPICS)
+                    .filteredOn(topic -> cache.get(topic, addresses) != null)
+                    .hasSize(5);
+        }
     }
 
     private static RouteBodies route(TopicName topic) {
-        return new RouteBodies(topic, List.of(), RouteView.EMPTY);
+        return new RouteBodies(topic, List.of(), RouteView.EMPTY, AddressView.REGISTERED);
     }
 }

@@ -122,7 +122,7 @@ final class RouteHistory {
         return switch (words[0]) {
             case "clusters" -> Optional.of(view.clusterInfo());
             case "topics" -> Optional.of(view.topicList());
-            case "system" -> Optional.of(view.systemTopics());
+            case "system" -> Optional.of(view.systemTopics(AddressView.REGISTERED));
             case "cluster" -> Optional.of(view.topicsOfCluster(new ClusterName(words[1])));
             case "unit" -> Optional.of(view.unitTopics(UnitTopicsRequest.Kind.valueOf(words[1])));
             case "members" ->
@@ -153,7 +153,7 @@ final class RouteHistory {
 
     private void putReplica(String broker, List<RouteChange> batch) {
         long id = random.nextInt(3);
-        Rows.ReplicaSketch sketch = Rows.replica(broker, id, broker + "-" + random.nextInt(2) + ":" + id)
+        Rows.ReplicaSketch sketch = Rows.replica(broker, id, broker + "-" + random.nextInt(2) + "-" + id + ":1")
                 .cluster(random.nextInt(4) == 0 ? "OTHER" : "CL")
                 .acting(pick(List.of(ActingMaster.values())))
                 .zone(random.nextBoolean() ? null : pick(List.of("east", "EAST", "west")));

@@ -172,7 +172,7 @@ class SilentMasterTest {
         assertThat(text(views.view().topicList())).contains("orders");
         assertThat(text(views.view().topicsOfCluster(new ClusterName("CL")))).contains("orders");
         assertThat(text(views.view().clusterInfo())).contains("b:1");
-        assertThat(text(views.view().systemTopics())).contains("b:1");
+        assertThat(text(views.view().systemTopics(AddressView.REGISTERED))).contains("b:1");
 
         apply(Rows.replicaGone("b", 0));
         assertThat(text(views.view().topicList())).doesNotContain("orders");

@@ -1,0 +1,112 @@
+package io.github.raftns.client.cli;
+
+import com.fasterxml.jackson.core.JsonGenerator;
+import io.github.raftns.client.NameServerClient;
+import io.github.raftns.rpc.inspect.OuterAddressText;
+import io.github.raftns.rpc.message.OuterAddresses;
+import io.github.raftns.rpc.model.BrokerAddress;
+import io.github.raftns.rpc.model.BrokerId;
+import io.github.raftns.rpc.model.BrokerName;
+import io.github.raftns.rpc.model.HostPort;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.Callable;
+import java.util.stream.Stream;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.ParentCommand;
+
+/** Implements {@code ns address list}. */
+@Command(
+        name = "list",
+        description = {
+            "Lists the registered and outer address of each broker, and the items whose broker is not in the routes.",
+            "It warns of brokers without an item, and of items that are ignored. A warning does not change the exit code."
+        },
+        footer = "  ns address list")
+final class AddressListCommand implements Callable<Integer> {
+    @ParentCommand
+    private AddressCommand parent;
+
+    @Mixin
+    private KvCommand.Reading reading;
+
+    /** @param id empty if the broker is not in the routes */
+    private record Row(BrokerName broker, Optional<BrokerId> id, BrokerAddress registered, Optional<HostPort> outer) {}
+
+    AddressListCommand() {}
+
+    @Override
+    public Integer call() throws CliFailure {
+        NsMain ns = parent.ns();
+        AddressTable table;
+        try (NameServerClient client = NameServerClient.start(ns.clientOptions())) {
+            table = AddressTable.read(reading.of(client));
+        }
+        OuterAddresses addresses = new OuterAddresses(table.stored());
+        List<Row> rows = rows(table, addresses);
+        List<String> warnings = new ArrayList<>();
+        addresses.ignored().forEach((key, reason) -> warnings.add(OuterAddressText.ignored(key, reason)));
+        rows.stream()
+                .filter(row -> addresses.lacks(row.broker(), row.registered()))
+                .forEach(row -> warnings.add(OuterAddressText.missing(addresses, row.broker(), row.registered())));
+        if (ns.json()) {
+            Json.print(ns.out(), json -> write(json, rows, warnings));
+        } else {
+            print(ns, rows);
+        }
+        warnings.forEach(warning -> ns.note("warning: " + warning));
+        OuterPorts.warnUnlessOnEverywhere(ns);
+        return 0;
+    }
+
+    private static List<Row> rows(AddressTable table, OuterAddresses addresses) {
+        Stream<Row> routed = table.brokers().stream()
+                .map(broker -> new Row(
+                        broker.name(),
+                        Optional.of(broker.id()),
+                        broker.address(),
+                        addresses.find(broker.name(), broker.address())));
+        Stream<Row> absent = addresses.items().values().stream()
+                .filter(item -> !table.hasBrokerOf(item))
+                .map(item -> new Row(
+                        item.broker(),
+                        Optional.empty(),
+                        item.registered(),
+                        addresses.find(item.broker(), item.registered())));
+        return Stream.concat(routed, absent)
+                .sorted(Comparator.comparing(Row::broker))
+                .toList();
+    }
+
+    private static void print(NsMain ns, List<Row> rows) {
+        Table table = new Table("BROKER", "ID", "REGISTERED", "OUTER");
+        for (Row row : rows) {
+            table.row(
+                    row.broker(),
+                    row.id().map(id -> Long.toString(id.value())).orElse("absent"),
+                    row.registered(),
+                    row.outer().map(HostPort::toString).orElse("none: outer clients get " + row.registered()));
+        }
+        table.printTo(ns.out());
+    }
+
+    private static void write(JsonGenerator json, List<Row> rows, List<String> warnings) throws IOException {
+        json.writeStartObject();
+        json.writeArrayFieldStart("brokers");
+        for (Row row : rows) {
+            json.writeStartObject();
+            json.writeStringField("name", row.broker().value());
+            json.writeObjectField("id", row.id().map(BrokerId::value).orElse(null));
+            json.writeStringField("registered", row.registered().value());
+            json.writeStringField("outer", row.outer().map(HostPort::toString).orElse(null));
+            json.writeEndObject();
+        }
+        json.writeEndArray();
+        Json.texts(json, "warnings", warnings);
+        json.writeEndObject();
+    }
+}

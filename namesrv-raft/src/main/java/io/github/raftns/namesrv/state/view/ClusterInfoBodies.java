@@ -1,0 +1,12 @@
+package io.github.raftns.namesrv.state.view;
+
+/** Holds the reply to {@code CLUSTER_INFO} (code 106) for each {@link AddressView}. */
+record ClusterInfoBodies(LazyBody registered, LazyBody outer) {
+    ClusterInfoBodies() {
+        this(new LazyBody(), new LazyBody());
+    }
+
+    LazyBody of(AddressView addresses) {
+        return addresses == AddressView.OUTER ? outer : registered;
+    }
+}

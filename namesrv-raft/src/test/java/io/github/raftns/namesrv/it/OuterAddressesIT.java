@@ -1,0 +1,202 @@
+package io.github.raftns.namesrv.it;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.github.raftns.namesrv.state.view.Configuration;
+import io.github.raftns.rpc.message.IncomingResponse;
+import io.github.raftns.rpc.message.RequestCode;
+import io.github.raftns.rpc.model.HostPort;
+import io.github.raftns.testkit.FreePorts;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.function.UnaryOperator;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Manages outer addresses with {@code ns}, and reads them at both ports of real nodes. */
+@Timeout(240)
+class OuterAddressesIT {
+    private static final String A = "a.example:10911";
+    private static final String B = "b.example:10911";
+
+    @TempDir
+    private Path directory;
+
+    @AutoClose
+    private Cluster cluster;
+
+    private Operator operator;
+    private List<Integer> outerPorts;
+    private Broker brokerA;
+
+    private void start(int nodes) throws IOException {
+        cluster = Cluster.prepare(
+                directory, nodes, Map.of("raft.withoutQuorum", "follow-brokers", "raft.maxStaleness", "2s"));
+        outerPorts = FreePorts.take(nodes);
+        for (int node : cluster.numbers()) {
+            cluster.configure(node, "raft.outerPort", outerPorts.get(node - 1).toString());
+            cluster.start(node);
+        }
+        cluster.stabilise();
+        operator = new Operator(cluster);
+        brokerA = register("a", A);
+        register("b", B);
+    }
+
+    @Test
+    void anItemChangesTheOuterPortOfEveryNodeAndAlsoProvisionalRoutes() throws IOException {
+        start(3);
+        awaitOuterReplies(cluster.numbers(), inner -> inner);
+
+        operator.run("address", "set", "a", A, "[2001:db8::5]:30911");
+        awaitOuterReplies(cluster.numbers(), inner -> inner.replace(A, "[2001:db8::5]:30911"));
+        assertThat(operator.run("route", "orders", "--outer", "--json").strip())
+                .isEqualTo(body(outer(1), RequestCode.LOOKUP_ROUTE, "orders"));
+        assertThat(operator.run("route", "orders", "--outer", "--all"))
+                .contains("[2001:db8::5]:30911", B, "identical bytes");
+        assertThat(operator.run("events")).contains("a@" + A);
+        assertThat(body(outer(1), RequestCode.LOOKUP_ROUTE, Configuration.MEMBER_GROUP_TOPIC_PREFIX + "a"))
+                .contains("[2001:db8::5]:30911");
+
+        operator.run("address", "remove", "a", A);
+        operator.run("address", "set", "c", "c.example:10911", "mq.example:31911", "--force");
+        cluster.stabilise();
+        cluster.others(1).forEach(cluster::kill);
+        Cluster.await(Cluster.PATIENCE).until(() -> cluster.status(1).getProvisionalRoutes());
+        Broker late = cluster.broker("c").withTopics("orders");
+        Cluster.await(Cluster.PATIENCE)
+                .ignoreExceptionsInstanceOf(IOException.class)
+                .until(() -> late.register(1).isSuccess());
+        assertThat(replies(outer(1))).contains("mq.example:31911");
+        awaitOuterReplies(List.of(1), inner -> inner.replace("c.example:10911", "mq.example:31911"));
+    }
+
+    @Test
+    void aBrokerAtAnothersFormerAddressGetsNoOuterAddressAndAWarning() throws IOException {
+        start(1);
+        assertThat(operator.run("status")).contains("OUTER").doesNotContain("outer address");
+        operator.run("address", "set", "a", A, "mq.example:30911");
+
+        brokerA.unregister(1);
+        register("c", A);
+
+        awaitOuterReplies(List.of(1), inner -> inner);
+        String warning = "warning: c at " + A + " has no outer address";
+        assertThat(operator.run("status")).contains(warning, "ns address set c " + A + " HOST:PORT");
+        assertThat(operator.run("address", "list"))
+                .contains(warning, "none: outer clients get " + A)
+                .containsPattern("a +absent +" + A + " +mq.example:30911");
+        assertThat(operator.run("address", "list", "--json"))
+                .contains("{\"name\":\"c\",\"id\":0,\"registered\":\"" + A + "\",\"outer\":null}");
+        assertThat(cluster.page(1, "/api/problems"))
+                .contains("{\"kind\":\"no-outer-address\",\"name\":\"c\",\"address\":\"" + A);
+    }
+
+    @Test
+    void wrongItemsAreRefusedAndRawOnesAreIgnoredWithAWarning() throws IOException {
+        start(1);
+        assertThat(operator.fail("address", "set", "a", A, B))
+                .contains("would dial " + B + " for b and " + B + " for a");
+        operator.run("address", "set", "a", A, "mq.example:30911");
+
+        assertThat(operator.fail("address", "set", "b", B, "MQ.example:30911"))
+                .contains("is also the outer address of a", "ns address remove a " + A)
+                .hasLineCount(1);
+        assertThat(operator.fail("address", "set", "b", B, "mq.example:30909", "--force"))
+                .contains("VIP channel");
+        assertThat(operator.fail("address", "set", "x", B, "mq.example:1")).contains("no broker name 'x'", "--force");
+        assertThat(operator.fail("address", "set", "b", A, "mq.example:1")).contains("only at " + B, "--force");
+        assertThat(operator.fail("address", "remove", "b", B)).contains("has no outer address");
+        assertThat(CommandLine.nsInThisJvm(operator.arguments("address", "set", "b", B, "mq.example")))
+                .matches(result -> result.code() == 2 && result.output().contains("'mq.example' is malformed"));
+        awaitOuterReplies(List.of(1), inner -> inner.replace(A, "mq.example:30911"));
+
+        operator.run("kv", "put", "raftns-outer-addresses", "b@" + B, "mq.example:30911");
+        operator.run("kv", "put", "raftns-outer-addresses", "odd key", "mq.example:1");
+        awaitOuterReplies(List.of(1), inner -> inner);
+        assertThat(List.of(operator.run("status"), operator.run("address", "list")))
+                .allSatisfy(output -> assertThat(output)
+                        .contains(
+                                "'a@" + A + "' is ignored",
+                                "'b@" + B + "' is ignored",
+                                "ns kv delete raftns-outer-addresses 'odd key'"));
+        assertThat(cluster.page(1, "/api/problems")).contains("{\"kind\":\"bad-outer-address\",\"name\":\"odd key\"");
+    }
+
+    @Test
+    void anImportChecksTheWholeFileFirstAndASecondOneChangesNothing() throws IOException {
+        start(1);
+        operator.run("address", "set", "gone", "gone.example:1", "mq.example:2", "--force");
+        String file = Files.writeString(
+                        directory.resolve("addresses.txt"), "a " + A + " mq.example:1\nb " + B + " mq.example:2\n")
+                .toString();
+
+        assertThat(operator.fail("address", "import", file)).contains(file + ":2: mq.example:2 is also");
+        assertThat(operator.fail("address", "import", file, "--prune", "--force"))
+                .contains("give the clients a minute");
+        operator.run("address", "set", "gone", "gone.example:1", "mq.example:9");
+        assertThat(operator.run("address", "import", file, "--prune", "--dry-run"))
+                .contains("would remove gone@", "would set b@");
+        awaitOuterReplies(List.of(1), inner -> inner);
+
+        operator.run("address", "import", file, "--prune");
+        awaitOuterReplies(List.of(1), inner -> inner.replace(A, "mq.example:1").replace(B, "mq.example:2"));
+        brokerA.unregister(1);
+        assertThat(operator.run("address", "import", file, "--prune", "--json").strip())
+                .isEqualTo("{\"dryRun\":false,\"changes\":[]}");
+    }
+
+    @Test
+    void aBrokerWhoseRegisteredAddressIsAnothersOuterOneNeedsAnItem() throws IOException {
+        start(1);
+        operator.run("address", "set", "a", A, "c.example:10911");
+
+        register("c", "c.example:10911");
+
+        assertThat(operator.run("status")).contains("clashes with the outer address of a");
+        operator.run("address", "set", "c", "c.example:10911", "mq.example:1");
+        assertThat(operator.fail("address", "remove", "c", "c.example:10911")).contains("which clash");
+    }
+
+    private Broker register(String name, String address) throws IOException {
+        Broker broker =
+                cluster.broker(name).at(address).withTopics("orders", Configuration.MEMBER_GROUP_TOPIC_PREFIX + name);
+        assertThat(broker.register(1).isSuccess()).isTrue();
+        return broker;
+    }
+
+    private void awaitOuterReplies(List<Integer> nodes, UnaryOperator<String> fromInner) {
+        for (int node : nodes) {
+            Cluster.await(Cluster.PATIENCE).untilAsserted(() -> {
+                String inner = replies(cluster.member(node).remoting());
+                assertThat(inner).contains(A, B);
+                assertThat(replies(outer(node))).isEqualTo(fromInner.apply(inner));
+            });
+        }
+    }
+
+    private HostPort outer(int node) {
+        return new HostPort("127.0.0.1", outerPorts.get(node - 1));
+    }
+
+    private static String replies(HostPort port) throws IOException {
+        return body(port, RequestCode.LOOKUP_ROUTE, "orders")
+                + body(port, RequestCode.CLUSTER_INFO, "")
+                + body(port, RequestCode.SYSTEM_TOPICS, "");
+    }
+
+    private static String body(HostPort port, int code, String topic) throws IOException {
+        try (StockConnection connection = new StockConnection(port)) {
+            IncomingResponse reply =
+                    connection.ask(code, Release.V5_3.version(), new TreeMap<>(Map.of("topic", topic)), new byte[0]);
+            return new String(reply.body().toByteArray(), StandardCharsets.UTF_8);
+        }
+    }
+}

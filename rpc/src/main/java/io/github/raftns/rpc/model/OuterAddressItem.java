@@ -1,0 +1,126 @@
+package io.github.raftns.rpc.model;
+
+import java.net.InetAddress;
+import java.net.UnknownHostException;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.Set;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/**
+ * Maps a broker name and its registered address to the address that clients of the outer port get. It is stored as a
+ * key-value item. No host name is ever resolved.
+ *
+ * <p>The key has no broker id, because ids change at a failover. It has the name, because containers can exchange their
+ * addresses, and a consumer would then apply the offsets of one broker to another.
+ */
+public record OuterAddressItem(BrokerName broker, BrokerAddress registered, HostPort outer) {
+    public static final KvNamespace NAMESPACE = new KvNamespace("raftns-outer-addresses");
+
+    /** A client with the VIP channel dials the port of a route minus this. */
+    private static final int VIP_PORT_OFFSET = 2;
+
+    private static final int HOST_LENGTH_MAX = 253;
+    private static final Pattern REGISTERED = Pattern.compile("([^\\s@/]+):(\\d{1,5})");
+    private static final Pattern HOST_NAME = Pattern.compile("(?![\\d.]+$)\\w[\\w-]*(\\.\\w[\\w-]*)*\\.?");
+    private static final String IPV4_NUMBER = "(25[0-5]|2[0-4]\\d|1\\d\\d|[1-9]?\\d)";
+    private static final Pattern IPV4 = Pattern.compile(IPV4_NUMBER + "(\\." + IPV4_NUMBER + "){3}");
+    private static final Pattern IPV6 = Pattern.compile("\\p{XDigit}*:[\\p{XDigit}:.]+");
+    private static final Set<String> WILDCARDS = Set.of("0.0.0.0", "0:0:0:0:0:0:0:0");
+
+    /** @throws IllegalArgumentException if an address is malformed */
+    public OuterAddressItem {
+        if (!REGISTERED.matcher(registered.value()).matches()) {
+            throw new IllegalArgumentException("the registered address '" + registered
+                    + "' is not host:port; write it as 'ns address list' shows it");
+        }
+        Names.checkText("the broker name with its registered address", key(broker, registered));
+        if (WILDCARDS.contains(canonicalHost(outer.host()).orElseThrow(() -> malformed(outer.toString(), null)))) {
+            throw new IllegalArgumentException(
+                    "no client can dial the outer address " + outer + "; give a name or an address of that host");
+        }
+    }
+
+    /** @throws IllegalArgumentException with the text at fault and its expected form */
+    public static OuterAddressItem parse(String broker, String registered, String outer) {
+        HostPort address;
+        try {
+            address = HostPort.parse(outer);
+        } catch (IllegalArgumentException wrong) {
+            throw malformed(outer, wrong);
+        }
+        return new OuterAddressItem(new BrokerName(broker), new BrokerAddress(registered), address);
+    }
+
+    /** @throws IllegalArgumentException if the stored item is malformed, since any tool can write one */
+    public static OuterAddressItem parseStored(String key, String value) {
+        int at = key.lastIndexOf('@');
+        if (at < 0) {
+            throw new IllegalArgumentException("the key is not NAME@host:port");
+        }
+        return parse(key.substring(0, at), key.substring(at + 1), value);
+    }
+
+    public static String key(BrokerName broker, BrokerAddress registered) {
+        return broker + "@" + registered;
+    }
+
+    public String key() {
+        return key(broker, registered);
+    }
+
+    /** Returns the outer address and that of its VIP channel. Other spellings of them give equal texts. */
+    public List<String> takenAddresses() {
+        return takenAddresses(outer.host(), outer.port());
+    }
+
+    /** Returns the same for a broker that outer clients dial at its registered address. */
+    public static List<String> takenAddresses(BrokerAddress registered) {
+        Matcher parts = REGISTERED.matcher(registered.value());
+        return parts.matches()
+                ? takenAddresses(parts.group(1).replaceAll("[\\[\\]]", ""), Integer.parseInt(parts.group(2)))
+                : List.of();
+    }
+
+    /** Says how its outer address clashes with that of another item. */
+    public String describeClash(OuterAddressItem other) {
+        String owner = "the outer address of " + other.broker + " at " + other.registered;
+        return outer.port() == other.outer.port()
+                ? outer + " is also " + owner
+                : outer + " is 2 ports from " + other.outer + ", " + owner
+                        + ", and clients with the VIP channel dial a port minus 2";
+    }
+
+    private static List<String> takenAddresses(String host, int port) {
+        String canonical = canonicalHost(host).orElse(host);
+        return List.of(canonical + ":" + port, canonical + ":" + (port - VIP_PORT_OFFSET));
+    }
+
+    /** Returns empty if the text is neither a host name nor an IP address. */
+    private static Optional<String> canonicalHost(String host) {
+        if (host.length() > HOST_LENGTH_MAX) {
+            return Optional.empty();
+        }
+        if (HOST_NAME.matcher(host).matches() || IPV4.matcher(host).matches()) {
+            String name = host.toLowerCase(Locale.ROOT).replaceFirst("\\.$", "");
+            return Optional.of(name.equals("localhost") ? "127.0.0.1" : name);
+        }
+        try {
+            // Java asks no name service for a text in brackets.
+            return IPV6.matcher(host).matches()
+                    ? Optional.of(InetAddress.getByName("[" + host + "]").getHostAddress())
+                    : Optional.empty();
+        } catch (UnknownHostException notIpv6) {
+            return Optional.empty();
+        }
+    }
+
+    private static IllegalArgumentException malformed(String outer, Throwable cause) {
+        return new IllegalArgumentException(
+                "the outer address '" + Printable.excerpt(outer)
+                        + "' is malformed; write a host and a port of 1 to 65535, such as mq.example.com:30911 or [2001:db8::5]:30911",
+                cause);
+    }
+}
