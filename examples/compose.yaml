@@ -12,6 +12,7 @@ x-node-settings: &node-settings
   # Give every real cluster its own id, from uuidgen.
   RAFTNS_RAFT_CLUSTER_ID: 5d0c7a52-83be-4f1d-9a46-c1e07b92f3d8
   RAFTNS_RAFT_PEERS: 1=ns-1:9876:19876,2=ns-2:9876:19876,3=ns-3:9876:19876
+  RAFTNS_RAFT_OUTER_PORT: "9886"
   RAFTNS_HEAP: 256m
 
 x-broker: &broker
@@ -20,7 +21,7 @@ x-broker: &broker
   environment:
     NAMESRV_ADDR: *name-servers
     JAVA_OPT_EXT: -Xms1g -Xmx1g -Xmn256m
-  depends_on:
+  depends_on: &nodes-are-ready
     ns-1: {condition: service_healthy}
     ns-2: {condition: service_healthy}
     ns-3: {condition: service_healthy}
@@ -33,25 +34,37 @@ services:
   ns-1:
     <<: *node
     environment: {<<: *node-settings, RAFTNS_RAFT_NODE_ID: "1"}
-    ports: ["127.0.0.1:29876:29876"]
+    ports: ["127.0.0.1:29876:29876", "127.0.0.1:9886:9886"]
 
   ns-2:
     <<: *node
     environment: {<<: *node-settings, RAFTNS_RAFT_NODE_ID: "2"}
-    ports: ["127.0.0.1:29877:29876"]
+    ports: ["127.0.0.1:29877:29876", "127.0.0.1:9887:9886"]
 
   ns-3:
     <<: *node
     environment: {<<: *node-settings, RAFTNS_RAFT_NODE_ID: "3"}
-    ports: ["127.0.0.1:29878:29876"]
+    ports: ["127.0.0.1:29878:29876", "127.0.0.1:9888:9886"]
 
   broker-a:
     <<: *broker
     configs: [{source: broker-a, target: /etc/broker.conf}]
+    ports: ["127.0.0.1:30911:10911", "127.0.0.1:30909:10909"]
 
   broker-b:
     <<: *broker
     configs: [{source: broker-b, target: /etc/broker.conf}]
+    ports: ["127.0.0.1:31911:10911", "127.0.0.1:31909:10909"]
+
+  # Clients on the host get the brokers' published ports.
+  outer-addresses:
+    build: ..
+    entrypoint: [ns, address, import, --force, --timeout, 30s, /etc/addresses.txt]
+    healthcheck: {disable: true}
+    environment:
+      NAMESRV_ADDR: *name-servers
+    configs: [{source: addresses, target: /etc/addresses.txt}]
+    depends_on: *nodes-are-ready
 
   create-topic:
     image: *rocketmq
@@ -72,6 +85,7 @@ services:
     depends_on:
       broker-a: {condition: service_healthy}
       broker-b: {condition: service_healthy}
+      outer-addresses: {condition: service_completed_successfully}
 
   proxy:
     image: *rocketmq
@@ -124,3 +138,7 @@ configs:
     content: |
       brokerName=broker-b
       brokerIP1=broker-b
+  addresses:
+    content: |
+      broker-a broker-a:10911 127.0.0.1:30911
+      broker-b broker-b:10911 127.0.0.1:31911

@@ -87,6 +87,20 @@ podDisruptionBudget:
 # Elects the masters of brokers in controller mode, on port 9878. See docs/operations/failover.md.
 failover: false
 
+# Serves clients outside Kubernetes on port 9886, with one Service for each pod. See docs/operations/outer-addresses.md.
+outer:
+  enabled: false
+  # NodePort, LoadBalancer or ClusterIP.
+  type: NodePort
+  # The node port of the first pod, which those of the others follow. With 0, Kubernetes chooses them.
+  firstNodePort: 0
+  # Only Local keeps the clients' addresses, which "clients" and raft.hostSharePercent need. A node port then works
+  # only on the Kubernetes node of its pod.
+  externalTrafficPolicy: Cluster
+  annotations: {}
+  # NetworkPolicyPeers that may reach this port. If there are none, everyone may.
+  clients: []
+
 # Closes the Raft port to everything but the cluster's own pods. Anyone who reaches that port can control the cluster.
 networkPolicy:
   enabled: true

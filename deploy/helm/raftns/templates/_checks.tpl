@@ -80,6 +80,7 @@
   "RAFTNS_RAFT_BOOTSTRAP" "set bootstrapUntil"
   "BOOTSTRAP_UNTIL" "set bootstrapUntil"
   "RAFTNS_HEAP" "set heap"
+  "RAFTNS_RAFT_OUTER_PORT" "set outer.enabled"
   "RAFTNS_JAVA_OPTS" "set javaOptions"
   "RAFTNS_RAFT_RESTORE_FROM" "copy the backup to /var/lib/raftns/restore.backup in one pod"
   "RAFTNS_RAFT_NODE_ID" "a node's id is the name of its pod"

@@ -27,4 +27,12 @@ spec:
       from:
         {{- toYaml . | nindent 8 }}
       {{- end }}
+    {{- if (.Values.outer).enabled }}
+    - ports:
+        - port: 9886
+      {{- with .Values.outer.clients }}
+      from:
+        {{- toYaml . | nindent 8 }}
+      {{- end }}
+    {{- end }}
 {{- end }}

@@ -132,6 +132,10 @@ spec:
             - name: RAFTNS_RAFT_CONTROLLER_PORT
               value: "9878"
             {{- end }}
+            {{- if (.Values.outer).enabled }}
+            - name: RAFTNS_RAFT_OUTER_PORT
+              value: "9886"
+            {{- end }}
             - name: RAFTNS_HEAP
               value: {{ quote .Values.heap }}
             {{- with .Values.javaOptions }}
@@ -157,6 +161,10 @@ spec:
             {{- if .Values.failover }}
             - name: controller
               containerPort: 9878
+            {{- end }}
+            {{- if (.Values.outer).enabled }}
+            - name: outer
+              containerPort: 9886
             {{- end }}
           {{- range $probe, $path := dict "startup" "/livez" "liveness" "/livez" "readiness" "/readyz?strict" }}
           {{ $probe }}Probe:

@@ -1,6 +1,8 @@
 package io.github.raftns.e2e.containers;
 
 import static io.github.raftns.e2e.containers.Shell.eventually;
+import static io.github.raftns.it.AgentScenario.awaitNothingLost;
+import static io.github.raftns.it.AgentScenario.awaitSendsTo;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.github.raftns.e2e.agent.SpringExample;
@@ -20,7 +22,7 @@ final class ComposeE2E {
     private static final String IN_EXAMPLES = "cd examples\n";
 
     @Test
-    void messagesAreSentAndReadDirectlyAndByGrpcAndAPausedBrokerIsAvoided() throws Exception {
+    void messagesAreSentAndReadInsideAndFromTheHostAndAPausedBrokerIsAvoided() throws Exception {
         try (Shell shell = new Shell("compose")) {
             SpringExample.build(shell.lab(), Files.createDirectory(shell.file("examples/spring-boot")));
             Images.node(shell); // Compose would otherwise build it three times at once
@@ -35,10 +37,25 @@ final class ComposeE2E {
                             .contains("Received order-"));
 
             sendAndReadByGrpc(shell);
+            sendAndReadThroughTheOuterPorts(shell);
 
             assertThat(shell.run(IN_EXAMPLES + Page.EXAMPLES.block("Docker Compose", 2)))
                     .contains("raftns-agent avoids broker-b");
         }
+    }
+
+    /** The engine's host cannot resolve the names that the brokers register. */
+    private static void sendAndReadThroughTheOuterPorts(Shell shell) throws InterruptedException {
+        StockApplication client = startOnHost(
+                shell,
+                ApplicationSpec.of("5.5.1", "127.0.0.1:9886;127.0.0.1:9887;127.0.0.1:9888")
+                        .sending(SendMode.SYNC, "orders", 5)
+                        .consuming(ConsumeMode.PUSH, "orders", "host"));
+        awaitSendsTo(client, "orders", "broker-a", "broker-b");
+        awaitNothingLost(client, client);
+        assertThat(client.receipts())
+                .as("messages from inside")
+                .anyMatch(receipt -> receipt.id().startsWith("order-"));
     }
 
     /** The client is on the engine's host, and uses the published port. */
@@ -46,14 +63,19 @@ final class ComposeE2E {
         ApplicationSpec spec = StockProxy.grpcApplicationAt("127.0.0.1:8081")
                 .sending(SendMode.ASYNC, "orders", 2)
                 .consuming(ConsumeMode.POP, "orders", "grpc");
-        StockApplication client = Images.startApplication(
-                shell, spec, "docker run --rm -i --network host " + Images.application(shell, spec));
-        client.awaitReady();
+        StockApplication client = startOnHost(shell, spec);
         eventually("a message of its own")
                 .untilAsserted(() -> assertThat(client.receipts())
                         .extracting(Receipt::id)
                         .isNotEmpty()
                         .containsAnyElementsOf(
                                 client.sends().stream().map(Send::id).toList()));
+    }
+
+    private static StockApplication startOnHost(Shell shell, ApplicationSpec spec) throws InterruptedException {
+        StockApplication client = Images.startApplication(
+                shell, spec, "docker run --rm -i --network host " + Images.application(shell, spec));
+        client.awaitReady();
+        return client;
     }
 }

@@ -27,7 +27,7 @@ final class Images {
         String image = REGISTRY + "/application:" + spec.program().toLowerCase(Locale.ROOT);
         shell.run("""
         IFS=: read -ra entries <<< "$2"
-        cp -R "${entries[0]}" application && cp "${entries[@]:1}" application
+        rm -rf application && cp -R "${entries[0]}" application && cp "${entries[@]:1}" application
         printf '%s\\n' 'FROM eclipse-temurin:17-jre-noble' 'COPY . /application' > application/Dockerfile
         docker build --quiet --tag "$1" application
         """, image, ApplicationBuild.classPath(spec));

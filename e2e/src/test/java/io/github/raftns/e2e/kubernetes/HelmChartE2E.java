@@ -92,6 +92,26 @@ final class HelmChartE2E {
     }
 
     @Test
+    void theOuterPortIsOffByDefaultAndItsServicesExposeNoOtherPort() throws Exception {
+        assertThat(chart.render().objects().toString()).doesNotContain("9886");
+
+        Manifests manifests = chart.set(
+                        "outer.enabled=true,outer.firstNodePort=30886,outer.clients[0].ipBlock.cidr=192.0.2.0/24")
+                .render();
+
+        assertThat(manifests.environment()).containsEntry("RAFTNS_RAFT_OUTER_PORT", "9886");
+        assertThat(manifests.containerPort("outer")).isEqualTo(9886);
+        YamlNode last = manifests.service("raftns-2-outer").at("spec");
+        assertThat(last.text("selector", "statefulset.kubernetes.io/pod-name")).isEqualTo("raftns-2");
+        assertThat(last.items("ports"))
+                .extracting(port -> port.text("targetPort") + " " + port.text("nodePort"))
+                .containsExactly("outer 30888");
+        assertThat(manifests.only("NetworkPolicy").items("spec", "ingress"))
+                .map(rule -> rule.value().toString())
+                .contains("{ports=[{port=9886}], from=[{ipBlock={cidr=192.0.2.0/24}}]}");
+    }
+
+    @Test
     void byDefaultPodsAreKeptApartEvictedOneAtATimeAndWithoutPrivileges() throws Exception {
         Manifests manifests = chart.render();
 
