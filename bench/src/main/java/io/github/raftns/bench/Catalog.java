@@ -20,6 +20,7 @@ import io.github.raftns.bench.scenario.Figure;
 import io.github.raftns.bench.scenario.Flood;
 import io.github.raftns.bench.scenario.Idle;
 import io.github.raftns.bench.scenario.Lookups;
+import io.github.raftns.bench.scenario.OuterPortCost;
 import io.github.raftns.bench.scenario.Pace;
 import io.github.raftns.bench.scenario.Registrations;
 import io.github.raftns.bench.scenario.Rounds;
@@ -185,6 +186,7 @@ final class Catalog {
                 Figure.CPU,
                 NONE,
                 NONE);
+        row(add(new OuterPortCost(new Topics(4, topics, true)), "versus"), Figure.OUTER_RATIO, atMost(1.05), NONE);
         row(add(Registrations.inTurn(new Topics(8, 10_000 / shrink, true)), "versus"), Figure.CPU, NONE, NONE);
         row(add(new Registrations(10_000 / shrink, false), "versus"), Figure.CPU, timesStock(1 / 15.0), NONE);
         Registrations changed = add(new Registrations(10_000 / shrink, true), "versus");

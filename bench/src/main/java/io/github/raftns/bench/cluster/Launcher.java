@@ -100,7 +100,7 @@ public record Launcher(Installation installation, RocketmqVersion stockVersion, 
     }
 
     /** @param settings those that differ from the defaults */
-    public Server raftns(String name, String heap, Map<String, String> settings) throws InterruptedException {
+    public RaftnsServer raftns(String name, String heap, Map<String, String> settings) throws InterruptedException {
         return raftns(name, heap, size, settings);
     }
 

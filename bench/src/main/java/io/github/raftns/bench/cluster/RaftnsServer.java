@@ -17,7 +17,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /** Runs a raftns cluster. If its nodes make flight recordings, it saves them before it kills a node. */
-final class RaftnsServer extends Server {
+public final class RaftnsServer extends Server {
     private final RaftnsCluster cluster;
     private final boolean recording;
 
@@ -31,6 +31,11 @@ final class RaftnsServer extends Server {
         RaftnsNode leader = cluster.awaitLeader(READY_TIMEOUT);
         this.nodes = Stream.concat(Stream.of(leader), cluster.without(leader).nodes().stream())
                 .toList();
+    }
+
+    /** Returns the outer port of the first node, if the nodes were started with one. */
+    public HostPort outerAddress() {
+        return nodes.get(0).outerAddress();
     }
 
     RaftnsCluster cluster() {

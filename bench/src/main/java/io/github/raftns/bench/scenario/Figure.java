@@ -20,6 +20,7 @@ public enum Figure {
     OPEN_CPU("CPU with everything off", "µs"),
     SECURED_CPU("CPU with everything on", "µs"),
     SECURED_RATIO("on against off", "times"),
+    OUTER_RATIO("CPU against the main port", "times"),
     LOG_BYTES("log", "bytes"),
     VISIBLE_P50("p50", "ms"),
     VISIBLE_P90("p90", "ms"),

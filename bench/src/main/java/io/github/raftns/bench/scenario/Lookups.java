@@ -11,6 +11,7 @@ import io.github.raftns.bench.load.RequestSource;
 import io.github.raftns.bench.load.Sender;
 import io.github.raftns.rpc.message.HeaderForm;
 import io.github.raftns.rpc.message.OutgoingRequest;
+import io.github.raftns.rpc.model.HostPort;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
@@ -73,8 +74,20 @@ public final class Lookups extends RequestScenario {
         LiveBrokers brokers = resources.add(LiveBrokers.register(server.addresses(), steady), LiveBrokers::close);
         CompletableFuture<LoadResult> changes =
                 changing ? keepChanging(tables.get(0), server, resources) : new CompletableFuture<>();
-        Load load =
-                resources.add(Load.connect(server.addresses().subList(0, 1), CONNECTIONS, sender.tls()), Load::close);
+        Trial lookups = connect(server.addresses().get(0), meter, resources);
+        return time -> {
+            Figures figures = lookups.measure(time);
+            brokers.requireAlive();
+            if (changes.isDone()) {
+                throw new IllegalStateException("the changes have ended too early: " + changes.join());
+            }
+            return figures;
+        };
+    }
+
+    /** Connects to a port of a server whose brokers are registered. */
+    Trial connect(HostPort port, CpuMeter meter, Resources resources) throws InterruptedException {
+        Load load = resources.add(Load.connect(List.of(port), CONNECTIONS, sender.tls()), Load::close);
         List<OutgoingRequest> lookups = IntStream.range(0, topics.each())
                 .mapToObj(number -> BrokerTable.lookup(topics.topic(number % topics.brokers(), number)))
                 .map(sender.signer()::sign)
@@ -83,10 +96,6 @@ public final class Lookups extends RequestScenario {
         return time -> {
             CpuMeter.Measurement cpu = meter.start();
             LoadResult result = load.closed(sources, inFlight, time).requireSuccess("lookups");
-            brokers.requireAlive();
-            if (changes.isDone()) {
-                throw new IllegalStateException("the changes have ended too early: " + changes.join());
-            }
             return cpu.finish().perRequest(result.answers()).with(Figure.LOOKUP_RATE, result.perSecond());
         };
     }

@@ -16,6 +16,11 @@ abstract class RequestScenario implements Scenario {
     /** Sends requests to one side. */
     interface Trial {
         Figures measure(Duration time) throws InterruptedException;
+
+        /** Measures only the CPU time of a request. */
+        default double cpu(Duration time) throws InterruptedException {
+            return measure(time).values().get(Figure.CPU).amount();
+        }
     }
 
     private record Side(String name, Trial trial, List<Figures> rounds) {}

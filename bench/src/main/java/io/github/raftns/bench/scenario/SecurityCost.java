@@ -80,15 +80,11 @@ public final class SecurityCost implements Scenario {
                 secured.measure(setup.pace().warmUp());
             }
 
-            Setup longer = new Setup(
-                    setup.launcher(),
-                    setup.pace().withRounds(ROUNDS_FACTOR * setup.pace().rounds()),
-                    false,
-                    setup.progress());
+            Setup longer = setup.withMoreRounds(ROUNDS_FACTOR);
             Duration each = setup.pace().each().dividedBy(2);
             for (int round = 1; round <= longer.pace().rounds(); round++) {
-                double off = cpu(open, each);
-                double on = cpu(secured, each);
+                double off = open.cpu(each);
+                double on = secured.cpu(each);
                 rounds.add(longer.show(
                         Setup.OURS,
                         round,
@@ -108,10 +104,6 @@ public final class SecurityCost implements Scenario {
     private RequestScenario.Trial prepare(Server server, Sender sender, Resources resources)
             throws InterruptedException {
         return requests.apply(sender).prepare(server, CpuMeter.withoutCompilers(server), resources);
-    }
-
-    private static double cpu(RequestScenario.Trial trial, Duration time) throws InterruptedException {
-        return trial.measure(time).values().get(Figure.CPU).amount();
     }
 
     private Sender sender() {

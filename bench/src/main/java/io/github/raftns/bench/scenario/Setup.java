@@ -18,4 +18,8 @@ public record Setup(Launcher launcher, Pace pace, boolean withStock, PrintStream
         progress.printf(Locale.ROOT, "  %-6s round %d of %d: %s%n", side, round, pace.rounds(), figures);
         return figures;
     }
+
+    Setup withMoreRounds(int factor) {
+        return new Setup(launcher, pace.withRounds(factor * pace.rounds()), withStock, progress);
+    }
 }
