@@ -85,7 +85,7 @@ class ArchitectureTest {
             new Library("io.netty..", "the HTTP port", in("namesrv.server.http")),
             new Library("com.fasterxml.jackson..", "the remoting protocol", in("rpc.codec")),
             new Library("com.fasterxml.jackson..", "the HTTP port", in("namesrv.server.[http|console]")),
-            new Library("com.fasterxml.jackson..", "files and output", in("namesrv.node", "client.cli")),
+            new Library("com.fasterxml.jackson..", "files and output", in("namesrv.node", "client.[cli|json]")),
             new Library("io.micrometer..", "the node's metrics", in("namesrv.metrics")),
             new Library("io.micrometer..", "the client's metrics", in("client.observe")),
             new Library("io.prometheus..", "the node's metrics", in("namesrv.metrics")),
@@ -238,7 +238,9 @@ class ArchitectureTest {
 
     @Test
     void theCommandLineUsesOnlyThePublicPackagesOfTheClient() {
-        forbid(in("client.[cli|node]"), in("client..").and(not(in("client", "client.[api|proxy|cli|node]"))));
+        forbid(
+                in("client.[cli|node|json|topics]"),
+                in("client..").and(not(in("client", "client.[api|proxy|cli|node|json|topics]"))));
     }
 
     @Test

@@ -21,8 +21,8 @@ import org.apache.rocketmq.client.apis.producer.SendReceipt;
 import org.apache.rocketmq.client.apis.producer.TransactionResolution;
 
 /**
- * Does what {@code Main} does, with the gRPC client and through a proxy. Every consumer needs an earlier argument that
- * sends to its topic. It starts after the first such message, since it cannot start without a route.
+ * Does what {@code Main} does, with the gRPC client and through a proxy. If an earlier argument sends to the topic of a
+ * consumer, that starts after the first such message, since it cannot start without a route.
  */
 public final class GrpcMain {
     private static final ClientServiceProvider CLIENTS = ClientServiceProvider.loadService();
@@ -44,10 +44,12 @@ public final class GrpcMain {
                 .setTransactionChecker(message -> TransactionResolution.COMMIT)
                 .setMaxAttempts(Integer.getInteger("lab.attempts", 3));
         Optional.ofNullable(System.getProperty("lab.firstTopic")).ifPresent(builder::setTopics);
-        Producer producer = GrpcStart.withRetries(builder::build);
+
         for (String role : roles) {
             String[] parts = role.split(":");
             if (parts[0].equals("send")) {
+                // Each topic has its own producer, because the client fails when two first sends race.
+                Producer producer = GrpcStart.withRetries(builder::build);
                 FIRST_MESSAGE.put(parts[2], new CountDownLatch(1));
                 TIMER.scheduleWithFixedDelay(
                         () -> send(producer, parts[1], parts[2]),
@@ -55,7 +57,7 @@ public final class GrpcMain {
                         1_000_000 / Integer.parseInt(parts[3]),
                         TimeUnit.MICROSECONDS);
             } else {
-                FIRST_MESSAGE.get(parts[2]).await();
+                FIRST_MESSAGE.getOrDefault(parts[2], new CountDownLatch(0)).await();
                 new GrpcConsumer(parts[2]).start(PROXY, parts[1].equals("POP"), parts[2], parts[3]);
             }
         }

@@ -1,7 +1,6 @@
 package io.github.raftns.application;
 
 import org.apache.rocketmq.client.consumer.DefaultLitePullConsumer;
-import org.apache.rocketmq.common.consumer.ConsumeFromWhere;
 
 /** Runs a lite pull consumer. It has a file of its own, which is compiled only for the clients that have one. */
 final class LitePull {
@@ -10,7 +9,7 @@ final class LitePull {
     static void start(String topic, String group) throws Exception {
         DefaultLitePullConsumer consumer = new DefaultLitePullConsumer(group, Settings.signer());
         Settings.apply(consumer);
-        consumer.setConsumeFromWhere(ConsumeFromWhere.CONSUME_FROM_FIRST_OFFSET);
+        consumer.setConsumeFromWhere(Settings.FROM_WHERE);
         consumer.subscribe(topic, "*");
         consumer.start();
         new Thread(() -> {

@@ -20,7 +20,6 @@ import org.apache.rocketmq.client.consumer.listener.MessageListenerConcurrently;
 import org.apache.rocketmq.client.consumer.listener.MessageListenerOrderly;
 import org.apache.rocketmq.client.impl.MQClientManager;
 import org.apache.rocketmq.client.impl.factory.MQClientInstance;
-import org.apache.rocketmq.common.consumer.ConsumeFromWhere;
 import org.apache.rocketmq.common.message.MessageExt;
 import org.apache.rocketmq.common.message.MessageQueue;
 
@@ -104,7 +103,7 @@ public final class Main {
             // MessageModel cannot be named, because its package depends on the release.
             consumer.setMessageModel(Enum.valueOf(consumer.getMessageModel().getDeclaringClass(), mode));
         } else {
-            consumer.setConsumeFromWhere(ConsumeFromWhere.CONSUME_FROM_FIRST_OFFSET);
+            consumer.setConsumeFromWhere(Settings.FROM_WHERE);
         }
         if (mode.equals("POP")) {
             DefaultMQPushConsumer.class

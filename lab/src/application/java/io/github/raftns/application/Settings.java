@@ -3,11 +3,16 @@ package io.github.raftns.application;
 import java.lang.reflect.Method;
 import org.apache.rocketmq.client.ClientConfig;
 import org.apache.rocketmq.client.producer.DefaultMQProducer;
+import org.apache.rocketmq.common.consumer.ConsumeFromWhere;
 import org.apache.rocketmq.remoting.RPCHook;
 
 /** Applies the system properties that {@code ApplicationSpec} sets. What old clients lack is reached by reflection. */
 final class Settings {
     static final String NAME_SERVERS = System.getProperty("lab.nameServers");
+
+    static final ConsumeFromWhere FROM_WHERE = Boolean.getBoolean("lab.fromTheEnd")
+            ? ConsumeFromWhere.CONSUME_FROM_LAST_OFFSET
+            : ConsumeFromWhere.CONSUME_FROM_FIRST_OFFSET;
 
     private Settings() {}
 

@@ -54,6 +54,10 @@ final class Nodes implements AutoCloseable {
         }
     }
 
+    NodeConnector connector() {
+        return client;
+    }
+
     NodeHttp http() {
         return client.http();
     }

@@ -6,6 +6,7 @@ import io.github.raftns.client.api.NameServerException;
 import io.github.raftns.client.api.NodeView;
 import io.github.raftns.client.node.NodeConnection;
 import io.github.raftns.client.node.NodeConnector;
+import io.github.raftns.client.topics.TopicsFailure;
 import io.github.raftns.rpc.model.BrokerAddress;
 import io.github.raftns.rpc.model.BrokerName;
 import io.github.raftns.rpc.model.HostPort;
@@ -185,7 +186,9 @@ public final class NsMain {
                     return CommandLine.ExitCode.USAGE;
                 })
                 .setExecutionExceptionHandler((fault, command, parsed) -> {
-                    if (fault instanceof CliFailure || fault instanceof NameServerException) {
+                    if (fault instanceof CliFailure
+                            || fault instanceof TopicsFailure
+                            || fault instanceof NameServerException) {
                         err.println("ns: " + Printable.of(describe(fault)));
                         return command.getCommandSpec().exitCodeOnExecutionException();
                     }

@@ -88,19 +88,20 @@ final class SecurityOptions {
     /** Reads the files at the first call, so that a wrong one is reported before any node is asked. */
     Loaded load() throws CliFailure {
         if (loaded == null) {
-            Optional<TlsOptions> options = tlsOptions();
-            try {
-                loaded = new Loaded(
-                        options,
-                        options.isPresent() ? Optional.of(new ClientTls(options.get())) : Optional.empty(),
-                        given(credentials).isPresent()
-                                ? Optional.of(CredentialsFile.read(credentials))
-                                : Optional.empty());
-            } catch (TlsFault wrong) {
-                throw new CliFailure(wrong.getMessage());
-            }
+            loaded = load(tlsOptions(), given(credentials));
         }
         return loaded;
+    }
+
+    static Loaded load(Optional<TlsOptions> options, Optional<Path> credentials) throws CliFailure {
+        try {
+            return new Loaded(
+                    options,
+                    options.isPresent() ? Optional.of(new ClientTls(options.get())) : Optional.empty(),
+                    credentials.isPresent() ? Optional.of(CredentialsFile.read(credentials.get())) : Optional.empty());
+        } catch (TlsFault wrong) {
+            throw new CliFailure(wrong.getMessage());
+        }
     }
 
     private Optional<TlsOptions> tlsOptions() throws CliFailure {

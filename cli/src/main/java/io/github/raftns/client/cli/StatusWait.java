@@ -1,5 +1,6 @@
 package io.github.raftns.client.cli;
 
+import io.github.raftns.client.json.LenientJson;
 import io.github.raftns.client.node.CallFailed;
 import io.github.raftns.rpc.client.WebClient;
 import io.github.raftns.rpc.model.HostPort;

@@ -4,24 +4,70 @@ import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonToken;
 import io.github.raftns.client.node.NodeConnection;
+import io.github.raftns.client.topics.NameServers;
+import io.github.raftns.client.topics.TopicSelection;
 import io.github.raftns.rpc.model.EncodedBody;
+import io.github.raftns.rpc.model.HostPort;
+import io.github.raftns.rpc.model.TopicName;
 import java.io.IOException;
+import java.util.ArrayList;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
 import picocli.CommandLine.ParentCommand;
 
-/** Implements {@code ns topics}, which lists all topics. */
+/** Implements {@code ns topics}, which lists all topics, and holds what its subcommands share. */
 @Command(
         name = "topics",
         description = "Lists all topics, one a line, as the first reachable node knows them.",
-        footer = "  ns topics")
+        synopsisSubcommandLabel = "[COMMAND]",
+        footer = {"  ns topics", "  ns topics check"},
+        subcommands = {TopicsCheckCommand.class, TopicsSpreadCommand.class})
 final class TopicsCommand implements Callable<Integer> {
     @ParentCommand
     private NsMain ns;
 
+    /** Holds the options that choose topics. */
+    static final class Selection {
+        @Option(names = "--topic", paramLabel = "TOPIC", split = ",", description = "Take only these topics.")
+        private List<TopicName> named = new ArrayList<>();
+
+        @Option(names = "--exclude", paramLabel = "TOPIC", split = ",", description = "Leave these topics out.")
+        private List<TopicName> excluded = new ArrayList<>();
+
+        TopicSelection selection() {
+            return new TopicSelection(new TreeSet<>(named), new TreeSet<>(excluded));
+        }
+    }
+
     TopicsCommand() {}
+
+    NsMain ns() {
+        return ns;
+    }
+
+    /** Returns the leader, the other members, and the given addresses, which may be those of stock NameServers. */
+    NameServers nameServers(Nodes nodes) throws CliFailure {
+        Survey survey = Survey.take(
+                nodes,
+                nodes.askAll(ns.addresses(), NodeConnection::isNode).stream()
+                        .filter(answer -> Boolean.TRUE.equals(answer.value()))
+                        .map(Answer::address)
+                        .toList());
+        Set<HostPort> all = new LinkedHashSet<>(survey.present().isEmpty() ? List.of() : survey.leaderFirst());
+        all.addAll(ns.addresses());
+        return new NameServers(
+                nodes.connector(),
+                List.copyOf(all),
+                failures -> NodeFailure.describe(failures.entrySet().stream()
+                        .map(failure -> NodeFailure.of(new Answer<>(failure.getKey(), null, failure.getValue())))
+                        .toList()));
+    }
 
     @Override
     public Integer call() throws CliFailure {

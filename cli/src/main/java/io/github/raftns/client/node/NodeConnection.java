@@ -77,6 +77,21 @@ public final class NodeConnection implements AutoCloseable {
         return address;
     }
 
+    /**
+     * Tells a node from a stock NameServer, by the fields that a node adds to its reply to a stock request. A request of
+     * raftns would not do, because stock 4.x never answers an unknown code.
+     */
+    public CompletableFuture<Boolean> isNode() {
+        return send(
+                RequestCode.GET_KV,
+                fields(new KvKey(KvNamespace.ORDER_TOPIC_CONFIG, "TBW102")),
+                EncodedBody.EMPTY,
+                timeout,
+                response -> response.isSuccess() || response.code() == ResponseCode.QUERY_NOT_FOUND
+                        ? CompletableFuture.completedFuture(response.extFields().containsKey(ExtensionFields.NODE))
+                        : CompletableFuture.failedFuture(CallFailed.of(response)));
+    }
+
     /** What the node is and how far it is. */
     public CompletableFuture<NodeStatus> status() {
         return ask(RequestCode.NODE_STATUS, body(StatusRequest.getDefaultInstance()), timeout, NodeStatus.parser());

@@ -9,6 +9,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.Callable;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -77,7 +78,7 @@ class CliReferenceTest {
     /** Returns the command and those below it, without mere groups such as {@code ns member}. */
     private static List<CommandSpec> commands(CommandSpec command) {
         List<CommandSpec> all = new ArrayList<>();
-        if (command.parent() == null || command.subcommands().isEmpty()) {
+        if (command.parent() == null || command.userObject() instanceof Callable) {
             all.add(command);
         }
         command.subcommands().values().forEach(child -> all.addAll(commands(child.getCommandSpec())));

@@ -124,18 +124,10 @@ final class ConvergenceE2E {
     }
 
     private List<StockBroker> startDledgerGroup() throws InterruptedException {
-        List<String> ids = List.of("n0", "n1", "n2");
-        BrokerSpec spec = spec(RocketmqVersion.V4_9_7, "dledger")
-                .with("enableDLegerCommitLog", "true")
-                .with("dLegerGroup", "dledger")
-                .with(
-                        "dLegerPeers",
-                        ids.stream()
-                                .map(id -> id + "-127.0.0.1:" + lab.freePort())
-                                .collect(Collectors.joining(";")));
+
         List<StockBroker> group = new ArrayList<>();
-        for (String id : ids) {
-            group.add(StockBroker.startWithTopics(lab, spec.with("dLegerSelfId", id), List.of(TOPIC)));
+        for (BrokerSpec spec : spec(RocketmqVersion.V4_9_7, "dledger").asDledgerGroup(lab)) {
+            group.add(StockBroker.startWithTopics(lab, spec, List.of(TOPIC)));
         }
         for (StockBroker broker : group) {
             broker.awaitReady();

@@ -103,14 +103,8 @@ final class MasterElectionE2E {
     }
 
     private BrokerGroup startWithDledger(Lab lab) throws InterruptedException {
-        List<String> ids = List.of("n0", "n1", "n2");
-        String peers =
-                ids.stream().map(id -> id + "-127.0.0.1:" + lab.freePort()).collect(Collectors.joining(";"));
-        BrokerSpec spec = BrokerLogs.loggingMaster(lab, RocketmqVersion.V4_9_7, "dledger", nameServers())
-                .with("enableDLegerCommitLog", "true")
-                .with("dLegerGroup", "dledger")
-                .with("dLegerPeers", peers);
-        return start(lab, "DledgerTopic", ids.stream().map(id -> spec.with("dLegerSelfId", id)));
+        BrokerSpec spec = BrokerLogs.loggingMaster(lab, RocketmqVersion.V4_9_7, "dledger", nameServers());
+        return start(lab, "DledgerTopic", spec.asDledgerGroup(lab).stream());
     }
 
     private BrokerGroup startWithController(Lab lab, StockController controller) throws InterruptedException {

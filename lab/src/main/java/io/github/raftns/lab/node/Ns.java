@@ -32,13 +32,18 @@ public final class Ns {
     public static ChildExit run(Lab lab, RaftnsCluster cluster, String... command) throws InterruptedException {
         String addresses =
                 cluster.nodes().stream().map(node -> node.address().toString()).collect(Collectors.joining(","));
+        ChildProcess child = start(lab, addresses, command);
+        int code = child.awaitExit(TIMEOUT);
+        return new ChildExit(code, String.join("\n", child.output().lines()));
+    }
+
+    /** Starts a command for these servers, and does not wait. */
+    public static ChildProcess start(Lab lab, String addresses, String... command) {
         Path home = lab.directory("ns");
         List<String> words = new ArrayList<>(List.of(command));
         words.addAll(List.of("--address", addresses, "--timeout", REQUEST_TIMEOUT));
         JavaProgram program =
                 new JavaProgram(TestJvm.classPath(), List.of("-Xmx128m", "-Duser.home=" + home), MAIN, words);
-        ChildProcess child = lab.start("ns-" + command[0], home, program, Map.of());
-        int code = child.awaitExit(TIMEOUT);
-        return new ChildExit(code, String.join("\n", child.output().lines()));
+        return lab.start("ns-" + command[0], home, program, Map.of());
     }
 }

@@ -83,6 +83,11 @@ public record ApplicationSpec(
         return withFlags("-Dlab.pollMillis=1000", "-Drocketmq.client.rebalance.waitInterval=1000");
     }
 
+    /** Lets its consumers start a queue without an offset at its end, which is RocketMQ's default. */
+    public ApplicationSpec startingAtTheEnd() {
+        return withFlags("-Dlab.fromTheEnd=true");
+    }
+
     /** Turns on what the client itself has against a sick broker. */
     public ApplicationSpec withStockRemedies() {
         return withFlags("-Dlab.stockRemedies=true");

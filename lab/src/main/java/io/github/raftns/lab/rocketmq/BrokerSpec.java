@@ -1,11 +1,13 @@
 package io.github.raftns.lab.rocketmq;
 
+import io.github.raftns.lab.process.Lab;
 import io.github.raftns.rpc.auth.Credentials;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 
 /**
  * Describes a stock broker to start.
@@ -52,6 +54,16 @@ public record BrokerSpec(
         Map<String, String> more = new TreeMap<>(properties);
         more.put(key, value);
         return new BrokerSpec(version, cluster, name, id, nameServers, more, environment, flags);
+    }
+
+    /** Describes three brokers of this name that elect their master with DLedger. */
+    public List<BrokerSpec> asDledgerGroup(Lab lab) {
+        List<String> ids = List.of("n0", "n1", "n2");
+        String peers =
+                ids.stream().map(peer -> peer + "-127.0.0.1:" + lab.freePort()).collect(Collectors.joining(";"));
+        BrokerSpec common =
+                with("enableDLegerCommitLog", "true").with("dLegerGroup", name).with("dLegerPeers", peers);
+        return ids.stream().map(peer -> common.with("dLegerSelfId", peer)).toList();
     }
 
     public BrokerSpec withFlag(String flag) {

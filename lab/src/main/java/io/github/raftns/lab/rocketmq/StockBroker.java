@@ -21,6 +21,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -208,10 +209,19 @@ public final class StockBroker {
 
     /** Deletes the messages and epochs of the stopped broker. It keeps its topics and its id in its failover group. */
     public void wipeMessages() throws IOException {
+        wipe(path -> !path.startsWith(home.resolve("store/config")) && !path.endsWith("brokerIdentity"));
+    }
+
+    /** Deletes all that the stopped broker has stored. */
+    public void wipeStore() throws IOException {
+        wipe(any -> true);
+    }
+
+    private void wipe(Predicate<Path> deleted) throws IOException {
         Path store = home.resolve("store");
         try (Stream<Path> all = Files.walk(store)) {
             for (Path path : all.skip(1).sorted(Comparator.reverseOrder()).toList()) {
-                if (!path.startsWith(store.resolve("config")) && !path.endsWith("brokerIdentity")) {
+                if (deleted.test(path)) {
                     Files.delete(path);
                 }
             }

@@ -3,10 +3,13 @@ package io.github.raftns.namesrv.server.console;
 import com.fasterxml.jackson.core.JsonGenerator;
 import io.github.raftns.namesrv.state.command.FailoverGroup;
 import io.github.raftns.namesrv.state.inspect.LostBrokers;
+import io.github.raftns.namesrv.state.inspect.MissingTopics;
 import io.github.raftns.namesrv.state.inspect.OuterAddressReport;
 import io.github.raftns.namesrv.state.view.GroupView;
 import io.github.raftns.namesrv.state.view.RouteView;
 import io.github.raftns.rpc.inspect.GroupHealth;
+import io.github.raftns.rpc.inspect.TopicSpread;
+import io.github.raftns.rpc.model.BrokerName;
 import io.github.raftns.rpc.wire.Finding;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -18,8 +21,8 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
- * Answers {@code /api/problems} with the names that lack a master or are held, the lost brokers, the failover groups
- * without a successor, the avoided brokers, the old wipes, and the outer addresses that are missing or ignored.
+ * Answers {@code /api/problems} with the names that lack a master, a successor or topics, the held groups, the lost and
+ * the avoided brokers, the old wipes, and the outer addresses that are missing or ignored.
  */
 final class ProblemList {
     private final List<Problem> problems = new ArrayList<>();
@@ -64,6 +67,13 @@ final class ProblemList {
                 .filter(group -> group.hasOldWipe(nowMillis))
                 .map(group -> new Problem(
                         "old-wipe", group.name().value(), "", group.row().mask().sinceMillis())));
+        Map<BrokerName, BrokerName> empty = new MissingTopics(view).emptyMasters();
+        empty.forEach((name, source) -> texts.put(
+                new Subject("no-topics", name.value()),
+                new Text(
+                        "It has no application topic, so it gets no messages.",
+                        "To copy those of its cluster, run: " + TopicSpread.command(source, name))));
+        add(empty.keySet().stream().map(name -> new Problem("no-topics", name.value(), "", 0)));
         OuterAddressReport outer = new OuterAddressReport(view);
         add(outer.brokersWithoutItem()
                 .map(broker -> new Problem(

@@ -1,7 +1,9 @@
 package io.github.raftns.namesrv.server.console;
 
 import com.fasterxml.jackson.core.JsonGenerator;
+import io.github.raftns.namesrv.state.inspect.MissingTopics;
 import io.github.raftns.namesrv.state.view.RouteView;
+import io.github.raftns.rpc.inspect.SystemTopics;
 import io.github.raftns.rpc.model.TopicName;
 import java.io.IOException;
 import java.util.Comparator;
@@ -37,7 +39,7 @@ final class TopicSearch {
     }
 
     void write(JsonGenerator json, RouteView view, Topics topics) throws IOException {
-        SystemTopics system = new SystemTopics(view);
+        SystemTopics system = MissingTopics.systemTopicsOf(view);
         topics.forEach(topic -> consider(topic, system));
         json.writeNumberField("index", view.at().index().value());
         json.writeNumberField("total", view.topicCount());

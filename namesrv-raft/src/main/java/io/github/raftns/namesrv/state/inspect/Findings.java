@@ -9,6 +9,7 @@ import io.github.raftns.namesrv.state.command.ReplicaRecord;
 import io.github.raftns.namesrv.state.view.GroupView;
 import io.github.raftns.rpc.codec.SkippedTopic;
 import io.github.raftns.rpc.inspect.GroupFinding;
+import io.github.raftns.rpc.inspect.TopicSpread;
 import io.github.raftns.rpc.model.BrokerIdentity;
 import io.github.raftns.rpc.model.BrokerName;
 import io.github.raftns.rpc.model.ClusterName;
@@ -132,7 +133,8 @@ final class Findings {
                         names,
                         event.origin(),
                         "The topic was dropped because " + name + " no longer reports it.",
-                        "If the broker has lost its topics.json, restore that file. Otherwise run: " + createTopic());
+                        "If the broker has lost its topics.json, restore that file. Otherwise run: "
+                                + giveTopicTo(name));
             default -> departed(event, name);
         };
     }
@@ -143,7 +145,7 @@ final class Findings {
         boolean back = group != null && !group.replicas().isEmpty();
         String advice;
         if (back) {
-            advice = "If the topic belongs there, run: " + createTopic();
+            advice = "If the topic belongs there, run: " + giveTopicTo(name);
         } else if (facts.failover.problemOf(name).isPresent()) {
             advice = "To see which of its replicas run, run: ns failover status";
         } else if (expired) {
@@ -172,7 +174,16 @@ final class Findings {
                 names,
                 origin,
                 "The topic was deleted from " + EventText.listed(names, names.size()) + ".",
-                "If that was a mistake, run: " + createTopic());
+                "If that was a mistake, run: " + giveTopicTo(names.get(0)));
+    }
+
+    Finding missing(List<BrokerName> names) {
+        return finding(
+                "missing",
+                names,
+                Origin.NONE,
+                "Other masters of the cluster have the topic, but not " + EventText.listed(names, names.size()) + ".",
+                "If it belongs there, run: " + giveTopicTo(names.get(0)));
     }
 
     /** Describes a broker name that has no live replica, and no master in the route. */
@@ -259,7 +270,7 @@ final class Findings {
                 "Broker name " + group.name() + " has the topic, but is in "
                         + (group.zone() == null ? "no zone" : "zone " + group.zone()) + ", so clients in zone "
                         + facts.zone + " do not get it.",
-                "Create the topic on a broker of that zone, or run the client without rocketmq.zone.mode.");
+                "Copy the topic to a broker of that zone with ns topics spread, or run the client without rocketmq.zone.mode.");
     }
 
     Finding masked(GroupView group) {
@@ -331,7 +342,11 @@ final class Findings {
                 List.of(group.name()),
                 Origin.NONE,
                 reports(group, reported, reported.writeQueues() + " write queues") + effectOnProducers(group),
-                changeTopic());
+                facts.missing
+                        .spreadCommand(topic, group.name())
+                        .filter(command -> TopicSpread.isUnfinished(reported.permission(), reported.systemFlags()))
+                        .map(command -> "This copy is unfinished. Unless that command still runs, repeat: " + command)
+                        .orElseGet(this::changeTopic));
     }
 
     Finding notReadable(GroupView group, TopicConfig reported) {
@@ -367,6 +382,11 @@ final class Findings {
                 "Broker name " + name + " reports something of this topic that cannot be stored: " + skipped.reason()
                         + ".",
                 "Correct the topic on the broker, or delete it there.");
+    }
+
+    /** With {@code updateTopic}, the consumers of an existing topic could skip messages. */
+    private String giveTopicTo(BrokerName name) {
+        return facts.missing.spreadCommand(topic, name).orElseGet(this::createTopic);
     }
 
     /** The command names the cluster if there is only one. */

@@ -83,6 +83,7 @@ public final class TopicExplainer {
         examineLosses();
         facts.refused.forEach(broker -> findings.add(words.tableFull(broker)));
         view.groups().forEach(this::examineOther);
+        examineMastersWithoutTopic();
         view.brokersOf(topic).stream()
                 .map(view::failoverGroup)
                 .filter(group ->
@@ -217,6 +218,18 @@ public final class TopicExplainer {
                 .problemOf(name)
                 .filter(problem -> !event.kind().isAboutTopicsOnly())
                 .ifPresent(problem -> findings.add(words.ofGroup(name, problem))));
+    }
+
+    /** Leaves out those for which another finding has the cause. */
+    private void examineMastersWithoutTopic() {
+        Set<String> explained = findings.stream().map(Finding::getBroker).collect(Collectors.toSet());
+        List<BrokerName> names = facts.missing
+                .mastersWithout(topic)
+                .filter(name -> !explained.contains(name.value()) && !facts.losses.containsKey(name))
+                .toList();
+        if (!names.isEmpty()) {
+            findings.add(words.missing(names));
+        }
     }
 
     private void examineOther(GroupView group) {

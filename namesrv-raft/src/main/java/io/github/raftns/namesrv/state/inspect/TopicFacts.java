@@ -34,6 +34,7 @@ public final class TopicFacts {
     final List<BrokerIdentity> refused;
     final Function<ReplicaRecord, List<SkippedTopic>> skippedTopics;
     final GroupReport failover;
+    final MissingTopics missing;
 
     /** For each broker name that had the topic and lacks it now, the event in which it lost it. */
     final SortedMap<BrokerName, Event> losses = new TreeMap<>();
@@ -61,6 +62,7 @@ public final class TopicFacts {
         this.refused = refusedReports.of(topic);
         this.skippedTopics = skippedTopics;
         this.failover = new GroupReport(failoverGroups, view);
+        this.missing = new MissingTopics(view);
         this.historyIsPartial = history.oldest() > 1;
         history.newestFirst(view.at().index()).forEach(this::note);
     }

@@ -211,6 +211,7 @@ export const TEXTS = {
     "外部客户端会连接 {0}。可用 ns address set 为它设置外部地址。",
   'An item for it is malformed or clashes, and is ignored. "ns address list" says why.':
     "它的一条外部地址格式错误或有冲突，已被忽略。原因见 ns address list。",
+  "It has no application topic.": "它没有业务 Topic。",
   "Applications avoid it.": "应用正在避开它。",
 
   // topics.js
@@ -283,6 +284,8 @@ export const LABELS = {
   starting: "启动中",
   lost: "已失联",
   "old-wipe": "写权限长期未恢复",
+  "no-topics": "没有业务 Topic",
+  missing: "缺少 Topic",
   "no-outer-address": "缺少外部地址",
   "bad-outer-address": "外部地址无效",
   fenced: "已隔离",
@@ -342,6 +345,8 @@ export const MEANINGS = {
   drained: "该 Broker 组已禁写，在路由中没有写权限，可用“ns undrain”恢复。按顺序消息配置发送的生产者不受禁写限制。",
   wiped: "该 Broker 组的写权限已被清除，重启 Master 或执行“ns undrain”即可恢复。按顺序消息配置发送的生产者不受此限制。",
   held: "该组的选举已暂停，接管之前不会选出新的 Master。接管时若选错副本，会丢失消息。",
+  "no-topics": "它没有业务 Topic，因此收不到消息。",
+  missing: "集群中有 Master 缺少该 Topic。",
   "no-successor": "SyncStateSet 中没有存活的 Slave，Master 故障时将无法切换。",
   avoided: "有应用正在避开该 Broker，路由不受影响。请检查它的磁盘、负载和网络。",
   // findings about a topic

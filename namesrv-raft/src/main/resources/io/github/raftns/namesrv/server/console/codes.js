@@ -17,11 +17,11 @@ const TONES = [
   ["bad", ["silent", "damaged", "format-1", "other-history"]],
   // brokers
   ["warn", ["suspect", "drained", "wiped", "old-wipe", "starting", "no-successor", "avoided", "unregistered"]],
-  ["warn", ["no-outer-address", "bad-outer-address"]],
+  ["warn", ["no-topics", "no-outer-address", "bad-outer-address"]],
   ["bad", ["fenced", "no-master", "down", "lost", "held", "expired"]],
   // topics
   ["warn", ["never-reported", "deleted", "dropped", "read-only", "not-readable", "zone-filtered", "skipped"]],
-  ["warn", ["no-leader", "provisional", "order-omits-broker"]],
+  ["warn", ["no-leader", "provisional", "order-omits-broker", "missing"]],
   ["bad", ["table-full", "order-missing-broker", "order-unusable"]],
   // events
   ["warn", ["broker-unregistered", "broker-drained", "write-wiped", "topic-deleted", "topics-dropped"]],

@@ -46,6 +46,8 @@ function sentence({ kind, address, sinceMillis }) {
       return t("Applications avoid it.");
     case "old-wipe":
       return phrase('Its write permission was wiped {0}. "ns undrain" gives it back.', ago(sinceMillis));
+    case "no-topics":
+      return t("It has no application topic.");
     case "no-outer-address":
       return phrase('Outer clients dial {0}. "ns address set" gives it an outer address.', name(address));
     case "bad-outer-address":

@@ -151,6 +151,7 @@ export interface Problem {
     | "no-successor"
     | "avoided"
     | "old-wipe"
+    | "no-topics"
     | "no-outer-address"
     | "bad-outer-address";
   name: string;

@@ -50,6 +50,17 @@ class TopicExplainerTest {
     }
 
     @Test
+    void aMasterThatLacksTheTopicIsNamedWithTheCommandThatCopiesIt() {
+        cluster.register(A.with("Orders", "%RETRY%g"));
+        cluster.register(broker("broker b").with("Payments"));
+
+        assertThat(only("Orders", "missing").getAdvice())
+                .endsWith("ns topics spread --from broker-a --to 'broker b' --topic Orders");
+        assertThat(cluster.explain("Orders").getWritable()).isTrue();
+        assertThat(cluster.explain("%RETRY%g").getFindingsList()).isEmpty();
+    }
+
+    @Test
     void aMistypedTopicGetsTheNearNames() {
         assertThat(only("Oders", "never-reported").getAdvice()).contains("Start a broker");
         cluster.register(A);
@@ -88,6 +99,7 @@ class TopicExplainerTest {
 
         cluster.register(A.versioned(2));
         assertThat(only("Orders", "deleted").getBroker()).isEqualTo("broker-b");
+        assertThat(only("Orders", "deleted").getAdvice()).contains("ns topics spread --from broker-a --to broker-b");
     }
 
     @Test

@@ -1,4 +1,4 @@
-package io.github.raftns.client.cli;
+package io.github.raftns.client.json;
 
 import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonParser;
@@ -16,7 +16,7 @@ import java.util.TreeMap;
  * becomes sorted maps, lists and strings; numbers and booleans become their text, and null stays null. Duplicate keys
  * are rejected.
  */
-final class LenientJson {
+public final class LenientJson {
     /** What is read here nests a handful of levels; a reader that recurses needs a bound. */
     private static final int DEPTH_MAX = 32;
 
@@ -32,7 +32,7 @@ final class LenientJson {
 
     private LenientJson() {}
 
-    static JsonParser parser(byte[] document) throws IOException {
+    public static JsonParser parser(byte[] document) throws IOException {
         return FACTORY.createParser(document);
     }
 
@@ -41,12 +41,21 @@ final class LenientJson {
      *
      * @throws IOException when the bytes are no such JSON, with what is wrong and where
      */
-    static SortedMap<String, Object> object(byte[] document) throws IOException {
+    public static SortedMap<String, Object> object(byte[] document) throws IOException {
+        return object(document, false);
+    }
+
+    /** Does the same, but keeps numbers and booleans as such. */
+    static SortedMap<String, Object> typedObject(byte[] document) throws IOException {
+        return object(document, true);
+    }
+
+    private static SortedMap<String, Object> object(byte[] document, boolean typed) throws IOException {
         try (JsonParser json = parser(document)) {
             if (json.nextToken() != JsonToken.START_OBJECT) {
                 throw new IOException("an object was expected");
             }
-            SortedMap<String, Object> object = object(json, 1);
+            SortedMap<String, Object> object = object(json, 1, typed);
             if (json.nextToken() != null) {
                 throw new IOException("more follows after the end of the object");
             }
@@ -54,29 +63,31 @@ final class LenientJson {
         }
     }
 
-    private static SortedMap<String, Object> object(JsonParser json, int depth) throws IOException {
+    private static SortedMap<String, Object> object(JsonParser json, int depth, boolean typed) throws IOException {
         SortedMap<String, Object> object = new TreeMap<>();
         while (json.nextToken() == JsonToken.FIELD_NAME) {
             String name = json.currentName();
             json.nextToken();
-            object.put(name, value(json, depth + 1));
+            object.put(name, value(json, depth + 1, typed));
         }
         return object;
     }
 
-    private static Object value(JsonParser json, int depth) throws IOException {
+    private static Object value(JsonParser json, int depth, boolean typed) throws IOException {
         if (depth > DEPTH_MAX) {
             throw new IOException("nested more than " + DEPTH_MAX + " levels deep");
         }
         return switch (json.currentToken()) {
-            case START_OBJECT -> object(json, depth);
+            case START_OBJECT -> object(json, depth, typed);
             case START_ARRAY -> {
                 List<Object> list = new ArrayList<>();
                 while (json.nextToken() != JsonToken.END_ARRAY) {
-                    list.add(value(json, depth + 1));
+                    list.add(value(json, depth + 1, typed));
                 }
                 yield list;
             }
+            case VALUE_TRUE, VALUE_FALSE -> typed ? json.getBooleanValue() : json.getText();
+            case VALUE_NUMBER_INT, VALUE_NUMBER_FLOAT -> typed ? json.getNumberValue() : json.getText();
             case VALUE_NULL -> null;
             default -> json.getText();
         };

@@ -1,0 +1,247 @@
+package io.github.raftns.client.topics;
+
+import io.github.raftns.client.json.JsonObject;
+import io.github.raftns.client.node.BrokerConnector;
+import io.github.raftns.rpc.message.IncomingResponse;
+import io.github.raftns.rpc.model.BrokerAddress;
+import io.github.raftns.rpc.model.BrokerName;
+import io.github.raftns.rpc.model.Names;
+import io.github.raftns.rpc.model.TopicName;
+import java.nio.charset.StandardCharsets;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+
+/** Reads and writes the topics, groups and offsets of one master or slave, of RocketMQ 4.7 to 5.5. */
+final class Broker {
+    private static final Pattern SYSTEM_GROUP = Pattern.compile(
+            "CID_RMQ_SYS_.*|CID_ONSAPI_(PERMISSION|OWNER|PULL)|CID_ONS-HTTP-PROXY|TOOLS_CONSUMER|FILTERSRV_CONSUMER|SELF_TEST_C_GROUP");
+
+    /** A consumer's report is no JSON, since it has objects as keys. */
+    private static final Pattern ORDERLY = Pattern.compile("\"PROP_CONSUMEORDERLY\"\\s*:\\s*\"?true");
+
+    /** Every broker has this topic, and has it writable. */
+    static final TopicName SELF_TEST_TOPIC = new TopicName("SELF_TEST_TOPIC");
+
+    final BrokerName name;
+    final BrokerAddress address;
+    private final BrokerChannel channel;
+
+    /** Names one queue of a subscription. */
+    record Queue(Subscription subscription, int id) {}
+
+    /** Describes one connected push consumer, and the topics of its group. */
+    record PushConsumer(String group, String clientId, Set<String> topics) {}
+
+    Broker(BrokerConnector connector, BrokerName name, BrokerAddress address) {
+        this.name = name;
+        this.address = address;
+        this.channel = new BrokerChannel(connector, name, address);
+    }
+
+    /** Routes lag, so their address may lead to a former master or to another broker. */
+    void requireMaster() {
+
+        List<String> config = text(channel.ask(BrokerRequest.GET_BROKER_CONFIG, "", Map.of()))
+                .lines()
+                .map(String::strip)
+                .toList();
+        if (!config.contains("brokerName=" + name) || config.contains("brokerRole=SLAVE")) {
+            throw new TopicsFailure("the broker at " + address + " is not the master of " + name
+                    + "; wait until the routes show the right one");
+        }
+    }
+
+    /** Fails if the process has ended. It also keeps the connection from being closed as idle. */
+    void requireAlive() {
+        channel.ask(BrokerRequest.GET_MIN_OFFSET, "", Map.of("topic", SELF_TEST_TOPIC, "queueId", 0));
+    }
+
+    SortedMap<TopicName, TopicSettings> topics() {
+        SortedMap<TopicName, TopicSettings> topics = new TreeMap<>();
+        for (JsonObject page : channel.askForPages(BrokerRequest.GET_ALL_TOPIC_CONFIG, "Topic", "topicConfigTable")) {
+            Set<String> mapped = page.table("topicQueueMappingDetailMap").keySet();
+            page.table("topicConfigTable").forEach((topic, config) -> {
+                if (!topic.isBlank() && topic.length() <= Names.LENGTH_MAX) { // no client can use any other
+                    topics.put(new TopicName(topic), TopicSettings.of(config, mapped.contains(topic)));
+                }
+            });
+        }
+        return topics;
+    }
+
+    boolean has(TopicName topic) {
+        return channel.ask(BrokerRequest.GET_TOPIC_STATS_INFO, topic.value(), Map.of("topic", topic))
+                .isSuccess();
+    }
+
+    /** Each topic needs a request of its own: the one for many stops at an unchanged topic, and reports success. */
+    void write(TopicName topic, TopicSettings settings) {
+        Map<String, Object> fields = new HashMap<>();
+        fields.put("topic", topic);
+        fields.put("defaultTopic", "TBW102");
+        fields.put("readQueueNums", settings.readQueues());
+        fields.put("writeQueueNums", settings.writeQueues());
+        fields.put("perm", settings.permission().bits());
+        fields.put("topicFilterType", settings.filterType());
+        fields.put("topicSysFlag", settings.systemFlags());
+        fields.put("order", settings.order());
+        if (!settings.attributes().isEmpty()) {
+            fields.put(
+                    "attributes",
+                    asAdditions(settings.attributes()).entrySet().stream()
+                            .map(Object::toString)
+                            .collect(Collectors.joining(",")));
+        }
+        channel.ask(BrokerRequest.UPDATE_AND_CREATE_TOPIC, topic.value(), fields);
+    }
+
+    void delete(TopicName topic) {
+        channel.ask(BrokerRequest.DELETE_TOPIC_IN_BROKER, topic.value(), Map.of("topic", topic));
+    }
+
+    /** Returns the offset of the queue's next message. */
+    long endOf(String topic, int queue) {
+        return Long.parseLong(channel.ask(BrokerRequest.GET_MAX_OFFSET, topic, Map.of("topic", topic, "queueId", queue))
+                .extFields()
+                .get("offset"));
+    }
+
+    boolean hasNeverHeldAMessage(TopicName topic, TopicSettings settings) {
+        return IntStream.range(0, Math.max(settings.readQueues(), settings.writeQueues()))
+                .allMatch(queue -> endOf(topic.value(), queue) <= 0);
+    }
+
+    ConsumerState consumers() {
+        SortedMap<String, JsonObject> groups = new TreeMap<>();
+        Set<Subscription> forbidden = new HashSet<>();
+        boolean isVersion5 = false;
+        for (JsonObject page : channel.askForPages(
+                BrokerRequest.GET_ALL_SUBSCRIPTIONGROUP_CONFIG, "Group", "subscriptionGroupTable")) {
+            isVersion5 = page.fields().containsKey("forbiddenTable");
+            groups.putAll(page.table("subscriptionGroupTable"));
+            page.table("forbiddenTable")
+                    .forEach((group, topics) -> topics.fields().keySet().stream()
+                            .filter(topic -> topics.number(topic) > 0)
+                            .forEach(topic -> forbidden.add(new Subscription(topic, group))));
+        }
+        groups.keySet().removeIf(SYSTEM_GROUP.asMatchPredicate());
+        // Brokers before 4.9.1 never answer a request that they do not know.
+        return new ConsumerState(
+                groups, forbidden, offsets(), isVersion5 ? Optional.of(requestModes()) : Optional.empty());
+    }
+
+    /** Leaves out the keys {@code topic@group@broadcast}, which only RocketMQ's proxy reads. */
+    private Map<Subscription, JsonObject> offsets() {
+        Map<Subscription, JsonObject> offsets = new HashMap<>();
+        channel.json(channel.ask(BrokerRequest.GET_ALL_CONSUMER_OFFSET, "", Map.of()))
+                .table("offsetTable")
+                .forEach((key, queues) -> {
+                    String[] parts = key.split("@", -1);
+                    if (parts.length == 2) {
+                        offsets.put(new Subscription(parts[0], parts[1]), queues);
+                    }
+                });
+        return offsets;
+    }
+
+    private Map<Subscription, JsonObject> requestModes() {
+        IncomingResponse reply = channel.ask(BrokerRequest.GET_ALL_MESSAGE_REQUEST_MODE, "", Map.of());
+
+        Map<Subscription, JsonObject> modes = new HashMap<>();
+        JsonObject byTopic = channel.json(reply).object("messageRequestModeMap");
+        for (String topic : byTopic.fields().keySet()) {
+            byTopic.table(topic).forEach((group, mode) -> modes.put(new Subscription(topic, group), mode));
+        }
+        return modes;
+    }
+
+    void createGroup(String group, JsonObject settings) {
+        channel.ask(
+                BrokerRequest.UPDATE_AND_CREATE_SUBSCRIPTIONGROUP,
+                group,
+                settings.with(
+                        "attributes", asAdditions(settings.object("attributes").fields())));
+    }
+
+    void storeRequestMode(Subscription subscription, JsonObject mode) {
+        channel.ask(BrokerRequest.SET_MESSAGE_REQUEST_MODE, subscription.topic(), mode);
+    }
+
+    void forbid(Subscription subscription) {
+        channel.ask(
+                BrokerRequest.UPDATE_AND_GET_GROUP_FORBIDDEN,
+                subscription.topic(),
+                Map.of("group", subscription.group(), "topic", subscription.topic(), "readable", false));
+    }
+
+    /** A broker can lose one of two first offsets of a subscription that it gets at once, so read them back. */
+    void storeOffsetZero(Collection<Queue> queues) {
+        channel.askAll(
+                BrokerRequest.UPDATE_CONSUMER_OFFSET,
+                queues,
+                queue -> Map.of(
+                        "consumerGroup",
+                        queue.subscription().group(),
+                        "topic",
+                        queue.subscription().topic(),
+                        "queueId",
+                        queue.id(),
+                        "commitOffset",
+                        0));
+    }
+
+    Optional<PushConsumer> pushConsumerOf(String group) {
+        IncomingResponse reply =
+                channel.ask(BrokerRequest.GET_CONSUMER_CONNECTION_LIST, group, Map.of("consumerGroup", group));
+        JsonObject members = reply.isSuccess() ? channel.json(reply) : JsonObject.EMPTY;
+        return members.list("connectionSet").stream()
+                .findFirst()
+                .filter(member -> !members.text("consumeType").equals("CONSUME_ACTIVELY"))
+                .map(member -> new PushConsumer(
+                        group,
+                        member.text("clientId"),
+                        members.table("subscriptionTable").keySet()));
+    }
+
+    /** Returns empty if the consumer does not answer. */
+    Optional<Boolean> consumesInOrder(PushConsumer consumer) {
+        return Optional.of(channel.ask(
+                        BrokerRequest.GET_CONSUMER_RUNNING_INFO,
+                        consumer.group(),
+                        Map.of(
+                                "consumerGroup",
+                                consumer.group(),
+                                "clientId",
+                                consumer.clientId(),
+                                "jstackEnable",
+                                false)))
+                .filter(IncomingResponse::isSuccess)
+                .map(reply -> ORDERLY.matcher(text(reply)).find());
+    }
+
+    /** A broker lists attributes by their names, and takes them only with a plus sign. */
+    private static Map<String, Object> asAdditions(Map<String, Object> attributes) {
+        Map<String, Object> additions = new TreeMap<>();
+        attributes.forEach((key, value) -> additions.put("+" + key, value));
+        return additions;
+    }
+
+    private static String text(IncomingResponse reply) {
+        return StandardCharsets.UTF_8.decode(reply.body().buffer()).toString();
+    }
+
+    @Override
+    public String toString() {
+        return channel.toString();
+    }
+}

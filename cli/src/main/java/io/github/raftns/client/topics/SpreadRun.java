@@ -1,0 +1,248 @@
+package io.github.raftns.client.topics;
+
+import io.github.raftns.client.topics.Spread.Outcome;
+import io.github.raftns.rpc.message.RouteQueues;
+import io.github.raftns.rpc.model.TopicName;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.SortedSet;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.function.BiPredicate;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+
+/**
+ * Carries out a plan. A consumer that meets a new queue may start at its end, so the queues stay empty until that is
+ * harmless: stopped groups have offset 0, and running consumers, some of which ignore the broker's offsets, have had
+ * the time to take the queues.
+ *
+ * <p>It keeps no record of its own. Any failure ends it at once, and the next plan finds the unopened copies.
+ */
+final class SpreadRun {
+    /** A consumer stores its offsets every 5 s. */
+    private static final Duration OFFSETS_RETURN_WITHIN = Duration.ofSeconds(10);
+
+    private static final int OFFSET_ROUNDS_MAX = 6;
+    private static final int OFFSETS_PER_REPORT = 1_000;
+
+    private final NameServers servers;
+    private final MasterPair masters;
+    private final Broker source;
+    private final Broker target;
+    private final SpreadFacts planned;
+    private final Progress progress;
+    private final SortedSet<TopicName> remaining;
+    private final SortedMap<TopicName, Outcome> outcomes = new TreeMap<>();
+
+    /** The remaining topics as the target has them, once they are created. */
+    private final Map<TopicName, TopicSettings> copies = new HashMap<>();
+
+    SpreadRun(NameServers servers, MasterPair masters, SpreadFacts planned, List<TopicName> topics, Progress progress) {
+        this.servers = servers;
+        this.masters = masters;
+        this.source = masters.source;
+        this.target = masters.target;
+        this.planned = planned;
+        this.remaining = new TreeSet<>(topics);
+        this.progress = progress;
+    }
+
+    SortedMap<TopicName, Outcome> run(Duration wait) {
+        masters.requireUnchanged();
+        // Groups come first, or the broker would create them with its defaults for the first heartbeat.
+        consumerSetup().copySettings();
+        if (!remaining.isEmpty()) {
+            copyTopics(wait);
+        }
+        // This covers the topics of an earlier run too, which may have ended here.
+        awaitSlaves(() -> {
+            Set<TopicName> opened = writableAt(target);
+            opened.retainAll(planned.source().topics().keySet());
+            opened.removeIf(planned.placement().systemTopics()::contains);
+            return slave -> writableAt(slave).containsAll(opened);
+        });
+        return outcomes;
+    }
+
+    private void copyTopics(Duration wait) {
+        dropChangedAtTarget();
+        masters.forEach(
+                "creating topics read-only", remaining, this::dropChangedAtTarget, ifRemaining(this::createReadOnly));
+        prepareConsumers();
+        awaitRoutes(
+                remaining,
+                this::dropDeletedAndChanged,
+                (topic, queues) -> queues.permission().isReadable()
+                        && queues.readQueues() == copies.get(topic).readQueues());
+        masters.pause("waiting for consumers to take the new queues", wait);
+        awaitSlavesHaveCopies();
+        repeatUntilOffsetsHold();
+        masters.requireUnchanged();
+        target.requireMaster();
+        Set<TopicName> writable = new TreeSet<>(remaining);
+        masters.forEach("opening topics", remaining, this::dropDeletedAndChanged, ifRemaining(this::open));
+        boolean closed = SpreadFacts.isClosed(servers, target.name);
+        awaitRoutes(
+                writable,
+                () -> writable.retainAll(writableAt(target)),
+                (topic, queues) -> closed || queues.permission().isWritable());
+    }
+
+    private Consumer<TopicName> ifRemaining(Consumer<TopicName> action) {
+        return topic -> {
+            if (remaining.contains(topic)) {
+                action.accept(topic);
+            }
+        };
+    }
+
+    private void dropChangedAtTarget() {
+        target.topics().forEach((topic, present) -> {
+            if (remaining.contains(topic)
+                    && !present.isUnfinishedCopy()
+                    && !present.equals(planned.target().topics().get(topic))) {
+                end(topic, Outcome.CHANGED);
+            }
+        });
+    }
+
+    /** One request both creates and overwrites a topic, so both brokers are asked just before each. */
+    private void createReadOnly(TopicName topic) {
+        TopicSettings copy = original(topic).asUnfinishedCopy();
+        TopicSettings present = planned.target().topics().get(topic);
+        if (!source.has(topic)) {
+            withdraw(topic, present);
+        } else if (target.has(topic) != (present != null)) {
+            end(topic, present == null ? Outcome.CHANGED : Outcome.DELETED);
+        } else if (!copy.equals(present)) {
+            target.write(topic, present == null ? copy : copy.asChangeOf(present));
+        }
+    }
+
+    /** Holds the queues that have just got offset 0. */
+    private record Stored(List<Broker.Queue> all, boolean anyWasBeyondTheEnd) {}
+
+    private Stored prepareConsumers() {
+        dropDeletedAndChanged();
+        ConsumerSetup setup = consumerSetup();
+        setup.copySettings();
+        List<Broker.Queue> beyond = setup.queuesWithOffsetBeyondTheEnd();
+        List<Broker.Queue> all = Stream.concat(beyond.stream(), setup.queuesWithoutOffset().stream())
+                .toList();
+        for (int done = 0; done < all.size(); done += OFFSETS_PER_REPORT) {
+            masters.requireUnchanged();
+            progress.report("storing offset 0", (done + 1) + " of " + all.size());
+            target.storeOffsetZero(all.subList(done, Math.min(all.size(), done + OFFSETS_PER_REPORT)));
+        }
+        return new Stored(all, !beyond.isEmpty());
+    }
+
+    /** This also serves the groups that have come since the plan. */
+    private void repeatUntilOffsetsHold() {
+        Stored stored = prepareConsumers();
+        for (int round = 0; !stored.all().isEmpty(); round++) {
+            if (round == OFFSET_ROUNDS_MAX) {
+                Subscription first = stored.all().get(0).subscription();
+                throw new TopicsFailure(
+                        "offset 0 of group " + first.group() + " in " + first.topic() + " does not last on " + target
+                                + "; stop that group's consumers during the run, or leave the topic out with --exclude");
+            }
+            if (stored.anyWasBeyondTheEnd()) {
+                masters.pause("waiting for consumers to forget their former offsets", OFFSETS_RETURN_WITHIN);
+            }
+            stored = prepareConsumers();
+        }
+    }
+
+    private void dropDeletedAndChanged() {
+        Map<TopicName, TopicSettings> atSource = source.topics();
+        Map<TopicName, TopicSettings> atTarget = target.topics();
+        for (TopicName topic : List.copyOf(remaining)) {
+            TopicSettings copy = atTarget.get(topic);
+            if (copy == null) {
+                end(topic, Outcome.DELETED);
+            } else if (!copy.isUnfinishedCopy()) {
+                end(topic, Outcome.CHANGED);
+            } else if (!atSource.containsKey(topic)) {
+                withdraw(topic, copy);
+            } else if (!original(topic).equals(atSource.get(topic))) {
+                end(topic, Outcome.CHANGED);
+            } else {
+                copies.put(topic, copy);
+            }
+        }
+    }
+
+    private void open(TopicName topic) {
+        if (!source.has(topic)) {
+            withdraw(topic, copies.get(topic));
+        } else if (!target.has(topic)) {
+            end(topic, Outcome.DELETED);
+        } else {
+            target.write(topic, original(topic).asChangeOf(copies.get(topic)));
+            end(topic, Outcome.OPENED);
+        }
+    }
+
+    /** Deletes the copy of a deleted topic, if there is one, since it would keep the topic in the routes. */
+    private void withdraw(TopicName topic, TopicSettings copy) {
+        if (copy != null && copy.isUnfinishedCopy() && target.hasNeverHeldAMessage(topic, copy)) {
+            target.delete(topic);
+        }
+        end(topic, Outcome.DELETED);
+    }
+
+    private void end(TopicName topic, Outcome outcome) {
+        remaining.remove(topic);
+        copies.remove(topic);
+        outcomes.put(topic, outcome);
+    }
+
+    /** A slave that is elected without them would have messages of a topic that it does not know. */
+    private void awaitSlavesHaveCopies() {
+        awaitSlaves(() -> {
+            dropDeletedAndChanged();
+            ConsumerSetup setup = consumerSetup();
+            return slave -> slave.topics().keySet().containsAll(remaining) && setup.isCopiedIn(slave.consumers());
+        });
+    }
+
+    private static Set<TopicName> writableAt(Broker broker) {
+        Map<TopicName, TopicSettings> topics = broker.topics();
+        topics.values().removeIf(settings -> !settings.permission().isWritable());
+        return topics.keySet();
+    }
+
+    /** @param refresh leaves out the topics that others have deleted or changed, for which it would wait in vain */
+    private void awaitRoutes(Set<TopicName> topics, Runnable refresh, BiPredicate<TopicName, RouteQueues> wanted) {
+        masters.await(
+                "waiting for the routes",
+                () -> {
+                    refresh.run();
+                    return servers.findOutdatedRoute(topics, target.name, wanted, progress);
+                },
+                "check that " + target.name + " registers there, and what 'ns explain' says");
+    }
+
+    private void awaitSlaves(Supplier<Predicate<Broker>> isUpToDate) {
+        masters.await(
+                "waiting for the slaves",
+                () -> masters.findOutdatedSlave(isUpToDate),
+                "check in its broker.log that it copies from its master, or stop it");
+    }
+
+    private ConsumerSetup consumerSetup() {
+        return new ConsumerSetup(masters, copies);
+    }
+
+    private TopicSettings original(TopicName topic) {
+        return planned.source().topics().get(topic);
+    }
+}

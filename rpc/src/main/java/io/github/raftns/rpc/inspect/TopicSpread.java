@@ -1,0 +1,30 @@
+package io.github.raftns.rpc.inspect;
+
+import io.github.raftns.rpc.model.BrokerName;
+import io.github.raftns.rpc.model.Permission;
+import io.github.raftns.rpc.model.ShellText;
+
+/** Holds what both the nodes and {@code ns} know of {@code ns topics spread}. */
+public final class TopicSpread {
+    /**
+     * Marks a copy in its {@code topicSysFlag}, of which RocketMQ uses two low bits, until it is opened. After a failover
+     * such a copy may have messages, and nothing else tells it from a topic that an operator has made read-only.
+     */
+    public static final int UNFINISHED_FLAG = 1 << 30;
+
+    private TopicSpread() {}
+
+    public static boolean isUnfinished(Permission permission, int systemFlags) {
+        return !permission.isWritable() && (systemFlags & UNFINISHED_FLAG) != 0;
+    }
+
+    /** Returns the command that prints the plan, quoted for a shell. */
+    public static String command(BrokerName source, BrokerName target) {
+        return "ns topics spread" + option("from", source.value()) + option("to", target.value());
+    }
+
+    /** Returns one more option of that command, with a blank before it. */
+    public static String option(String name, String value) {
+        return " --" + name + (value.startsWith("-") || value.startsWith("@") ? "=" : " ") + ShellText.quoted(value);
+    }
+}
