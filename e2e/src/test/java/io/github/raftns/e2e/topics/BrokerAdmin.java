@@ -1,0 +1,104 @@
+package io.github.raftns.e2e.topics;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.github.raftns.client.json.JsonObject;
+import io.github.raftns.it.AgentScenario;
+import io.github.raftns.lab.rocketmq.StockBroker;
+import io.github.raftns.lab.rocketmq.UpdateTopicRequest;
+import io.github.raftns.lab.traffic.RawClient;
+import io.github.raftns.lab.traffic.RawResponse;
+import io.github.raftns.rpc.auth.RequestSigner;
+import io.github.raftns.rpc.message.OutgoingRequest;
+import io.github.raftns.rpc.model.EncodedBody;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.SortedMap;
+import java.util.TreeMap;
+
+/** Sends a broker the requests of {@code mqadmin}, which saves starting that. */
+record BrokerAdmin(StockBroker broker, RequestSigner signer) {
+    BrokerAdmin(StockBroker broker) {
+        this(broker, RequestSigner.NONE);
+    }
+
+    void putTopic(String topic, int queues, int permission, String attributes) throws IOException {
+        ask(UpdateTopicRequest.CODE, UpdateTopicRequest.fields(topic, queues, permission, attributes), "");
+    }
+
+    void deleteTopic(String topic) throws IOException {
+        ask(215, Map.of("topic", topic), "");
+    }
+
+    /** @param settings JSON fields, each after a comma, in single quotes */
+    void putGroup(String group, String settings) throws IOException {
+        ask(200, Map.of(), "{'groupName':'" + group + "'" + settings + "}");
+    }
+
+    /** Makes the group a stopped reader of the topic. */
+    void putOffset(String topic, String group, long offset) throws IOException {
+        ask(
+                15,
+                Map.of("topic", topic, "consumerGroup", group, "queueId", "0", "commitOffset", Long.toString(offset)),
+                "");
+    }
+
+    void putPopMode(String topic, String group) throws IOException {
+        ask(
+                401,
+                Map.of(),
+                "{'topic':'%s','consumerGroup':'%s','mode':'POP','popShareQueueNum':2}".formatted(topic, group));
+    }
+
+    void forbid(String topic, String group) throws IOException {
+        ask(353, Map.of("topic", topic, "group", group, "readable", "false"), "");
+    }
+
+    SortedMap<String, JsonObject> topics() throws IOException {
+        return read(21).table("topicConfigTable");
+    }
+
+    long permission(String topic) throws IOException {
+        return topics().getOrDefault(topic, JsonObject.EMPTY).number("perm");
+    }
+
+    JsonObject group(String group) throws IOException {
+        return read(201).object("subscriptionGroupTable").object(group);
+    }
+
+    JsonObject forbidden() throws IOException {
+        return read(201).object("forbiddenTable");
+    }
+
+    JsonObject popModes() throws IOException {
+        return read(402);
+    }
+
+    Collection<Object> offsets(String topic, String group) throws IOException {
+        return read(43).object("offsetTable")
+                .object(topic + "@" + group)
+                .fields()
+                .values();
+    }
+
+    /** Returns its topics and groups with their data versions, and its offsets. */
+    List<JsonObject> everything() throws IOException {
+        return List.of(read(21), read(201), read(43));
+    }
+
+    private JsonObject read(int code) throws IOException {
+        return JsonObject.parse(ask(code, Map.of(), "").getBytes(StandardCharsets.UTF_8));
+    }
+
+    private String ask(int code, Map<String, String> fields, String body) throws IOException {
+        OutgoingRequest request =
+                signer.sign(OutgoingRequest.of(code, new TreeMap<>(fields), EncodedBody.utf8(body.replace('\'', '"'))));
+        RawResponse reply = RawClient.ask(
+                broker.address(), code, request.extFields(), request.body().toByteArray(), AgentScenario.TIMEOUT);
+        assertThat(reply.code()).as(reply.header()).isZero();
+        return reply.body();
+    }
+}

@@ -1,0 +1,66 @@
+package io.github.raftns.e2e.topics;
+
+import static io.github.raftns.it.AgentScenario.awaitSendsTo;
+import static io.github.raftns.it.AgentScenario.awaitState;
+import static io.github.raftns.it.AgentScenario.startReady;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.github.raftns.lab.process.ChildProcess;
+import io.github.raftns.lab.process.Lab;
+import io.github.raftns.lab.rocketmq.ConsumeMode;
+import io.github.raftns.lab.rocketmq.RocketmqVersion;
+import io.github.raftns.lab.rocketmq.SendMode;
+import io.github.raftns.lab.rocketmq.StockApplication;
+import io.github.raftns.lab.rocketmq.StockBroker;
+import java.util.List;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+
+/** Checks that a new broker's queues stay empty until a consumer has them, and that a killed run can be finished. */
+@Timeout(600)
+final class TopicSpreadIT {
+    @AutoClose
+    private final Lab lab = Lab.open("topic-spread");
+
+    @Test
+    void aBroadcastingConsumerSkipsNothingAndAStoppedGroupGetsOffsetZero() throws Exception {
+        SpreadLab servers = SpreadLab.withNode(lab);
+        BrokerAdmin a = new BrokerAdmin(StockBroker.startWithTopics(
+                lab, servers.master(RocketmqVersion.V5_5_0, "broker-a"), List.of("orders")));
+        BrokerAdmin b = new BrokerAdmin(StockBroker.start(lab, servers.master(RocketmqVersion.V5_5_0, "broker-b")));
+        servers.awaitRegistered(a.broker(), b.broker());
+        a.putGroup("running", "");
+        a.putGroup("stopped", "");
+        a.putOffset("orders", "stopped", 7);
+        StockApplication application = startReady(
+                lab,
+                servers.application("5.5.0")
+                        .pollingEverySecond()
+                        .withFlags("-Dlab.timerMillis=1000")
+                        .consuming(ConsumeMode.BROADCASTING, "orders", "running")
+                        .sending(SendMode.SYNC, "orders", 20));
+        assertThat(servers.ns(1, "topics check"))
+                .containsPattern("broker-b +orders +missing")
+                .endsWith("ns topics spread --from broker-a --to broker-b");
+
+        ChildProcess first = servers.beginUntil(SpreadLab.WAITING, "--wait 600s");
+        awaitState(
+                application,
+                "the new queues",
+                () -> application.assignedBrokers("running").contains("broker-b"));
+        awaitSendsTo(application, "orders", "broker-a");
+        first.kill();
+        assertThat(servers.ns(1, "topics check")).containsPattern("broker-b +orders +unfinished");
+        assertThat(b.offsets("orders", "stopped")).containsExactly(0, 0, 0, 0);
+
+        assertThat(servers.spread(0, "--apply --wait 0s")).contains("finish 4 queues", "Copied 1 topic");
+        awaitSendsTo(application, "orders", "broker-a", "broker-b");
+        awaitState(
+                application,
+                "all messages of broker-b",
+                () -> SpreadLab.unread(application, "orders", application) == 0);
+        assertThat(b.topics().get("orders")).isEqualTo(a.topics().get("orders"));
+        servers.ns(0, "topics check");
+    }
+}
