@@ -17,6 +17,8 @@ import java.util.Optional;
  *
  * <p>No method throws. If the agent cannot start, it writes one line to standard error and changes nothing. A further
  * start only adds its options. The options are described in docs/applications.md.
+ *
+ * <p>A web application's own copy of the agent hands its options to the copy that the flag has loaded.
  */
 public final class RaftnsAgent {
     static final String OPTIONS_PROPERTY = "raftns.agent.options";

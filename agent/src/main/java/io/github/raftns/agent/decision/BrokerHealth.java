@@ -8,6 +8,11 @@ import java.util.function.LongSupplier;
 /**
  * Decides from the sends of this process whether one broker is sick, and when it has recovered. {@link QueueChoice}
  * avoids a sick broker if a topic has a better one. See docs/design/agent.md. Thread-safe.
+ *
+ * <p>A broker counts as avoided from the first send that goes elsewhere. If all sending threads wait out a short stall,
+ * nothing has been avoided, but a second late send in a row is no stall. Late sends raise the usual time only while the
+ * broker is not avoided. A trial is also in time if it takes less than three times what is usual at the other brokers,
+ * and at most 1 s.
  */
 final class BrokerHealth {
     /** Lists the states from the best to the worst. */

@@ -16,6 +16,9 @@ import java.util.function.Supplier;
  * present connection. A broker checks a transaction only with a producer that it knows from a heartbeat, and discards the
  * message after a number of attempts. The client's own next heartbeat may be 30 s away. {@link ConsumerController}
  * announces the consumers.
+ *
+ * <p>The heartbeat is written without the client's lock, so one hung broker delays no other. It names no consumers,
+ * since it could register one again after its shutdown. As with stock, producers send none to slaves.
  */
 final class BrokerHeartbeats {
     /** Each heartbeat in flight takes a thread, and a hung broker keeps it for 3 s. */

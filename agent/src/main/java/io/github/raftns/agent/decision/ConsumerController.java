@@ -11,7 +11,13 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
-/** Gathers the facts for {@link ConsumerRules}, and carries out what those say. */
+/**
+ * Gathers the facts for {@link ConsumerRules}, and carries out what those say.
+ *
+ * <p>The agent holds the client's lock for one heartbeat at a time, which takes 3 s for each hung broker. A consumer
+ * that shuts down meanwhile may fail to unregister, so the agent unregisters its group afterwards. A producer in that
+ * case stays known to the brokers for two minutes, as after one of the client's own heartbeats.
+ */
 final class ConsumerController implements PartController {
     private final PartContext part;
     private final Consumers consumers;

@@ -6,7 +6,11 @@ import java.time.Duration;
 import java.util.concurrent.Executor;
 import java.util.concurrent.ExecutorService;
 
-/** Runs the work of one {@link Part} for one client instance, and pauses that part if it keeps throwing. Thread-safe. */
+/**
+ * Runs the work of one {@link Part} for one client instance, and pauses that part if it keeps throwing. Thread-safe.
+ *
+ * <p>A failed lookup is no fault, because the client throws for every timeout.
+ */
 final class PartContext {
     /** Faults count once a second, so that one bad moment under many sends turns nothing off. */
     private static final int FAULTS_MAX = 10;

@@ -18,6 +18,9 @@ import java.util.function.Predicate;
 /**
  * Makes a client instance look up the topics whose routes may have changed. A topic stays stale until its lookup is known
  * to have happened. Only {@link #markStale} may be called by any thread.
+ *
+ * <p>Without a watch, all topics count as pushed at each {@code poll} interval. Pushed tags are not compared with
+ * earlier ones, because the stock lookup does not say which version of a route it got.
  */
 final class RouteRefresher {
     /**

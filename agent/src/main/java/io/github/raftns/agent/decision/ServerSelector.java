@@ -13,6 +13,9 @@ import java.util.function.Function;
 /**
  * Keeps a client instance connected to the best NameServer that is known. It moves only to a server that is better than
  * the present one, so it stays where it is while no node has a leader, or none answers.
+ *
+ * <p>A wrong move does no harm, because the former connection stays open and its lookups still end. A connection is
+ * closed only when two requests in a row got no reply within 3 s, which is how long the client's own lookups wait.
  */
 final class ServerSelector implements PartController {
     final NameServers servers;

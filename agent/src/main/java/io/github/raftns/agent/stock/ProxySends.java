@@ -24,6 +24,9 @@ import java.util.function.LongSupplier;
  * Lets the agent choose the queue of a gRPC send. The proxy passes each send to its {@code MessagingProcessor} with a
  * {@code QueueSelector}, and this class wraps that selector unless the message's queue follows from a key. It does
  * so for a topic's first send, which shows its queues, and for all once a broker has been sick.
+ *
+ * <p>The proxy's counter is an {@code AtomicInteger}, whose methods are final, and its penalizers exist only in the
+ * latest releases. Changing the queue after the selector would record a transaction under the wrong broker.
  */
 final class ProxySends extends RemotingSends {
     static final class Members extends ProxyViews {

@@ -18,6 +18,9 @@ import java.time.Duration;
  * it may have been applied.
  *
  * <p>Any thread, under the locking rule of {@link CallExecution}.
+ *
+ * <p>A node that takes 300 ms is asked for its status. If it is silent, or after a third of the timeout, an idempotent
+ * write goes elsewhere under the same sequence number, and the first reply counts.
  */
 @SuppressWarnings("FutureReturnValueIgnored") // outcomes go to futures that others hold
 final class RetriedWrite extends CallExecution {

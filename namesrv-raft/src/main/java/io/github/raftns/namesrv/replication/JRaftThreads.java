@@ -17,6 +17,9 @@ import java.util.stream.IntStream;
  * the middle of a step, and JRaft never recovers: a follower gets no more entries, or a new leader sends no heartbeats.
  * So each pool gets a fixed number of threads at the start. Only the thread on which a follower takes a new leader's
  * entries starts later, and JRaft tries that again with each request. Any thread.
+ *
+ * <p>The closure pools queue what 512 threads cannot take, because a rejection ends a follower's heartbeats for good
+ * (sofa-jraft issue 1042).
  */
 final class JRaftThreads {
     private static final int CLOSURE_THREADS = 2;

@@ -10,6 +10,8 @@ import java.util.function.LongFunction;
  * href="https://github.com/sofastack/sofa-jraft/blob/1.3.14/jraft-core/src/main/java/com/alipay/sofa/jraft/storage/impl/LogManagerImpl.java">
  * {@code LogManagerImpl.getTermFromLogStorage}</a>); that may be a broker's whole table.
  * Thread-safe, without a lock.
+ *
+ * <p>Damage to the cached entry on disk is therefore noticed later.
  */
 final class LastReadEntry {
     private final LongFunction<LogEntry> log;

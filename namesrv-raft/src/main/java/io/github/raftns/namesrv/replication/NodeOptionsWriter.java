@@ -14,7 +14,12 @@ import io.github.raftns.namesrv.state.cluster.RaftConfiguration;
 import java.time.Duration;
 import java.util.Set;
 
-/** Translates a {@link ReplicationConfig} into JRaft's mutable options. No other class sets them. */
+/**
+ * Translates a {@link ReplicationConfig} into JRaft's mutable options. No other class sets them.
+ *
+ * <p>The log in memory is limited, because a slow follower must not pin gigabytes (sofa-jraft issues 833 and 840). The
+ * ring buffers are small, because they keep old events alive. The apply batch also bounds a batch of read indexes.
+ */
 final class NodeOptionsWriter {
     private static final int APPLY_BATCH = 64;
     /** Requests of about 512 KiB each. JRaft's 256 would queue a whole flood ahead of a slow follower's heartbeats. */

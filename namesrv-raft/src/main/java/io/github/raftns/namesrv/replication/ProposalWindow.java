@@ -10,6 +10,9 @@ import java.util.Queue;
  *
  * <p>They are released strictly in arrival order. A removal, fence or deletion that overtook a registration would have
  * it refused for its base, and the retry would then undo that command.
+ *
+ * <p>Without this limit, a leader might complete no ReadIndex for {@code raft.maxStaleness}, and take itself for
+ * isolated.
  */
 final class ProposalWindow {
     private final int proposalsMax;

@@ -6,6 +6,8 @@ import io.github.raftns.rpc.message.Language;
 /**
  * Reads the headers that nearly all peers send: {@link PlainJson} of fields that are known. Whatever else a header has,
  * or has wrong, is left to {@link JsonHeader}.
+ *
+ * <p>It is faster than Jackson, as {@code bin/bench micro HeaderBenchmark} shows.
  */
 final class PlainJsonHeader {
     private static final KnownTexts KNOWN = new KnownTexts(

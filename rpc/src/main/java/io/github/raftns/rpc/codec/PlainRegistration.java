@@ -10,6 +10,9 @@ import java.util.List;
  * Reads the JSON of registrations that nearly all brokers send, those without static topics. A table of ten thousand
  * topics is parsed whenever one of them changes, and that is most of what the change costs. Whatever is not plain is
  * left to {@link RegistrationJson}, whose twin this is: a test compares them. One thread, one body.
+ *
+ * <p>A topic's JSON is compared with that of eight earlier ones, and parsed only if more than the name differs.
+ * {@code bin/bench micro RegistrationBenchmark.parse} compares this parser with Jackson.
  */
 final class PlainRegistration {
     private static final byte[] FILTER_SERVERS = PlainJson.ascii("filterServerList");

@@ -20,6 +20,8 @@ import java.util.function.UnaryOperator;
  * bounds their number, so made-up names cannot push out real ones.
  *
  * <p>Not thread-safe.
+ *
+ * <p>The records of senders, of heartbeats and of starting replicas each keep about 5 MiB of unknown entries.
  */
 public final class BoundedMap<K, V> {
     /** About 9,000 entries with ordinary names. */

@@ -23,6 +23,9 @@ import java.util.function.Supplier;
  * at this node or at a member that was asked. Nothing here renews a lease or is a controller heartbeat.
  *
  * <p>It is empty when the node starts. Thread-safe; the lock is held only for work in memory.
+ *
+ * <p>A node that has not heard a broker asks the members, since a broker may talk to only some nodes. At feature level
+ * 1, or beside 0.3.0, they cannot tell. A row then counts unless another broker was heard from its address.
  */
 public final class BrokerContacts {
     /**

@@ -7,6 +7,9 @@ import java.time.Duration;
  * Estimates a broker's registration period as the longest recent gap between its requests, because each change of a
  * topic adds a registration.
  *
+ * <p>Each node reports the period with a close, so a new leader knows it too. The default period applies until the node
+ * has seen a full one, and if the node or the leader runs a release before 0.4.0.
+ *
  * @param endedNanos when that gap ended
  */
 public record ObservedPeriod(Duration value, long endedNanos) {

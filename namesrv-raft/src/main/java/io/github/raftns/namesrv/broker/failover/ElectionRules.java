@@ -15,7 +15,11 @@ import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
-/** Decides when a group that is not held gets a new master, and which. Stateless. */
+/**
+ * Decides when a group that is not held gets a new master, and which. Stateless.
+ *
+ * <p>A possible successor that no node has heard is awaited for the longest timeout of its group.
+ */
 final class ElectionRules {
     /** The newest epoch wins, then the longest commit log, then the lowest priority and id. */
     private static final Comparator<FailoverHeartbeat> BEST_FIRST = Comparator.comparingInt(FailoverHeartbeat::getEpoch)

@@ -6,6 +6,8 @@ import java.util.Optional;
 /**
  * Holds what a replica's last heartbeat shows together with its earlier ones.
  *
+ * <p>Brokers announce a heartbeat timeout and no interval, so the nodes observe the gaps between heartbeats.
+ *
  * @param gapMillis the longest recent time between two heartbeats; 0 from a node of an earlier release
  * @param logHasGrown whether the commit log has grown on this connection, which it cannot without a role
  * @param idleUnregisteredMillis for how long its log has kept its length while the routes did not have the replica

@@ -10,7 +10,13 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 
-/** Answers the remoting port's questions about roles from the {@link GroupFacts}. Thread-safe. */
+/**
+ * Answers the remoting port's questions about roles from the {@link GroupFacts}. Thread-safe.
+ *
+ * <p>In a held group and in provisional routes, a broker is not named to slaves if another live replica has a longer
+ * log, or if only others are heard and it was not the last elected master. Provisional routes refuse its registration
+ * too.
+ */
 final class ObservedRoles implements ReplicaRoles {
     private final GroupObserver observer;
 

@@ -9,6 +9,8 @@ import java.util.stream.LongStream;
  * Says how long a replica's commit log has been while it was in the SyncStateSet. Such a log only grows within a master
  * epoch, so a shorter one has lost messages.
  *
+ * <p>A node that has not heard the master counts every offset, and so may make the group wait needlessly.
+ *
  * @param offset the end of a message that the replica has had
  * @param truncatedFrom what that offset was when the log was last wiped, or shrank without a restart; 0 if it never did
  * @param pendingOffset the master's offset that a slave which lags is to reach next. Nodes do not exchange it

@@ -7,6 +7,9 @@ import java.util.Optional;
  * Says whether other brokers have registered a broker's address. A later registration suggests that this broker has
  * died, so it must show that it is alive, even if the other one leaves again.
  *
+ * <p>The broker has 2 s if no member has a channel of it, and 5 s if one has or does not reply. If no member has heard
+ * from it since starting, it has 40 s, because a stock broker reconnects only when it next registers.
+ *
  * @param shared whether another broker has the address now
  * @param latest the latest epoch that was seen at the address, at {@code latestNanos}
  * @param taken whether that is another broker's, and this one has shown no sign of life since {@code takenNanos}

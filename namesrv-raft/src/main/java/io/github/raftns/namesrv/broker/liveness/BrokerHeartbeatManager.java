@@ -36,6 +36,8 @@ import java.util.function.Consumer;
  * those that are alive, and hands what {@link LivenessRules} finds due to the {@link EvictionCoordinator}.
  *
  * <p>Liveness thread only.
+ *
+ * <p>After a failed leadership transfer the term is the same, and the leases are extended by the time lost.
  */
 final class BrokerHeartbeatManager implements EvictionCoordinator.Listener {
     private final Term term;

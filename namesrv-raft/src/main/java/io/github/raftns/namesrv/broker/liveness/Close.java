@@ -5,6 +5,10 @@ import java.time.Duration;
 /**
  * Describes the last time that a broker closed its last channel to some member.
  *
+ * <p>Where no probe gets through, a replica's return to the controller port within {@code raft.disconnectGrace} counts
+ * as an answer, so a master stays routed across the reload of its TCP proxy. That may be a new process, and a broker
+ * that then hangs stays until it is replaced or its time to reconnect has passed.
+ *
  * @param atNanos the latest time at which that can have happened. It orders events, so no pause postpones it
  * @param waitFromNanos the same, postponed by pauses
  * @param graceFromNanos when this leader learned of the first close since the broker's last sign of life

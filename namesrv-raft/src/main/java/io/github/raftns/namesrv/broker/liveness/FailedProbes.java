@@ -3,6 +3,9 @@ package io.github.raftns.namesrv.broker.liveness;
 /**
  * Counts the leader's probes that have failed since a broker fell silent.
  *
+ * <p>A new process listens before it registers. So once the address of a fenced broker has refused a connection, an
+ * answer there no longer unfences it.
+ *
  * @param refusing whether the last one was refused, as all have been since {@code refusingNanos}
  */
 record FailedProbes(int count, long firstSentNanos, boolean refusing, long refusingNanos, Listener listener) {

@@ -60,6 +60,9 @@ import org.slf4j.LoggerFactory;
  *
  * <p>Before each task the liveness thread checks how long it did not run. A paused node received no heartbeats, so it
  * extends all leases by the pause before it decides anything. For a node that only lags, see {@link EventLoopLag}.
+ *
+ * <p>For one tick after a pause the leader rejects reports, which may have waited through it. During a lag, leases
+ * expire only up to the time to which the sockets have been read.
  */
 public final class LivenessService implements BrokerActivity, LeaderLiveness, LivenessQueryHandler {
     private static final Logger LOG = LoggerFactory.getLogger(LivenessService.class);

@@ -29,6 +29,8 @@ import java.util.function.Supplier;
  * <p>If another process may answer at the broker's address, its channels take the place of the address.
  *
  * <p>Liveness thread only; results come back to it as tasks.
+ *
+ * <p>Unanswered probes follow each other without a gap, so a broker that resumes answers at once.
  */
 final class ProbeScheduler {
     private static final Duration PROBE_TIMEOUT = Duration.ofSeconds(1);

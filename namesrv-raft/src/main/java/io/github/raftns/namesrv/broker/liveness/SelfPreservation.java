@@ -22,6 +22,10 @@ import org.slf4j.LoggerFactory;
  * heartbeats again or have gone.
  *
  * <p>Liveness thread only.
+ *
+ * <p>A broker is at risk if it is near the end of its lease, silent to two probes, or already spared. One that has
+ * closed all its channels neither counts nor is protected. One that refuses connections counts only by its lease, and
+ * is not protected within it. No broker is protected from {@code ADDRESS_TAKEN}, {@code UNHEARD} or {@code GONE}.
  */
 final class SelfPreservation {
     private static final Logger LOG = LoggerFactory.getLogger(SelfPreservation.class);

@@ -16,6 +16,10 @@ import java.util.concurrent.ConcurrentMap;
 /**
  * Probes brokers at their listening addresses, over one reused connection to each. Any thread; results complete on
  * event loops and the timer thread.
+ *
+ * <p>A broker that enforces TLS answers a plain probe with a close, but so does a proxy whose broker has died. So a
+ * close is an answer only if the broker has never sent a real one, and a second connection, on which nothing is sent,
+ * stays open for 200 ms.
  */
 public final class BrokerProbe implements Prober, AutoCloseable {
     private final Ports ports;

@@ -46,6 +46,11 @@ import java.util.Optional;
  *
  * <p>An entry names the state that it was computed from as its {@link Base}, so a concurrent deletion or expiry is
  * either seen or causes a refusal. The state machine checks a table without a base topic by topic.
+ *
+ * <p>A table that reached its node before the broker's epoch began may be a former process's: if broker-a restarts
+ * while its last table waits on a follower, that table must not overwrite the new one. A stock table that would begin
+ * an epoch is also refused if the broker name has changed since it arrived. {@code RegistrationSubmitter} then probes
+ * the sender, and sends the table again if that answers within 1 s.
  */
 final class RegistrationRules {
     /** How often a request is decided again because the state has changed under it. */

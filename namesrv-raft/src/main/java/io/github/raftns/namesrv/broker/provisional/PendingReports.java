@@ -22,6 +22,11 @@ import java.util.function.Predicate;
  * It compares states, because a registration that is sent to a leader may fail, or hold only a part of a table.
  *
  * <p>Confined to the thread that owns the copy.
+ *
+ * <p>If a majority has removed a broker that this node answered meanwhile, that broker's whole route counts as a
+ * report. Some reports never reach the cluster, such as that of a broker which it refuses, or of a topic which was
+ * deleted before it was committed. They go after 65 s with a leader, or when their broker leaves or has been silent for
+ * that long.
  */
 final class PendingReports {
     private final Map<BrokerSender, Registration> reports = new LinkedHashMap<>(); // the latest last

@@ -13,6 +13,9 @@ import java.util.function.Consumer;
  * Keeps one FIFO queue of requests for each broker, so that what a broker sends to this node takes effect in that
  * order. One request of a broker runs at a time, on the event loop of its connection, and the next one starts when it
  * has {@linkplain Entry#leave left}. Thread-safe.
+ *
+ * <p>Heartbeats and version queries are handled behind the broker's queue, and their confirmations on the leader behind
+ * its unregistration. They delay nothing.
  */
 public final class BrokerRequestQueues {
     /** As many requests as one connection may have unanswered. Admission control bounds their memory. */

@@ -26,6 +26,9 @@ import java.util.concurrent.CompletionStage;
  *
  * <p>Small tables are not offered, as they cost less than the extra request. Nor are those of native brokers, which
  * talk to one node, or of brokers before 5.0, which would time out before a failed offer had ended. Thread-safe.
+ *
+ * <p>No offer is made for a registered broker if the leader must confirm the registration, or under
+ * {@code deleteTopicWithBrokerRegistration}.
  */
 public final class TableOffers {
     /** A registered broker's table gets a second to reach the leader, and another to be stored. */

@@ -34,6 +34,8 @@ import java.util.concurrent.atomic.LongAdder;
  * the restarted node applies the same entries again.
  *
  * <p>Only JRaft calls it, on its apply thread, which owns the state.
+ *
+ * <p>A node reports only its first fault, because later ones follow from it.
  */
 public final class ApplyLoop extends StateMachineAdapter {
     private final ReplicatedState state;

@@ -36,6 +36,9 @@ import java.util.function.BooleanSupplier;
  * with the last outcome, or with {@code Unknown} if a response is outstanding.
  *
  * <p>At most one attempt is in flight. The result is completed once, by whichever thread is first.
+ *
+ * <p>An attempt gets 2 s. An offer, or a request with over 4 KiB of topics, waits until the deadline unless the
+ * connection or the leader is lost, so that a slow leader gets no copies of tables.
  */
 final class PendingWrite {
     private final WriteSubmitter.Ports ports;

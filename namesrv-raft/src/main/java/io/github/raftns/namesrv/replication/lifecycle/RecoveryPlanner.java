@@ -22,6 +22,10 @@ import java.util.stream.Stream;
 /**
  * Plans a forced recovery: a cluster that has lost its majority continues as a new history, founded from the surviving
  * directory with the newest log. Planning changes nothing.
+ *
+ * <p>Of equal logs, an undamaged one is the source. A node that has lost files counts with its applied state, and the
+ * last leader has applied every acknowledged write. The source keeps answering while it founds, and {@code ns} then
+ * only asks for progress, so that no second survivor takes it for lost.
  */
 final class RecoveryPlanner {
     /** Says how a recovery command goes on. */

@@ -31,6 +31,9 @@ import org.slf4j.LoggerFactory;
  * Sends this node's requests to its peers through bolt's client. JRaft calls it while it holds its lock for an election,
  * so it never waits for a name or a connection: without one a call fails at once, and a dial begins in the background.
  * Over a link that the {@link LinkFilter} has cut, nothing is sent and no answer arrives. Any thread.
+ *
+ * <p>It removes an empty pool through bolt's internals, because bolt's own close call would also abort a dial and
+ * switch reconnecting off.
  */
 final class PeerClient implements RpcClient {
     private static final Logger LOG = LoggerFactory.getLogger(PeerClient.class);

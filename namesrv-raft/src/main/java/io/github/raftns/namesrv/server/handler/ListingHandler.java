@@ -22,6 +22,8 @@ import java.util.function.Function;
  * <p>The first two are frequent, so the view caches their bodies until the state changes. Called on event loops. A body
  * that would take too long there is encoded by a worker, under a separate admission limit, so that a burst of listings
  * delays neither lookups nor registrations.
+ *
+ * <p>The first listing after a change walks all topics, and concurrent ones wait for it.
  */
 final class ListingHandler {
     /** The longest list that is encoded on the event loop. Sorting and encoding it takes about a millisecond. */
