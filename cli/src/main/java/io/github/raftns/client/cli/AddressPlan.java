@@ -65,8 +65,8 @@ record AddressPlan(List<Change> changes) {
     static AddressPlan toRemove(AddressTable present, BrokerName broker, BrokerAddress registered) throws CliFailure {
         String key = OuterAddressItem.key(broker, registered);
         if (!present.stored().containsKey(key)) {
-            throw new CliFailure(
-                    broker + " at " + registered + " has no outer address; to see all, run: ns address list");
+            throw new CliFailure(broker + " at " + registered
+                    + " has no outer address; give the registered address as 'ns address list' shows it");
         }
         SortedMap<String, String> next = new TreeMap<>(present.stored());
         next.remove(key);

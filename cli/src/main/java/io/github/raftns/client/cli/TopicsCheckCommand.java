@@ -86,7 +86,8 @@ final class TopicsCheckCommand implements Callable<Integer> {
                 state(each) + (each.source().isEmpty() ? "; no master of its cluster has it now" : "")));
         table.printTo(ns.out());
         if (!commands.isEmpty()) {
-            ns.print("Leave out with --exclude what is placed on purpose. To see what would be copied, run:");
+            ns.print(
+                    "Leave out with --exclude what is ordered or placed on purpose. To see what would be copied, run:");
             commands.forEach(command -> ns.print("  " + command));
         }
     }

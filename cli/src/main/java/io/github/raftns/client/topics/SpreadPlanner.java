@@ -153,8 +153,8 @@ final class SpreadPlanner {
 
     private List<String> warnings(List<TopicName> copied) {
         List<String> warnings = new ArrayList<>();
-        warnings.add(
-                "keys move to other queues, so producers that choose queues by key lose their order once; leave such topics out with --exclude");
+        warnings.add("keys move to other queues, so producers that choose queues by key lose their order once;"
+                + " stop them and let consumers catch up first, or leave such topics out with --exclude");
         warnings.add(
                 "a consumer that keeps its own offsets, as a broadcasting one does, can skip messages unless it runs during the wait");
         addListed(warnings, "these groups did not say whether they consume in order", facts.silentGroups());

@@ -183,7 +183,9 @@ final class OuterClientsE2E {
                 lab, BrokerSpec.master(version, "mistaken", node.outerAddress().toString()));
         mistaken.awaitReady();
         String advice = "must use the main port " + node.address().port();
-        mistaken.awaitLogged(Pattern.compile(advice), 1, AgentScenario.TIMEOUT);
+        if (version == RocketmqVersion.V5_5_0) { // the lab's 4.x brokers write no log
+            mistaken.awaitLogged(Pattern.compile(advice), 1, AgentScenario.TIMEOUT);
+        }
         assertThat(Lifecycle.ns(lab, cluster, "status")).contains(advice);
     }
 }
