@@ -25,6 +25,7 @@ public record FailoverConfig(int port, Optional<String> whyMissing) {
             "isProcessReadEvent",
             "mappedFileSize",
             "scanInactiveMasterInterval",
+            "jraftConfig",
             "jRaftGroupId",
             "jRaftServerId",
             "jRaftInitConf",

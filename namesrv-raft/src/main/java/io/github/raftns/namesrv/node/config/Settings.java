@@ -186,7 +186,10 @@ final class Settings {
         String stop = "a stop on SIGTERM is always graceful and has fixed time limits";
         noEffectFlag("enableShutdownGracefully", false, stop);
         noEffectNumber("shutdownWaitTimeSeconds", 30, stop);
-        noEffectFlag("useTLS", false, "it configures the stock server's outgoing connections");
+        String outgoing = "it configures the stock server's outgoing connections";
+        noEffectFlag("useTLS", false, outgoing);
+        StockKeys.OF_CLIENT.forEach(key -> noEffect(key, "", outgoing));
+        StockKeys.OF_METRICS.forEach(key -> noEffect(key, "", "metrics are served on raft.httpPort"));
     }
 
     private Settings() {}

@@ -106,10 +106,21 @@ class ConfigFileTest {
                         cluster: raft.strictBrokerNames=false
                         cluster: returnOrderTopicConfigToBroker=true
                         cluster: supportActingMaster=false
+                        no effect: channelNotActiveInterval=
+                        no effect: clientAsyncSemaphoreValue=
+                        no effect: clientCallbackExecutorThreads=
+                        no effect: clientChannelMaxIdleTimeSeconds=
+                        no effect: clientCloseSocketIfTimeout=
+                        no effect: clientOnewaySemaphoreValue=
+                        no effect: clientPooledByteBufAllocatorEnable=
                         no effect: clientRequestThreadPoolNums=8
                         no effect: clientRequestThreadPoolQueueCapacity=50000
+                        no effect: clientSocketRcvBufSize=
+                        no effect: clientSocketSndBufSize=
+                        no effect: clientWorkerThreads=
                         no effect: clusterTest=false
                         no effect: configStorePath=
+                        no effect: connectTimeoutMillis=
                         no effect: controllerDLegerGroup=
                         no effect: controllerDLegerPeers=
                         no effect: controllerDLegerSelfId=
@@ -119,9 +130,13 @@ class ConfigFileTest {
                         no effect: controllerType=
                         no effect: defaultThreadPoolNums=16
                         no effect: defaultThreadPoolQueueCapacity=10000
+                        no effect: disableCallbackExecutor=
+                        no effect: disableNettyWorkerGroup=
                         no effect: electMasterMaxRetryCount=
+                        no effect: enableReconnectForGoAway=
                         no effect: enableShutdownGracefully=false
                         no effect: isProcessReadEvent=
+                        no effect: isScanAvailableNameSrv=
                         no effect: jRaftControllerRPCAddr=
                         no effect: jRaftElectionTimeoutMs=
                         no effect: jRaftGroupId=
@@ -129,11 +144,24 @@ class ConfigFileTest {
                         no effect: jRaftScanWaitTimeoutMs=
                         no effect: jRaftServerId=
                         no effect: jRaftSnapshotIntervalSecs=
+                        no effect: jraftConfig=
                         no effect: kvConfigPath=
                         no effect: mappedFileSize=
+                        no effect: maxReconnectIntervalTimeSeconds=
+                        no effect: metricGrpcExporterIntervalInMills=
+                        no effect: metricGrpcExporterTimeOutInMills=
+                        no effect: metricLoggingExporterIntervalInMills=
+                        no effect: metricsExporterType=
+                        no effect: metricsGrpcExporterHeader=
+                        no effect: metricsGrpcExporterTarget=
+                        no effect: metricsInDelta=
+                        no effect: metricsLabel=
+                        no effect: metricsPromExporterHost=
+                        no effect: metricsPromExporterPort=
                         no effect: needWaitForService=false
                         no effect: productEnvName=center
                         no effect: rocketmqHome=
+                        no effect: scanAvailableNameSrv=
                         no effect: scanInactiveMasterInterval=
                         no effect: scanNotActiveBrokerInterval=5000
                         no effect: serverAsyncSemaphoreValue=64
@@ -145,6 +173,7 @@ class ConfigFileTest {
                         no effect: serverSocketSndBufSize=0
                         no effect: serverWorkerThreads=8
                         no effect: shutdownWaitTimeSeconds=30
+                        no effect: socksProxyConfig=
                         no effect: unRegisterBrokerQueueCapacity=3000
                         no effect: useEpollNativeSelector=false
                         no effect: useTLS=false
@@ -175,6 +204,8 @@ class ConfigFileTest {
                         node: raft.minFreeBytes=256m
                         node: raft.nodeId=1
                         node: raft.nodeIdFromHostName=false
+                        node: raft.outerConnectionsMax=10000
+                        node: raft.outerPort=0
                         node: raft.peers=
                         node: raft.probeAfter=3s
                         node: raft.profile=steady
@@ -223,7 +254,8 @@ class ConfigFileTest {
             assertThatThrownBy(() -> ConfigFile.read(file, directory, new Properties()))
                     .as(line)
                     .isInstanceOf(ConfigFault.class)
-                    .hasMessage(file + ":1: " + setting.key() + "=a\\u000ab is wrong; expected " + setting.form());
+                    .hasMessage(file + ":1: " + setting.key() + "=" + Secrets.masked(setting.key(), "a\\u000ab")
+                            + " is wrong; expected " + setting.form());
         }
     }
 
@@ -284,6 +316,7 @@ class ConfigFileTest {
 
         assertThat(Settings.all().keySet())
                 .filteredOn(key -> !config.effective().containsKey(key) && !FailoverConfig.STOCK_KEYS.contains(key))
+                .filteredOn(key -> !StockKeys.OF_CLIENT.contains(key) && !StockKeys.OF_METRICS.contains(key))
                 .containsExactlyInAnyOrder(
                         "raft.accessPolicy",
                         "raft.clusterId",
