@@ -135,9 +135,9 @@ final class ConsoleE2E {
         });
         browser.awaitText("#cluster-tiles", "Leader Node " + leader.id(), "Failures tolerated 1");
         browser.awaitText("#members", leader.id() + " leader active", shown.id() + " (this node) follower active 0");
-        browser.awaitText("#broker-tile .bad", "Live brokers 2 of 5 1 fenced, 1 wiped, 1 drained");
-        browser.awaitText("#route-tile", "Topics without a route 0 1 has a route but no live master");
-        assertThat(browser.text("#overview")).containsSubsequence("without a route", "need attention", "Members");
+        browser.awaitText("#broker-tile .bad", "Running brokers 4 of 5 1 fenced, 1 wiped, 1 drained");
+        browser.awaitText("#route-tile .warn", "Topics without a live master 1");
+        assertThat(browser.text("#overview")).containsSubsequence("without a live master", "need attention", "Members");
         browser.awaitText("#latest-events", "broker fenced billing-0");
         assertThat(browser.text("#traffic figure")).containsPattern("Lookups at this node .* peak [1-9]");
         checkBothLanguages("overview");

@@ -43,19 +43,23 @@ const STATE_NAMES = /** @type {BrokerState[]} */ (Object.keys(STATES));
 export const ATTENTION_STATES = ["down", "fenced", "no-master", "starting", "suspect", "wiped", "drained", "absent"];
 const ATTENTION_ROWS = 4;
 
+/** @type {BrokerState[]} */
+const RUNNING_STATES = ["live", "no-master", "starting", "wiped", "drained"];
+
 /** The lease of a broker that asks for none. */
 const DEFAULT_LEASE_MILLIS = 120_000;
 
 /** @param {BrokersReply} reply */
 export function brokerTile({ total, counts, lost }) {
   const all = total - counts.absent + lost.matches;
+  const running = RUNNING_STATES.reduce((sum, code) => sum + counts[code], 0);
   const others = [
     { code: "lost", count: lost.matches },
     ...ATTENTION_STATES.map((code) => ({ code, count: counts[code] })),
   ].filter(({ count }) => count > 0);
   return tile(
-    t("Live brokers"),
-    t("{0} of {1}", counts.live, all),
+    t("Running brokers"),
+    t("{0} of {1}", running, all),
     others.length > 0 ? toneOf(others[0].code) : "plain",
     listed(others.map(({ code, count }) => t("{0} {1}", count, label(code)))) ||
       (all > 0 ? t("All are in the routes") : t("None is registered")),

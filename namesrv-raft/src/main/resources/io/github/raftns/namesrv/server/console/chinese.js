@@ -76,7 +76,7 @@ export const TEXTS = {
   "A replica of a failover group that is not registered and sends no heartbeats":
     "主从切换组中既未注册也没有心跳的副本",
   "A replica of a failover group that runs, but is not registered": "主从切换组中正在运行但尚未注册的副本",
-  "Live brokers": "正常的 Broker",
+  "Running brokers": "运行中的 Broker",
   "{0} of {1}": "{0} / {1}",
   "{0} {1}": "{1} {0}",
   "All are in the routes": "全部都在路由中",
@@ -215,6 +215,7 @@ export const TEXTS = {
   "Applications avoid it.": "应用正在避开它。",
 
   // topics.js
+  "Topics without a live master": "没有存活 Master 的 Topic",
   "Topics without a route": "没有路由的 Topic",
   "No topic lacks a live master": "没有 Topic 缺少存活的 Master",
   "{0} {0:has|have} a route but no live master": "{0} 个有路由但没有存活的 Master",

@@ -39,12 +39,13 @@ export function routeTile({ withoutRoute, withoutMaster }) {
   if (withoutRoute + withoutMaster === 0) {
     return tile(title, number(0), "plain", t("No topic lacks a live master"));
   }
-  const link = html(
-    "a",
-    { href: withQuery("#topics", TABS.unrouted) },
-    withoutMaster > 0 ? t("{0} {0:has|have} a route but no live master", withoutMaster) : t("See which, and why"),
-  );
-  return tile(title, number(withoutRoute), withoutRoute > 0 ? "bad" : "warn", link);
+  /** @type {(text: Localized) => Element} */
+  const link = (text) => html("a", { href: withQuery("#topics", TABS.unrouted) }, text);
+  if (withoutRoute === 0) {
+    return tile(t("Topics without a live master"), number(withoutMaster), "warn", link(t("See which, and why")));
+  }
+  const others = t("{0} {0:has|have} a route but no live master", withoutMaster);
+  return tile(title, number(withoutRoute), "bad", link(withoutMaster > 0 ? others : t("See which, and why")));
 }
 
 /** @param {TopicsReply} reply */
