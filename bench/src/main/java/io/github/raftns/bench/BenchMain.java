@@ -2,8 +2,6 @@ package io.github.raftns.bench;
 
 import io.github.raftns.bench.cluster.Installation;
 import io.github.raftns.bench.cluster.Launcher;
-import io.github.raftns.bench.report.JsonResult;
-import io.github.raftns.bench.report.RatioChart;
 import io.github.raftns.bench.report.Report;
 import io.github.raftns.bench.scenario.Scenario;
 import io.github.raftns.bench.scenario.Setup;
@@ -15,6 +13,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.SortedMap;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
@@ -55,59 +54,33 @@ public final class BenchMain {
         Run run = Run.of(scenarios, new Setup(launcher, options.pace(), options.withStock(), progress));
         settings.put("took", Run.minutes(run.took()));
 
-        Report report = report(catalog, run, settings);
+        Report report = catalog.report(run.with(settings));
         out.print(report.text());
         Map<Options, List<String>> parts = scenarios.stream()
                 .collect(Collectors.groupingBy(
                         options::partOf, Collectors.mapping(Scenario::name, Collectors.toList())));
         for (Map.Entry<Options, List<String>> part : parts.entrySet()) {
-            writeResults(catalog, run.only(part.getValue()::contains), settings, part.getKey());
+            Optional<String> file = part.getKey().resultFile();
+            if (file.isPresent()) {
+                run.only(part.getValue()::contains)
+                        .with(settings)
+                        .write(TestJvm.projectDirectory()
+                                .resolve("bench/results")
+                                .resolve(file.get()));
+            }
         }
-        writeCharts(catalog.charts(run.results()), options, progress);
+        if (options.writesPage()) {
+            new Pages(TestJvm.projectDirectory()).write();
+        }
+        writeCharts(catalog.charts(run.results()), progress);
         return !run.failures().isEmpty() || (options.check() && report.missesAMust()) ? FAILED : 0;
     }
 
-    private static Report report(Catalog catalog, Run run, SortedMap<String, String> settings) {
-        return new Report(
-                catalog.rows(run.results()),
-                catalog.outageRows(run.results()),
-                catalog.cpuShares(run.results()),
-                run.failures(),
-                settings);
-    }
-
-    private static void writeResults(Catalog catalog, Run run, SortedMap<String, String> settings, Options options)
-            throws IOException {
-        Path root = TestJvm.projectDirectory();
-        if (options.resultFile().isPresent()) {
-            JsonResult.write(
-                    settings,
-                    run.results(),
-                    root.resolve("bench/results").resolve(options.resultFile().get()));
-        }
-        if (options.writesPage()) {
-            writePage(report(catalog, run, settings), run, options, root.resolve("docs"));
-        }
-    }
-
-    private static void writePage(Report report, Run run, Options options, Path docs) throws IOException {
-        Report page = report.forPage(PageRows.of(run.results()));
-        page.writeInto(
-                docs.resolve("performance.md"), options.isOutage() ? "bin/bench " + options.command() : "bin/bench");
-        if (!page.rows().isEmpty()) {
-            Files.writeString(docs.resolve("images/beside-stock.svg"), RatioChart.svg(PageRows.bars(run.results())));
-        }
-    }
-
-    private static void writeCharts(Map<String, String> charts, Options options, PrintStream progress)
-            throws IOException {
+    private static void writeCharts(Map<String, String> charts, PrintStream progress) throws IOException {
         for (Map.Entry<String, String> chart : charts.entrySet()) {
             Path directory = Files.createDirectories(TestJvm.buildDirectory().resolve("charts"));
             progress.println(
                     "wrote " + Files.writeString(directory.resolve(chart.getKey() + ".svg"), chart.getValue()));
-            if (options.writesPage() && chart.getKey().equals(Catalog.PICTURED.name())) {
-                Files.writeString(TestJvm.projectDirectory().resolve("docs/images/outage.svg"), chart.getValue());
-            }
         }
     }
 

@@ -9,10 +9,14 @@ import io.github.raftns.bench.outage.MasterLoss;
 import io.github.raftns.bench.outage.Outage;
 import io.github.raftns.bench.outage.ProxyEvent;
 import io.github.raftns.bench.outage.ProxyOutage;
+import io.github.raftns.bench.outage.TableEvent;
+import io.github.raftns.bench.outage.TableOutage;
 import io.github.raftns.bench.report.Bound;
 import io.github.raftns.bench.report.CpuShareRow;
+import io.github.raftns.bench.report.JsonResult;
 import io.github.raftns.bench.report.OutageChart;
 import io.github.raftns.bench.report.OutageRow;
+import io.github.raftns.bench.report.Report;
 import io.github.raftns.bench.report.Row;
 import io.github.raftns.bench.scenario.Calm;
 import io.github.raftns.bench.scenario.Failover;
@@ -22,13 +26,16 @@ import io.github.raftns.bench.scenario.Idle;
 import io.github.raftns.bench.scenario.Lookups;
 import io.github.raftns.bench.scenario.OuterPortCost;
 import io.github.raftns.bench.scenario.Pace;
+import io.github.raftns.bench.scenario.Polls;
 import io.github.raftns.bench.scenario.Registrations;
 import io.github.raftns.bench.scenario.Rounds;
 import io.github.raftns.bench.scenario.Scenario;
 import io.github.raftns.bench.scenario.SecurityCost;
+import io.github.raftns.bench.scenario.Side;
 import io.github.raftns.bench.scenario.Topics;
 import io.github.raftns.bench.scenario.Value;
 import io.github.raftns.bench.scenario.WriteVisibility;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -59,6 +66,8 @@ final class Catalog {
     private final List<Outage> outages = new ArrayList<>();
     private final List<ProxyOutage> proxyOutages =
             Stream.of(ProxyEvent.values()).map(ProxyOutage::new).toList();
+    private final List<TableOutage> tableOutages =
+            Stream.of(TableEvent.values()).map(TableOutage::new).toList();
     private final int shrink;
 
     Catalog(Pace pace) {
@@ -75,6 +84,9 @@ final class Catalog {
         selections.put("all", List.copyOf(scenarios));
         addSecurity();
         addOutages();
+        for (Duration interval : List.of(Side.DEFAULT_POLL, Side.BEST_POLL)) {
+            row(add(new Polls(new Topics(4, 1_000 / shrink, true), interval), "polls"), Figure.POLL_CPU, NONE, NONE);
+        }
         for (String profile : List.of("steady", "fast")) {
             Calm calm = add(new Calm(profile), "calm");
             row(calm, Figure.ELECTIONS, ZERO, NONE);
@@ -86,6 +98,15 @@ final class Catalog {
     /** Returns the benchmarks that a subcommand of {@code bin/bench} runs. */
     List<Scenario> selection(String subcommand) {
         return List.copyOf(selections.get(subcommand));
+    }
+
+    Report report(JsonResult run) {
+        return new Report(
+                rows(run.benchmarks()),
+                outageRows(run.benchmarks()),
+                cpuShares(run.benchmarks()),
+                run.failures(),
+                run.settings());
     }
 
     /** @param results by the name of the benchmark */
@@ -108,7 +129,13 @@ final class Catalog {
         Stream<List<OutageRow>> behindProxy = proxyOutages.stream()
                 .filter(outage -> results.containsKey(outage.name()))
                 .map(outage -> ProxyOutageRows.of(outage, results.get(outage.name())));
-        return Stream.concat(direct, behindProxy).flatMap(List::stream).toList();
+        Stream<List<OutageRow>> ofTables = tableOutages.stream()
+                .filter(outage -> results.containsKey(outage.name()))
+                .map(outage -> TableOutageRows.of(outage, results.get(outage.name())));
+        return Stream.of(ofTables, direct, behindProxy)
+                .flatMap(part -> part)
+                .flatMap(List::stream)
+                .toList();
     }
 
     /** Returns an SVG for each fault that was measured, by the name of the benchmark. */
@@ -124,6 +151,7 @@ final class Catalog {
     }
 
     private void addOutages() {
+        tableOutages.forEach(outage -> add(outage, "outage"));
         Stream.of(Event.values()).forEach(event -> outages.add(new Outage(event, false)));
         outages.add(new Outage(Event.BROKER_HANGS, true));
         outages.add(new Outage(Event.HOST_HANGS, true));

@@ -3,6 +3,7 @@ package io.github.raftns.bench;
 import io.github.raftns.bench.outage.MasterLoss;
 import io.github.raftns.bench.outage.Outage;
 import io.github.raftns.bench.outage.ProxyOutage;
+import io.github.raftns.bench.outage.TableOutage;
 import io.github.raftns.bench.scenario.Pace;
 import io.github.raftns.bench.scenario.Scenario;
 import io.github.raftns.lab.rocketmq.RocketmqVersion;
@@ -85,7 +86,7 @@ record Options(
 
     /** Returns the words that select this run, if it has a {@link #resultFile}. */
     String command() {
-        return isProxyPart() ? subcommand + " " + pattern : subcommand;
+        return isPart() ? subcommand + " " + pattern : subcommand;
     }
 
     /** Returns the options under which a benchmark's results are written, as if its part had been run alone. */
@@ -98,13 +99,13 @@ record Options(
                 subcommand, other, quick, check, rounds, withStock, stock, nodes, nodeFlags, commit, installation);
     }
 
-    private boolean isProxyPart() {
-        return isOutage() && pattern.equals(ProxyOutage.PART);
+    private boolean isPart() {
+        return isOutage() && Set.of(ProxyOutage.PART, TableOutage.PART).contains(pattern);
     }
 
     /** Returns the name of the file in {@code bench/results}. A partial or altered run has none. */
     Optional<String> resultFile() {
-        if (!(pattern.isEmpty() || isProxyPart()) || rounds.isPresent() || !withStock || !nodeFlags.isEmpty()) {
+        if (!(pattern.isEmpty() || isPart()) || rounds.isPresent() || !withStock || !nodeFlags.isEmpty()) {
             return Optional.empty();
         }
         return Optional.of(command().replace(' ', '-') + (hasStock() ? "-" + stock.number() : "")
@@ -114,7 +115,7 @@ record Options(
     /** Tells whether this is one of the runs that the performance page describes. */
     boolean writesPage() {
         return resultFile()
-                .filter(Set.of("all-5.5.0.json", "outage-5.5.0.json", "outage-proxy-5.5.0.json")::contains)
+                .filter(Pages.COMMANDS.stream().map(Pages::fileOf).toList()::contains)
                 .isPresent();
     }
 }

@@ -47,6 +47,11 @@ final class OutageRows {
                 .toList();
     }
 
+    /** Selects the failed sends of the faults that last. */
+    static boolean isHeadline(OutageRow row) {
+        return row.table().equals(FAILED) && !row.title().matches(".*(for 15 s|fenceAfter).*");
+    }
+
     private List<OutageRow> rows() {
         Event event = outage.event();
         if (!event.isFault()) {

@@ -1,6 +1,7 @@
 package io.github.raftns.bench;
 
 import io.github.raftns.bench.outage.Outage;
+import io.github.raftns.bench.report.JsonResult;
 import io.github.raftns.bench.scenario.Rounds;
 import io.github.raftns.bench.scenario.Scenario;
 import io.github.raftns.bench.scenario.Setup;
@@ -11,6 +12,7 @@ import java.util.Deque;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.SortedMap;
 import java.util.function.Predicate;
 
 /**
@@ -50,11 +52,20 @@ record Run(Map<String, Rounds> results, List<String> failures, Duration took) {
         return new Run(results, failures, since(begun));
     }
 
-    /** Returns the results of the benchmarks with these names, and all failures. */
+    /** Returns the results of the benchmarks with these names. */
     Run only(Predicate<String> names) {
         Map<String, Rounds> chosen = new LinkedHashMap<>(results);
         chosen.keySet().removeIf(names.negate());
-        return new Run(chosen, failures, took);
+        return new Run(
+                chosen,
+                failures.stream()
+                        .filter(failure -> names.test(failure.split("[ :]", 2)[0]))
+                        .toList(),
+                took);
+    }
+
+    JsonResult with(SortedMap<String, String> settings) {
+        return new JsonResult(settings, results, failures);
     }
 
     private static List<Step> steps(List<Scenario> scenarios) {

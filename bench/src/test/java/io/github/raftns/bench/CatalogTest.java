@@ -102,7 +102,7 @@ final class CatalogTest {
     @Test
     void outagesAreARunOfTheirOwnWithOneRound() {
         assertThat(catalog.selection("outage"))
-                .hasSize(17)
+                .hasSize(22)
                 .contains(Catalog.PICTURED)
                 .doesNotContainAnyElementsOf(catalog.selection("all"));
         assertThat(options("subcommand=outage").pace().rounds()).isOne();

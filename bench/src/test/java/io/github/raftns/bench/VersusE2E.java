@@ -31,6 +31,8 @@ final class VersusE2E {
         "all,  flood-300x10000-shared,    1",
         "all,  lookup-300-unshared,       1",
         "all,  registration-changed,      1",
+        "all,  lookup-outer-port,         1",
+        "polls, poll-2s,                  1",
         "all,  in-turn,                   1",
         "all,  idle,                      1",
         "all,  write-visibility,          3",
@@ -66,6 +68,19 @@ final class VersusE2E {
         assertThat(catalog.rows(run.results()))
                 .isNotEmpty()
                 .allMatch(row -> row.ours().isPresent());
+    }
+
+    @Test
+    void aRestartOfAllServersFailsSendsOfStartingApplicationsOnEverySide() throws Exception {
+        Launcher launcher = new Launcher(Installation.ofThisJvm(), RocketmqVersion.V5_5_0, 3);
+        Run run = Run.of(
+                BenchMain.matching(catalog.selection("outage"), "tables-all-restart"),
+                new Setup(launcher, Pace.MOMENT, true, System.out));
+
+        assertThat(run.failures()).isEmpty();
+        assertThat(catalog.outageRows(run.results()).get(0).figures().values())
+                .hasSize(4)
+                .doesNotContain("0");
     }
 
     @Test

@@ -5,6 +5,7 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
@@ -23,7 +24,15 @@ import org.apache.rocketmq.client.impl.factory.MQClientInstance;
 import org.apache.rocketmq.common.message.MessageExt;
 import org.apache.rocketmq.common.message.MessageQueue;
 
-/** Starts a client for each argument, which is {@code send:MODE:TOPIC:PER_SECOND} or {@code consume:MODE:TOPIC:GROUP}. */
+/**
+ * Starts what each argument names:
+ *
+ * <ul>
+ *   <li>{@code send:MODE:TOPIC:PER_SECOND} and {@code consume:MODE:TOPIC:GROUP} are clients.
+ *   <li>After {@code next:STEP_MILLIS:NAME_SERVER}, they belong to another application, which starts one step later.
+ *   <li>{@code start:TOPICS:PER_SECOND} are {@link StartingProducers}.
+ * </ul>
+ */
 public final class Main {
     private static final List<DefaultMQPushConsumer> PUSH_CONSUMERS = new ArrayList<>();
 
@@ -31,12 +40,22 @@ public final class Main {
 
     public static void main(String[] roles) throws Exception {
         Report.endWithParent();
-        String firstNameServer = System.getProperty("lab.firstNameServer");
+
         WarmUp.run();
         List<Sender> senders = new ArrayList<>();
+        long dueMillis = System.currentTimeMillis();
         for (String role : roles) {
             String[] parts = role.split(":");
-            if (parts[0].equals("send")) {
+            if (parts[0].equals("next")) {
+                completeStart(senders);
+                long step = Long.parseLong(parts[1]);
+                dueMillis = (dueMillis / step + 1) * step;
+                Plan.waitUntil(dueMillis);
+                Settings.unitName = Long.toString(dueMillis);
+                Settings.firstNameServer = role.split(":", 3)[2];
+            } else if (parts[0].equals("start")) {
+                StartingProducers.begin(parts[1].split(","), Integer.parseInt(parts[2]));
+            } else if (parts[0].equals("send")) {
                 senders.add(
                         new Sender("lab-producer-" + senders.size(), parts[1], parts[2], Integer.parseInt(parts[3])));
             } else if (parts[1].equals("LITE_PULL")) {
@@ -47,17 +66,7 @@ public final class Main {
                 startPushConsumer(parts[1], parts[2], parts[3]);
             }
         }
-        if (firstNameServer != null) {
-            for (MQClientInstance instance : instances()) {
-                instance.updateTopicRouteInfoFromNameServer("TBW102"); // connects, after which the client stays there
-                if (Boolean.getBoolean("lab.listAfterPushes")) {
-                    awaitPushes();
-                }
-                instance.getMQClientAPIImpl().updateNameServerAddressList(Settings.NAME_SERVERS);
-            }
-        }
-        Settings.startAgentIfAsked();
-        senders.forEach(Sender::begin);
+        completeStart(senders);
         Set<String> reported = reportNameServers(null);
         Report.print("READY");
         while (true) {
@@ -71,12 +80,30 @@ public final class Main {
         }
     }
 
+    /** Gives the clients of the latest application all NameServers, and lets its producers begin. */
+    private static void completeStart(List<Sender> senders) throws ReflectiveOperationException, JMException {
+        for (MQClientInstance instance : instances()) {
+            if (!Settings.firstNameServer.equals(Settings.NAME_SERVERS)
+                    && (Settings.unitName == null || instance.getClientId().contains("@" + Settings.unitName))) {
+                instance.updateTopicRouteInfoFromNameServer("TBW102"); // connects, after which the client stays there
+                if (Boolean.getBoolean("lab.listAfterPushes")) {
+                    awaitPushes();
+                }
+                instance.getMQClientAPIImpl().updateNameServerAddressList(Settings.NAME_SERVERS);
+            }
+        }
+        Settings.startAgentIfAsked();
+        senders.forEach(Sender::begin);
+        senders.clear();
+    }
+
     private static void reportAssignedBrokers(DefaultMQPushConsumer consumer) {
         Set<String> brokers = new TreeSet<>();
         consumer.getDefaultMQPushConsumerImpl().getRebalanceImpl().getProcessQueueTable().keySet().stream()
                 .filter(queue -> !queue.getTopic().startsWith("%RETRY%"))
                 .forEach(queue -> brokers.add(queue.getBrokerName()));
-        Report.status("brokers-of-" + consumer.getConsumerGroup(), brokers);
+        Report.status(
+                "brokers-of-" + consumer.getConsumerGroup() + Objects.toString(consumer.getUnitName(), ""), brokers);
     }
 
     private static void shutDownConsumersIfAsked() throws ReflectiveOperationException {

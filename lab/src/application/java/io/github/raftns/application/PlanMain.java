@@ -1,7 +1,6 @@
 package io.github.raftns.application;
 
 import java.io.IOException;
-import java.lang.reflect.Method;
 import java.net.InetSocketAddress;
 import java.util.ArrayList;
 import java.util.List;
@@ -60,12 +59,7 @@ public final class PlanMain {
     private static void startProducer(Plan.Client client) throws MQClientException, ReflectiveOperationException {
         TransactionMQProducer producer = configured(new TransactionMQProducer(client.group), client);
         producer.setTransactionListener(new CommitAtCheckBack());
-        for (Method setter : producer.getClass().getMethods()) {
-            if (setter.getName().equals("batchMaxDelayMs")) {
-                // Nothing is batched here, but two threads of each 5.x producer would wake every 5 ms.
-                setter.invoke(producer, 30_000);
-            }
-        }
+        Settings.slowBatchTimers(producer);
         producer.start();
         new PlannedSends(
                         client,

@@ -40,6 +40,9 @@ final class Sender {
                 : new DefaultMQProducer(group, Settings.signer());
         Settings.apply(producer);
         Settings.applyRemediesIfAsked(producer);
+        if (Settings.unitName != null) { // one of many in this process
+            Settings.slowBatchTimers(producer);
+        }
         producer.start();
     }
 

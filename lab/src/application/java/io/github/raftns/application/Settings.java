@@ -14,10 +14,16 @@ final class Settings {
             ? ConsumeFromWhere.CONSUME_FROM_LAST_OFFSET
             : ConsumeFromWhere.CONSUME_FROM_FIRST_OFFSET;
 
+    /** These two hold for the clients that start next. Clients with different unit names share nothing. */
+    static String unitName;
+
+    static String firstNameServer = System.getProperty("lab.firstNameServer", NAME_SERVERS);
+
     private Settings() {}
 
     static void apply(ClientConfig client) throws ReflectiveOperationException {
-        client.setNamesrvAddr(System.getProperty("lab.firstNameServer", NAME_SERVERS));
+        client.setNamesrvAddr(firstNameServer);
+        client.setUnitName(unitName);
         client.setPollNameServerInterval(Integer.getInteger(
                 "lab.pollMillis", Integer.getInteger("lab.timerMillis", client.getPollNameServerInterval())));
         client.setHeartbeatBrokerInterval(Integer.getInteger("lab.timerMillis", client.getHeartbeatBrokerInterval()));
@@ -38,6 +44,15 @@ final class Settings {
                 setter.invoke(producer, true);
             } else if (setter.getName().equals("setSendMsgMaxTimeoutPerRequest")) {
                 setter.invoke(producer, 1_000);
+            }
+        }
+    }
+
+    /** Nothing is batched here, but two threads of each 5.x producer would wake every 5 ms. */
+    static void slowBatchTimers(DefaultMQProducer producer) throws ReflectiveOperationException {
+        for (Method setter : DefaultMQProducer.class.getMethods()) {
+            if (setter.getName().equals("batchMaxDelayMs")) {
+                setter.invoke(producer, 30_000);
             }
         }
     }

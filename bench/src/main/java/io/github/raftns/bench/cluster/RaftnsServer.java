@@ -74,10 +74,10 @@ public final class RaftnsServer extends Server {
 
     /** Sends what {@code ns drain} sends. */
     @Override
-    public void drain(String brokerName) {
+    public void drain(String brokerName, List<HostPort> reachable) {
         DrainRequest drain =
                 DrainRequest.newBuilder().setBroker(brokerName).setDrain(true).build();
-        request(nodes.get(0).address(), RequestCode.DRAIN_BROKER, Map.of(), drain.toByteArray());
+        request(reachable.get(0), RequestCode.DRAIN_BROKER, Map.of(), drain.toByteArray());
     }
 
     @Override

@@ -57,7 +57,12 @@ public abstract sealed class Server implements AutoCloseable permits RaftnsServe
     public abstract Duration restart(String topic) throws InterruptedException;
 
     /** Takes the write permission of a broker name on all processes. */
-    public abstract void drain(String brokerName);
+    public final void drain(String brokerName) {
+        drain(brokerName, addresses());
+    }
+
+    /** Does the same as far as it can be done through these processes. */
+    public abstract void drain(String brokerName, List<HostPort> reachable);
 
     /** Tells whether another process than the first leads now. Stock has no leader. */
     public abstract boolean hasNewLeader();

@@ -54,8 +54,8 @@ final class StockServer extends Server {
 
     /** Sends what {@code mqadmin wipeWritePerm} sends. */
     @Override
-    public void drain(String brokerName) {
-        for (HostPort address : addresses()) {
+    public void drain(String brokerName, List<HostPort> reachable) {
+        for (HostPort address : reachable) {
             request(address, RequestCode.WIPE_WRITE_PERMISSION, Map.of("brokerName", brokerName), new byte[0]);
         }
     }

@@ -40,7 +40,7 @@ final class BrokerPair implements AutoCloseable {
     private final Optional<ApplicationHost> applicationHost;
     private Optional<ResourceHolder> diskHang = Optional.empty();
 
-    /** Starts the brokers, and does not wait for them. A change that is no fault affects only the first topic. */
+    /** Starts the brokers, and does not wait for them. */
     BrokerPair(Server servers, StockRelease release, Event event, List<String> topics) throws InterruptedException {
         this.servers = servers;
         this.release = release;
@@ -60,7 +60,7 @@ final class BrokerPair implements AutoCloseable {
     private StockBroker start(String name) throws InterruptedException {
         boolean isAffected = name.equals(AFFECTED);
         Optional<LoopDisk> ownDisk = disk.filter(any -> isAffected);
-        BrokerSpec spec = master(servers, release, name);
+        BrokerSpec spec = master(servers.addresses(), release, name);
         StockBroker broker = StockBroker.startWithTopics(
                 servers.lab(),
                 ownDisk.map(own ->
@@ -73,8 +73,8 @@ final class BrokerPair implements AutoCloseable {
         return broker;
     }
 
-    static BrokerSpec master(Server servers, StockRelease release, String name) {
-        return BrokerSpec.master(release, name, joined(servers.addresses()))
+    static BrokerSpec master(List<HostPort> nameServers, StockRelease release, String name) {
+        return BrokerSpec.master(release, name, joined(nameServers))
                 // RocketMQ's defaults, which the lab raises for its tests
                 .with("waitTimeMillsInSendQueue", "200")
                 .with("osPageCacheBusyTimeOutMills", "1000");
@@ -83,7 +83,7 @@ final class BrokerPair implements AutoCloseable {
     void awaitReady() throws InterruptedException {
         servers.awaitRegistered(brokers.values());
         if (event == Event.NEW_BROKER) {
-            BrokerRequests.storeMessage(brokers.get(HEALTHY).address(), topics.get(0));
+            storeMessages(brokers.get(HEALTHY));
         }
     }
 
@@ -118,8 +118,10 @@ final class BrokerPair implements AutoCloseable {
             case DRAIN -> servers.drain(AFFECTED);
             case NEW_BROKER -> millis = addBroker();
             case NEW_TOPIC -> {
-                BrokerRequests.createTopic(brokers.get(HEALTHY).address(), topics.get(0));
-                BrokerRequests.storeMessage(brokers.get(HEALTHY).address(), topics.get(0));
+                for (String topic : topics) {
+                    BrokerRequests.createTopic(brokers.get(HEALTHY).address(), topic);
+                    BrokerRequests.storeMessage(brokers.get(HEALTHY).address(), topic);
+                }
             }
         }
         return millis;
@@ -147,12 +149,22 @@ final class BrokerPair implements AutoCloseable {
         try (RouteChange added = watchRoute(true)) {
             StockBroker broker = start(AFFECTED);
             broker.awaitReady();
-            BrokerRequests.storeMessage(broker.address(), topics.get(0));
+            storeMessages(broker);
             return await(AFFECTED + " in the route")
                     .atMost(READY_TIMEOUT)
                     .until(added::millis, OptionalLong::isPresent)
                     .getAsLong();
         }
+    }
+
+    private void storeMessages(StockBroker broker) {
+        topics.forEach(topic -> BrokerRequests.storeMessage(broker.address(), topic));
+    }
+
+    static List<HostPort> addressesOf(List<Server> clusters) {
+        return clusters.stream()
+                .flatMap(cluster -> cluster.addresses().stream())
+                .toList();
     }
 
     static String joined(List<HostPort> addresses) {

@@ -5,11 +5,18 @@ import io.github.raftns.lab.rocketmq.SendRequest;
 import io.github.raftns.lab.rocketmq.UpdateTopicRequest;
 import io.github.raftns.rpc.model.HostPort;
 import java.nio.charset.StandardCharsets;
+import java.util.Map;
 
 /** Sends requests straight to a broker, so that neither a lookup nor the start of a tool adds to a measured time. */
 final class BrokerRequests {
 
+    private static final int DELETE_TOPIC_IN_BROKER = 215;
+
     private BrokerRequests() {}
+
+    static void deleteTopic(HostPort broker, String topic) {
+        Server.request(broker, DELETE_TOPIC_IN_BROKER, Map.of("topic", topic), new byte[0]);
+    }
 
     static void createTopic(HostPort broker, String topic) {
         Server.request(broker, UpdateTopicRequest.CODE, UpdateTopicRequest.fields(topic, 4), new byte[0]);

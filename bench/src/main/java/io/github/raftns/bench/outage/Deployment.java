@@ -8,6 +8,7 @@ import io.github.raftns.bench.cluster.Server;
 import io.github.raftns.bench.scenario.ApplicationKind;
 import io.github.raftns.bench.scenario.Figure;
 import io.github.raftns.bench.scenario.Figures;
+import io.github.raftns.bench.scenario.Side;
 import io.github.raftns.bench.scenario.Value;
 import io.github.raftns.lab.rocketmq.ApplicationSpec;
 import io.github.raftns.lab.rocketmq.ConsumeMode;
@@ -18,6 +19,7 @@ import io.github.raftns.lab.rocketmq.StockApplication;
 import io.github.raftns.lab.rocketmq.StockRelease;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -25,6 +27,7 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
@@ -39,7 +42,23 @@ final class Deployment implements AutoCloseable {
     private final Event event;
     private final Duration limit;
     private final BrokerPair brokers;
-    private final Map<ApplicationKind, List<StockApplication>> applications = new LinkedHashMap<>();
+    private final Map<ApplicationKind, List<Application>> applications = new LinkedHashMap<>();
+    private final int applicationsPerSide;
+
+    /** Selects one application's reports from those of its process. */
+    private record Application(StockApplication process, String topic) {
+        List<Send> sends() {
+            return process.sends().stream()
+                    .filter(send -> send.topic().equals(topic))
+                    .toList();
+        }
+
+        List<Receipt> receipts() {
+            return process.receipts().stream()
+                    .filter(receipt -> receipt.topic().equals(topic))
+                    .toList();
+        }
+    }
 
     /** This is present from the moment at which a broker has failed for good. */
     private Optional<RouteChange> fence = Optional.empty();
@@ -55,22 +74,38 @@ final class Deployment implements AutoCloseable {
      *
      * @param limit the time after the event within which a recovery counts
      */
-    Deployment(Server servers, StockRelease brokerRelease, List<ApplicationKind> kinds, Event event, Duration limit)
+    Deployment(
+            Server servers,
+            StockRelease brokerRelease,
+            List<ApplicationKind> kinds,
+            Event event,
+            int applicationsPerSide,
+            Duration limit)
             throws InterruptedException {
         this.servers = servers;
         this.event = event;
         this.limit = limit;
+        this.applicationsPerSide = applicationsPerSide;
         kinds.forEach(kind -> applications.put(kind, new ArrayList<>()));
         brokers = new BrokerPair(
                 servers,
                 brokerRelease,
                 event,
-                kinds.stream().map(this::topicOf).distinct().toList());
+                kinds.stream()
+                        .flatMap(kind -> topicsOf(kind).stream())
+                        .distinct()
+                        .toList());
     }
 
-    /** In a fault each application reads only its own messages, which keeps the load low. */
-    private String topicOf(ApplicationKind kind) {
-        return event.isFault() ? "orders-" + kind.name() : "orders";
+    Phases phases(Side side) {
+        return Phases.of(side, event, applicationsPerSide);
+    }
+
+    /** Returns one for each application. In a fault each reads only its own messages, which keeps the load low. */
+    private List<String> topicsOf(ApplicationKind kind) {
+        return IntStream.range(0, phases(kind.side()).applications())
+                .mapToObj(number -> "orders-" + number + (event.isFault() ? "-" + kind.name() : ""))
+                .toList();
     }
 
     void awaitBrokers() throws InterruptedException {
@@ -82,35 +117,30 @@ final class Deployment implements AutoCloseable {
     }
 
     /** Does not wait. Each consumer has a group of its own, so that it reads every queue. */
-    StockApplication addApplication(ApplicationKind kind) throws InterruptedException {
-        ApplicationSpec spec = ApplicationSpec.of(kind.client(), BrokerPair.joined(brokers.nameServers()))
-                .startingOn(firstServer());
-        if (!event.isAddition()) {
-            spec = spec.sending(SendMode.SYNC, topicOf(kind), SENDS_PER_SECOND);
+    StockApplication start(ApplicationKind kind) throws InterruptedException {
+        ApplicationSpec spec =
+                kind.side().applyTo(ApplicationSpec.of(kind.client(), BrokerPair.joined(brokers.nameServers())));
+        for (String topic : topicsOf(kind)) {
+            spec = spec.nextApplication(phases(kind.side()).step(), firstServer());
+            if (!event.isAddition()) {
+                spec = spec.sending(SendMode.SYNC, topic, SENDS_PER_SECOND);
+            }
+            if (event != Event.DRAIN) {
+                spec = spec.consuming(ConsumeMode.PUSH, topic, kind.name() + "-" + topic);
+            }
         }
-        if (event != Event.DRAIN) {
-            spec = spec.consuming(
-                    ConsumeMode.PUSH,
-                    topicOf(kind),
-                    kind.name() + "-" + applications.get(kind).size());
-        }
-        spec = switch (kind.side()) {
-            case STOCK, RAFTNS -> spec;
-            case STOCK_AT_ITS_BEST -> spec.withStockRemedies();
-            case STOCK_AND_AGENT, RAFTNS_AND_AGENT -> spec.withAgent();
-            case RESENDING -> spec.withAgent("resendAfter=1s");
-        };
-        StockApplication application = StockApplication.start(servers.lab(), spec, brokers.applicationWrapper());
-        applications.get(kind).add(application);
-        return application;
+        StockApplication process = StockApplication.start(servers.lab(), spec, brokers.applicationWrapper());
+        topicsOf(kind).forEach(topic -> applications.get(kind).add(new Application(process, topic)));
+        return process;
     }
 
     /** Waits until every application uses every broker that has the topic. */
     void awaitApplications() throws InterruptedException {
-        for (StockApplication application : allApplications()) {
-            application.awaitReady();
+        for (Application application : allApplications()) {
+            application.process().awaitReady();
             if (event != Event.NEW_TOPIC) {
-                await("the use of " + brokers.names() + " by " + application.child())
+                await("the use of " + brokers.names() + " by "
+                                + application.process().child())
                         .atMost(READY_TIMEOUT)
                         .pollDelay(Duration.ZERO)
                         .until(() -> brokersUsedBy(application).containsAll(brokers.names()));
@@ -119,7 +149,7 @@ final class Deployment implements AutoCloseable {
     }
 
     /** Counts only what the application has sent lately, since its own remedies may have shut a broker out. */
-    private Set<String> brokersUsedBy(StockApplication application) {
+    private Set<String> brokersUsedBy(Application application) {
         long lately = System.currentTimeMillis() - Duration.ofSeconds(3).toMillis();
         Stream<String> used = event == Event.DRAIN
                 ? application.sends().stream().map(Send::broker)
@@ -131,7 +161,10 @@ final class Deployment implements AutoCloseable {
 
     void applyEvent() throws InterruptedException {
         if (event == Event.HOST_HANGS) {
-            requireAllOnFirstServer(servers, firstServer(), allApplications());
+            requireAllOnFirstServer(
+                    servers,
+                    firstServer(),
+                    allApplications().stream().map(Application::process).toList());
         }
         observation = new Observation(brokers.applyEvent(), limit);
         if (event.isFault() && !event.passes()) {
@@ -176,7 +209,7 @@ final class Deployment implements AutoCloseable {
         return figures;
     }
 
-    private Figures figuresOf(List<StockApplication> own) {
+    private Figures figuresOf(List<Application> own) {
         List<Send> sends = own.stream()
                 .flatMap(application -> application.sends().stream())
                 .toList();
@@ -189,16 +222,22 @@ final class Deployment implements AutoCloseable {
         }
         if (recoveredMillis.isPresent()) {
             figures = figures.with(
-                    Figure.USED_AGAIN, observation.untilUsedAgain(sends, AFFECTED, recoveredMillis.getAsLong()));
+                    Figure.USED_AGAIN,
+                    own.stream()
+                            .map(each ->
+                                    observation.untilUsedAgain(each.sends(), AFFECTED, recoveredMillis.getAsLong()))
+                            .max(Comparator.comparingDouble(Value::amount))
+                            .orElseThrow());
         }
         return fence.isPresent()
                 ? figures.with(Figure.FENCE_TIME, observation.until(fence.get().millis()))
                 : figures;
     }
 
-    private Value recovery(StockApplication application) {
-        if (!application.child().isAlive()) {
-            throw new IllegalStateException("an application has ended: " + application.child());
+    private Value recovery(Application application) {
+        if (!application.process().child().isAlive()) {
+            throw new IllegalStateException(
+                    "an application has ended: " + application.process().child());
         }
         return switch (event) {
             case DRAIN ->
@@ -209,7 +248,7 @@ final class Deployment implements AutoCloseable {
         };
     }
 
-    private List<StockApplication> allApplications() {
+    private List<Application> allApplications() {
         return applications.values().stream().flatMap(List::stream).toList();
     }
 

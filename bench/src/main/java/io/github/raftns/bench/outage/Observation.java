@@ -83,7 +83,7 @@ record Observation(long eventMillis, Duration limit) {
     }
 
     /**
-     * Sums up one side.
+     * Sums up one side. The counts are those of a mean application, rounded up.
      *
      * @param recoveries one for each application
      * @param sends those of all applications; empty for consumers
@@ -104,8 +104,8 @@ record Observation(long eventMillis, Duration limit) {
                 .toList();
         long failed = affected.stream().filter(Send::failed).count();
         long slow = affected.stream().filter(Observation::isSlow).count();
-        return figures.with(Figure.FAILED_SENDS, (double) failed)
-                .with(Figure.SLOW_SENDS, (double) slow)
+        return figures.with(Figure.FAILED_SENDS, Math.ceil((double) failed / recoveries.size()))
+                .with(Figure.SLOW_SENDS, Math.ceil((double) slow / recoveries.size()))
                 .with(timeline(sends));
     }
 

@@ -31,7 +31,7 @@ public record Outage(Event event, boolean earlyFence) implements Scenario {
     /** This release of the client never leaves a NameServer that hangs. */
     public static final String OLD_CLIENT = "4.7.1";
 
-    private static final String NEW_CLIENT = "5.5.1";
+    public static final String NEW_CLIENT = "5.5.1";
     private static final String HEAP = "512m";
     private static final Map<String, String> EARLY_FENCE = Map.of("raft.fenceAfter", "5s", "raft.probeAfter", "1s");
 
@@ -40,12 +40,6 @@ public record Outage(Event event, boolean earlyFence) implements Scenario {
 
     /** This leaves 30 s for a broker to be used again after its fault has passed. */
     private static final Duration PASSING_LIMIT = Event.PASSES_AFTER.plusSeconds(30);
-
-    /** A producer polls its routes at this interval. */
-    private static final Duration PRODUCER_CYCLE = Duration.ofSeconds(30);
-
-    /** A consumer also rebalances every 20 s, and three starts within this time spread both of its timers. */
-    private static final Duration CONSUMER_CYCLE = Duration.ofSeconds(40);
 
     private static final Duration CHECK_INTERVAL = Duration.ofMillis(100);
 
@@ -82,16 +76,12 @@ public record Outage(Event event, boolean earlyFence) implements Scenario {
                 deployment.awaitBrokers();
             }
             setup.progress().println("  starting the applications");
-            Event event = outages.get(0).event;
-            if (event.isFault()) {
-                startOneOfEachKind(all);
-            } else {
-                startOverCycle(all, setup.pace().applications(), event.isAddition() ? CONSUMER_CYCLE : PRODUCER_CYCLE);
-            }
+            startApplications(all);
             for (Deployment deployment : all) {
                 deployment.awaitApplications();
             }
             DueTime.after(Timeline.LEAD_IN);
+            all.get(0).phases(Side.RAFTNS).awaitMomentOfEvent();
 
             setup.progress().println("  waiting for them to recover");
             for (Deployment deployment : all) {
@@ -130,16 +120,22 @@ public record Outage(Event event, boolean earlyFence) implements Scenario {
                             launcher.stockVersion(),
                             kinds,
                             event,
+                            setup.pace().applications(),
                             limit(setup.pace().outage())),
                     Deployment::close));
         }
         return deployments;
     }
 
-    /** The client's remedies and resends make no difference to a change of routes or to the time of the fence. */
+    /** The client's release and resends make no difference to a change of routes or to the time of the fence. */
     private Stream<ApplicationKind> kinds() {
         if (!event.isFault() || earlyFence) {
-            return Stream.of(Side.STOCK, Side.RAFTNS, Side.RAFTNS_AND_AGENT)
+            return Stream.of(
+                            Side.STOCK,
+                            Side.STOCK_AT_ITS_BEST,
+                            Side.RAFTNS,
+                            Side.RAFTNS_AT_ITS_BEST,
+                            Side.RAFTNS_AND_AGENT)
                     .map(side -> new ApplicationKind(side, OLD_CLIENT));
         }
         return Stream.of(OLD_CLIENT, NEW_CLIENT)
@@ -153,37 +149,21 @@ public record Outage(Event event, boolean earlyFence) implements Scenario {
         return earlyFence ? Collections.min(List.of(usual, EARLY_FENCE_LIMIT)) : usual;
     }
 
-    /** Starts one in each deployment at a time, since a dozen starting JVMs would make lookups time out. */
-    private static void startOneOfEachKind(List<Deployment> deployments) throws InterruptedException {
-        for (int i = 0; i < deployments.get(0).kinds().size(); i++) {
-            List<StockApplication> starting = new ArrayList<>();
-            for (Deployment deployment : deployments) {
-                starting.add(deployment.addApplication(deployment.kinds().get(i)));
-            }
-            for (StockApplication application : starting) {
-                application.awaitReady();
-            }
-        }
-    }
-
     /**
-     * Spreads the starts evenly over the cycle of the client's timers. Whenever the event comes, each side then has
-     * applications early and late in that cycle.
+     * Starts the processes in turn, since a dozen starting JVMs would make lookups time out. Those whose applications
+     * start over a long cycle come last, and together.
      */
-    private static void startOverCycle(List<Deployment> deployments, int perSide, Duration cycle)
-            throws InterruptedException {
-        addToEachKind(deployments);
-        long begun = System.nanoTime(); // only now, because the first start fetches the client and compiles
-        for (int i = 1; i < perSide; i++) {
-            DueTime.await(begun + i * cycle.toNanos() / perSide);
-            addToEachKind(deployments);
-        }
-    }
-
-    private static void addToEachKind(List<Deployment> deployments) throws InterruptedException {
-        for (Deployment deployment : deployments) {
-            for (ApplicationKind kind : deployment.kinds()) {
-                deployment.addApplication(kind);
+    private static void startApplications(List<Deployment> deployments) throws InterruptedException {
+        for (boolean takesLong : List.of(false, true)) {
+            for (Deployment deployment : deployments) {
+                for (ApplicationKind kind : deployment.kinds()) {
+                    if (deployment.phases(kind.side()).takesLong() == takesLong) {
+                        StockApplication process = deployment.start(kind);
+                        if (!takesLong) {
+                            process.awaitReady();
+                        }
+                    }
+                }
             }
         }
     }

@@ -16,7 +16,7 @@ import java.util.Set;
 
 /** Runs the two real brokers of a {@link ProxyDeployment}, and applies its event. They end with the NameServers' lab. */
 final class ProxyBrokers {
-    private final Server servers;
+    private final List<Server> clusters;
     private final ProxyEvent event;
     private final List<String> topics;
     private final List<StockBroker> brokers = new ArrayList<>();
@@ -24,9 +24,10 @@ final class ProxyBrokers {
     private final List<RestartableProcess> paused = new ArrayList<>();
 
     /** Starts the brokers, and does not wait for them. */
-    ProxyBrokers(Server servers, StockRelease release, ProxyEvent event, List<String> topics)
+    ProxyBrokers(List<Server> clusters, StockRelease release, ProxyEvent event, List<String> topics)
             throws InterruptedException {
-        this.servers = servers;
+        Server servers = clusters.get(0);
+        this.clusters = clusters;
         this.event = event;
         this.topics = topics;
         if (event == ProxyEvent.MASTER_KILLED) {
@@ -43,7 +44,8 @@ final class ProxyBrokers {
     }
 
     private BrokerSpec spec(StockRelease release, String name) {
-        return BrokerPair.master(servers, release, name).forPopConsumers();
+        return BrokerPair.master(BrokerPair.addressesOf(clusters), release, name)
+                .forPopConsumers();
     }
 
     /** Returns the broker names that have the topics before the event. */
@@ -56,7 +58,9 @@ final class ProxyBrokers {
     }
 
     void awaitReady() throws InterruptedException {
-        servers.awaitRegistered(brokers);
+        for (Server cluster : clusters) {
+            cluster.awaitRegistered(brokers);
+        }
         replicas.ifPresent(ControlledGroup::awaitInSync);
     }
 
@@ -67,9 +71,12 @@ final class ProxyBrokers {
         long millis = System.currentTimeMillis();
         switch (event) {
             case ONLY_BROKER_PAUSES, BROKER_HANGS -> paused.add(affected.process());
-            case HOST_HANGS -> paused.addAll(List.of(affected.process(), servers.process(0)));
+            case HOST_HANGS -> {
+                paused.add(affected.process());
+                clusters.forEach(cluster -> paused.add(cluster.process(0)));
+            }
             case MASTER_KILLED -> affected.process().kill();
-            case DRAIN -> servers.drain(AFFECTED);
+            case DRAIN -> clusters.forEach(cluster -> cluster.drain(AFFECTED));
             case NEW_TOPIC ->
                 topics.forEach(
                         topic -> BrokerRequests.createTopic(brokers.get(0).address(), topic));

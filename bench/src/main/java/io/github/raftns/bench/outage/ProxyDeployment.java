@@ -27,21 +27,22 @@ import java.util.Map;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
- * Measures one event on one set of NameServers and brokers. Each side has a proxy, and behind it an application that sends
+ * Measures one event on one set of brokers. Each side has a proxy, and behind it an application that sends
  * to two topics and reads one with a simple consumer and one with a push consumer. All end with the NameServers' lab.
  */
 final class ProxyDeployment {
     private static final List<ConsumeMode> CONSUMERS = List.of(ConsumeMode.POP, ConsumeMode.PUSH);
-    private static final int SENDS_PER_SECOND = 10;
+    private static final int SENDS_PER_SECOND = 5;
     private static final Duration READY_TIMEOUT = Duration.ofMinutes(2);
     private static final Duration CHECK_INTERVAL = Duration.ofMillis(250);
 
     /** A message that a push consumer did not get stays invisible for a minute. */
     private static final Duration CONSUMPTION_TIMEOUT = Duration.ofMinutes(3);
 
-    private final Server servers;
+    private final Map<Side, Server> servers;
     private final StockRelease release;
     private final ProxyEvent event;
     private final List<Side> sides;
@@ -49,14 +50,13 @@ final class ProxyDeployment {
     private final Map<Side, StockProxy> proxies = new EnumMap<>(Side.class);
     private final Map<Side, StockApplication> applications = new EnumMap<>(Side.class);
 
-    ProxyDeployment(Server servers, StockRelease release, ProxyEvent event, List<Side> sides)
-            throws InterruptedException {
+    ProxyDeployment(Map<Side, Server> servers, StockRelease release, ProxyEvent event) throws InterruptedException {
         this.servers = servers;
         this.release = release;
         this.event = event;
-        this.sides = sides;
+        this.sides = List.copyOf(servers.keySet());
         brokers = new ProxyBrokers(
-                servers,
+                servers.values().stream().distinct().toList(),
                 release,
                 event,
                 sides.stream().flatMap(side -> topics(side).stream()).toList());
@@ -118,39 +118,49 @@ final class ProxyDeployment {
     private void start() throws InterruptedException {
         brokers.awaitReady();
         for (Side side : sides) {
-            proxies.put(side, StockProxy.start(servers.lab(), proxySpec(side)));
+            proxies.put(side, StockProxy.startReady(servers.get(side).lab(), proxySpec(side)));
         }
-        for (StockProxy proxy : proxies.values()) {
-            proxy.awaitReady();
-        }
-        proxies.forEach((side, proxy) -> topics(side).forEach(proxy::route)); // so that their cycles begin together
+        useRoutes();
         for (Side side : sides) {
-            applications.put(side, StockApplication.start(servers.lab(), applicationSpec(side)));
+            applications.put(side, StockApplication.start(servers.get(side).lab(), applicationSpec(side)));
         }
         await("every consumer to read from " + brokers.namesWithTopics())
                 .atMost(READY_TIMEOUT)
-                .until(() -> sides.stream().allMatch(this::isInUse));
+                .pollInterval(CHECK_INTERVAL)
+                .until(() -> {
+                    useRoutes();
+                    return sides.stream().allMatch(this::isInUse);
+                });
         DueTime.after(Timeline.LEAD_IN);
         ProxyCacheCycle.awaitTimeForEvent(this::routeAges);
         if (event == ProxyEvent.HOST_HANGS) {
-            Deployment.requireAllOnFirstServer(
-                    servers,
-                    firstServer(),
-                    proxies.values().stream().map(StockProxy::process).toList());
+            proxies.forEach((side, proxy) ->
+                    Deployment.requireAllOnFirstServer(servers.get(side), firstServer(side), List.of(proxy.process())));
         }
     }
 
-    /** Only the side with the proxy's default settings and no agent depends on the cycle. */
+    /** Keeps the cycles of the proxies together, however long each application takes to start. */
+    private void useRoutes() {
+        sidesWithDefaults().forEach(side -> topics(side).forEach(proxies.get(side)::route));
+    }
+
     private List<Long> routeAges() {
-        Side side = sides.contains(Side.STOCK) ? Side.STOCK : Side.RAFTNS;
-        return topics(side).stream().map(proxies.get(side)::routeAgeSeconds).toList();
+        return sidesWithDefaults()
+                .flatMap(side -> topics(side).stream().map(proxies.get(side)::routeAgeSeconds))
+                .toList();
+    }
+
+    /** Only these depend on the cycle. */
+    private Stream<Side> sidesWithDefaults() {
+        return sides.stream().filter(side -> !side.isAtItsBest() && !side.hasAgent());
     }
 
     private ProxySpec proxySpec(Side side) {
-        ProxySpec spec = ProxySpec.of(release.number(), BrokerPair.joined(servers.addresses()))
-                .withProcess(process -> process.startingOn(firstServer()));
+        ProxySpec spec = ProxySpec.of(
+                        release.number(), BrokerPair.joined(servers.get(side).addresses()))
+                .withProcess(process -> process.startingOn(firstServer(side)));
         return switch (side) {
-            case STOCK_AT_ITS_BEST -> spec.withStockRemedies();
+            case STOCK_AT_ITS_BEST, RAFTNS_AT_ITS_BEST -> spec.withStockRemedies();
             case RAFTNS_AND_AGENT -> spec.withProcess(ApplicationSpec::withAgent);
             default -> spec.reportingRouteAges();
         };
@@ -201,8 +211,8 @@ final class ProxyDeployment {
         await().forever().pollInterval(CHECK_INTERVAL).until(condition::getAsBoolean);
     }
 
-    private String firstServer() {
-        return servers.addresses().get(0).toString();
+    private String firstServer(Side side) {
+        return servers.get(side).addresses().get(0).toString();
     }
 
     private static List<String> topics(Side side) {

@@ -3,6 +3,7 @@ package io.github.raftns.bench.report;
 import com.fasterxml.jackson.core.JsonEncoding;
 import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonGenerator;
+import com.fasterxml.jackson.core.JsonParser;
 import io.github.raftns.bench.scenario.ApplicationKind;
 import io.github.raftns.bench.scenario.Figure;
 import io.github.raftns.bench.scenario.Figures;
@@ -14,13 +15,23 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.SortedMap;
 
-/** Writes every round of every benchmark as JSON, including the figures that the table leaves out. */
-public final class JsonResult {
-    private JsonResult() {}
+/**
+ * Holds every round of every benchmark of a run, including the figures that the tables leave out.
+ *
+ * @param benchmarks by name
+ */
+public record JsonResult(SortedMap<String, String> settings, Map<String, Rounds> benchmarks, List<String> failures) {
+    static final String CUT_SHORT = "_AT_LEAST";
 
-    /** @param results by the name of the benchmark */
-    public static void write(Map<String, String> settings, Map<String, Rounds> results, Path file) throws IOException {
+    public static JsonResult read(Path file) throws IOException {
+        try (JsonParser json = new JsonFactory().createParser(file.toFile())) {
+            return new JsonResultReader(json).result();
+        }
+    }
+
+    public void write(Path file) throws IOException {
         Files.createDirectories(file.getParent());
         try (JsonGenerator json = new JsonFactory().createGenerator(file.toFile(), JsonEncoding.UTF8)) {
             json.useDefaultPrettyPrinter();
@@ -30,8 +41,10 @@ public final class JsonResult {
                 json.writeStringField(setting.getKey(), setting.getValue());
             }
             json.writeEndObject();
+            json.writeFieldName("failures");
+            json.writeArray(failures.toArray(String[]::new), 0, failures.size());
             json.writeObjectFieldStart("benchmarks");
-            for (Map.Entry<String, Rounds> result : results.entrySet()) {
+            for (Map.Entry<String, Rounds> result : benchmarks.entrySet()) {
                 json.writeObjectFieldStart(result.getKey());
                 Rounds rounds = result.getValue();
                 if (rounds.applications().isEmpty()) {
@@ -69,7 +82,7 @@ public final class JsonResult {
         for (Figures round : rounds) {
             json.writeStartObject();
             for (Map.Entry<Figure, Value> each : round.values().entrySet()) {
-                String name = each.getKey().name() + (each.getValue().cutShort() ? "_AT_LEAST" : "");
+                String name = each.getKey().name() + (each.getValue().cutShort() ? CUT_SHORT : "");
                 json.writeNumberField(name, each.getValue().amount());
             }
             if (!round.timeline().equals(Timeline.NONE)) {

@@ -23,12 +23,20 @@ public final class OutageChart {
     private static final int NOTE_PITCH = 18;
 
     private static final Map<Side, String> MEANINGS = Map.of(
-            Side.STOCK, "default settings",
-            Side.STOCK_AT_ITS_BEST, "the client's remedies on",
-            Side.STOCK_AND_AGENT, "the agent's gain",
-            Side.RAFTNS, "the cluster's gain",
-            Side.RAFTNS_AND_AGENT, "both",
-            Side.RESENDING, "may store a message twice");
+            Side.STOCK,
+            "default settings",
+            Side.STOCK_AT_ITS_BEST,
+            "tuned client",
+            Side.RAFTNS_AT_ITS_BEST,
+            "tuned client",
+            Side.STOCK_AND_AGENT,
+            "the agent's gain",
+            Side.RAFTNS,
+            "the cluster's gain",
+            Side.RAFTNS_AND_AGENT,
+            "both",
+            Side.RESENDING,
+            "may store a message twice");
 
     private final Map<ApplicationKind, Figures> results;
     private final List<Side> sides;

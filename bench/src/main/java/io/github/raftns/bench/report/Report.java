@@ -1,8 +1,5 @@
 package io.github.raftns.bench.report;
 
-import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -29,11 +26,18 @@ public record Report(
         List<String> failures,
         SortedMap<String, String> settings) {
 
-    /** Returns the report for the performance page, with these rows, without bounds and with few settings. */
-    public Report forPage(List<Row> chosen) {
+    /** Returns the report for a page, without bounds and with few settings. */
+    public Report withoutBounds() {
         SortedMap<String, String> few = new TreeMap<>(settings);
         few.keySet().retainAll(Set.of("commit", "cores", "JDK", "servers"));
-        return new Report(chosen, outages.stream().map(OutageRow::withoutMusts).toList(), List.of(), failures, few);
+        return new Report(
+                rows.stream()
+                        .map(row -> new Row(row.title(), row.stock(), row.ours(), Bound.NONE, Bound.NONE))
+                        .toList(),
+                outages.stream().map(OutageRow::withoutMusts).toList(),
+                List.of(),
+                failures,
+                few);
     }
 
     public boolean missesAMust() {
@@ -50,14 +54,14 @@ public record Report(
                 + failures.stream()
                         .map(failure -> "- **Failed:** " + failure + "\n")
                         .collect(Collectors.joining());
-        return mainTable() + "\n" + (remarks.isEmpty() ? "" : remarks + "\n")
+        return tables(rows, outages) + "\n" + (remarks.isEmpty() ? "" : remarks + "\n")
                 + cpuShareTable()
                 + settings.entrySet().stream()
                         .map(setting -> "| " + setting.getKey() + " | " + setting.getValue() + " |\n")
                         .collect(Collectors.joining("", "| run | |\n|---|---|\n", ""));
     }
 
-    private String mainTable() {
+    public static String tables(List<Row> rows, List<OutageRow> outages) {
         if (outages.isEmpty()) {
             return table(Row.COLUMNS, rows.stream().map(Row::cells).toList());
         }
@@ -123,24 +127,5 @@ public record Report(
             text.append("|\n");
         }
         return text.toString();
-    }
-
-    /**
-     * Replaces the text between two markers of a Markdown file.
-     *
-     * @param command names the markers, since a page may have the tables of several commands
-     * @throws IllegalStateException if the file has no markers
-     */
-    public void writeInto(Path document, String command) throws IOException {
-        String first = "<!-- " + command + ": begin -->\n";
-        String last = "<!-- " + command + ": end -->\n";
-        String former = Files.readString(document);
-        int begin = former.indexOf(first);
-        int end = former.indexOf(last);
-        if (begin < 0 || end < begin) {
-            throw new IllegalStateException(
-                    document + " has no place for the table; add the lines " + first.strip() + " and " + last.strip());
-        }
-        Files.writeString(document, former.substring(0, begin + first.length()) + text() + former.substring(end));
     }
 }

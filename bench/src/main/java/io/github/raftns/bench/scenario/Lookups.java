@@ -16,7 +16,6 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
-import java.util.stream.IntStream;
 
 /** Measures the CPU time of lookups. They go to one server, and the time of all servers counts. */
 public final class Lookups extends RequestScenario {
@@ -67,9 +66,7 @@ public final class Lookups extends RequestScenario {
     @Override
     Trial prepare(Server server, CpuMeter meter, Resources resources) throws InterruptedException {
         BrokerPorts ports = resources.add(new BrokerPorts(), BrokerPorts::close);
-        List<BrokerTable> tables = IntStream.range(0, topics.brokers())
-                .mapToObj(broker -> topics.table(broker, ports))
-                .toList();
+        List<BrokerTable> tables = topics.tables(ports);
         List<BrokerTable> steady = tables.subList(changing ? 1 : 0, tables.size());
         LiveBrokers brokers = resources.add(LiveBrokers.register(server.addresses(), steady), LiveBrokers::close);
         CompletableFuture<LoadResult> changes =
@@ -88,10 +85,8 @@ public final class Lookups extends RequestScenario {
     /** Connects to a port of a server whose brokers are registered. */
     Trial connect(HostPort port, CpuMeter meter, Resources resources) throws InterruptedException {
         Load load = resources.add(Load.connect(List.of(port), CONNECTIONS, sender.tls()), Load::close);
-        List<OutgoingRequest> lookups = IntStream.range(0, topics.each())
-                .mapToObj(number -> BrokerTable.lookup(topics.topic(number % topics.brokers(), number)))
-                .map(sender.signer()::sign)
-                .toList();
+        List<OutgoingRequest> lookups =
+                topics.lookups().stream().map(sender.signer()::sign).toList();
         List<RequestSource> sources = Frames.of(HeaderForm.JSON, lookups).sources(CONNECTIONS);
         return time -> {
             CpuMeter.Measurement cpu = meter.start();

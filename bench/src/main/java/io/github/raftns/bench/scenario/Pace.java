@@ -10,7 +10,7 @@ import java.time.Duration;
  * @param each the duration of one round of requests
  * @param shrink the number by which the topics of each broker and the losses of a leader are divided
  * @param calm for how long an undisturbed leader is watched
- * @param applications how many run on each side of a change of routes
+ * @param applications how many run on each side without the agent
  * @param outage the time after which an outage is said to have no end
  */
 public record Pace(

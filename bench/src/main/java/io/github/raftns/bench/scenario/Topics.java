@@ -2,7 +2,10 @@ package io.github.raftns.bench.scenario;
 
 import io.github.raftns.bench.load.BrokerPorts;
 import io.github.raftns.bench.load.BrokerTable;
+import io.github.raftns.rpc.message.OutgoingRequest;
+import java.util.List;
 import java.util.Locale;
+import java.util.stream.IntStream;
 
 /**
  * Describes the topics of a set of brokers.
@@ -13,6 +16,19 @@ import java.util.Locale;
 public record Topics(int brokers, int each, boolean shared) {
     BrokerTable table(int broker, BrokerPorts ports) {
         return BrokerTable.realistic(broker, prefix(broker), each, ports.open());
+    }
+
+    List<BrokerTable> tables(BrokerPorts ports) {
+        return IntStream.range(0, brokers)
+                .mapToObj(broker -> table(broker, ports))
+                .toList();
+    }
+
+    /** Returns as many lookups as a broker has topics, for all brokers in turn. */
+    List<OutgoingRequest> lookups() {
+        return IntStream.range(0, each)
+                .mapToObj(number -> BrokerTable.lookup(topic(number % brokers, number)))
+                .toList();
     }
 
     String topic(int broker, int number) {

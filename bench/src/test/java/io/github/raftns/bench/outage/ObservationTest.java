@@ -72,6 +72,14 @@ final class ObservationTest {
     }
 
     @Test
+    void failedSendsAreThoseOfAMeanApplicationRoundedUp() {
+        assertThat(observation
+                        .figures(List.of(Value.of(3), Value.of(0)), sends(20, second -> second >= 1 && second <= 3))
+                        .values())
+                .containsEntry(Figure.FAILED_SENDS, Value.of(2));
+    }
+
+    @Test
     void onlyAReadFromTheNewBrokerEndsTheWait() {
         List<Receipt> receipts = List.of(
                 new Receipt("1", "orders", "broker-a", at(1)),

@@ -72,7 +72,11 @@ final class OutageReportTest {
     void theJsonHasTheAgentAndTheDataOfTheChart(@TempDir Path directory) throws IOException {
         Path file = directory.resolve("outage.json");
 
-        JsonResult.write(Map.of(), Map.of("outage", rounds(RECOVERED)), file);
+        JsonResult result = new JsonResult(
+                new TreeMap<>(Map.of("cores", "2")), Map.of("outage", rounds(RECOVERED)), List.of("other: failed"));
+        result.write(file);
+
+        assertThat(JsonResult.read(file)).isEqualTo(result);
 
         assertThat(Files.readString(file))
                 .contains(
@@ -112,8 +116,6 @@ final class OutageReportTest {
 
     @Test
     void thePageHasTheFiguresWithoutTheirBounds() {
-        assertThat(report().forPage(List.of()).text())
-                .contains("7 in 9.5 s")
-                .doesNotContainIgnoringCase("must", "missed");
+        assertThat(report().withoutBounds().text()).contains("7 in 9.5 s").doesNotContainIgnoringCase("must", "missed");
     }
 }

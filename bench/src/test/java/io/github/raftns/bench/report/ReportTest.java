@@ -76,7 +76,7 @@ final class ReportTest {
     }
 
     @Test
-    void thePageGetsLossesAndFailuresInPlaceOfItsFormerTable() throws IOException {
+    void theTextShowsMissedBoundsAndFailures() {
         Row lost = row(Figure.CPU, rounds(Figure.CPU, 10), rounds(Figure.CPU, 20), FIFTH);
         Report report = new Report(
                 List.of(lost),
@@ -84,18 +84,10 @@ final class ReportTest {
                 List.of(),
                 List.of("flood: no leader"),
                 new TreeMap<>(Map.of("commit", "c0ffee")));
-        Path page = Files.writeString(
-                directory.resolve("page.md"),
-                "before\n<!-- bin/bench: begin -->\nstale\n<!-- bin/bench: end -->\nafter\n");
-
-        report.writeInto(page, "bin/bench");
-        report.writeInto(page, "bin/bench");
 
         assertThat(report.missesAMust()).isTrue();
-        assertThat(Files.readString(page))
-                .startsWith("before\n")
-                .endsWith("after\n")
-                .doesNotContain("stale", "share of the CPU time")
+        assertThat(report.text())
+                .doesNotContain("share of the CPU time")
                 .contains("**Failed:** flood: no leader", "| commit | c0ffee |")
                 .containsOnlyOnce("Musts: 0 met, 1 missed.");
     }
@@ -114,9 +106,18 @@ final class ReportTest {
     void theJsonFileHasEveryRound() throws IOException {
         Path file = directory.resolve("results/all.json");
 
-        JsonResult.write(
-                Map.of("commit", "c0ffee"), Map.of("lookup", new Rounds(List.of(), rounds(Figure.CPU, 1, 2))), file);
+        JsonResult result = new JsonResult(
+                new TreeMap<>(Map.of("commit", "c0ffee")),
+                Map.of(
+                        "lookup",
+                        new Rounds(
+                                List.of(Figures.NONE.with(Figure.FLOOD_TIME, new Value(100, true))),
+                                rounds(Figure.CPU, 1, 2))),
+                List.of("flood: no leader"));
 
+        result.write(file);
+
+        assertThat(JsonResult.read(file)).isEqualTo(result);
         assertThat(Files.readString(file))
                 .containsSubsequence("c0ffee", "\"lookup\"", "\"raftns\"", "\"CPU\" : 1.0", "\"CPU\" : 2.0");
     }

@@ -38,6 +38,19 @@ public record ApplicationSpec(
         return running(program, "consume:" + mode + ":" + topic + ":" + group);
     }
 
+    /**
+     * Makes the clients that follow another application in the same process, with their own connections, routes and timers.
+     * They start at the next multiple of the step on the wall clock, and begin on this NameServer.
+     */
+    public ApplicationSpec nextApplication(Duration step, String nameServer) {
+        return running(program, "next:" + step.toMillis() + ":" + nameServer);
+    }
+
+    /** Keeps starting new producers, which each send one message to the next of these topics. Add them last. */
+    public ApplicationSpec startingProducers(List<String> topics, int perSecond) {
+        return running(program, "start:" + String.join(",", topics) + ":" + perSecond);
+    }
+
     /** Makes it run the {@link PlannedClient}s of these files and no others. It waits for each file in turn. */
     public ApplicationSpec following(Path... plans) {
         return running(
@@ -86,6 +99,10 @@ public record ApplicationSpec(
     /** Lets its consumers start a queue without an offset at its end, which is RocketMQ's default. */
     public ApplicationSpec startingAtTheEnd() {
         return withFlags("-Dlab.fromTheEnd=true");
+    }
+
+    public ApplicationSpec pollingEvery(Duration interval) {
+        return withFlags("-Dlab.pollMillis=" + interval.toMillis());
     }
 
     /** Turns on what the client itself has against a sick broker. */

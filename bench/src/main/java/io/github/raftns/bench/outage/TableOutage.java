@@ -1,0 +1,60 @@
+package io.github.raftns.bench.outage;
+
+import io.github.raftns.bench.cluster.Server;
+import io.github.raftns.bench.scenario.ApplicationKind;
+import io.github.raftns.bench.scenario.Figures;
+import io.github.raftns.bench.scenario.Resources;
+import io.github.raftns.bench.scenario.Rounds;
+import io.github.raftns.bench.scenario.Scenario;
+import io.github.raftns.bench.scenario.Setup;
+import io.github.raftns.bench.scenario.Side;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * Measures what one route table is worth, without the agent. The same two brokers register with three stock servers and
+ * with three nodes, and each side has topics of its own on them.
+ */
+public record TableOutage(TableEvent event) implements Scenario {
+    /** As a pattern, this selects all these benchmarks and no others. */
+    public static final String PART = "tables";
+
+    @Override
+    public String name() {
+        return "outage-" + PART + "-" + event.name().toLowerCase(Locale.ROOT).replace('_', '-');
+    }
+
+    @Override
+    public String title() {
+        return event.title();
+    }
+
+    @Override
+    public Optional<String> part() {
+        return Optional.of(PART);
+    }
+
+    @Override
+    public Rounds run(Setup setup) throws InterruptedException {
+        try (Resources resources = new Resources()) {
+            List<Side> sides = Stream.of(Side.values())
+                    .filter(side -> !side.hasAgent() && (setup.withStock() || !side.hasStockServers()))
+                    .toList();
+            Map<Side, Server> servers = SideServers.start(sides, name(), false, setup.launcher(), resources);
+            Map<ApplicationKind, Figures> kinds = new LinkedHashMap<>();
+            new TableDeployment(servers, event, setup, resources).measure().forEach((side, figures) -> {
+                kinds.put(new ApplicationKind(side, Outage.NEW_CLIENT), figures);
+                setup.progress().println("  " + name() + ", " + side.title() + ": " + figures);
+            });
+            return new Rounds(List.of(), List.of(), kinds);
+        } catch (IOException failure) {
+            throw new UncheckedIOException(failure);
+        }
+    }
+}

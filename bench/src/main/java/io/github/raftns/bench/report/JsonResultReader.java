@@ -1,0 +1,104 @@
+package io.github.raftns.bench.report;
+
+import com.fasterxml.jackson.core.JsonParser;
+import com.fasterxml.jackson.core.JsonToken;
+import io.github.raftns.bench.scenario.ApplicationKind;
+import io.github.raftns.bench.scenario.Figure;
+import io.github.raftns.bench.scenario.Figures;
+import io.github.raftns.bench.scenario.Rounds;
+import io.github.raftns.bench.scenario.Side;
+import io.github.raftns.bench.scenario.Timeline;
+import io.github.raftns.bench.scenario.Value;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+
+/** Reads what {@link JsonResult} has written. */
+record JsonResultReader(JsonParser json) {
+    /** Reads the value at which the parser stands. */
+    private interface Reading<T> {
+        T read() throws IOException;
+    }
+
+    JsonResult result() throws IOException {
+        SortedMap<String, String> settings = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
+        Map<String, Rounds> benchmarks = Map.of();
+        List<String> failures = List.of();
+        json.nextToken();
+        while (nextField()) {
+            switch (json.currentName()) {
+                case "settings" -> settings.putAll(object(json::getText));
+                case "benchmarks" -> benchmarks = object(this::rounds);
+                case "failures" -> failures = list(json::getText);
+                default -> json.skipChildren();
+            }
+        }
+        return new JsonResult(settings, benchmarks, failures);
+    }
+
+    private Rounds rounds() throws IOException {
+        Map<String, List<Figures>> sides = object(() -> list(this::figures));
+        if (sides.containsKey("raftns")) {
+            return new Rounds(sides.get("stock"), sides.get("raftns"));
+        }
+        Map<ApplicationKind, Figures> kinds = new LinkedHashMap<>();
+        sides.forEach((name, rounds) -> {
+            String[] parts = name.split(", ", 2);
+            Side side = Stream.of(Side.values())
+                    .filter(each -> each.title().equals(parts[0]))
+                    .findFirst()
+                    .orElseThrow();
+            kinds.put(new ApplicationKind(side, parts[1]), rounds.get(0));
+        });
+        return new Rounds(List.of(), List.of(), kinds);
+    }
+
+    private Figures figures() throws IOException {
+        Figures figures = Figures.NONE;
+        while (nextField()) {
+            String name = json.currentName();
+            figures = name.equals("timeline")
+                    ? figures.with(timeline())
+                    : figures.with(
+                            Figure.valueOf(name.replace(JsonResult.CUT_SHORT, "")),
+                            new Value(json.getValueAsDouble(), name.endsWith(JsonResult.CUT_SHORT)));
+        }
+        return figures;
+    }
+
+    private Timeline timeline() throws IOException {
+        Timeline timeline = Timeline.NONE;
+        while (nextField()) {
+            if (json.currentName().equals("failedPercent")) {
+                timeline = new Timeline(list(json::getIntValue));
+            }
+        }
+        return timeline;
+    }
+
+    private <T> Map<String, T> object(Reading<T> value) throws IOException {
+        Map<String, T> fields = new LinkedHashMap<>();
+        while (nextField()) {
+            fields.put(json.currentName(), value.read());
+        }
+        return fields;
+    }
+
+    private <T> List<T> list(Reading<T> element) throws IOException {
+        List<T> elements = new ArrayList<>();
+        while (json.nextToken() != JsonToken.END_ARRAY) {
+            elements.add(element.read());
+        }
+        return elements;
+    }
+
+    /** Moves to the value of the object's next field, if it has one. */
+    private boolean nextField() throws IOException {
+        return json.nextToken() == JsonToken.FIELD_NAME && json.nextToken() != null;
+    }
+}
