@@ -34,7 +34,7 @@ final class DemoE2E {
     private Path scratch;
 
     @Test
-    void theDemoEndsAndFewerSendsAreSlowOrFailWithTheAgent() throws Exception {
+    void aRestartedNodeHasItsRoutesAndFewerSendsAreSlowOrFailWithTheAgent() throws Exception {
         Path callersData = scratch.resolve("data");
         ProcessBuilder command = demo();
         command.environment().put("RAFTNS_RAFT_DATA_DIR", callersData.toString());
@@ -47,6 +47,7 @@ final class DemoE2E {
             assertThat(output)
                     .containsSubsequence(
                             "client 5.5.1", "broker-b hangs", "closed broker-b for sending", "performance.md");
+            assertThat(output).containsPattern("No route info of this topic +\\d+ +0\n");
             assertThat(slowOrFailed(output, 2)).as(output).isLessThan(slowOrFailed(output, 1));
             assertThat(callersData).doesNotExist();
         }

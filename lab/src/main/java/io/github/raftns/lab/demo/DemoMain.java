@@ -48,7 +48,7 @@ public final class DemoMain {
         try (Lab lab = Lab.open("demo")) {
             try {
                 System.out.println("The logs are in " + lab.directory("") + ".");
-                new Demo(lab, nodeClassPath, System.out).run();
+                Demo.run(lab, nodeClassPath, System.out);
             } finally {
                 Thread.interrupted(); // clears the flag, so that the lab waits for its children and deletes their data
             }

@@ -6,7 +6,7 @@ import java.util.Locale;
 import java.util.function.Function;
 import java.util.function.Predicate;
 
-/** Formats the sends of the two producers side by side: a row for each second, and the totals since the hang. */
+/** Formats the sends of two sides beside each other: a row for each second, and the totals since a fault. */
 final class SendTables {
     static final String HEALTHY = "broker-a";
     static final String HUNG = "broker-b";
@@ -20,6 +20,7 @@ final class SendTables {
             second | broker-a  broker-b  slow  failed | broker-a  broker-b  slow  failed
             """;
 
+    private static final String NO_ROUTE = "No route info of this topic";
     private static final long SLOW_MILLIS = 1_000;
     private static final String SUMMARY_LINE = "%-38s %17s %17s\n";
 
@@ -53,8 +54,22 @@ final class SendTables {
                 + line("the last failed or slow one began at", without, with, sends -> lastAffected(hangMillis, sends));
     }
 
-    private static String line(String title, List<Send> without, List<Send> with, Function<List<Send>, Object> figure) {
-        return SUMMARY_LINE.formatted("  " + title, figure.apply(without), figure.apply(with));
+    static String afterRestart(long restartMillis, List<Send> withStock, List<Send> withNodes) {
+        List<Send> stock = endedSince(restartMillis, withStock);
+        List<Send> nodes = endedSince(restartMillis, withNodes);
+        Predicate<Send> noRoute = send -> send.failure().contains(NO_ROUTE);
+        return "\n" + SUMMARY_LINE.formatted("Since the restart", "stock", "raftns")
+                + line("sends", stock, nodes, List::size)
+                + line("failed: " + NO_ROUTE, stock, nodes, sends -> count(sends, noRoute))
+                + line(
+                        "failed otherwise",
+                        stock,
+                        nodes,
+                        sends -> count(sends, noRoute.negate().and(Send::failed)));
+    }
+
+    private static String line(String title, List<Send> left, List<Send> right, Function<List<Send>, Object> figure) {
+        return SUMMARY_LINE.formatted("  " + title, figure.apply(left), figure.apply(right));
     }
 
     private static List<Send> endedSince(long millis, List<Send> sends) {
