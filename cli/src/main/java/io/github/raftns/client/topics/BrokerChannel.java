@@ -20,6 +20,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
+import java.util.function.Supplier;
 
 /** Sends requests to one process of a broker, and waits for the replies. A failure names the broker and the request. */
 final class BrokerChannel {
@@ -41,16 +42,22 @@ final class BrokerChannel {
 
     /** @param subject the topic or group, for the message, or an empty text */
     IncomingResponse ask(BrokerRequest request, String subject, Map<String, ?> fields) {
-        return ask(request, subject, fields, EncodedBody.EMPTY);
+        return begin(request, subject, fields).get();
     }
 
     IncomingResponse ask(BrokerRequest request, String subject, JsonObject body) {
-        return ask(request, subject, Map.of(), EncodedBody.utf8(body.toString()));
+        return await(request, subject, send(request, Map.of(), EncodedBody.utf8(body.toString())));
     }
 
-    private IncomingResponse ask(BrokerRequest request, String subject, Map<String, ?> fields, EncodedBody body) {
+    /** Sends the request at once. The result waits for its reply. */
+    Supplier<IncomingResponse> begin(BrokerRequest request, String subject, Map<String, ?> fields) {
+        CompletableFuture<IncomingResponse> reply = send(request, fields, EncodedBody.EMPTY);
+        return () -> await(request, subject, reply);
+    }
+
+    private IncomingResponse await(BrokerRequest request, String subject, CompletableFuture<IncomingResponse> reply) {
         try {
-            return Replies.await(send(request, fields, body));
+            return Replies.await(reply);
         } catch (CallFailed failed) {
             throw failure(request, subject, failed);
         }

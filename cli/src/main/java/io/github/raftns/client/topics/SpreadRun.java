@@ -13,6 +13,7 @@ import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.BiPredicate;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
@@ -117,9 +118,10 @@ final class SpreadRun {
     private void createReadOnly(TopicName topic) {
         TopicSettings copy = original(topic).asUnfinishedCopy();
         TopicSettings present = planned.target().topics().get(topic);
-        if (!source.has(topic)) {
+        BooleanSupplier atTarget = target.askFor(topic);
+        if (!source.askFor(topic).getAsBoolean()) {
             withdraw(topic, present);
-        } else if (target.has(topic) != (present != null)) {
+        } else if (atTarget.getAsBoolean() != (present != null)) {
             end(topic, present == null ? Outcome.CHANGED : Outcome.DELETED);
         } else if (!copy.equals(present)) {
             target.write(topic, present == null ? copy : copy.asChangeOf(present));
@@ -181,9 +183,10 @@ final class SpreadRun {
     }
 
     private void open(TopicName topic) {
-        if (!source.has(topic)) {
+        BooleanSupplier atTarget = target.askFor(topic);
+        if (!source.askFor(topic).getAsBoolean()) {
             withdraw(topic, copies.get(topic));
-        } else if (!target.has(topic)) {
+        } else if (!atTarget.getAsBoolean()) {
             end(topic, Outcome.DELETED);
         } else {
             target.write(topic, original(topic).asChangeOf(copies.get(topic)));
