@@ -40,6 +40,7 @@ final class StartingProducers {
             Settings.apply(producer);
             Settings.applyRemediesIfAsked(producer);
             producer.setNamesrvAddr(Settings.NAME_SERVERS);
+            producer.setUnitName(null); // it is no part of the latest running application
             producer.setInstanceName("starting-" + number);
             chooseFirstServer(producer, number);
             producer.start();

@@ -62,6 +62,7 @@ final class TableBrokers implements AutoCloseable {
         StockBroker broker = StockBroker.startWithTopics(
                 lab,
                 spec.with("autoCreateTopicEnable", Boolean.toString(event.isRestart()))
+                        .with("timerWheelEnable", "true") // without it, 5.5.0 fails to delete a topic
                         .withFirstTransactionCheckAfter(Duration.ofHours(1)),
                 sides.stream()
                         .flatMap(side -> TableApplications.topicsOn(spec.name(), side))
