@@ -116,6 +116,11 @@
       <fileMode>0644</fileMode>
     </file>
     <file>
+      <source>${project.basedir}/../bench/README.md</source>
+      <outputDirectory>bench</outputDirectory>
+      <fileMode>0644</fileMode>
+    </file>
+    <file>
       <source>${project.basedir}/../CONTRIBUTING.md</source>
       <fileMode>0644</fileMode>
     </file>

@@ -152,6 +152,7 @@ final class ReleaseArchiveE2E {
                         "CHANGELOG.md",
                         "SECURITY.md",
                         "agent",
+                        "bench",
                         "bin",
                         "conf",
                         "deploy",
