@@ -94,8 +94,8 @@ final class Pages {
                         "failed sends",
                         sums(new TableOutage(TableEvent.ONE_RESTARTS), Figure.FAILED_SENDS)),
                 new HeadlineChart.Panel(
-                        "A broker loses one of three",
-                        "messages repeated or unread",
+                        "The network splits",
+                        "messages repeated or late",
                         sums(new TableOutage(TableEvent.SPLIT), Figure.REPEATED, Figure.UNCONSUMED)),
                 new HeadlineChart.Panel(
                         "A broker hangs",
