@@ -55,15 +55,14 @@ class OuterAddressesIT {
         start(3);
         awaitOuterReplies(cluster.numbers(), inner -> inner);
 
-        operator.run("address", "set", "a", A, "[2001:db8::5]:30911");
-        awaitOuterReplies(cluster.numbers(), inner -> inner.replace(A, "[2001:db8::5]:30911"));
+        operator.run("address", "set", "a", A, "[::1]:30911");
+        awaitOuterReplies(cluster.numbers(), inner -> inner.replace(A, "[::1]:30911"));
         assertThat(operator.run("route", "orders", "--outer", "--json").strip())
                 .isEqualTo(body(outer(1), RequestCode.LOOKUP_ROUTE, "orders"));
-        assertThat(operator.run("route", "orders", "--outer", "--all"))
-                .contains("[2001:db8::5]:30911", B, "identical bytes");
+        assertThat(operator.run("route", "orders", "--outer", "--all")).contains("[::1]:30911", B, "identical bytes");
         assertThat(operator.run("events")).contains("a@" + A);
         assertThat(body(outer(1), RequestCode.LOOKUP_ROUTE, Configuration.MEMBER_GROUP_TOPIC_PREFIX + "a"))
-                .contains("[2001:db8::5]:30911");
+                .contains("[::1]:30911");
 
         operator.run("address", "remove", "a", A);
         operator.run("address", "set", "c", "c.example:10911", "mq.example:31911", "--force");
