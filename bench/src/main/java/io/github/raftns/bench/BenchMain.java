@@ -56,6 +56,7 @@ public final class BenchMain {
 
         Report report = catalog.report(run.with(settings));
         out.print(report.text());
+        run.with(settings).write(TestJvm.buildDirectory().resolve("last-run.json"));
         Map<Options, List<String>> parts = scenarios.stream()
                 .collect(Collectors.groupingBy(
                         options::partOf, Collectors.mapping(Scenario::name, Collectors.toList())));

@@ -3,6 +3,7 @@ package io.github.raftns.bench;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
 
+import io.github.raftns.bench.report.JsonResult;
 import io.github.raftns.lab.process.TestJvm;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -32,6 +33,14 @@ final class PagesTest {
                         .as("after a change of titles or layout, run this test with -Draftns.rewritePages=true")
                         .usingCharset(StandardCharsets.UTF_8)
                         .hasContent(text));
+    }
+
+    @Test
+    void noPublishedBenchmarkHasFailed() throws IOException {
+        for (String command : Pages.COMMANDS) {
+            Path file = TestJvm.projectDirectory().resolve("bench/results").resolve(Pages.fileOf(command));
+            assertThat(JsonResult.read(file).failures()).as(command).isEmpty();
+        }
     }
 
     @Test

@@ -1,6 +1,5 @@
 package io.github.raftns.application;
 
-import java.lang.reflect.Field;
 import java.lang.reflect.Method;
 import java.nio.charset.StandardCharsets;
 import java.util.Collections;
@@ -70,8 +69,6 @@ final class StartingProducers {
                 .getMQClientAPIImpl()
                 .getRemotingClient();
         Collections.sort(client.getNameServerAddressList());
-        Field index = client.getClass().getDeclaredField("namesrvIndex");
-        index.setAccessible(true);
-        ((AtomicInteger) index.get(client)).set(number);
+        Fields.<AtomicInteger>of(client, "namesrvIndex").set(number);
     }
 }

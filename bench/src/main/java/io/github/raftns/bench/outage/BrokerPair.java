@@ -12,6 +12,7 @@ import io.github.raftns.lab.rocketmq.StockRelease;
 import io.github.raftns.lab.traffic.RouteText;
 import io.github.raftns.rpc.model.HostPort;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -36,6 +37,7 @@ final class BrokerPair implements AutoCloseable {
     private final Event event;
     private final List<String> topics;
     private final Map<String, StockBroker> brokers = new TreeMap<>();
+    private final Map<String, Long> createdMillis = new HashMap<>();
     private final Optional<LoopDisk> disk;
     private final Optional<ApplicationHost> applicationHost;
     private Optional<ResourceHolder> diskHang = Optional.empty();
@@ -119,12 +121,18 @@ final class BrokerPair implements AutoCloseable {
             case NEW_BROKER -> millis = addBroker();
             case NEW_TOPIC -> {
                 for (String topic : topics) {
+                    createdMillis.put(topic, System.currentTimeMillis());
                     BrokerRequests.createTopic(brokers.get(HEALTHY).address(), topic);
                     BrokerRequests.storeMessage(brokers.get(HEALTHY).address(), topic);
                 }
             }
         }
         return millis;
+    }
+
+    /** The event creates the topics in turn, so each counts from its own request. */
+    long createdMillis(String topic) {
+        return createdMillis.get(topic);
     }
 
     /** Ends a fault that passes. */

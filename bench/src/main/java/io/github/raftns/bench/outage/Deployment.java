@@ -243,7 +243,9 @@ final class Deployment implements AutoCloseable {
             case DRAIN ->
                 observation.untilLast(application.sends(), send -> send.broker().equals(AFFECTED));
             case NEW_BROKER -> observation.untilFirst(application.receipts(), AFFECTED);
-            case NEW_TOPIC -> observation.untilFirst(application.receipts(), HEALTHY);
+            case NEW_TOPIC ->
+                new Observation(brokers.createdMillis(application.topic()), limit)
+                        .untilFirst(application.receipts(), HEALTHY);
             default -> observation.untilLast(application.sends(), Send::failed);
         };
     }

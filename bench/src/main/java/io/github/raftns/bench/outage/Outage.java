@@ -17,7 +17,6 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.stream.Stream;
 
@@ -45,7 +44,7 @@ public record Outage(Event event, boolean earlyFence) implements Scenario {
 
     @Override
     public String name() {
-        return "outage-" + event.name().toLowerCase(Locale.ROOT).replace('_', '-') + (earlyFence ? "-5s" : "");
+        return Scenario.nameOf("outage", event) + (earlyFence ? "-5s" : "");
     }
 
     @Override

@@ -10,7 +10,9 @@ import io.github.raftns.lab.rocketmq.ControlledGroup;
 import io.github.raftns.lab.rocketmq.StockBroker;
 import io.github.raftns.lab.rocketmq.StockRelease;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
@@ -20,6 +22,7 @@ final class ProxyBrokers {
     private final ProxyEvent event;
     private final List<String> topics;
     private final List<StockBroker> brokers = new ArrayList<>();
+    private final Map<String, Long> createdMillis = new HashMap<>();
     private final Optional<ControlledGroup> replicas;
     private final List<RestartableProcess> paused = new ArrayList<>();
 
@@ -77,12 +80,20 @@ final class ProxyBrokers {
             }
             case MASTER_KILLED -> affected.process().kill();
             case DRAIN -> clusters.forEach(cluster -> cluster.drain(AFFECTED));
-            case NEW_TOPIC ->
-                topics.forEach(
-                        topic -> BrokerRequests.createTopic(brokers.get(0).address(), topic));
+            case NEW_TOPIC -> {
+                for (String topic : topics) {
+                    createdMillis.put(topic, System.currentTimeMillis());
+                    BrokerRequests.createTopic(brokers.get(0).address(), topic);
+                }
+            }
         }
         paused.forEach(RestartableProcess::pause);
         return millis;
+    }
+
+    /** Returns when the event asked for this topic, if it has created it. */
+    Optional<Long> createdMillis(String topic) {
+        return Optional.ofNullable(createdMillis.get(topic));
     }
 
     /** Resumes what the event has paused. */

@@ -85,11 +85,19 @@ final class ProxyDeployment {
         Observation whole = new Observation(eventMillis, limit.plusMillis(recovery.eventMillis() - eventMillis));
         Map<Side, Figures> figures = new EnumMap<>(Side.class);
         applications.forEach((side, application) -> {
-            Figures own = whole.figures(List.of(untilRecovered(application, recovery)), application.sends())
+            Figures own = forSide(side, whole)
+                    .figures(List.of(untilRecovered(application, forSide(side, recovery))), application.sends())
                     .with(Figure.UNCONSUMED, (double) unconsumed(application, eventMillis, endMillis));
             figures.put(side, event.hasHealthyBroker() ? withReadsOfHealthyBroker(own, application, whole) : own);
         });
         return figures;
+    }
+
+    /** New topics are created in turn, so each side counts from the request for its own. */
+    private Observation forSide(Side side, Observation common) {
+        return brokers.createdMillis(topics(side).get(0))
+                .map(millis -> new Observation(millis, common.limit()))
+                .orElse(common);
     }
 
     private static Figures withReadsOfHealthyBroker(
@@ -119,6 +127,8 @@ final class ProxyDeployment {
         brokers.awaitReady();
         for (Side side : sides) {
             proxies.put(side, StockProxy.startReady(servers.get(side).lab(), proxySpec(side)));
+            // A first lookup is slow, and would shift the cycle. This one is for the topic with the broker's name.
+            proxies.get(side).route(AFFECTED);
         }
         useRoutes();
         for (Side side : sides) {

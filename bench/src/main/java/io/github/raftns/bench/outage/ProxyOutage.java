@@ -13,7 +13,6 @@ import java.util.Collection;
 import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -35,7 +34,7 @@ public record ProxyOutage(ProxyEvent event) implements Scenario {
 
     @Override
     public String name() {
-        return "outage-" + PART + "-" + event.name().toLowerCase(Locale.ROOT).replace('_', '-');
+        return Scenario.nameOf("outage-" + PART, event);
     }
 
     @Override

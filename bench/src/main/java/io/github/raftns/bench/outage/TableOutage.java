@@ -12,7 +12,6 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -27,7 +26,7 @@ public record TableOutage(TableEvent event) implements Scenario {
 
     @Override
     public String name() {
-        return "outage-" + PART + "-" + event.name().toLowerCase(Locale.ROOT).replace('_', '-');
+        return Scenario.nameOf("outage-" + PART, event);
     }
 
     @Override

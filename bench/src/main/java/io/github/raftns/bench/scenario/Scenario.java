@@ -1,5 +1,6 @@
 package io.github.raftns.bench.scenario;
 
+import java.util.Locale;
 import java.util.Optional;
 
 /** Measures one benchmark, on servers that it starts and ends itself. */
@@ -16,4 +17,9 @@ public interface Scenario {
     }
 
     Rounds run(Setup setup) throws InterruptedException;
+
+    /** Returns a name such as {@code outage-broker-hangs}. */
+    static String nameOf(String prefix, Enum<?> event) {
+        return prefix + "-" + event.name().toLowerCase(Locale.ROOT).replace('_', '-');
+    }
 }
