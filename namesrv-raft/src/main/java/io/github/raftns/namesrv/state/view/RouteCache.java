@@ -2,6 +2,7 @@ package io.github.raftns.namesrv.state.view;
 
 import io.github.raftns.rpc.model.TopicChunk;
 import io.github.raftns.rpc.model.TopicName;
+import java.util.Iterator;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 
@@ -40,9 +41,12 @@ final class RouteCache {
     synchronized void put(TopicName topic, RouteBodies route) {
         Map<TopicName, RouteBodies> routes = routesOf(route.addresses());
         bytes += bytesOf(route) - bytesOf(routes.remove(topic));
-        while (bytes > bytesMax && !(registered.isEmpty() && outer.isEmpty())) {
-            Map<TopicName, RouteBodies> larger = outer.size() >= registered.size() ? outer : registered;
-            bytes -= bytesOf(larger.remove(larger.keySet().iterator().next()));
+        Iterator<RouteBodies> ofRegistered = registered.values().iterator();
+        Iterator<RouteBodies> ofOuter = outer.values().iterator();
+        while (bytes > bytesMax && (ofRegistered.hasNext() || ofOuter.hasNext())) {
+            Iterator<RouteBodies> larger = outer.size() >= registered.size() ? ofOuter : ofRegistered;
+            bytes -= bytesOf(larger.next());
+            larger.remove();
         }
         routes.put(topic, route);
     }
