@@ -7,7 +7,7 @@ import io.github.raftns.client.api.Freshness;
 import io.github.raftns.lab.node.RaftnsNode;
 import io.github.raftns.rpc.message.RouteGroup;
 import io.github.raftns.rpc.model.BrokerId;
-import io.github.raftns.rpc.model.OuterAddressItem;
+import io.github.raftns.rpc.model.OuterAddressMapping;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -74,8 +74,8 @@ public final class OuterPortCost implements Scenario {
                     .groups()
                     .values()) {
                 client.putKv(
-                        OuterAddressItem.NAMESPACE.value(),
-                        OuterAddressItem.key(group.name(), group.addresses().get(BrokerId.MASTER)),
+                        OuterAddressMapping.NAMESPACE.value(),
+                        OuterAddressMapping.key(group.name(), group.addresses().get(BrokerId.MASTER)),
                         "127.0.1." + number++ + ":30911");
             }
         }

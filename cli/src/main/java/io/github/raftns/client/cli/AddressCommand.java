@@ -6,7 +6,7 @@ import io.github.raftns.client.NameServerClient;
 import io.github.raftns.client.api.Freshness;
 import io.github.raftns.rpc.model.BrokerAddress;
 import io.github.raftns.rpc.model.BrokerName;
-import io.github.raftns.rpc.model.OuterAddressItem;
+import io.github.raftns.rpc.model.OuterAddressMapping;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -27,7 +27,7 @@ import picocli.CommandLine.Spec;
         footer = "  ns address list",
         subcommands = {
             AddressListCommand.class,
-            AddressCommand.SetItem.class,
+            AddressCommand.SetMapping.class,
             AddressCommand.Remove.class,
             AddressCommand.Import.class
         })
@@ -57,7 +57,7 @@ final class AddressCommand {
                 "Exits with 1 when the address or its port minus 2 is taken, or the broker is unknown."
             },
             footer = "  ns address set broker-a 10.0.0.5:10911 mq.example.com:30911")
-    static final class SetItem implements Callable<Integer> {
+    static final class SetMapping implements Callable<Integer> {
         @ParentCommand
         private AddressCommand parent;
 
@@ -78,14 +78,14 @@ final class AddressCommand {
 
         @Override
         public Integer call() throws CliFailure {
-            List<AddressPlan.Wanted> wanted = List.of(new AddressPlan.Wanted(item(), ""));
+            List<AddressPlan.Wanted> wanted = List.of(new AddressPlan.Wanted(mapping(), ""));
             parent.change(false, present -> AddressPlan.toSet(present, wanted, force, false));
             return 0;
         }
 
-        private OuterAddressItem item() {
+        private OuterAddressMapping mapping() {
             try {
-                return OuterAddressItem.parse(broker.name.value(), broker.registered.value(), outer);
+                return OuterAddressMapping.parse(broker.name.value(), broker.registered.value(), outer);
             } catch (IllegalArgumentException malformed) {
                 throw new ParameterException(spec.commandLine(), malformed.getMessage(), malformed);
             }
@@ -95,8 +95,8 @@ final class AddressCommand {
     @Command(
             name = "remove",
             description = {
-                "Removes one item, so that outer clients get the registered address.",
-                "Exits with 1 when there is no such item."
+                "Removes one mapping, so that outer clients get the registered address.",
+                "Exits with 1 when there is no such mapping."
             },
             footer = "  ns address remove broker-a 10.0.0.5:10911")
     static final class Remove implements Callable<Integer> {
@@ -116,8 +116,8 @@ final class AddressCommand {
     @Command(
             name = "import",
             description = {
-                "Sets the items of a file, whose lines have the three arguments of 'ns address set'.",
-                "The whole file is checked before the first write. Equal items are skipped, so the command can be run again."
+                "Sets the mappings of a file, whose lines have the three arguments of 'ns address set'.",
+                "The whole file is checked before the first write. Equal mappings are skipped, so the command can be run again."
             },
             footer = "  ns address import addresses.txt --prune --dry-run")
     static final class Import implements Callable<Integer> {
@@ -130,7 +130,7 @@ final class AddressCommand {
         @Option(names = "--force", description = "Accept brokers that are yet to come.")
         private boolean force;
 
-        @Option(names = "--prune", description = "Also remove the items that the file lacks.")
+        @Option(names = "--prune", description = "Also remove the mappings that the file lacks.")
         private boolean prune;
 
         @Option(names = "--dry-run", description = "Show what would be done, and write nothing.")

@@ -1,6 +1,6 @@
 package io.github.raftns.client.cli;
 
-import io.github.raftns.rpc.model.OuterAddressItem;
+import io.github.raftns.rpc.model.OuterAddressMapping;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -34,26 +34,26 @@ final class AddressFile {
                 continue;
             }
             String place = file + ":" + number + ": ";
-            OuterAddressItem item = item(words, place);
-            Integer earlier = lineOfKey.put(item.key(), number);
+            OuterAddressMapping mapping = mapping(words, place);
+            Integer earlier = lineOfKey.put(mapping.key(), number);
             if (earlier != null) {
-                throw new CliFailure(place + item.broker() + " at " + item.registered() + " is also on line " + earlier
-                        + "; remove one line");
+                throw new CliFailure(place + mapping.broker() + " at " + mapping.registered() + " is also on line "
+                        + earlier + "; remove one line");
             }
-            wanted.add(new AddressPlan.Wanted(item, place));
+            wanted.add(new AddressPlan.Wanted(mapping, place));
         }
         if (wanted.isEmpty()) {
-            throw new CliFailure(file + " has no items; write lines of " + FORM);
+            throw new CliFailure(file + " has no mappings; write lines of " + FORM);
         }
         return wanted;
     }
 
-    private static OuterAddressItem item(List<String> words, String place) throws CliFailure {
+    private static OuterAddressMapping mapping(List<String> words, String place) throws CliFailure {
         if (words.size() != 3) {
             throw new CliFailure(place + "expected " + FORM);
         }
         try {
-            return OuterAddressItem.parse(words.get(0), words.get(1), words.get(2));
+            return OuterAddressMapping.parse(words.get(0), words.get(1), words.get(2));
         } catch (IllegalArgumentException malformed) {
             throw new CliFailure(place + malformed.getMessage());
         }

@@ -23,8 +23,8 @@ import picocli.CommandLine.ParentCommand;
 @Command(
         name = "list",
         description = {
-            "Lists the registered and outer address of each broker, and the items whose broker is not in the routes.",
-            "It warns of brokers without an item, and of items that are ignored. A warning does not change the exit code."
+            "Lists the registered and outer address of each broker, and the mappings whose broker is not in the routes.",
+            "It warns of brokers without a mapping, and of mappings that are ignored. A warning does not change the exit code."
         },
         footer = "  ns address list")
 final class AddressListCommand implements Callable<Integer> {
@@ -70,13 +70,13 @@ final class AddressListCommand implements Callable<Integer> {
                         Optional.of(broker.id()),
                         broker.address(),
                         addresses.find(broker.name(), broker.address())));
-        Stream<Row> absent = addresses.items().values().stream()
-                .filter(item -> !table.hasBrokerOf(item))
-                .map(item -> new Row(
-                        item.broker(),
+        Stream<Row> absent = addresses.mappings().values().stream()
+                .filter(mapping -> !table.hasBrokerOf(mapping))
+                .map(mapping -> new Row(
+                        mapping.broker(),
                         Optional.empty(),
-                        item.registered(),
-                        addresses.find(item.broker(), item.registered())));
+                        mapping.registered(),
+                        addresses.find(mapping.broker(), mapping.registered())));
         return Stream.concat(routed, absent)
                 .sorted(Comparator.comparing(Row::broker))
                 .toList();

@@ -7,7 +7,7 @@ import io.github.raftns.rpc.message.OuterAddresses;
 import io.github.raftns.rpc.model.BrokerAddress;
 import io.github.raftns.rpc.model.BrokerIdentity;
 import io.github.raftns.rpc.model.BrokerName;
-import io.github.raftns.rpc.model.OuterAddressItem;
+import io.github.raftns.rpc.model.OuterAddressMapping;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -17,31 +17,32 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Checks the wanted outer addresses against a cluster, and writes those that differ. Each item is one write.
+ * Checks the wanted outer addresses against a cluster, and writes those that differ. Each mapping is one write.
  */
 record AddressPlan(List<Change> changes) {
-    /** @param place starts each message about the item, and is empty or like {@code "addresses.txt:3: "} */
-    record Wanted(OuterAddressItem item, String place) {
+    /** @param place starts each message about the mapping, and is empty or like {@code "addresses.txt:3: "} */
+    record Wanted(OuterAddressMapping mapping, String place) {
         CliFailure refused(String problem) {
             return new CliFailure(place + problem);
         }
     }
 
-    /** @param outer empty if the item is removed */
+    /** @param outer empty if the mapping is removed */
     record Change(String key, Optional<String> former, Optional<String> outer) {}
 
     /**
-     * @param force whether a new item may name a broker that is not in the routes
-     * @param prune whether all other items are removed
+     * @param force whether a new mapping may name a broker that is not in the routes
+     * @param prune whether all other mappings are removed
      */
     static AddressPlan toSet(AddressTable present, List<Wanted> wanted, boolean force, boolean prune)
             throws CliFailure {
         SortedMap<String, String> next = new TreeMap<>(prune ? Map.of() : present.stored());
-        wanted.forEach(each -> next.put(each.item().key(), each.item().outer().toString()));
+        wanted.forEach(
+                each -> next.put(each.mapping().key(), each.mapping().outer().toString()));
         OuterAddresses stored = new OuterAddresses(present.stored());
         OuterAddresses result = new OuterAddresses(next);
         for (Wanted each : wanted) {
-            if (!force && !present.stored().containsKey(each.item().key())) {
+            if (!force && !present.stored().containsKey(each.mapping().key())) {
                 requireBroker(present, each);
             }
             requireNoClash(result, each, wanted);
@@ -63,7 +64,7 @@ record AddressPlan(List<Change> changes) {
     }
 
     static AddressPlan toRemove(AddressTable present, BrokerName broker, BrokerAddress registered) throws CliFailure {
-        String key = OuterAddressItem.key(broker, registered);
+        String key = OuterAddressMapping.key(broker, registered);
         if (!present.stored().containsKey(key)) {
             throw new CliFailure(broker + " at " + registered
                     + " has no outer address; give the registered address as 'ns address list' shows it");
@@ -74,57 +75,57 @@ record AddressPlan(List<Change> changes) {
     }
 
     private static void requireBroker(AddressTable present, Wanted wanted) throws CliFailure {
-        OuterAddressItem item = wanted.item();
-        List<BrokerAddress> addresses = present.addressesOf(item.broker());
+        OuterAddressMapping mapping = wanted.mapping();
+        List<BrokerAddress> addresses = present.addressesOf(mapping.broker());
         String ifItComes = "; if it is down or yet to come, add --force";
         if (addresses.isEmpty()) {
             List<String> names = present.brokers().stream()
                     .map(broker -> broker.name().value())
                     .distinct()
                     .toList();
-            throw wanted.refused("there is no broker name '" + item.broker() + "'" + ifItComes
-                    + Suggestions.question(item.broker().value(), names));
+            throw wanted.refused("there is no broker name '" + mapping.broker() + "'" + ifItComes
+                    + Suggestions.question(mapping.broker().value(), names));
         }
-        if (!addresses.contains(item.registered())) {
-            throw wanted.refused(item.broker() + " has no broker at " + item.registered() + ", only at "
+        if (!addresses.contains(mapping.registered())) {
+            throw wanted.refused(mapping.broker() + " has no broker at " + mapping.registered() + ", only at "
                     + addresses.stream().map(BrokerAddress::value).collect(Collectors.joining(" and ")) + ifItComes);
         }
     }
 
     private static void requireNoClash(OuterAddresses result, Wanted wanted, List<Wanted> all) throws CliFailure {
-        Optional<OuterAddressItem> clash = result.clashesOf(wanted.item()).findFirst();
+        Optional<OuterAddressMapping> clash = result.clashesOf(wanted.mapping()).findFirst();
         if (clash.isPresent()) {
-            OuterAddressItem other = clash.get();
-            boolean isWantedToo = all.stream().map(Wanted::item).anyMatch(other::equals);
-            throw wanted.refused(wanted.item().describeClash(other) + "; choose another port"
-                    + (isWantedToo ? "" : howToFree(other, wanted.item())));
+            OuterAddressMapping other = clash.get();
+            boolean isWantedToo = all.stream().map(Wanted::mapping).anyMatch(other::equals);
+            throw wanted.refused(wanted.mapping().describeClash(other) + "; choose another port"
+                    + (isWantedToo ? "" : howToFree(other, wanted.mapping())));
         }
     }
 
     /** Clients that have not polled yet would read the new broker with the offsets of the former one. */
     private static void requireNoFormerOwner(OuterAddresses stored, Wanted wanted) throws CliFailure {
-        Optional<OuterAddressItem> owner = stored.clashesOf(wanted.item())
-                .filter(other -> !other.broker().equals(wanted.item().broker())
+        Optional<OuterAddressMapping> owner = stored.clashesOf(wanted.mapping())
+                .filter(other -> !other.broker().equals(wanted.mapping().broker())
                         && !stored.ignored().containsKey(other.key()))
                 .findFirst();
         if (owner.isPresent()) {
-            throw wanted.refused(wanted.item().describeClash(owner.get()) + "; choose another port"
-                    + howToFree(owner.get(), wanted.item()));
+            throw wanted.refused(wanted.mapping().describeClash(owner.get()) + "; choose another port"
+                    + howToFree(owner.get(), wanted.mapping()));
         }
     }
 
-    private static String howToFree(OuterAddressItem owner, OuterAddressItem wanted) {
+    private static String howToFree(OuterAddressMapping owner, OuterAddressMapping wanted) {
         return (owner.broker().equals(wanted.broker())
                         ? ", or if the broker has moved, first run: "
                         : ", or run this and give the clients a minute to forget it: ")
                 + OuterAddressText.command("remove", owner.broker(), owner.registered());
     }
 
-    /** A broker without an item keeps its registered address in the outer view. Only a new clash with that is refused. */
+    /** A broker without a mapping keeps its registered address in the outer view. Only a new clash with that is refused. */
     private static void requireNoTakenRegisteredAddress(AddressTable present, OuterAddresses result) throws CliFailure {
         OuterAddresses stored = new OuterAddresses(present.stored());
         for (BrokerIdentity broker : present.brokers()) {
-            Optional<OuterAddressItem> taker = result.takerOf(broker.name(), broker.address());
+            Optional<OuterAddressMapping> taker = result.takerOf(broker.name(), broker.address());
             if (taker.isPresent() && !taker.equals(stored.takerOf(broker.name(), broker.address()))) {
                 throw new CliFailure("outer clients would dial " + broker.address() + " for " + broker.name() + " and "
                         + taker.get().outer() + " for " + taker.get().broker()
@@ -134,7 +135,7 @@ record AddressPlan(List<Change> changes) {
     }
 
     void write(NameServer cluster) throws CliFailure {
-        String namespace = OuterAddressItem.NAMESPACE.value();
+        String namespace = OuterAddressMapping.NAMESPACE.value();
         for (int done = 0; done < changes.size(); done++) {
             Change change = changes.get(done);
             try {

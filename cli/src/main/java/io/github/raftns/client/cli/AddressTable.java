@@ -5,7 +5,7 @@ import io.github.raftns.rpc.message.RouteGroup;
 import io.github.raftns.rpc.model.BrokerAddress;
 import io.github.raftns.rpc.model.BrokerIdentity;
 import io.github.raftns.rpc.model.BrokerName;
-import io.github.raftns.rpc.model.OuterAddressItem;
+import io.github.raftns.rpc.model.OuterAddressMapping;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.SortedMap;
@@ -13,7 +13,7 @@ import java.util.SortedMap;
 /**
  * Holds the stored outer addresses of a cluster, and the brokers in its routes.
  *
- * @param stored the keys and values of {@link OuterAddressItem#NAMESPACE}
+ * @param stored the keys and values of {@link OuterAddressMapping#NAMESPACE}
  */
 record AddressTable(SortedMap<String, String> stored, List<BrokerIdentity> brokers) {
     static AddressTable read(NameServer cluster) {
@@ -23,7 +23,8 @@ record AddressTable(SortedMap<String, String> stored, List<BrokerIdentity> broke
                     .forEach((id, address) ->
                             brokers.add(new BrokerIdentity(group.cluster(), group.name(), id, address)));
         }
-        return new AddressTable(cluster.kv(OuterAddressItem.NAMESPACE.value()).value(), brokers);
+        return new AddressTable(
+                cluster.kv(OuterAddressMapping.NAMESPACE.value()).value(), brokers);
     }
 
     List<BrokerAddress> addressesOf(BrokerName name) {
@@ -33,7 +34,7 @@ record AddressTable(SortedMap<String, String> stored, List<BrokerIdentity> broke
                 .toList();
     }
 
-    boolean hasBrokerOf(OuterAddressItem item) {
-        return addressesOf(item.broker()).contains(item.registered());
+    boolean hasBrokerOf(OuterAddressMapping mapping) {
+        return addressesOf(mapping.broker()).contains(mapping.registered());
     }
 }

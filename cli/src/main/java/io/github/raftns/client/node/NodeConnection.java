@@ -20,7 +20,7 @@ import io.github.raftns.rpc.model.HostPort;
 import io.github.raftns.rpc.model.KvKey;
 import io.github.raftns.rpc.model.KvNamespace;
 import io.github.raftns.rpc.model.KvValue;
-import io.github.raftns.rpc.model.OuterAddressItem;
+import io.github.raftns.rpc.model.OuterAddressMapping;
 import io.github.raftns.rpc.wire.AdminReply;
 import io.github.raftns.rpc.wire.AdminRequest;
 import io.github.raftns.rpc.wire.BrokerTable;
@@ -206,7 +206,7 @@ public final class NodeConnection implements AutoCloseable {
     public CompletableFuture<Optional<MarkedRoute>> outerRoute(String topic) {
         return markedRoute(topic)
                 .thenCombine(
-                        kvTable(OuterAddressItem.NAMESPACE),
+                        kvTable(OuterAddressMapping.NAMESPACE),
                         (found, items) ->
                                 items.isEmpty() ? found : found.map(route -> withOuterAddresses(route, items.get())));
     }

@@ -3,7 +3,7 @@ package io.github.raftns.client.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.github.raftns.rpc.model.OuterAddressItem;
+import io.github.raftns.rpc.model.OuterAddressMapping;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -19,10 +19,10 @@ class AddressFileTest {
     @Test
     void commentsBlankLinesAndWhatEditorsAddAreSkipped() throws Exception {
         assertThat(AddressFile.read(write("\ufeff# brokers\r\n\r\n a#1\tin:1\u00a0 mq:1 # first\r\nb [::1]:2 [::2]:2")))
-                .map(AddressPlan.Wanted::item)
+                .map(AddressPlan.Wanted::mapping)
                 .containsExactly(
-                        OuterAddressItem.parse("a#1", "in:1", "mq:1"),
-                        OuterAddressItem.parse("b", "[::1]:2", "[::2]:2"));
+                        OuterAddressMapping.parse("a#1", "in:1", "mq:1"),
+                        OuterAddressMapping.parse("b", "[::1]:2", "[::2]:2"));
     }
 
     @ParameterizedTest
@@ -42,8 +42,8 @@ class AddressFileTest {
     }
 
     @Test
-    void aFileWithoutItemsIsRefusedSoThatItPrunesNothing() {
-        assertThatThrownBy(() -> AddressFile.read(write("# none\n"))).hasMessageContaining("has no items");
+    void aFileWithoutMappingsIsRefusedSoThatItPrunesNothing() {
+        assertThatThrownBy(() -> AddressFile.read(write("# none\n"))).hasMessageContaining("has no mappings");
     }
 
     private Path write(String text) throws IOException {

@@ -106,7 +106,7 @@ final class OuterFaultsE2E {
 
     /** No node fences, the clients never poll, and the agent does not while it gets pushes. */
     @Test
-    void theAgentGetsANewItemPushedAvoidsASickBrokerAndLeavesAHungNode() throws Exception {
+    void theAgentGetsANewMappingPushedAvoidsASickBrokerAndLeavesAHungNode() throws Exception {
         startNodes(3, Map.of("raft.fenceAfter", "0s"), TestJvm.classPath());
         StockBroker b = startTwoBrokersAndPublishTheFirst();
         startApplications(SendMode.SYNC, spec -> spec.withoutTimers().withAgent());
@@ -149,7 +149,7 @@ final class OuterFaultsE2E {
     }
 
     @Test
-    void itemsThatWereStoredUnderTheFormerReleaseServeFromTheFirstUpgradedNodeOn() throws Exception {
+    void mappingsThatWereStoredUnderTheFormerReleaseServeFromTheFirstUpgradedNodeOn() throws Exception {
         startNodes(3, Map.of("raft.snapshotInterval", "3s"), FormerRelease.V0_4_0.nodeClassPath());
         StockBroker b = startTwoBrokersAndPublishTheFirst();
         HostPort outerOfB = outside.publish(b);

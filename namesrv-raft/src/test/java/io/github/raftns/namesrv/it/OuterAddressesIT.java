@@ -51,7 +51,7 @@ class OuterAddressesIT {
     }
 
     @Test
-    void anItemChangesTheOuterPortOfEveryNodeAndAlsoProvisionalRoutes() throws IOException {
+    void aMappingChangesTheOuterPortOfEveryNodeAndAlsoProvisionalRoutes() throws IOException {
         start(3);
         awaitOuterReplies(cluster.numbers(), inner -> inner);
 
@@ -99,7 +99,7 @@ class OuterAddressesIT {
     }
 
     @Test
-    void wrongItemsAreRefusedAndRawOnesAreIgnoredWithAWarning() throws IOException {
+    void wrongMappingsAreRefusedAndRawOnesAreIgnoredWithAWarning() throws IOException {
         start(1);
         assertThat(operator.fail("address", "set", "a", A, B))
                 .contains("would dial " + B + " for b and " + B + " for a");
@@ -153,7 +153,7 @@ class OuterAddressesIT {
     }
 
     @Test
-    void aBrokerWhoseRegisteredAddressIsAnothersOuterOneNeedsAnItem() throws IOException {
+    void aBrokerWhoseRegisteredAddressIsAnothersOuterOneNeedsAMapping() throws IOException {
         start(1);
         operator.run("address", "set", "a", A, "c.example:10911");
 

@@ -3,7 +3,7 @@ package io.github.raftns.rpc.inspect;
 import io.github.raftns.rpc.message.OuterAddresses;
 import io.github.raftns.rpc.model.BrokerAddress;
 import io.github.raftns.rpc.model.BrokerName;
-import io.github.raftns.rpc.model.OuterAddressItem;
+import io.github.raftns.rpc.model.OuterAddressMapping;
 import io.github.raftns.rpc.model.ShellText;
 
 /** Words the warnings about outer addresses, which both the nodes and {@code ns} give. */
@@ -13,7 +13,7 @@ public final class OuterAddressText {
     public static String missing(OuterAddresses addresses, BrokerName broker, BrokerAddress registered) {
         String clash = addresses
                 .takerOf(broker, registered)
-                .map(item -> ", which clashes with the outer address of " + item.broker()
+                .map(mapping -> ", which clashes with the outer address of " + mapping.broker()
                         + ", so consumers can miss messages")
                 .orElse("");
         return broker + " at " + registered + " has no outer address, so outer clients dial the registered one" + clash
@@ -21,8 +21,8 @@ public final class OuterAddressText {
     }
 
     public static String ignored(String key, String reason) {
-        return "the item '" + key + "' is ignored, because " + reason + "; to delete it, run: "
-                + ShellText.command("ns kv delete " + OuterAddressItem.NAMESPACE, key);
+        return "the mapping '" + key + "' is ignored, because " + reason + "; to delete it, run: "
+                + ShellText.command("ns kv delete " + OuterAddressMapping.NAMESPACE, key);
     }
 
     /** Returns a command of {@code ns address} that can be pasted into a shell. */

@@ -4,7 +4,7 @@ import io.github.raftns.rpc.model.BrokerAddress;
 import io.github.raftns.rpc.model.BrokerId;
 import io.github.raftns.rpc.model.BrokerName;
 import io.github.raftns.rpc.model.HostPort;
-import io.github.raftns.rpc.model.OuterAddressItem;
+import io.github.raftns.rpc.model.OuterAddressMapping;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
@@ -16,82 +16,82 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /**
- * Replaces the registered addresses of brokers by their outer ones, and changes nothing else. A broker without an item
- * keeps its address: leaving it out would move keys, and the consumers of one group would divide different lists.
+ * Replaces the registered addresses of brokers by their outer ones, and changes nothing else. A broker without a
+ * mapping keeps its address: leaving it out would move keys, and the consumers of one group would divide different lists.
  *
- * <p>It ignores a malformed item, and all items that share an outer address, since a consumer that reads one broker
- * under two names misses messages. Immutable, and compared by identity.
+ * <p>It ignores a malformed mapping, and all mappings that share an outer address, since a consumer that reads one
+ * broker under two names misses messages. Immutable, and compared by identity.
  */
 public final class OuterAddresses {
     public static final OuterAddresses NONE = new OuterAddresses(Map.of());
 
-    private final SortedMap<String, OuterAddressItem> wellFormed = new TreeMap<>();
-    private final Map<String, List<OuterAddressItem>> byTakenAddress = new HashMap<>();
+    private final SortedMap<String, OuterAddressMapping> wellFormed = new TreeMap<>();
+    private final Map<String, List<OuterAddressMapping>> byTakenAddress = new HashMap<>();
     private final SortedMap<String, String> ignored = new TreeMap<>();
 
-    /** @param stored the keys and values of {@link OuterAddressItem#NAMESPACE} */
+    /** @param stored the keys and values of {@link OuterAddressMapping#NAMESPACE} */
     public OuterAddresses(Map<String, String> stored) {
         stored.forEach((key, value) -> {
             try {
-                wellFormed.put(key, OuterAddressItem.parseStored(key, value));
+                wellFormed.put(key, OuterAddressMapping.parseStored(key, value));
             } catch (IllegalArgumentException malformed) {
                 ignored.put(key, malformed.getMessage());
             }
         });
-        for (OuterAddressItem item : wellFormed.values()) {
-            item.takenAddresses()
+        for (OuterAddressMapping mapping : wellFormed.values()) {
+            mapping.takenAddresses()
                     .forEach(taken -> byTakenAddress
                             .computeIfAbsent(taken, any -> new ArrayList<>())
-                            .add(item));
+                            .add(mapping));
         }
-        wellFormed.forEach((key, item) ->
-                clashesOf(item).findFirst().ifPresent(other -> ignored.put(key, item.describeClash(other))));
+        wellFormed.forEach((key, mapping) ->
+                clashesOf(mapping).findFirst().ifPresent(other -> ignored.put(key, mapping.describeClash(other))));
     }
 
-    /** Returns whether no item is stored, not even one that is ignored. */
+    /** Returns whether no mapping is stored, not even one that is ignored. */
     public boolean isEmpty() {
         return wellFormed.isEmpty() && ignored.isEmpty();
     }
 
-    /** Returns the well-formed items by key, including those that clash. */
-    public SortedMap<String, OuterAddressItem> items() {
+    /** Returns the well-formed mappings by key, including those that clash. */
+    public SortedMap<String, OuterAddressMapping> mappings() {
         return Collections.unmodifiableSortedMap(wellFormed);
     }
 
-    /** Returns why each ignored item is ignored, by key. */
+    /** Returns why each ignored mapping is ignored, by key. */
     public SortedMap<String, String> ignored() {
         return Collections.unmodifiableSortedMap(ignored);
     }
 
-    /** Returns the items of other keys that share an address with this one. */
-    public Stream<OuterAddressItem> clashesOf(OuterAddressItem item) {
-        return holdersOf(item.takenAddresses()).filter(other -> !other.key().equals(item.key()));
+    /** Returns the mappings of other keys that share an address with this one. */
+    public Stream<OuterAddressMapping> clashesOf(OuterAddressMapping mapping) {
+        return holdersOf(mapping.takenAddresses()).filter(other -> !other.key().equals(mapping.key()));
     }
 
-    /** Returns the outer address of a broker, unless it has no item or that is ignored. */
+    /** Returns the outer address of a broker, unless it has no mapping or that is ignored. */
     public Optional<HostPort> find(BrokerName broker, BrokerAddress registered) {
-        String key = OuterAddressItem.key(broker, registered);
+        String key = OuterAddressMapping.key(broker, registered);
         return Optional.ofNullable(wellFormed.get(key))
-                .filter(item -> item.broker().equals(broker) && !ignored.containsKey(key))
-                .map(OuterAddressItem::outer);
+                .filter(mapping -> mapping.broker().equals(broker) && !ignored.containsKey(key))
+                .map(OuterAddressMapping::outer);
     }
 
-    /** Returns whether a broker has no item although some exist, which is worth a warning. */
+    /** Returns whether a broker has no mapping although some exist, which is worth a warning. */
     public boolean lacks(BrokerName broker, BrokerAddress registered) {
-        String key = OuterAddressItem.key(broker, registered);
+        String key = OuterAddressMapping.key(broker, registered);
         return !isEmpty() && !wellFormed.containsKey(key) && !ignored.containsKey(key);
     }
 
-    /** Returns an item that takes the registered address of a broker which has no outer one. */
-    public Optional<OuterAddressItem> takerOf(BrokerName broker, BrokerAddress registered) {
+    /** Returns a mapping that takes the registered address of a broker which has no outer one. */
+    public Optional<OuterAddressMapping> takerOf(BrokerName broker, BrokerAddress registered) {
         return find(broker, registered).isPresent()
                 ? Optional.empty()
-                : holdersOf(OuterAddressItem.takenAddresses(registered))
-                        .filter(item -> !ignored.containsKey(item.key()))
+                : holdersOf(OuterAddressMapping.takenAddresses(registered))
+                        .filter(mapping -> !ignored.containsKey(mapping.key()))
                         .findFirst();
     }
 
-    private Stream<OuterAddressItem> holdersOf(List<String> addresses) {
+    private Stream<OuterAddressMapping> holdersOf(List<String> addresses) {
         return addresses.stream().flatMap(taken -> byTakenAddress.getOrDefault(taken, List.of()).stream());
     }
 

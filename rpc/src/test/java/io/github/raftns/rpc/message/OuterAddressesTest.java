@@ -67,7 +67,7 @@ class OuterAddressesTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"a", "a@", "@in:1", "a@in", "a@in:1 "})
-    void anItemWithAMalformedKeyIsIgnored(String key) {
+    void aMappingWithAMalformedKeyIsIgnored(String key) {
         assertThat(new OuterAddresses(Map.of(key, "mq:1")).ignored()).containsOnlyKeys(key);
     }
 
@@ -81,7 +81,7 @@ class OuterAddressesTest {
         "localhost:11, 127.0.0.1:11",
         "[::ffff:10.0.0.1]:11, 10.0.0.1:11"
     })
-    void bothItemsOfAClashAreIgnoredAndNoOther(String one, String other) {
+    void bothMappingsOfAClashAreIgnoredAndNoOther(String one, String other) {
         OuterAddresses addresses =
                 new OuterAddresses(Map.of("a@in:1", one, "b@in:2", other, "c@in:3", "mq:12", "d@in:4", "mq2:11"));
 

@@ -10,6 +10,7 @@ import io.github.raftns.namesrv.state.view.RouteView;
 import io.github.raftns.rpc.inspect.GroupHealth;
 import io.github.raftns.rpc.inspect.TopicSpread;
 import io.github.raftns.rpc.model.BrokerName;
+import io.github.raftns.rpc.model.OuterAddressMapping;
 import io.github.raftns.rpc.wire.Finding;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -75,19 +76,15 @@ final class ProblemList {
                         "To copy those of its cluster, run: " + TopicSpread.command(source, name))));
         add(empty.keySet().stream().map(name -> new Problem("no-topics", name.value(), "", 0)));
         OuterAddressReport outer = new OuterAddressReport(view);
-        add(outer.brokersWithoutItem()
+        add(outer.brokersWithoutMapping()
                 .map(broker -> new Problem(
                         "no-outer-address",
                         broker.name().value(),
                         broker.address().value(),
                         0)));
-        add(outer.ignoredKeys().stream().map(ProblemList::ignoredOuterAddress));
-    }
-
-    /** A malformed key may lack the registered address. */
-    private static Problem ignoredOuterAddress(String key) {
-        String[] parts = key.split("@(?=[^@]*$)", 2);
-        return new Problem("bad-outer-address", parts[0], parts.length > 1 ? parts[1] : "", 0);
+        add(outer.ignoredKeys().stream()
+                .map(OuterAddressMapping.Key::split)
+                .map(key -> new Problem("bad-outer-address", key.broker(), key.registered(), 0)));
     }
 
     private static Stream<String> names(List<GroupHealth> groups, Predicate<GroupHealth> wanted) {

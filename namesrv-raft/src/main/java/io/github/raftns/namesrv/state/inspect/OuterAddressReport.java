@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
 
-/** Finds the live brokers that lack an outer address, and the items that are ignored. */
+/** Finds the live brokers that lack an outer address, and the mappings that are ignored. */
 public final class OuterAddressReport {
     private static final int WARNINGS_MAX = 5;
 
@@ -23,8 +23,8 @@ public final class OuterAddressReport {
         this.addresses = view.configuration().addresses(AddressView.OUTER);
     }
 
-    /** Returns none while no item exists. */
-    public Stream<BrokerIdentity> brokersWithoutItem() {
+    /** Returns none while no mapping exists. */
+    public Stream<BrokerIdentity> brokersWithoutMapping() {
         return view.groups().stream()
                 .flatMap(group -> group.replicas().values().stream())
                 .filter(replica -> !replica.isFenced())
@@ -40,7 +40,7 @@ public final class OuterAddressReport {
     public List<String> warnings() {
         List<String> all = new ArrayList<>();
         addresses.ignored().forEach((key, reason) -> all.add(OuterAddressText.ignored(key, reason)));
-        brokersWithoutItem()
+        brokersWithoutMapping()
                 .forEach(broker -> all.add(OuterAddressText.missing(addresses, broker.name(), broker.address())));
         if (all.size() <= WARNINGS_MAX) {
             return all;

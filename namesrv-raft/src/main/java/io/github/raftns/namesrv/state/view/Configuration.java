@@ -9,7 +9,7 @@ import io.github.raftns.rpc.model.EncodedBody;
 import io.github.raftns.rpc.model.KvKey;
 import io.github.raftns.rpc.model.KvNamespace;
 import io.github.raftns.rpc.model.KvValue;
-import io.github.raftns.rpc.model.OuterAddressItem;
+import io.github.raftns.rpc.model.OuterAddressMapping;
 import io.github.raftns.rpc.model.TopicName;
 import java.util.Collections;
 import java.util.Map;
@@ -82,7 +82,7 @@ public final class Configuration {
         return membership;
     }
 
-    /** Returns what replaces the registered addresses. It is the same instance until an item changes. */
+    /** Returns what replaces the registered addresses. It is the same instance until a mapping changes. */
     public OuterAddresses addresses(AddressView addresses) {
         return addresses == AddressView.OUTER ? outerAddresses : OuterAddresses.NONE;
     }
@@ -127,7 +127,7 @@ public final class Configuration {
             long weightChange) {
         SortedMap<KvNamespace, KvItems> more = new TreeMap<>(namespaces);
         changed.forEach((namespace, items) -> more.put(namespace, new KvItems(items)));
-        SortedMap<String, KvValue> outerItems = changed.get(OuterAddressItem.NAMESPACE);
+        SortedMap<String, KvValue> outerItems = changed.get(OuterAddressMapping.NAMESPACE);
         OuterAddresses outer = outerItems == null ? outerAddresses : parse(outerItems);
         return new Configuration(more, outer, switches, members, weightBytes + weightChange);
     }

@@ -10,7 +10,7 @@ import io.github.raftns.rpc.model.BrokerKey;
 import io.github.raftns.rpc.model.BrokerName;
 import io.github.raftns.rpc.model.KvKey;
 import io.github.raftns.rpc.model.KvNamespace;
-import io.github.raftns.rpc.model.OuterAddressItem;
+import io.github.raftns.rpc.model.OuterAddressMapping;
 import io.github.raftns.rpc.model.ReportedTopic;
 import io.github.raftns.rpc.model.TopicChunk;
 import io.github.raftns.rpc.model.TopicName;
@@ -140,7 +140,7 @@ public final class TouchedTopics implements RouteChange.Visitor {
     @Override
     public void on(RouteChange.KvPut change) {
         touch(change.item());
-        if (change.item().namespace().equals(OuterAddressItem.NAMESPACE)) {
+        if (change.item().namespace().equals(OuterAddressMapping.NAMESPACE)) {
             touch(
                     change.item(),
                     new OuterAddresses(
@@ -156,19 +156,19 @@ public final class TouchedTopics implements RouteChange.Visitor {
     private void touch(KvKey item) {
         if (item.namespace().equals(KvNamespace.ORDER_TOPIC_CONFIG)) {
             topics.add(new TopicName(item.key()));
-        } else if (item.namespace().equals(OuterAddressItem.NAMESPACE)) {
+        } else if (item.namespace().equals(OuterAddressMapping.NAMESPACE)) {
             touch(item, before.configuration().addresses(AddressView.OUTER));
         }
     }
 
-    /** A well-formed outer address affects its own broker name, and the names of the items that clash with it. */
+    /** A well-formed outer address affects its own broker name, and the names of the mappings that clash with it. */
     private void touch(KvKey key, OuterAddresses holder) {
-        OuterAddressItem item = holder.items().get(key.key());
-        if (item != null) {
-            groups.add(item.broker());
+        OuterAddressMapping mapping = holder.mappings().get(key.key());
+        if (mapping != null) {
+            groups.add(mapping.broker());
             before.configuration()
                     .addresses(AddressView.OUTER)
-                    .clashesOf(item)
+                    .clashesOf(mapping)
                     .forEach(other -> groups.add(other.broker()));
         }
     }

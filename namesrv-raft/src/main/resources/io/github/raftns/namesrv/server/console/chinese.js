@@ -209,7 +209,7 @@ export const TEXTS = {
   "No live slave is in its SyncStateSet.": "它的 SyncStateSet 中没有存活的 Slave。",
   'Outer clients dial {0}. "ns address set" gives it an outer address.':
     "外部客户端会连接 {0}。可用 ns address set 为它设置外部地址。",
-  'An item for it is malformed or clashes, and is ignored. "ns address list" says why.':
+  'A mapping for it is malformed or clashes, and is ignored. "ns address list" says why.':
     "它的一条外部地址格式错误或有冲突，已被忽略。原因见 ns address list。",
   "It has no application topic.": "它没有业务 Topic。",
   "Applications avoid it.": "应用正在避开它。",

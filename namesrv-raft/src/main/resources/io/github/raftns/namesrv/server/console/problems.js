@@ -51,6 +51,6 @@ function sentence({ kind, address, sinceMillis }) {
     case "no-outer-address":
       return phrase('Outer clients dial {0}. "ns address set" gives it an outer address.', name(address));
     case "bad-outer-address":
-      return t('An item for it is malformed or clashes, and is ignored. "ns address list" says why.');
+      return t('A mapping for it is malformed or clashes, and is ignored. "ns address list" says why.');
   }
 }

@@ -9,7 +9,7 @@ import io.github.raftns.rpc.model.BrokerIdentity;
 import io.github.raftns.rpc.model.EncodedBody;
 import io.github.raftns.rpc.model.KvKey;
 import io.github.raftns.rpc.model.KvValue;
-import io.github.raftns.rpc.model.OuterAddressItem;
+import io.github.raftns.rpc.model.OuterAddressMapping;
 import io.github.raftns.rpc.model.TopicName;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -25,7 +25,7 @@ import net.jqwik.api.Property;
 /** Compares the two address views over random histories, which have zones, acting masters, fences and filter servers. */
 class OuterViewTest {
     @Property(tries = 100)
-    void theViewsDifferOnlyInTheAddressesThatHaveItems(@ForAll long seed) {
+    void theViewsDifferOnlyInTheAddressesThatHaveMappings(@ForAll long seed) {
         RouteHistory history = new RouteHistory(seed);
         RouteViewHolder views = new RouteViewHolder();
         Random random = new Random(seed);
@@ -56,7 +56,7 @@ class OuterViewTest {
             List<RouteChange> changes = new ArrayList<>();
             Set<TopicName> changed = new HashSet<>();
             for (int entry = 0; entry < 2; entry++) {
-                // The last broker never gets an item, and the port 0 is malformed.
+                // The last broker never gets a mapping, and the port 0 is malformed.
                 RouteChange.KvPut put = put(brokers(before).get(random.nextInt(3)), "mq:" + random.nextInt(5));
                 RouteChange change = random.nextInt(3) == 0 ? new RouteChange.KvRemoved(put.item()) : put;
                 changes.add(change);
@@ -110,7 +110,7 @@ class OuterViewTest {
 
     private static RouteChange.KvPut put(BrokerIdentity broker, String outer) {
         return new RouteChange.KvPut(
-                new KvKey(OuterAddressItem.NAMESPACE, OuterAddressItem.key(broker.name(), broker.address())),
+                new KvKey(OuterAddressMapping.NAMESPACE, OuterAddressMapping.key(broker.name(), broker.address())),
                 new KvValue(outer));
     }
 }

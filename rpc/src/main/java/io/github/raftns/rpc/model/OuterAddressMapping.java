@@ -16,7 +16,7 @@ import java.util.regex.Pattern;
  * <p>The key has no broker id, because ids change at a failover. It has the name, because containers can exchange their
  * addresses, and a consumer would then apply the offsets of one broker to another.
  */
-public record OuterAddressItem(BrokerName broker, BrokerAddress registered, HostPort outer) {
+public record OuterAddressMapping(BrokerName broker, BrokerAddress registered, HostPort outer) {
     public static final KvNamespace NAMESPACE = new KvNamespace("raftns-outer-addresses");
 
     /** A client with the VIP channel dials the port of a route minus this. */
@@ -30,8 +30,16 @@ public record OuterAddressItem(BrokerName broker, BrokerAddress registered, Host
     private static final Pattern IPV6 = Pattern.compile("\\p{XDigit}*:[\\p{XDigit}:.]+");
     private static final Set<String> WILDCARDS = Set.of("0.0.0.0", "0:0:0:0:0:0:0:0");
 
+    /** Holds the unchecked parts of a stored key. A malformed one may have an empty registered address. */
+    public record Key(String broker, String registered) {
+        public static Key split(String key) {
+            int at = key.lastIndexOf('@');
+            return at < 0 ? new Key(key, "") : new Key(key.substring(0, at), key.substring(at + 1));
+        }
+    }
+
     /** @throws IllegalArgumentException if an address is malformed */
-    public OuterAddressItem {
+    public OuterAddressMapping {
         if (!REGISTERED.matcher(registered.value()).matches()) {
             throw new IllegalArgumentException("the registered address '" + registered
                     + "' is not host:port; write it as 'ns address list' shows it");
@@ -44,23 +52,23 @@ public record OuterAddressItem(BrokerName broker, BrokerAddress registered, Host
     }
 
     /** @throws IllegalArgumentException with the text at fault and its expected form */
-    public static OuterAddressItem parse(String broker, String registered, String outer) {
+    public static OuterAddressMapping parse(String broker, String registered, String outer) {
         HostPort address;
         try {
             address = HostPort.parse(outer);
         } catch (IllegalArgumentException wrong) {
             throw malformed(outer, wrong);
         }
-        return new OuterAddressItem(new BrokerName(broker), new BrokerAddress(registered), address);
+        return new OuterAddressMapping(new BrokerName(broker), new BrokerAddress(registered), address);
     }
 
-    /** @throws IllegalArgumentException if the stored item is malformed, since any tool can write one */
-    public static OuterAddressItem parseStored(String key, String value) {
-        int at = key.lastIndexOf('@');
-        if (at < 0) {
+    /** @throws IllegalArgumentException if the stored mapping is malformed, since any tool can write one */
+    public static OuterAddressMapping parseStored(String key, String value) {
+        Key parts = Key.split(key);
+        if (parts.registered().isEmpty()) {
             throw new IllegalArgumentException("the key is not NAME@host:port");
         }
-        return parse(key.substring(0, at), key.substring(at + 1), value);
+        return parse(parts.broker(), parts.registered(), value);
     }
 
     public static String key(BrokerName broker, BrokerAddress registered) {
@@ -84,8 +92,8 @@ public record OuterAddressItem(BrokerName broker, BrokerAddress registered, Host
                 : List.of();
     }
 
-    /** Says how its outer address clashes with that of another item. */
-    public String describeClash(OuterAddressItem other) {
+    /** Says how its outer address clashes with that of another mapping. */
+    public String describeClash(OuterAddressMapping other) {
         String owner = "the outer address of " + other.broker + " at " + other.registered;
         return outer.port() == other.outer.port()
                 ? outer + " is also " + owner
