@@ -44,7 +44,7 @@ record LivenessRules(LivenessLimits limits) {
         return new Due.Nothing();
     }
 
-    /** Those that need less come first: a removal after a close may wait for hours for a member that is down. */
+    /** A cause that needs no report of another member comes first, since that member can stay down for hours. */
     private static List<EvictionCause> causesIn(LivenessState state) {
         return switch (state) {
             case LIVE -> List.of(EXPIRED);
