@@ -35,6 +35,9 @@ public final class StockApplication {
     private final Queue<Slice> slices = new ConcurrentLinkedQueue<>();
     private final Map<String, String> status = new ConcurrentHashMap<>();
     private volatile Set<String> nameServers = Set.of();
+    /** The child's output keeps only its latest lines, so a later wait may no longer find the report. */
+    private volatile boolean ready;
+
     private final ChildProcess child;
 
     private StockApplication(Lab lab, ApplicationSpec spec, List<String> java, List<String> launch) {
@@ -89,6 +92,7 @@ public final class StockApplication {
     private void read(String line) {
         String[] words = line.split(" ", 6);
         switch (words[0]) {
+            case "READY" -> ready = true;
             case "SENT" -> sends.add(send(words, words[5], ""));
             case "FAILED" -> sends.add(send(words, "", words[5]));
             case "RECEIVED" -> receipts.add(receipt(words));
@@ -120,7 +124,7 @@ public final class StockApplication {
 
     /** Waits until all its clients have started. */
     public void awaitReady() throws InterruptedException {
-        child.awaitLine("a started application", "READY"::equals, READY_TIMEOUT);
+        child.awaitLine("a started application", line -> ready, READY_TIMEOUT);
     }
 
     /** Returns the finished sends, in the order of their ends. */
