@@ -17,8 +17,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.function.BooleanSupplier;
-import java.util.function.Supplier;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -81,11 +79,9 @@ final class Broker {
         return topics;
     }
 
-    /** Asks whether it has the topic. The result waits for the answer, so that two brokers can be asked at once. */
-    BooleanSupplier askFor(TopicName topic) {
-        Supplier<IncomingResponse> reply =
-                channel.begin(BrokerRequest.GET_TOPIC_STATS_INFO, topic.value(), Map.of("topic", topic));
-        return () -> reply.get().isSuccess();
+    boolean has(TopicName topic) {
+        return channel.ask(BrokerRequest.GET_TOPIC_STATS_INFO, topic.value(), Map.of("topic", topic))
+                .isSuccess();
     }
 
     /** Each topic needs a request of its own: the one for many stops at an unchanged topic, and reports success. */

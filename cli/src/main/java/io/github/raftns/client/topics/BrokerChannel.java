@@ -20,7 +20,6 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
-import java.util.function.Supplier;
 
 /** Sends requests to one process of a broker, and waits for the replies. A failure names the broker and the request. */
 final class BrokerChannel {
@@ -42,22 +41,16 @@ final class BrokerChannel {
 
     /** @param subject the topic or group, for the message, or an empty text */
     IncomingResponse ask(BrokerRequest request, String subject, Map<String, ?> fields) {
-        return begin(request, subject, fields).get();
+        return ask(request, subject, fields, EncodedBody.EMPTY);
     }
 
     IncomingResponse ask(BrokerRequest request, String subject, JsonObject body) {
-        return await(request, subject, send(request, Map.of(), EncodedBody.utf8(body.toString())));
+        return ask(request, subject, Map.of(), EncodedBody.utf8(body.toString()));
     }
 
-    /** Sends the request at once. The result waits for its reply. */
-    Supplier<IncomingResponse> begin(BrokerRequest request, String subject, Map<String, ?> fields) {
-        CompletableFuture<IncomingResponse> reply = send(request, fields, EncodedBody.EMPTY);
-        return () -> await(request, subject, reply);
-    }
-
-    private IncomingResponse await(BrokerRequest request, String subject, CompletableFuture<IncomingResponse> reply) {
+    private IncomingResponse ask(BrokerRequest request, String subject, Map<String, ?> fields, EncodedBody body) {
         try {
-            return Replies.await(reply);
+            return Replies.await(send(request, fields, body));
         } catch (CallFailed failed) {
             throw failure(request, subject, failed);
         }

@@ -13,7 +13,6 @@ import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.BiPredicate;
-import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
@@ -118,10 +117,9 @@ final class SpreadRun {
     private void createReadOnly(TopicName topic) {
         TopicSettings copy = original(topic).asUnfinishedCopy();
         TopicSettings present = planned.target().topics().get(topic);
-        BooleanSupplier atTarget = target.askFor(topic);
-        if (!source.askFor(topic).getAsBoolean()) {
+        if (!source.has(topic)) {
             withdraw(topic, present);
-        } else if (atTarget.getAsBoolean() != (present != null)) {
+        } else if (target.has(topic) != (present != null)) {
             end(topic, present == null ? Outcome.CHANGED : Outcome.DELETED);
         } else if (!copy.equals(present)) {
             target.write(topic, present == null ? copy : copy.asChangeOf(present));
@@ -183,10 +181,9 @@ final class SpreadRun {
     }
 
     private void open(TopicName topic) {
-        BooleanSupplier atTarget = target.askFor(topic);
-        if (!source.askFor(topic).getAsBoolean()) {
+        if (!source.has(topic)) {
             withdraw(topic, copies.get(topic));
-        } else if (!atTarget.getAsBoolean()) {
+        } else if (!target.has(topic)) {
             end(topic, Outcome.DELETED);
         } else {
             target.write(topic, original(topic).asChangeOf(copies.get(topic)));
