@@ -37,10 +37,17 @@ final class RouteCache {
         return routesOf(addresses).get(topic);
     }
 
-    /** The view with more routes gives some up, so the clients of one port cannot empty the cache of the other. */
     synchronized void put(TopicName topic, RouteBodies route) {
         Map<TopicName, RouteBodies> routes = routesOf(route.addresses());
         bytes += bytesOf(route) - bytesOf(routes.remove(topic));
+        if (bytes > bytesMax) {
+            evictUntilWithinLimit();
+        }
+        routes.put(topic, route);
+    }
+
+    /** The view with more routes gives some up, so the clients of one port cannot empty the cache of the other. */
+    private void evictUntilWithinLimit() {
         Iterator<RouteBodies> ofRegistered = registered.values().iterator();
         Iterator<RouteBodies> ofOuter = outer.values().iterator();
         while (bytes > bytesMax && (ofRegistered.hasNext() || ofOuter.hasNext())) {
@@ -48,7 +55,6 @@ final class RouteCache {
             bytes -= bytesOf(larger.next());
             larger.remove();
         }
-        routes.put(topic, route);
     }
 
     private Map<TopicName, RouteBodies> routesOf(AddressView addresses) {
