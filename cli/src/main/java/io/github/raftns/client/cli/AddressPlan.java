@@ -48,11 +48,11 @@ record AddressPlan(List<Change> changes) {
             requireNoClash(result, each, wanted);
             requireNoFormerOwner(stored, each);
         }
+        requireNoTakenRegisteredAddress(present, stored, result);
         return between(present, next);
     }
 
-    private static AddressPlan between(AddressTable present, SortedMap<String, String> next) throws CliFailure {
-        requireNoTakenRegisteredAddress(present, new OuterAddresses(next));
+    private static AddressPlan between(AddressTable present, SortedMap<String, String> next) {
         // Removals come first, because they may free an address.
         return new AddressPlan(Stream.concat(
                         present.stored().keySet().stream().filter(key -> !next.containsKey(key)),
@@ -71,6 +71,7 @@ record AddressPlan(List<Change> changes) {
         }
         SortedMap<String, String> next = new TreeMap<>(present.stored());
         next.remove(key);
+        requireNoTakenRegisteredAddress(present, new OuterAddresses(present.stored()), new OuterAddresses(next));
         return between(present, next);
     }
 
@@ -122,8 +123,8 @@ record AddressPlan(List<Change> changes) {
     }
 
     /** A broker without a mapping keeps its registered address in the outer view. Only a new clash with that is refused. */
-    private static void requireNoTakenRegisteredAddress(AddressTable present, OuterAddresses result) throws CliFailure {
-        OuterAddresses stored = new OuterAddresses(present.stored());
+    private static void requireNoTakenRegisteredAddress(
+            AddressTable present, OuterAddresses stored, OuterAddresses result) throws CliFailure {
         for (BrokerIdentity broker : present.brokers()) {
             Optional<OuterAddressMapping> taker = result.takerOf(broker.name(), broker.address());
             if (taker.isPresent() && !taker.equals(stored.takerOf(broker.name(), broker.address()))) {
