@@ -2,6 +2,7 @@ package io.github.raftns.bench;
 
 import io.github.raftns.bench.cluster.Installation;
 import io.github.raftns.bench.cluster.Launcher;
+import io.github.raftns.bench.report.JsonResult;
 import io.github.raftns.bench.report.Report;
 import io.github.raftns.bench.scenario.Scenario;
 import io.github.raftns.bench.scenario.Setup;
@@ -54,9 +55,10 @@ public final class BenchMain {
         Run run = Run.of(scenarios, new Setup(launcher, options.pace(), options.withStock(), progress));
         settings.put("took", Run.minutes(run.took()));
 
-        Report report = catalog.report(run.with(settings));
+        JsonResult result = run.with(settings);
+        Report report = catalog.report(result);
         out.print(report.text());
-        run.with(settings).write(TestJvm.buildDirectory().resolve("last-run.json"));
+        result.write(TestJvm.buildDirectory().resolve("last-run.json"));
         Map<Options, List<String>> parts = scenarios.stream()
                 .collect(Collectors.groupingBy(
                         options::partOf, Collectors.mapping(Scenario::name, Collectors.toList())));

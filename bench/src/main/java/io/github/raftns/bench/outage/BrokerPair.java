@@ -120,10 +120,10 @@ final class BrokerPair implements AutoCloseable {
             case DRAIN -> servers.drain(AFFECTED);
             case NEW_BROKER -> millis = addBroker();
             case NEW_TOPIC -> {
+                HostPort broker = brokers.get(HEALTHY).address();
                 for (String topic : topics) {
-                    createdMillis.put(topic, System.currentTimeMillis());
-                    BrokerRequests.createTopic(brokers.get(HEALTHY).address(), topic);
-                    BrokerRequests.storeMessage(brokers.get(HEALTHY).address(), topic);
+                    createdMillis.put(topic, BrokerRequests.createTopic(broker, topic));
+                    BrokerRequests.storeMessage(broker, topic);
                 }
             }
         }

@@ -18,8 +18,11 @@ final class BrokerRequests {
         Server.request(broker, DELETE_TOPIC_IN_BROKER, Map.of("topic", topic), new byte[0]);
     }
 
-    static void createTopic(HostPort broker, String topic) {
+    /** Returns the time at which it asked, in milliseconds since the epoch. */
+    static long createTopic(HostPort broker, String topic) {
+        long askedMillis = System.currentTimeMillis();
         Server.request(broker, UpdateTopicRequest.CODE, UpdateTopicRequest.fields(topic, 4), new byte[0]);
+        return askedMillis;
     }
 
     static void storeMessage(HostPort broker, String topic) {

@@ -9,6 +9,7 @@ import io.github.raftns.lab.rocketmq.BrokerSpec;
 import io.github.raftns.lab.rocketmq.ControlledGroup;
 import io.github.raftns.lab.rocketmq.StockBroker;
 import io.github.raftns.lab.rocketmq.StockRelease;
+import io.github.raftns.rpc.model.HostPort;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -81,9 +82,9 @@ final class ProxyBrokers {
             case MASTER_KILLED -> affected.process().kill();
             case DRAIN -> clusters.forEach(cluster -> cluster.drain(AFFECTED));
             case NEW_TOPIC -> {
+                HostPort broker = brokers.get(0).address();
                 for (String topic : topics) {
-                    createdMillis.put(topic, System.currentTimeMillis());
-                    BrokerRequests.createTopic(brokers.get(0).address(), topic);
+                    createdMillis.put(topic, BrokerRequests.createTopic(broker, topic));
                 }
             }
         }
