@@ -22,7 +22,8 @@ import org.apache.rocketmq.client.apis.producer.TransactionResolution;
 
 /**
  * Does what {@code Main} does, with the gRPC client and through a proxy. If an earlier argument sends to the topic of a
- * consumer, that starts after the first such message, since it cannot start without a route.
+ * consumer, that starts after the first such message, since it cannot start without a route. The argument
+ * {@code idle} starts a producer that sends nothing.
  */
 public final class GrpcMain {
     private static final ClientServiceProvider CLIENTS = ClientServiceProvider.loadService();
@@ -56,6 +57,8 @@ public final class GrpcMain {
                         0,
                         1_000_000 / Integer.parseInt(parts[3]),
                         TimeUnit.MICROSECONDS);
+            } else if (parts[0].equals("idle")) {
+                GrpcStart.withRetries(builder::build);
             } else {
                 FIRST_MESSAGE.getOrDefault(parts[2], new CountDownLatch(0)).await();
                 new GrpcConsumer(parts[2]).start(PROXY, parts[1].equals("POP"), parts[2], parts[3]);

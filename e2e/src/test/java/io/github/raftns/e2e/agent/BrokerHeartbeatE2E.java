@@ -147,7 +147,7 @@ final class BrokerHeartbeatE2E {
                         .withoutTimers()
                         .with("transactionHeartbeatPeriodSecond", 3_600)
                         .withProcess(ApplicationSpec::withAgent));
-        startReady(lab, proxy.grpcApplicationWithTls(topic));
+        startReady(lab, proxy.grpcApplicationWithTls(topic).withIdleProducer());
 
         StockBroker added = BrokerScenario.awaitRegistered(
                 StockBroker.start(

@@ -33,6 +33,11 @@ public record ApplicationSpec(
         return running(program, "send:" + mode + ":" + topic + ":" + perSecond);
     }
 
+    /** Adds a producer that sends nothing. This works only in a gRPC application. */
+    public ApplicationSpec withIdleProducer() {
+        return running(program, "idle");
+    }
+
     /** Adds a consumer. */
     public ApplicationSpec consuming(ConsumeMode mode, String topic, String group) {
         return running(program, "consume:" + mode + ":" + topic + ":" + group);

@@ -110,7 +110,7 @@ public record StockProxy(HostPort remoting, HostPort grpc, StockApplication proc
         return ApplicationSpec.of(GRPC_CLIENT, address).running(ApplicationBuild.GRPC_PROGRAM);
     }
 
-    /** The same with TLS, which is that client's default. Its producer connects and looks this topic up as it starts. */
+    /** The same with TLS, which is that client's default. Each producer connects and looks this topic up as it starts. */
     public ApplicationSpec grpcApplicationWithTls(String topic) {
         return grpcApplication().withFlags("-Dlab.grpcTls=true", "-Dlab.firstTopic=" + topic);
     }
