@@ -121,7 +121,7 @@ final class ColdProducerE2E {
             creator.awaitKnownTo(nameServer.address());
             List<ColdProducers> all = strangers(lab, address, TOPIC);
             for (ColdProducers some : all) {
-                some.awaitTries(1, TRIES_TIMEOUT);
+                some.awaitSendTo(CREATOR, TRIES_TIMEOUT);
                 some.end();
                 assertThat(some.misled()).contains("SENT " + CREATOR);
             }
@@ -236,7 +236,7 @@ final class ColdProducerE2E {
 
     private static void awaitSuccesses(List<ColdProducers> strangers) throws InterruptedException {
         for (ColdProducers some : strangers) {
-            some.awaitSuccess(TRIES_TIMEOUT);
+            some.awaitSendTo(OWNER, TRIES_TIMEOUT);
         }
     }
 

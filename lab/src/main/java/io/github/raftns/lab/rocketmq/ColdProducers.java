@@ -45,12 +45,12 @@ public final class ColdProducers {
         child.awaitLine(more + " more producers", line -> tries.size() >= wanted, timeout);
     }
 
-    /** Waits for one more producer that reaches the owner. */
-    public void awaitSuccess(Duration timeout) throws InterruptedException {
+    /** Waits for one more producer that reaches the broker of this name. */
+    public void awaitSendTo(String broker, Duration timeout) throws InterruptedException {
         int from = tries.size();
         child.awaitLine(
-                "a producer that reaches " + owner,
-                line -> tries.stream().skip(from).anyMatch((SENT + owner)::equals),
+                "a producer that reaches " + broker,
+                line -> tries.stream().skip(from).anyMatch((SENT + broker)::equals),
                 timeout);
     }
 
