@@ -23,6 +23,7 @@ import io.github.raftns.lab.rocketmq.Send;
 import io.github.raftns.lab.rocketmq.SendMode;
 import io.github.raftns.lab.rocketmq.StockApplication;
 import io.github.raftns.lab.rocketmq.StockBroker;
+import io.github.raftns.lab.traffic.RawClient;
 import io.github.raftns.rpc.model.HostPort;
 import io.github.raftns.testkit.Group;
 import java.io.IOException;
@@ -45,6 +46,7 @@ final class OuterClientsE2E {
     private static final String MODES = "modes";
     private static final String FEATURES = "features";
     private static final String MIXED = "mixed";
+    private static final int GET_ALL_CONSUMER_OFFSET = 43;
 
     @AutoClose
     private final Lab lab = Lab.open("outer-clients", Duration.ofMinutes(15));
@@ -72,6 +74,8 @@ final class OuterClientsE2E {
         sendAndConsumeInEveryMode(outer, brokers != RocketmqVersion.V4_9_7);
         consumeInOneGroupOnBothSides(outer);
         String uniqueKey = useOtherFeatures(outer);
+        awaitOffsetsOfAllQueues(a);
+        awaitOffsetsOfAllQueues(b);
         administer(brokers, outerOfA.toString(), uniqueKey);
         assertThatABrokerIsToldTheRightPort(brokers);
     }
@@ -154,6 +158,16 @@ final class OuterClientsE2E {
                                 "check"));
         BrokerScenario.awaitTopic(cluster.nodes(), "%DLQ%" + FEATURES);
         return application.status("uniqueKey");
+    }
+
+    /** A 4.x broker resets no offsets until each of the four queues has one, which a consumer commits after 10 s. */
+    private void awaitOffsetsOfAllQueues(StockBroker broker) {
+        HostPort address = outside.atGateway(broker.address());
+        await().atMost(AgentScenario.TIMEOUT).untilAsserted(() -> {
+            String offsets = RawClient.ask(address, GET_ALL_CONSUMER_OFFSET, Map.of(), AgentScenario.TIMEOUT)
+                    .body();
+            assertThat(offsets).containsPattern("\"features@features\":\\{(\\d:\\d+,?){4}}");
+        });
     }
 
     private void administer(RocketmqVersion version, String outerOfA, String uniqueKey)
