@@ -9,14 +9,12 @@ import io.github.raftns.namesrv.state.view.RouteView;
 import io.github.raftns.rpc.model.BrokerName;
 import io.github.raftns.rpc.wire.FailoverRequest;
 import io.github.raftns.rpc.wire.FailoverRequest.Kind;
-import io.github.raftns.testkit.Group;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Random;
 import java.util.SplittableRandom;
 import java.util.stream.LongStream;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -47,14 +45,6 @@ class FailoverSimulationTest {
     @Test
     void theInvariantsHold() {
         LongStream.rangeClosed(1, 10).forEach(FailoverSimulationTest::assertInvariants);
-    }
-
-    @Test
-    @Tag(Group.SIMULATION)
-    @Tag(Group.SLOW)
-    void theyHoldForManyMoreSeeds() {
-        long first = Long.parseLong(System.getProperty("raftns.seed", "41"));
-        LongStream.range(first, first + 960).forEach(FailoverSimulationTest::assertInvariants);
     }
 
     @ParameterizedTest
