@@ -31,9 +31,7 @@ class RegistrationDifferenceContractE2E implements DifferenceContract {
             return Optional.empty();
         }
         TopicTable whole = registration.table();
-        // one that the machine would refuse is proposed here all the same, so that it does; whole, since names may be
-        // strict no
-        // more when it arrives
+        // A refused registration is proposed whole, because strict names may be off when it arrives.
         TopicSet topics = difference.refusal().isPresent() ? whole.topics() : difference.topics();
         return Optional.of(new RegisterBroker(
                 registration.withTable(new TopicTable(whole.version(), topics, whole.filterServers())),

@@ -8,6 +8,8 @@ import static io.github.raftns.namesrv.state.machine.SmallWorld.topic;
 import static io.github.raftns.namesrv.state.machine.SmallWorld.version;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.github.raftns.namesrv.state.cluster.Membership;
+import io.github.raftns.namesrv.state.command.ChangeMembership;
 import io.github.raftns.namesrv.state.command.ChangePermission;
 import io.github.raftns.namesrv.state.command.ChangeSettings;
 import io.github.raftns.namesrv.state.command.ClusterSetting;
@@ -83,6 +85,8 @@ public interface DifferenceContract {
 
     private int randomPlay(Random random) {
         Twins twins = new Twins(differ());
+        // Below this level, only a difference leaves out the topics of a slave whose master is fenced for silence.
+        twins.both(new ChangeMembership(Membership.NONE.withFeatureLevel(Membership.FOURTH_FEATURE_LEVEL)));
         List<Registration> registrations = SmallWorld.registrations().generator(1_000).stream(random)
                 .limit(12)
                 .map(Shrinkable::value)

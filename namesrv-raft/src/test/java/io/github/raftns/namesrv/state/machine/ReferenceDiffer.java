@@ -59,7 +59,8 @@ final class ReferenceDiffer implements RegistrationDiffer {
         return broker.id().isMaster()
                 || (registration.actingMaster() != ActingMaster.UNSAID
                         && state.replicas.values().stream()
-                                .filter(replica -> !replica.isFenced())
+                                .filter(replica -> !replica.isFenced()
+                                        || replica.keepsTopicsWhileSilent(registration.actingMaster()))
                                 .filter(replica -> !replica.address().equals(broker.address()))
                                 .allMatch(replica -> replica.key().id().compareTo(broker.id()) >= 0));
     }
