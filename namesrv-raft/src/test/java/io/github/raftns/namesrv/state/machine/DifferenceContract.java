@@ -74,19 +74,28 @@ public interface DifferenceContract {
 
     @Test
     default void randomInterleavingsEndAsWithWholeTables() {
+        playSeeds(Membership.NEWEST_FEATURE_LEVEL, FenceCause.MERELY_SILENT);
+    }
+
+    /** Below level 4, only a difference leaves out the topics of a silent master's slave, so no broker is silent here. */
+    @Test
+    default void randomInterleavingsEndAsWithWholeTablesAtTheFirstFeatureLevel() {
+        playSeeds(Membership.FIRST_FEATURE_LEVEL, FenceCause.SEEMS_GONE);
+    }
+
+    private void playSeeds(int featureLevel, FenceCause fenceCause) {
         AtomicInteger moved = new AtomicInteger();
         JqwikSession.run(() -> {
             for (long seed = 1; seed <= 400; seed++) {
-                moved.addAndGet(randomPlay(new Random(seed)));
+                moved.addAndGet(randomPlay(new Random(seed), featureLevel, fenceCause));
             }
         });
         assertThat(moved.get()).as("bases that had moved").isGreaterThan(500);
     }
 
-    private int randomPlay(Random random) {
+    private int randomPlay(Random random, int featureLevel, FenceCause fenceCause) {
         Twins twins = new Twins(differ());
-        // Below this level, only a difference leaves out the topics of a slave whose master is fenced for silence.
-        twins.both(new ChangeMembership(Membership.NONE.withFeatureLevel(Membership.FOURTH_FEATURE_LEVEL)));
+        twins.both(new ChangeMembership(Membership.NONE.withFeatureLevel(featureLevel)));
         List<Registration> registrations = SmallWorld.registrations().generator(1_000).stream(random)
                 .limit(12)
                 .map(Shrinkable::value)
@@ -112,8 +121,8 @@ public interface DifferenceContract {
                     twins.both(new DropTopics(
                             broker.key(), twins.base(broker.key()), List.of(new TopicName("t" + random.nextInt(4)))));
                 case 7 ->
-                    twins.both(new FenceBroker(
-                            broker.key(), twins.epochOf(broker.key()), new Term(1), FenceCause.MERELY_SILENT, step));
+                    twins.both(
+                            new FenceBroker(broker.key(), twins.epochOf(broker.key()), new Term(1), fenceCause, step));
                 case 8 -> twins.both(new UnfenceBroker(broker.key(), twins.epochOf(broker.key()), new Term(1)));
                 default -> {
                     Optional<RegisterBroker> waiting = judged.remove(slot);

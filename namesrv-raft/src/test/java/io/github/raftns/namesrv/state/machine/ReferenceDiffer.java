@@ -60,7 +60,9 @@ final class ReferenceDiffer implements RegistrationDiffer {
                 || (registration.actingMaster() != ActingMaster.UNSAID
                         && state.replicas.values().stream()
                                 .filter(replica -> !replica.isFenced()
-                                        || replica.keepsTopicsWhileSilent(registration.actingMaster()))
+                                        || (replica.key().id().isMaster()
+                                                && replica.isFencedForSilence()
+                                                && registration.actingMaster() != ActingMaster.ENABLED))
                                 .filter(replica -> !replica.address().equals(broker.address()))
                                 .allMatch(replica -> replica.key().id().compareTo(broker.id()) >= 0));
     }
