@@ -160,7 +160,7 @@ final class OuterClientsE2E {
         return application.status("uniqueKey");
     }
 
-    /** A 4.x broker resets no offsets until each of the four queues has one, which a consumer commits after 10 s. */
+    /** A 4.x broker resets no offsets until all four queues have one, and a consumer first commits after 10 s. */
     private void awaitOffsetsOfAllQueues(StockBroker broker) {
         HostPort address = outside.atGateway(broker.address());
         await().atMost(AgentScenario.TIMEOUT).untilAsserted(() -> {
