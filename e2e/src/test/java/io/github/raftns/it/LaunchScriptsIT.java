@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.github.raftns.lab.process.Command;
 import io.github.raftns.lab.process.Scripts;
+import io.github.raftns.testkit.Processes;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -171,7 +172,7 @@ class LaunchScriptsIT {
             throws IOException, InterruptedException {
         List<String> command = new ArrayList<>(List.of(folderOf(script) + "/" + script));
         command.addAll(List.of(arguments));
-        ProcessBuilder builder = new ProcessBuilder(command);
+        ProcessBuilder builder = Processes.builder(command);
         builder.environment().put("JAVA_HOME", javaHome.toString());
         builder.environment().putAll(variables);
         return new Scripts(scratch).run(builder);

@@ -1,5 +1,6 @@
 package io.github.raftns.client.cli;
 
+import io.github.raftns.testkit.Processes;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -35,7 +36,7 @@ final class ClusterScript {
         command.addAll(List.of("--dir", directory.toString()));
         Path out = Files.createTempFile(scratch, "out", ".txt");
         Path err = Files.createTempFile(scratch, "err", ".txt");
-        ProcessBuilder builder = new ProcessBuilder(command)
+        ProcessBuilder builder = Processes.builder(command)
                 .directory(scratch.toFile())
                 .redirectOutput(out.toFile())
                 .redirectError(err.toFile());

@@ -2,6 +2,7 @@ package io.github.raftns.client.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.github.raftns.testkit.Processes;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -80,7 +81,7 @@ class LaunchScriptIT {
     }
 
     private static List<String> run(String script) throws IOException, InterruptedException {
-        ProcessBuilder builder = new ProcessBuilder("bash", "-c", script)
+        ProcessBuilder builder = Processes.builder("bash", "-c", script)
                 .directory(ClusterScript.ofProject().getParent().getParent().toFile())
                 .redirectErrorStream(true);
         builder.environment()

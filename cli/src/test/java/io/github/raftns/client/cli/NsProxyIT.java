@@ -18,6 +18,7 @@ import io.github.raftns.rpc.model.HostPort;
 import io.github.raftns.rpc.time.SystemTime;
 import io.github.raftns.rpc.transport.EventLoops;
 import io.github.raftns.testkit.FreePorts;
+import io.github.raftns.testkit.Processes;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
@@ -206,7 +207,7 @@ class NsProxyIT {
     }
 
     private static ProcessBuilder command(String listen, String cluster, Duration timeout) {
-        ProcessBuilder builder = new ProcessBuilder(
+        ProcessBuilder builder = Processes.builder(
                         Path.of(System.getProperty("raftns.basedir"), "bin", "ns")
                                 .toString(),
                         "proxy",

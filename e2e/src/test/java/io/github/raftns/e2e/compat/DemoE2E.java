@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.github.raftns.lab.process.Command;
 import io.github.raftns.lab.process.TestJvm;
 import io.github.raftns.testkit.Group;
+import io.github.raftns.testkit.Processes;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -108,7 +109,7 @@ final class DemoE2E {
 
     /** As in a terminal, it has its own process group, and does not ignore SIGINT even if this build does. */
     private static ProcessBuilder demo(String... arguments) {
-        ProcessBuilder builder = new ProcessBuilder(
+        ProcessBuilder builder = Processes.builder(
                 "setsid",
                 "env",
                 "--default-signal=INT",

@@ -7,6 +7,7 @@ import io.github.raftns.lab.rocketmq.ApplicationBuild;
 import io.github.raftns.lab.rocketmq.RocketmqVersion;
 import io.github.raftns.lab.rocketmq.StockHome;
 import io.github.raftns.testkit.Group;
+import io.github.raftns.testkit.Processes;
 import java.io.IOException;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
@@ -55,7 +56,7 @@ final class QuickStartE2E {
                 .map(block -> block.group(1))
                 .collect(Collectors.joining());
 
-        try (ScriptRun run = new ScriptRun(new ProcessBuilder("bash", "-c", ON_FAILURE + commands), top)) {
+        try (ScriptRun run = new ScriptRun(Processes.builder("bash", "-c", ON_FAILURE + commands), top)) {
             run.assertEndsWith(0, Duration.ofMinutes(8));
 
             LOG.info("The quick start printed:\n{}", run.output());

@@ -7,6 +7,7 @@ import io.github.raftns.lab.process.Scripts;
 import io.github.raftns.lab.process.TestJvm;
 import io.github.raftns.lab.rocketmq.ApplicationBuild;
 import io.github.raftns.testkit.Group;
+import io.github.raftns.testkit.Processes;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -37,9 +38,8 @@ final class ComposeExampleE2E {
             throws IOException, InterruptedException {
         String name = "ns-" + id;
         Path hosts = Files.writeString(scratch.resolve("hosts"), "127.0.0.1 ns-1\n127.0.0.2 ns-2\n127.0.0.3 ns-3\n");
-        ProcessBuilder node = new ProcessBuilder(PROJECT + "/bin/mqnamesrv", "-p");
+        ProcessBuilder node = Processes.builder(PROJECT + "/bin/mqnamesrv", "-p");
         Map<String, String> variables = node.environment();
-        variables.keySet().removeIf(key -> key.startsWith("RAFTNS_")); // a container inherits none
         services.map(name, "environment").forEach((key, value) -> variables.put(key.toString(), value.toString()));
         variables.put("RAFTNS_NODE_CLASSPATH", TestJvm.classPath());
         variables.put("RAFTNS_DEFAULT_DATA_DIR", scratch.resolve("data").toString());

@@ -1,5 +1,6 @@
 package io.github.raftns.lab.process;
 
+import io.github.raftns.testkit.Processes;
 import java.io.BufferedReader;
 import java.io.BufferedWriter;
 import java.io.IOException;
@@ -66,13 +67,11 @@ public final class ChildProcess {
 
     /** @param listener gets every line, on the reader thread, before any wait sees it */
     static ChildProcess start(ChildSpec spec, Consumer<String> listener) {
-        ProcessBuilder builder = new ProcessBuilder(spec.words());
+        ProcessBuilder builder = Processes.builder(spec.words());
         builder.directory(spec.directory().toFile());
         spec.errors()
                 .ifPresentOrElse(
                         errors -> builder.redirectError(errors.toFile()), () -> builder.redirectErrorStream(true));
-        // what the developer's shell says about some other RocketMQ must not reach this one
-        builder.environment().keySet().removeIf(key -> key.startsWith("ROCKETMQ_") || key.equals("NAMESRV_ADDR"));
         builder.environment().putAll(spec.environment());
         try {
             ChildProcess child = new ChildProcess(spec, builder.start(), listener);

@@ -1,5 +1,6 @@
 package io.github.raftns.lab.process;
 
+import io.github.raftns.testkit.Processes;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -30,7 +31,7 @@ public final class Scripts {
         Path file = TestJvm.projectDirectory().resolve("bin").resolve(script);
         List<String> command = new ArrayList<>(List.of(file.toString()));
         command.addAll(Arrays.asList(arguments));
-        ProcessBuilder builder = new ProcessBuilder(command);
+        ProcessBuilder builder = Processes.builder(command);
         String classPath = TestJvm.classPath();
         // A copy, because the scripts split their options at spaces, which the path of a checkout may contain.
         Path hosts = scratch.resolve("test-hosts");

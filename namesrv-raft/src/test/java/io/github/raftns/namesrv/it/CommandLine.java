@@ -1,6 +1,7 @@
 package io.github.raftns.namesrv.it;
 
 import io.github.raftns.client.cli.NsMain;
+import io.github.raftns.testkit.Processes;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
@@ -59,6 +60,6 @@ final class CommandLine {
                 "-Djdk.net.hosts.file=" + hosts,
                 main.getName()));
         command.addAll(List.of(arguments));
-        return new ProcessBuilder(command).redirectErrorStream(true);
+        return Processes.builder(command).redirectErrorStream(true);
     }
 }
