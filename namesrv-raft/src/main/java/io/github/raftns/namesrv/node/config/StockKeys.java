@@ -23,6 +23,7 @@ final class StockKeys {
             "disableNettyWorkerGroup",
             "maxReconnectIntervalTimeSeconds",
             "enableReconnectForGoAway",
+            "enableTransparentRetry",
             "scanAvailableNameSrv");
 
     static final List<String> OF_METRICS = List.of(

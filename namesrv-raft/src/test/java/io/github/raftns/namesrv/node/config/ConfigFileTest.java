@@ -135,6 +135,7 @@ class ConfigFileTest {
                         no effect: electMasterMaxRetryCount=
                         no effect: enableReconnectForGoAway=
                         no effect: enableShutdownGracefully=false
+                        no effect: enableTransparentRetry=
                         no effect: isProcessReadEvent=
                         no effect: isScanAvailableNameSrv=
                         no effect: jRaftControllerRPCAddr=
