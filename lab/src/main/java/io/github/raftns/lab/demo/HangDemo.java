@@ -100,7 +100,7 @@ final class HangDemo {
         out.printf("""
 
                 The nodes closed %s for sending after %s s. RocketMQ's own NameServer waits for a 120 s timeout.
-                Without the agent, a client learns of that at its next poll, 0 to 30 s later.
+                With either server, a client without the agent learns of it only at its next poll.
                 The agent avoids a hung broker without waiting for the route, also with RocketMQ's own NameServer.
 
                 This was one run with default settings. The client has settings that also save sends, such as
@@ -125,6 +125,7 @@ final class HangDemo {
             if (fenceSecond.isEmpty() && isFenced()) {
                 fenceSecond = OptionalInt.of(second);
                 out.println(">>> The nodes have closed " + HUNG + " for sending. Consumers keep its queues.");
+                out.println(">>> The producer without the agent gets this route at its next poll, within 30 s.");
             }
         }
         return fenceSecond;

@@ -86,7 +86,8 @@ final class RestartDemo {
         out.print("""
 
                 A stock NameServer has no routes until the brokers register again. A node keeps them on disk.
-                On both sides, a first send also fails if the client picks the server while it is still down.
+                On both sides, a first send also fails to connect if the client picks the server while it is down.
+                A node takes longer to start, so raftns usually has more of those failures.
                 """);
     }
 
