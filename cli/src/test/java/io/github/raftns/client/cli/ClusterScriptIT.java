@@ -68,6 +68,7 @@ class ClusterScriptIT {
                 "kill | 'kill' needs one node index",
                 "kill 1 2 | 'kill' needs one node index",
                 "start 1 | 'start' takes no node index",
+                "stop 2 | (got '2'); 'kill' and 'restart' act on one node",
                 "start --nodes many | --nodes needs a number",
                 "start --nodes 0 | --nodes must be 1 to 15",
                 "start --nodes=1=2 | --nodes needs a number, not '1=2'",
