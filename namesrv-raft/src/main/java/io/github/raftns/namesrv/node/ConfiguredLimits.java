@@ -1,6 +1,7 @@
 package io.github.raftns.namesrv.node;
 
 import io.github.raftns.namesrv.broker.liveness.LivenessLimits;
+import io.github.raftns.namesrv.broker.proposal.ProposalLimits;
 import io.github.raftns.namesrv.node.config.LivenessConfig;
 import io.github.raftns.namesrv.node.config.NodeConfig;
 import io.github.raftns.namesrv.node.config.SocketConfig;
@@ -9,13 +10,44 @@ import io.github.raftns.namesrv.replication.config.ReplicationLimits;
 import io.github.raftns.namesrv.replication.config.ReplicationTiming;
 import io.github.raftns.namesrv.replication.disk.DataDirectory;
 import io.github.raftns.namesrv.replication.lifecycle.DiskState;
+import io.github.raftns.namesrv.request.HandlerLimits;
+import io.github.raftns.namesrv.request.NodeInfo;
+import io.github.raftns.namesrv.request.admission.AdmissionLimits;
+import io.github.raftns.namesrv.server.watch.WatchLimits;
 import io.github.raftns.rpc.codec.BodyLimits;
+import io.github.raftns.rpc.model.HostPort;
 import io.github.raftns.rpc.server.ServerLimits;
+import java.util.Optional;
 import java.util.Set;
 
 /** Translates a {@link NodeConfig} into the limits of each component, keeping their defaults for everything else. */
 final class ConfiguredLimits {
     private ConfiguredLimits() {}
+
+    static NodeCore.Config core(NodeConfig config, DiskState disk) {
+        long heapBytes = Runtime.getRuntime().maxMemory();
+        return new NodeCore.Config(
+                new NodeInfo(
+                        disk.clusterId().orElseThrow().toString(),
+                        disk.history().orElseThrow(),
+                        config.self(),
+                        ProcessHandle.current().pid(),
+                        RunningBuild.VERSION,
+                        config.members(),
+                        config.outer().port()),
+                config.failover().isOn()
+                        ? Optional.of(new HostPort(
+                                config.self().remoting().host(),
+                                config.failover().port()))
+                        : Optional.empty(),
+                config.lifecycle().followsBrokers(),
+                liveness(config),
+                HandlerLimits.of(config.maxStaleness(), config.security().hostSharePercent()),
+                ProposalLimits.forHeap(heapBytes, config.tableBytesMax()),
+                AdmissionLimits.forHeap(heapBytes),
+                WatchLimits.forHeap(heapBytes),
+                bodies(config));
+    }
 
     static BodyLimits bodies(NodeConfig config) {
         BodyLimits defaults = BodyLimits.defaults();

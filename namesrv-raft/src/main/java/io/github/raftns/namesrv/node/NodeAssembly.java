@@ -1,20 +1,10 @@
 package io.github.raftns.namesrv.node;
 
-import io.github.raftns.namesrv.broker.address.AddressVerifier;
-import io.github.raftns.namesrv.broker.address.BrokerContacts;
-import io.github.raftns.namesrv.broker.address.ReplicaRoles;
 import io.github.raftns.namesrv.broker.failover.FailoverService;
-import io.github.raftns.namesrv.broker.liveness.LivenessService;
 import io.github.raftns.namesrv.broker.notify.BrokerNotifier;
 import io.github.raftns.namesrv.broker.notify.NoticeLimits;
 import io.github.raftns.namesrv.broker.probe.BrokerProbe;
-import io.github.raftns.namesrv.broker.probe.ProvenAddresses;
-import io.github.raftns.namesrv.broker.probe.SharedProber;
-import io.github.raftns.namesrv.broker.proposal.PendingTables;
-import io.github.raftns.namesrv.broker.proposal.ProposalLimits;
-import io.github.raftns.namesrv.broker.proposal.ProposalManager;
 import io.github.raftns.namesrv.broker.provisional.ProvisionalRoutes;
-import io.github.raftns.namesrv.broker.registration.DeletionGrace;
 import io.github.raftns.namesrv.metrics.Health;
 import io.github.raftns.namesrv.metrics.MetricsRegistry;
 import io.github.raftns.namesrv.metrics.NodeMetrics;
@@ -22,50 +12,32 @@ import io.github.raftns.namesrv.node.config.NodeConfig;
 import io.github.raftns.namesrv.replication.RaftReplication;
 import io.github.raftns.namesrv.replication.backup.BackupExports;
 import io.github.raftns.namesrv.replication.disk.DiskProbe;
-import io.github.raftns.namesrv.replication.forwarding.SubmitLimits;
-import io.github.raftns.namesrv.replication.forwarding.WriteSubmitter;
 import io.github.raftns.namesrv.replication.leadership.LeaderAge;
 import io.github.raftns.namesrv.replication.leadership.LeadershipWatch;
 import io.github.raftns.namesrv.replication.lifecycle.DiskState;
 import io.github.raftns.namesrv.replication.lifecycle.LifecycleStatus;
 import io.github.raftns.namesrv.replication.lifecycle.StorageState;
-import io.github.raftns.namesrv.request.HandlerLimits;
-import io.github.raftns.namesrv.request.NodeInfo;
 import io.github.raftns.namesrv.request.access.AccessControl;
-import io.github.raftns.namesrv.request.admission.AdmissionControl;
 import io.github.raftns.namesrv.request.admission.AdmissionLimits;
 import io.github.raftns.namesrv.request.health.DiskSpaceMonitor;
 import io.github.raftns.namesrv.request.health.DiskSyncMonitor;
-import io.github.raftns.namesrv.request.health.EventLoopLagMonitor;
 import io.github.raftns.namesrv.request.health.HealthCheck;
-import io.github.raftns.namesrv.request.health.IsolationMonitor;
 import io.github.raftns.namesrv.request.health.NodeCondition;
-import io.github.raftns.namesrv.request.health.PauseDetector;
 import io.github.raftns.namesrv.request.health.Watchdog;
-import io.github.raftns.namesrv.request.session.IdleSessions;
-import io.github.raftns.namesrv.request.session.SessionLimits;
 import io.github.raftns.namesrv.server.addresses.AddressList;
 import io.github.raftns.namesrv.server.addresses.StatusProbe;
-import io.github.raftns.namesrv.server.handler.ConnectedClients;
-import io.github.raftns.namesrv.server.handler.HandlerDependencies;
-import io.github.raftns.namesrv.server.handler.HandlerWiring;
+import io.github.raftns.namesrv.server.handler.Administration;
 import io.github.raftns.namesrv.server.handler.WorkerPool;
-import io.github.raftns.namesrv.server.watch.WatchLimits;
-import io.github.raftns.namesrv.server.watch.WatchManager;
 import io.github.raftns.namesrv.state.cluster.ClusterMember;
 import io.github.raftns.namesrv.state.cluster.FeatureGate;
-import io.github.raftns.namesrv.state.cluster.Member;
-import io.github.raftns.namesrv.state.command.EventHistory;
 import io.github.raftns.namesrv.state.command.Origin;
 import io.github.raftns.namesrv.state.inspect.LostBrokers;
-import io.github.raftns.namesrv.state.machine.StoredEvents;
-import io.github.raftns.namesrv.state.view.RouteView;
 import io.github.raftns.namesrv.state.view.RouteViewHolder;
 import io.github.raftns.rpc.client.ClientLimits;
 import io.github.raftns.rpc.client.RpcClient;
 import io.github.raftns.rpc.codec.FrameLimits;
-import io.github.raftns.rpc.codec.RegistrationBodyDecoder;
-import io.github.raftns.rpc.model.HostPort;
+import io.github.raftns.rpc.model.BrokerAddress;
+import io.github.raftns.rpc.model.BrokerName;
 import io.github.raftns.rpc.server.RpcServer;
 import io.github.raftns.rpc.time.SystemTime;
 import io.github.raftns.rpc.transport.EventLoops;
@@ -73,17 +45,20 @@ import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.Set;
+import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
 import org.slf4j.LoggerFactory;
 
 /**
- * Creates the components of one runtime and connects them to each other. It starts none of their work:
- * {@link NodeRuntime} does that, and closes them.
+ * Creates the threads, sockets, disk monitors and JRaft group of one runtime, and gives them to its {@link NodeCore}. It
+ * starts none of their work: {@link NodeRuntime} does that, and closes them.
  *
  * <p>All fields are final, so any thread may read them.
  */
@@ -127,9 +102,7 @@ final class NodeAssembly {
     /** Separate, so that no election waits for registrations. */
     final SystemTime failoverTime = new SystemTime("raftns-failover");
 
-    final ConnectedClients clients = new ConnectedClients();
-
-    final EventLoops loops;
+    private final EventLoops loops;
     final WorkerPool workers;
     final MetricsRegistry registry;
     final NodeMetrics metrics;
@@ -146,34 +119,20 @@ final class NodeAssembly {
     private final RpcClient probeClient;
     final RpcClient memberClient;
 
-    private final AddressVerifier brokerAddresses;
     final BrokerNotifier notifier;
     final AddressList addresses;
     private final BrokerProbe probe;
-    private final SharedProber prober;
-    private final ProvenAddresses proven;
-    final LivenessService liveness;
-    final FailoverService failover;
-    private final PendingTables pendingTables;
-    final ProposalManager proposals;
-    private final WriteSubmitter submitter;
-    final IdleSessions idleSessions;
-    final WatchManager watches;
-    final DeletionGrace deletions;
+    final NodeCore core;
 
-    final EventLoopLagMonitor loopLag;
     final Watchdog watchdog;
     final DiskSpaceMonitor space;
     final DiskSyncMonitor syncs;
-    final IsolationMonitor isolation;
-    final PauseDetector pauses;
 
     final ClusterMembers members;
     final BackupExports backups;
     final MemberState memberState;
 
     final StorageWatch storage;
-    final Optional<ProvisionalRoutes> provisional;
     final DiskState disk;
 
     /** @param disk an intact directory */
@@ -204,7 +163,7 @@ final class NodeAssembly {
                 time,
                 time,
                 context.network());
-        lostBrokers = new LostBrokers(this::events, time::millis);
+
         members = new ClusterMembers(config, views, replication.addresses());
         backups = new BackupExports(
                 config.dataDirectory(),
@@ -217,21 +176,8 @@ final class NodeAssembly {
         leaderAge = () -> replication.leaderContact().ageMillis().orElse(-1);
 
         brokerClient = new RpcClient(loops, time, BROKER_CLIENT_LIMITS, security.towardsBrokers());
-        brokerAddresses = new AddressVerifier(
-                new AddressVerifier.Ports(
-                        this::otherMembers,
-                        replication.failoverPeers(),
-                        new BrokerContacts(time, this::routedView),
-                        this::replicaRoles,
-                        time),
-                ConfiguredLimits.liveness(config).timeout());
         notifier = new BrokerNotifier(
-                leadership,
-                (name, asked) -> brokerAddresses.verify(views.view(), name, asked),
-                brokerClient,
-                time,
-                metrics,
-                NoticeLimits.DEFAULT);
+                leadership, this::verifyAddresses, brokerClient, time, metrics, NoticeLimits.DEFAULT);
         probeClient = new RpcClient(
                 loops, time, BROKER_CLIENT_LIMITS.withPendingMax(PROBES_PENDING_MAX), security.towardsBrokers());
 
@@ -239,148 +185,38 @@ final class NodeAssembly {
         addresses = new AddressList(members::joined, new StatusProbe(memberClient, time), time);
         probe = new BrokerProbe(probeClient, time, time, PROBE_REDIAL);
 
-        // Each of these methods reads only fields that are assigned above its call.
-        marked = new MarkedStates(replication.digests(), time);
-        loopLag = new EventLoopLagMonitor(loops.threads(), time);
-        prober = new SharedProber(probe, loopLag, time);
-        proven = new ProvenAddresses(new ReachableAddressFile(config.dataDirectory(), diskTime));
-        liveness = newLivenessService();
-        failover = newFailoverService();
-        pendingTables = new PendingTables(time);
-        proposals = newProposalManager();
-        submitter = newWriteSubmitter();
-        idleSessions = new IdleSessions(
-                new IdleSessions.Ports(views, leadership, replication.proposer(), time, time, metrics),
-                SessionLimits.DEFAULT);
-        watchdog = new Watchdog(watchdogTime, metrics, config.health().stuckAfter());
-        space = newDiskSpaceMonitor();
-        isolation = new IsolationMonitor(
-                leaderAge, config.maxStaleness(), config.lifecycle().followsBrokers(), metrics);
-        memberState = new MemberState(isolation::isIsolated);
-        pauses = new PauseDetector(time);
-        watches = newWatchManager();
-        deletions = new DeletionGrace(time);
-        storage = newStorageWatch();
-        syncs = new DiskSyncMonitor(new DiskProbe(config.dataDirectory())::whyNotSynced, time);
-        provisional = config.lifecycle().followsBrokers()
-                ? Optional.of(new ProvisionalRoutes(
-                        new ProvisionalRoutes.Ports(
-                                views,
-                                replication::stateSnapshot,
-                                watches::notifyOfAll,
-                                brokerAddresses.contacts(),
-                                provisionalTime,
-                                time,
-                                time),
-                        ConfiguredLimits.liveness(config).timeout(),
-                        config.tableBytesMax()))
-                : Optional.empty();
-    }
-
-    private RouteView routedView() {
-        return provisional.map(ProvisionalRoutes::view).orElseGet(views::view);
-    }
-
-    private List<Member> otherMembers() {
-        return members.joined().stream()
-                .filter(member -> !member.id().equals(config.self().id()))
-                .toList();
-    }
-
-    private LivenessService newLivenessService() {
-        return new LivenessService(
-                new LivenessService.Ports(
-                        config.self().id(),
-                        members::joined,
-                        new ViewBrokerDirectory(views),
-                        leadership,
-                        replication.forwarder(),
-                        replication.proposer(),
-                        replication.barrier(),
-                        prober,
-                        loopLag,
-                        proven,
-                        brokerAddresses.contacts(),
-                        livenessTime,
-                        time,
-                        livenessTime,
-                        metrics),
-                ConfiguredLimits.liveness(config));
-    }
-
-    private ReplicaRoles replicaRoles() {
-        return failover.roles();
-    }
-
-    private FailoverService newFailoverService() {
-        return new FailoverService(
-                new FailoverService.Ports(
-                        config.self().id(),
+        core = new NodeCore(
+                ConfiguredLimits.core(config, disk),
+                new NodeCore.Raft(
                         views,
                         leadership,
                         leaderAge,
-                        replication.failoverPeers(),
-                        brokerAddresses,
+                        members::joined,
                         replication.proposer(),
                         replication.barrier(),
-                        prober,
-                        proven,
-                        notifier::ask,
-                        loopLag,
-                        failoverTime,
-                        time,
-                        time,
-                        metrics),
-                config.tableBytesMax());
-    }
-
-    private ProposalManager newProposalManager() {
-        return new ProposalManager(
-                new ProposalManager.Ports(
-                        views,
-                        leadership,
-                        replication.proposer(),
-                        replication.barrier(),
-                        liveness,
-                        pendingTables,
-                        time,
-                        time,
-                        this::onProposalThread,
-                        metrics),
-                ProposalLimits.forHeap(Runtime.getRuntime().maxMemory(), config.tableBytesMax()));
-    }
-
-    private void onProposalThread(Runnable task) {
-        proposalTime.after(Duration.ZERO, task);
-    }
-
-    private WriteSubmitter newWriteSubmitter() {
-        return new WriteSubmitter(
-                new WriteSubmitter.Ports(
-                        config.self().id(),
-                        leadership,
-                        proposals,
                         replication.forwarder(),
-                        replication.barrier(),
-                        time,
-                        time,
+                        replication.failoverPeers(),
+                        replication::stateSnapshot),
+                new NodeCore.Threads(
+                        /* clock= */ time,
+                        /* wallClock= */ time,
+                        /* timer= */ time,
+                        livenessTime,
+                        failoverTime,
+                        watchTime,
+                        provisionalTime,
                         this::onProposalThread,
-                        metrics),
-                SubmitLimits.DEFAULT);
-    }
+                        workers,
+                        loops.threads()),
+                new NodeCore.BrokerConnections(
+                        probe, new ReachableAddressFile(config.dataDirectory(), diskTime), notifier::ask),
+                metrics);
 
-    private StorageWatch newStorageWatch() {
-        RestartDelay restart = new RestartDelay(
-                config.self().id(),
-                () -> members.membership().voters().stream()
-                        .map(ClusterMember::id)
-                        .toList(),
-                () -> memberState.status().leaderReachable());
-        return new StorageWatch(context, disk, replication, restart);
-    }
-
-    private DiskSpaceMonitor newDiskSpaceMonitor() {
-        return new DiskSpaceMonitor(
+        lostBrokers = new LostBrokers(core::events, time::millis);
+        marked = new MarkedStates(replication.digests(), time);
+        watchdog = new Watchdog(watchdogTime, metrics, config.health().stuckAfter());
+        memberState = new MemberState(core.isolation()::isIsolated);
+        space = new DiskSpaceMonitor(
                 new DiskSpaceMonitor.Ports(
                         new DiskProbe(config.dataDirectory())::usableBytes,
                         () -> leadership.current().isLeader(),
@@ -388,14 +224,22 @@ final class NodeAssembly {
                         diskTime,
                         metrics),
                 config.health().minFreeBytes());
+        RestartDelay restart = new RestartDelay(
+                config.self().id(),
+                () -> members.membership().voters().stream()
+                        .map(ClusterMember::id)
+                        .toList(),
+                () -> memberState.status().leaderReachable());
+        storage = new StorageWatch(context, disk, replication, restart);
+        syncs = new DiskSyncMonitor(new DiskProbe(config.dataDirectory())::whyNotSynced, time);
     }
 
-    private WatchManager newWatchManager() {
-        return new WatchManager(
-                views.view(),
-                new WatchManager.Ports(watchTime, time, isolation::isIsolated, metrics),
-                WatchLimits.forHeap(Runtime.getRuntime().maxMemory()),
-                config.security().hostSharePercent());
+    private CompletionStage<Set<BrokerAddress>> verifyAddresses(BrokerName name, Collection<BrokerAddress> asked) {
+        return core.addresses().verify(views.view(), name, asked);
+    }
+
+    private void onProposalThread(Runnable task) {
+        proposalTime.after(Duration.ZERO, task);
     }
 
     InitialSettings initialSettings(BooleanSupplier caughtUp) {
@@ -421,7 +265,7 @@ final class NodeAssembly {
             throws IOException {
         return RpcServer.bind(
                 address,
-                HandlerWiring.createRouter(dependencies(requestMetrics, access), handlerLimits(), clients),
+                core.remotingRouter(administration(access), requestMetrics),
                 ConfiguredLimits.server(config),
                 loops,
                 security.remoting,
@@ -431,18 +275,17 @@ final class NodeAssembly {
     RpcServer bindController(int port) throws IOException {
         return RpcServer.bind(
                 new InetSocketAddress(config.bindAddress(), port),
-                HandlerWiring.createControllerRouter(dependencies(metrics, security.access), handlerLimits(), failover),
+                core.controllerRouter(administration(security.access)),
                 ConfiguredLimits.server(config),
                 loops,
                 security.remoting,
                 () -> OpenFiles.ofProcess().controllerConnections(views.view().brokerCount(), failoverReplicas()));
     }
 
-    /** The outer port has its own handlers, and so its own limits on the requests in flight. */
     RpcServer bindOuter() throws IOException {
         return RpcServer.bind(
                 new InetSocketAddress(config.bindAddress(), config.outer().port()),
-                HandlerWiring.createOuterRouter(dependencies(metrics, security.access), handlerLimits(), clients),
+                core.outerRouter(administration(security.access)),
                 ConfiguredLimits.outerServer(config),
                 loops,
                 security.remoting,
@@ -469,59 +312,8 @@ final class NodeAssembly {
                 .sum();
     }
 
-    private HandlerLimits handlerLimits() {
-        return HandlerLimits.of(config.maxStaleness(), config.security().hostSharePercent());
-    }
-
-    private HandlerDependencies dependencies(NodeMetrics requestMetrics, AccessControl access) {
-        return new HandlerDependencies(
-                new NodeInfo(
-                        disk.clusterId().orElseThrow().toString(),
-                        disk.history().orElseThrow(),
-                        config.self(),
-                        ProcessHandle.current().pid(),
-                        RunningBuild.VERSION,
-                        config.members(),
-                        config.outer().port()),
-                new ConfiguredNode(config),
-                views,
-                leadership,
-                leaderAge,
-                this::condition,
-                access,
-                context.admin(),
-                submitter,
-                pendingTables,
-                replication.barrier(),
-                liveness,
-                isolation,
-                pauses,
-                loopLag,
-                marked,
-                this::events,
-                proposals::refusedReportsOf,
-                watches,
-                deletions,
-                new RegistrationBodyDecoder(ConfiguredLimits.bodies(config)),
-                new AdmissionControl(
-                        AdmissionLimits.forHeap(Runtime.getRuntime().maxMemory()), requestMetrics),
-                time,
-                time,
-                workers,
-                requestMetrics,
-                provisional,
-                brokerAddresses,
-                config.failover().isOn()
-                        ? Optional.of(new HostPort(
-                                config.self().remoting().host(),
-                                config.failover().port()))
-                        : Optional.empty(),
-                failover::groups,
-                failover);
-    }
-
-    EventHistory events() {
-        return new StoredEvents(replication.stateSnapshot());
+    private Administration administration(AccessControl access) {
+        return new Administration(access, new ConfiguredNode(config), this::condition, context.admin(), marked);
     }
 
     /** Collects the problems that {@code ns status} shows for this node. */
@@ -529,15 +321,15 @@ final class NodeAssembly {
         List<String> troubles = new ArrayList<>(memberState.status().alarms());
         Optional<String> notReady = whyNotReady();
         notReady.ifPresent(troubles::add);
-        if (liveness.selfPreservationOn()) {
+        if (core.liveness().selfPreservationOn()) {
             troubles.add("so many brokers would go at once that none is fenced, and leases run once more");
         }
-        troubles.addAll(proposals.troubles());
-        if (config.failover().isOn() && !failover.isLevelReached()) {
+        troubles.addAll(core.proposals().troubles());
+        if (config.failover().isOn() && !core.failover().isLevelReached()) {
             troubles.add(FailoverService.NEEDS_FINALIZE);
         }
         security.expiredRaftCertificate().ifPresent(troubles::add);
-        if (hasProvisionalRoutes()) {
+        if (core.hasProvisionalRoutes()) {
             troubles.add(ProvisionalRoutes.TROUBLE);
         }
         config.missingController().ifPresent(troubles::add);
@@ -548,7 +340,7 @@ final class NodeAssembly {
         }
         return new NodeCondition(
                 notReady.isEmpty() && health.live(),
-                hasProvisionalRoutes(),
+                core.hasProvisionalRoutes(),
                 troubles,
                 Stream.of(
                                 memberState.status().warnings().stream(),
@@ -572,10 +364,6 @@ final class NodeAssembly {
         return storage.whyUnwritable().or(space::whyNotReady).or(memberState::whyNotReady);
     }
 
-    boolean hasProvisionalRoutes() {
-        return provisional.filter(ProvisionalRoutes::isInUse).isPresent();
-    }
-
     /** Tells the watchdog which threads must make progress. Call it once, after replication has started. */
     void registerHealthChecks() {
         int number = 0;
@@ -588,7 +376,9 @@ final class NodeAssembly {
         watchdog.watch("controller", HealthCheck.echo(this::onProposalThread));
         watchdog.watch("failover", HealthCheck.echo(task -> failoverTime.after(Duration.ZERO, task)));
         watchdog.watch("watch", HealthCheck.echo(task -> watchTime.after(Duration.ZERO, task)));
-        provisional.ifPresent(routes -> watchdog.watch("provisional routes", HealthCheck.echo(routes::execute)));
+        if (config.lifecycle().followsBrokers()) {
+            watchdog.watch("provisional routes", HealthCheck.echo(task -> provisionalTime.after(Duration.ZERO, task)));
+        }
         watchdog.watch("apply", HealthCheck.of(replication.work().applying()));
         watchdog.watch("log write", HealthCheck.of(replication.work().logWrites()));
         watchdog.watch("state write", HealthCheck.of(replication.work().stateWrites()));

@@ -170,7 +170,7 @@ final class NodeGauges {
         metrics.gauge(
                 "raftns.routes.provisional",
                 "1 while this node routes by what brokers have told it without a quorum",
-                () -> parts.hasProvisionalRoutes() ? 1 : 0);
+                () -> parts.core.hasProvisionalRoutes() ? 1 : 0);
         metrics.gauge(
                 "raftns.old.wipes",
                 "Broker names whose write permission was wiped over an hour ago, without drains",
@@ -194,7 +194,7 @@ final class NodeGauges {
                         .count());
         // A follower may not hear every broker.
         Supplier<GroupReport> ofLeader = () -> new GroupReport(
-                parts.leadership.current().isLeader() ? parts.failover.groups() : List.of(), parts.views.view());
+                parts.leadership.current().isLeader() ? parts.core.failover().groups() : List.of(), parts.views.view());
         metrics.gauge(
                 "raftns.failover.groups.without.master",
                 "Failover groups without a live master; 0 unless this node leads",
@@ -206,8 +206,8 @@ final class NodeGauges {
     }
 
     private static void registerApplications(NodeAssembly parts) {
-        Supplier<List<BrokerApplications>> brokers =
-                () -> new BrokerUseCount(parts.views.view()).count(parts.clients.profiles());
+        Supplier<List<BrokerApplications>> brokers = () -> new BrokerUseCount(parts.views.view())
+                .count(parts.core.clients().profiles());
         Function<BrokerApplications, Map<String, String>> labels = broker -> Map.of("broker", broker.getBroker());
         parts.registry.gauges(
                 "raftns.broker.applications",
@@ -229,11 +229,11 @@ final class NodeGauges {
         metrics.gauge(
                 "raftns.isolated",
                 "1 while this node has had no leader for raft.maxStaleness",
-                () -> parts.isolation.isIsolated() ? 1 : 0);
+                () -> parts.core.isolation().isIsolated() ? 1 : 0);
         metrics.gauge(
                 "raftns.self.preservation",
                 "1 while this leader fences no broker because too many are silent at once",
-                () -> parts.liveness.selfPreservationOn() ? 1 : 0);
+                () -> parts.core.liveness().selfPreservationOn() ? 1 : 0);
         metrics.gauge(
                 "raftns.controller.missing",
                 "1 if the configuration sets enableControllerInNamesrv=true, but no raft.controllerPort",
@@ -290,7 +290,9 @@ final class NodeGauges {
 
     private static void registerLoad(NodeMetrics metrics, NodeAssembly parts) {
         metrics.gauge(
-                "raftns.watched.topics", "Topics named by watches, plus one for each watch", parts.watches::weight);
+                "raftns.watched.topics",
+                "Topics named by watches, plus one for each watch",
+                parts.core.watches()::weight);
         metrics.gauge(
                 "raftns.connections.limit",
                 "Connections that the remoting port may have, by the limit on open files",
@@ -303,11 +305,11 @@ final class NodeGauges {
         metrics.gauge(
                 "raftns.registrations.in.flight",
                 "Registrations queued or in progress in the leader's write path",
-                parts.proposals::inFlight);
+                parts.core.proposals()::inFlight);
         metrics.gauge(
                 "raftns.desk.registrations",
                 deprecatedFor("raftns_registrations_in_flight"),
-                parts.proposals::inFlight);
+                parts.core.proposals()::inFlight);
     }
 
     private static void registerDurations(MetricsRegistry registry, NodeAssembly parts) {
@@ -320,7 +322,7 @@ final class NodeGauges {
         registry.histogram(
                 "raftns.proposal.queue.duration.seconds",
                 "Time that a request waited for the thread on which the leader decides about writes",
-                parts.proposals.queueDurations());
+                parts.core.proposals().queueDurations());
         registry.histogram(
                 "raftns.commit.duration.seconds",
                 "Time from a proposal of this leader until it was applied here, or its outcome became unknown",

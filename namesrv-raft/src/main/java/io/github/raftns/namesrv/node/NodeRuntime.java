@@ -1,6 +1,5 @@
 package io.github.raftns.namesrv.node;
 
-import io.github.raftns.namesrv.broker.proposal.RowPurger;
 import io.github.raftns.namesrv.node.config.NodeConfig;
 import io.github.raftns.namesrv.replication.RaftGroup;
 import io.github.raftns.namesrv.replication.ReplicationNotStarted;
@@ -11,8 +10,6 @@ import io.github.raftns.namesrv.replication.lifecycle.RaftRuntime;
 import io.github.raftns.namesrv.replication.lifecycle.RaftStatus;
 import io.github.raftns.namesrv.replication.lifecycle.StorageState;
 import io.github.raftns.namesrv.request.health.DiskSyncMonitor;
-import io.github.raftns.namesrv.request.health.EventLoopLagMonitor;
-import io.github.raftns.namesrv.request.health.IsolationMonitor;
 import io.github.raftns.namesrv.server.console.Console;
 import io.github.raftns.namesrv.server.console.MemberRequests;
 import io.github.raftns.namesrv.server.http.Readiness;
@@ -81,9 +78,9 @@ final class NodeRuntime implements RaftRuntime {
         this.startup = new StartupGate(parts, port);
         this.console = new Console.Serving(
                 parts.views::view,
-                parts::events,
+                parts.core::events,
                 parts.lostBrokers,
-                parts.clients::brokerVersions,
+                parts.core.clients()::brokerVersions,
                 new MemberRequests(
                         new ConnectionCache(parts.memberClient, parts.time),
                         config.self(),
@@ -128,20 +125,14 @@ final class NodeRuntime implements RaftRuntime {
         // Listen before replication starts: a listener is not told of earlier changes.
         parts.leadership.onChange(this::leadershipChanged);
         toClose.push(parts.marked::close); // closed after replication, whose apply thread adds handles until it stops
-        ViewPublisher publisher = new ViewPublisher(
-                parts.views,
-                parts.marked,
-                parts.notifier,
-                parts.watches,
-                parts.deletions,
-                parts.failover,
-                parts.storage,
-                parts.context);
+        ViewPublisher publisher =
+                new ViewPublisher(parts.views, parts.marked, parts.notifier, parts.core, parts.storage, parts.context);
         try {
             if (readOnly) {
                 parts.replication.startReadOnly(publisher);
             } else {
-                parts.replication.start(publisher, parts.proposals, parts.liveness, parts.failover);
+                parts.replication.start(
+                        publisher, parts.core.proposals(), parts.core.liveness(), parts.core.failover());
             }
         } catch (ReplicationNotStarted refused) {
             throw new CannotRun(refused.getMessage(), refused);
@@ -151,16 +142,8 @@ final class NodeRuntime implements RaftRuntime {
     }
 
     private void startPeriodicTasks() {
-        toClose.push(parts.liveness.start()::cancel);
-        toClose.push(parts.idleSessions.start()::cancel);
-        RowPurger purger = new RowPurger(parts.views, parts.leadership, parts.replication.proposer(), parts.time);
-        toClose.push(purger.start(parts.time)::cancel);
+        toClose.push(parts.core.start()::cancel);
         toClose.push(parts.addresses.start(parts.time)::cancel);
-        toClose.push(parts.pauses.start(parts.time)::cancel);
-        toClose.push(parts.time.every(EventLoopLagMonitor.INTERVAL, parts.loopLag::sample)::cancel);
-        toClose.push(parts.time.every(IsolationMonitor.INTERVAL, this::checkIsolation)::cancel);
-        parts.provisional.ifPresent(
-                routes -> toClose.push(routes.start(this::isWithoutLeader, parts.leaderAge::millis)::cancel));
         toClose.push(parts.diskTime.every(CONTACT_SAVE_INTERVAL, this::saveLeaderContact)::cancel);
         toClose.push(parts.initialSettings(parts.memberState::hasCaughtUp).start()::cancel);
     }
@@ -342,18 +325,5 @@ final class NodeRuntime implements RaftRuntime {
                 && age.getAsLong() < CONTACT_SAVE_INTERVAL.toMillis() * 2) {
             parts.leaderContactFile.write(parts.time.millis() - age.getAsLong());
         }
-    }
-
-    /** Before the port opens there are no clients to disconnect. */
-    private void checkIsolation() {
-        if (port.opened().isDone()) {
-            parts.isolation.check();
-        }
-    }
-
-    private boolean isWithoutLeader() {
-        return port.hasOpened()
-                && parts.isolation.isLeaderSilent()
-                && !parts.leadership.current().hasLeader();
     }
 }

@@ -90,8 +90,7 @@ final class RemotingPort {
             if (parts.config.outer().isOn()) {
                 servers.add(parts.bindOuter());
             }
-            // A leader without the controller port elects too, by the heartbeats that reach the other members.
-            parts.failover.start();
+            parts.core.portsOpened();
             LOG.info(
                     "event=serving node={} address={} index={} reason=\"{}\"",
                     parts.config.self().id(),

@@ -101,7 +101,8 @@ final class StartupGate {
     /** A node that cannot write cannot catch up either, so waiting would not make its state newer. */
     private Duration oldestStateToServe() {
         Duration configured = parts.config.serveStaleFor();
-        return parts.provisional.isPresent() || (parts.storage.whyUnwritable().isPresent() && !configured.isZero())
+        return parts.config.lifecycle().followsBrokers()
+                        || (parts.storage.whyUnwritable().isPresent() && !configured.isZero())
                 ? StaleStart.ANY_AGE
                 : configured;
     }

@@ -1,17 +1,13 @@
 package io.github.raftns.namesrv.node;
 
-import io.github.raftns.namesrv.broker.failover.FailoverService;
 import io.github.raftns.namesrv.broker.notify.BrokerNotifier;
-import io.github.raftns.namesrv.broker.registration.DeletionGrace;
 import io.github.raftns.namesrv.replication.apply.StateListener;
-import io.github.raftns.namesrv.server.watch.WatchManager;
 import io.github.raftns.namesrv.state.cluster.ClusterMember;
 import io.github.raftns.namesrv.state.cluster.Membership;
 import io.github.raftns.namesrv.state.command.AppliedPoint;
 import io.github.raftns.namesrv.state.command.Event;
 import io.github.raftns.namesrv.state.command.RouteChange;
 import io.github.raftns.namesrv.state.inspect.EventText;
-import io.github.raftns.namesrv.state.machine.StateRows;
 import io.github.raftns.namesrv.state.view.RouteView;
 import io.github.raftns.namesrv.state.view.RouteViewHolder;
 import io.github.raftns.store.Reads;
@@ -22,8 +18,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Publishes a new route view for each change that replication applies, and passes the change on to watches, broker
- * notifications and the lifecycle. Runs on the apply thread.
+ * Passes each change that replication applies to the {@link NodeCore}, which publishes the route view, and then to
+ * broker notifications and the lifecycle. Runs on the apply thread.
  */
 final class ViewPublisher implements StateListener {
     private static final Logger LOG = LoggerFactory.getLogger(NameServerNode.class); // where operators find the events
@@ -31,9 +27,7 @@ final class ViewPublisher implements StateListener {
     private final RouteViewHolder views;
     private final MarkedStates marked;
     private final BrokerNotifier notifier;
-    private final WatchManager watches;
-    private final DeletionGrace deletions;
-    private final FailoverService failover;
+    private final NodeCore core;
     private final StorageWatch storage;
     private final NodeContext node;
 
@@ -41,29 +35,22 @@ final class ViewPublisher implements StateListener {
             RouteViewHolder views,
             MarkedStates marked,
             BrokerNotifier notifier,
-            WatchManager watches,
-            DeletionGrace deletions,
-            FailoverService failover,
+            NodeCore core,
             StorageWatch storage,
             NodeContext node) {
         this.storage = storage;
         this.views = views;
         this.marked = marked;
         this.notifier = notifier;
-        this.watches = watches;
-        this.deletions = deletions;
-        this.failover = failover;
+        this.core = core;
         this.node = node;
     }
 
     @Override
     public void applied(AppliedPoint point, List<RouteChange> changes) {
         RouteView before = views.view();
-        deletions.applied(changes);
-        views.publish(point, changes);
+        core.applied(point, changes);
         notifier.applied(before, changes);
-        watches.applied(before, changes, views.view());
-        failover.viewChanged();
         reportMembership(before);
     }
 
@@ -75,9 +62,7 @@ final class ViewPublisher implements StateListener {
     @Override
     public void reset(AppliedPoint point, Reads rows) {
         RouteView before = views.view();
-        views.reset(point, sink -> StateRows.forEach(rows, sink));
-        watches.reset(views.view());
-        failover.viewChanged();
+        core.reset(point, rows);
         reportMembership(before);
     }
 

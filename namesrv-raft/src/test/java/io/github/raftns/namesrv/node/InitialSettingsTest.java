@@ -138,7 +138,7 @@ class InitialSettingsTest {
         new InitialSettings(
                         new TreeMap<>(configured),
                         new InitialSettings.Ports(
-                                log.window(), leadership, () -> caughtUp, log, () -> Origin.NONE, time, warnings::add))
+                                log.views(), leadership, () -> caughtUp, log, () -> Origin.NONE, time, warnings::add))
                 .start();
     }
 

@@ -22,7 +22,7 @@ class ViewBrokerDirectoryTest {
         BrokerKey fenced = broker("a").identity().key();
         log.append(new FenceBroker(fenced, new Epoch(1), log.term(), FenceCause.MERELY_SILENT, 1));
 
-        assertThat(new ViewBrokerDirectory(log.window()).take().brokers())
+        assertThat(new ViewBrokerDirectory(log.views()).take().brokers())
                 .containsExactlyInAnyOrder(
                         new BrokerDirectory.Registered(
                                 fenced,
@@ -40,6 +40,6 @@ class ViewBrokerDirectoryTest {
                                 broker("b").registration().table().version(),
                                 0,
                                 null));
-        assertThat(new ViewBrokerDirectory(log.window()).at()).isEqualTo(new LogIndex(3));
+        assertThat(new ViewBrokerDirectory(log.views()).at()).isEqualTo(new LogIndex(3));
     }
 }

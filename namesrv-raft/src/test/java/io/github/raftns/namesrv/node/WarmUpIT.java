@@ -50,7 +50,7 @@ class WarmUpIT {
             asked.computeIfAbsent(call.header().code(), code -> new LongAdder()).increment();
             call.reply(Response.ok());
         })) {
-            int answered = warmUp(node, Duration.ofMinutes(1)).run(log.window().view());
+            int answered = warmUp(node, Duration.ofMinutes(1)).run(log.views().view());
 
             assertThat(answered).isPositive().isEqualTo((int)
                     asked.values().stream().mapToLong(LongAdder::sum).sum());
@@ -69,7 +69,7 @@ class WarmUpIT {
     void aNodeThatDoesNotAnswerHoldsNobodyUp() throws Exception {
         try (RpcServer node = node(call -> {})) {
             assertThatThrownBy(
-                            () -> warmUp(node, WarmUp.TIME_MAX).run(log.window().view()))
+                            () -> warmUp(node, WarmUp.TIME_MAX).run(log.views().view()))
                     .isInstanceOf(ExecutionException.class);
         }
     }

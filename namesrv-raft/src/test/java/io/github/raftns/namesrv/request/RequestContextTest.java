@@ -36,7 +36,7 @@ class RequestContextTest {
         RequestContextFactory contexts = new RequestContextFactory(
                 "n1",
                 AddressView.REGISTERED,
-                node.log.window()::view,
+                node.log.views()::view,
                 node.leadership,
                 () -> 0,
                 node.time,

@@ -11,9 +11,9 @@ import io.github.raftns.rpc.message.RequestHeader;
 import io.github.raftns.rpc.message.Response;
 import io.github.raftns.rpc.model.BrokerIdentity;
 import io.github.raftns.rpc.server.Call;
-import io.github.raftns.rpc.server.Ending;
 import io.github.raftns.rpc.server.Peer;
 import io.github.raftns.rpc.server.PeerAnswer;
+import io.github.raftns.rpc.server.RequestHandler;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -28,9 +28,24 @@ import java.util.function.Consumer;
 final class Channel implements Peer {
     private static final int VERSION = 479;
 
+    /** The broker at one end. */
+    public interface Client {
+        /** Returns its place in the network. */
+        int place();
+
+        /** Returns its present process. */
+        NodeTime time();
+
+        long now();
+
+        /** Called when it answers a node's probe on a connection. */
+        default void answersOnChannel() {}
+    }
+
     private final long id;
-    private final SimulatedBroker broker;
+    private final Client broker;
     private final SimulatedNode node;
+    private final RequestHandler port;
     private final NodeTime process;
     private final SimulatedNetwork.Stream toNode;
     private final SimulatedNetwork.Stream toBroker;
@@ -42,14 +57,15 @@ final class Channel implements Peer {
     private final Map<BrokerIdentity, Long> acknowledged = new HashMap<>();
     private final List<CompletableFuture<PeerAnswer>> questions = new ArrayList<>();
 
-    Channel(long id, SimulatedNetwork links, SimulatedBroker broker, SimulatedNode node) {
+    Channel(long id, SimulatedNetwork links, Client broker, SimulatedNode node, RequestHandler port) {
         this.id = id;
+        this.port = port;
         this.broker = broker;
         this.node = node;
         this.process = node.time();
         this.toNode = links.stream(broker.place(), node.number());
         this.toBroker = links.stream(node.number(), broker.place());
-        process.run(() -> node.opened(this));
+        process.run(() -> port.opened(this));
     }
 
     boolean isOpenAtNode() {
@@ -123,7 +139,7 @@ final class Channel implements Peer {
                 unanswered++;
             }
             arrived.run();
-            node.handle(call);
+            port.handle(call);
         }));
     }
 
@@ -152,8 +168,8 @@ final class Channel implements Peer {
     private void end(boolean byPeer) {
         if (openAtNode) {
             openAtNode = false;
-            List.copyOf(questions).forEach(word -> word.complete(PeerAnswer.UNKNOWN));
-            node.closed(this, new Ending(byPeer));
+            List.copyOf(questions).forEach(reply -> reply.complete(PeerAnswer.UNKNOWN));
+            port.closed(this, node.ending(byPeer));
             toBroker.send(() -> openAtBroker = false);
         }
     }
@@ -216,24 +232,24 @@ final class Channel implements Peer {
 
     @Override
     public CompletionStage<PeerAnswer> ask(OutgoingRequest request, Duration timeout) {
-        CompletableFuture<PeerAnswer> word = new CompletableFuture<>();
+        CompletableFuture<PeerAnswer> reply = new CompletableFuture<>();
         if (!openAtNode) {
-            word.complete(PeerAnswer.UNKNOWN);
-            return word;
+            reply.complete(PeerAnswer.UNKNOWN);
+            return reply;
         }
         questions.removeIf(CompletableFuture::isDone);
-        questions.add(word);
-        process.after(timeout, () -> word.complete(PeerAnswer.SILENT));
+        questions.add(reply);
+        process.after(timeout, () -> reply.complete(PeerAnswer.SILENT));
         NodeTime asked = broker.time();
         toBroker.send(() -> {
             if (openAtBroker) {
                 asked.run(() -> {
                     broker.answersOnChannel();
-                    toNode.send(() -> process.run(() -> word.complete(node.answer(id))));
+                    toNode.send(() -> process.run(() -> reply.complete(node.answer(id))));
                 });
             }
         });
-        return word;
+        return reply;
     }
 
     @Override

@@ -76,7 +76,7 @@ final class FaultyPorts {
     }
 
     /** Passes on what needs no term, and does something else with what names one. */
-    static Proposer verdicts(Proposer real, BiFunction<Command, Term, CompletionStage<Outcome>> instead) {
+    static Proposer withTerm(Proposer real, BiFunction<Command, Term, CompletionStage<Outcome>> instead) {
         return new Proposer() {
             @Override
             public CompletionStage<Outcome> propose(Command command, Origin origin) {
@@ -94,7 +94,7 @@ final class FaultyPorts {
         return new NodeOverrides() {
             @Override
             public Proposer proposer(Proposer real) {
-                return verdicts(
+                return withTerm(
                         real,
                         (command, term) -> kind.isInstance(command)
                                 ? CompletableFuture.completedStage(new Outcome.Unknown("lost"))
@@ -106,17 +106,17 @@ final class FaultyPorts {
     static NodeOverrides clock(double rate) {
         return new NodeOverrides() {
             @Override
-            public MonotonicClock livenessClock(SimulatedNode node, NodeTime real) {
+            public MonotonicClock clock(SimulatedNode node, NodeTime real) {
                 long origin = real.nanoTime();
                 return () -> origin + (long) ((real.nanoTime() - origin) * rate);
             }
         };
     }
 
-    static NodeOverrides roll(int divisor, int factor) {
+    static NodeOverrides scaledLeases(int divisor, int factor) {
         return new NodeOverrides() {
             @Override
-            public BrokerDirectory roll(BrokerDirectory real) {
+            public BrokerDirectory directory(BrokerDirectory real) {
                 return new BrokerDirectory() {
                     @Override
                     public Snapshot take() {
@@ -266,11 +266,11 @@ final class FaultyPorts {
     }
 
     /** A leader that makes something else of what comes. */
-    interface Desk {
+    interface FaultyLeader {
         CompletionStage<Outcome> handle(LeaderApi real, Proposer proposer, RouteView shown, LeaderRequest request);
     }
 
-    static LeaderApi desk(Desk change, LeaderApi real, Proposer proposer, RouteViewHolder views) {
+    static LeaderApi leaderApi(FaultyLeader change, LeaderApi real, Proposer proposer, RouteViewHolder views) {
         return new LeaderApi() {
             @Override
             public CompletionStage<Outcome> handle(LeaderRequest request) {
@@ -286,40 +286,40 @@ final class FaultyPorts {
 
     /** The eviction as if it had been reached on the registration that stands. */
     static Command ofPresentEpoch(Command command, RouteView before) {
-        if (command instanceof ExpireBroker verdict && before.replica(verdict.broker()) != null) {
+        if (command instanceof ExpireBroker eviction && before.replica(eviction.broker()) != null) {
             return new ExpireBroker(
-                    verdict.broker(), before.replica(verdict.broker()).epoch(), verdict.term());
+                    eviction.broker(), before.replica(eviction.broker()).epoch(), eviction.term());
         }
-        if (command instanceof FenceBroker verdict && before.replica(verdict.broker()) != null) {
+        if (command instanceof FenceBroker eviction && before.replica(eviction.broker()) != null) {
             return new FenceBroker(
-                    verdict.broker(),
-                    before.replica(verdict.broker()).epoch(),
-                    verdict.term(),
-                    verdict.cause(),
-                    verdict.leaderTimeMillis());
+                    eviction.broker(),
+                    before.replica(eviction.broker()).epoch(),
+                    eviction.term(),
+                    eviction.cause(),
+                    eviction.leaderTimeMillis());
         }
         return command;
     }
 
     /** The eviction as if it had been reached in the term of its entry. */
     static Command ofPresentTerm(Command command, Term term) {
-        if (command instanceof ExpireBroker verdict) {
-            return new ExpireBroker(verdict.broker(), verdict.epoch(), term);
+        if (command instanceof ExpireBroker eviction) {
+            return new ExpireBroker(eviction.broker(), eviction.epoch(), term);
         }
-        if (command instanceof FenceBroker verdict) {
+        if (command instanceof FenceBroker eviction) {
             return new FenceBroker(
-                    verdict.broker(), verdict.epoch(), term, verdict.cause(), verdict.leaderTimeMillis());
+                    eviction.broker(), eviction.epoch(), term, eviction.cause(), eviction.leaderTimeMillis());
         }
         return command;
     }
 
     /** The unregistration as if it were meant for whoever is at the address. */
-    static Command ofPresentEpoch(UnregisterBroker goodbye, RouteView before) {
-        BrokerIdentity broker = goodbye.broker();
+    static Command ofPresentEpoch(UnregisterBroker unregistration, RouteView before) {
+        BrokerIdentity broker = unregistration.broker();
         ReplicaRecord present = before.replicaByAddress(broker.name(), broker.address());
         return present == null
-                ? goodbye
-                : new UnregisterBroker(broker, present.epoch(), goodbye.recorded(), goodbye.timestamp());
+                ? unregistration
+                : new UnregisterBroker(broker, present.epoch(), unregistration.recorded(), unregistration.timestamp());
     }
 
     /** The registration with another base and age. */

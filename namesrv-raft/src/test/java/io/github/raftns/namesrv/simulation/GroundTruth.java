@@ -163,7 +163,7 @@ final class GroundTruth implements PeerTrafficListener {
 
     /** A request of the broker was taken in by the node's process, which knows it under the registration that it shows. */
     void sign(BrokerIdentity identity, SimulatedNode node) {
-        ReplicaRecord shown = node.window().view().replica(identity.key());
+        ReplicaRecord shown = node.views().view().replica(identity.key());
         if (shown != null && shown.identity().equals(identity)) {
             Deque<Sign> known = signs.computeIfAbsent(identity.key(), any -> new ArrayDeque<>());
             known.addLast(new Sign(world.now(), node.number(), shown.epoch(), runs(identity)));

@@ -26,10 +26,10 @@ final class JustifiedFenceInvariant implements Invariant {
 
     @Override
     public void proposed(SimulatedNode node, Command command) {
-        if (command instanceof FenceBroker verdict) {
-            ReplicaRecord replica = node.window().view().replica(verdict.broker());
-            if (replica != null && replica.epoch().equals(verdict.epoch())) {
-                String problem = problem(node, replica, verdict.cause());
+        if (command instanceof FenceBroker eviction) {
+            ReplicaRecord replica = node.views().view().replica(eviction.broker());
+            if (replica != null && replica.epoch().equals(eviction.epoch())) {
+                String problem = problem(node, replica, eviction.cause());
                 if (problem != null) {
                     wrong.put(command, problem);
                 }

@@ -31,12 +31,12 @@ final class JustifiedRemovalInvariant implements Invariant {
 
     @Override
     public void proposed(SimulatedNode node, Command command) {
-        if (!(command instanceof ExpireBroker verdict)) {
+        if (!(command instanceof ExpireBroker eviction)) {
             return;
         }
-        ReplicaRecord replica = node.window().view().replica(verdict.broker());
-        Judged judged = new Judged(verdict.broker(), verdict.epoch());
-        if (replica == null || !replica.epoch().equals(verdict.epoch())) {
+        ReplicaRecord replica = node.views().view().replica(eviction.broker());
+        Judged judged = new Judged(eviction.broker(), eviction.epoch());
+        if (replica == null || !replica.epoch().equals(eviction.epoch())) {
             wrong.put(judged, "judged by n" + node.number() + " which does not show it");
             return;
         }
@@ -80,10 +80,10 @@ final class JustifiedRemovalInvariant implements Invariant {
 
     @Override
     public void committed(CommittedEntry entry) {
-        if (entry.command() instanceof ExpireBroker verdict && entry.outcome().isSuccess()) {
-            String problem = wrong.get(new Judged(verdict.broker(), verdict.epoch()));
+        if (entry.command() instanceof ExpireBroker eviction && entry.outcome().isSuccess()) {
+            String problem = wrong.get(new Judged(eviction.broker(), eviction.epoch()));
             if (problem != null) {
-                throw new Violation("a live broker is not removed", verdict.broker() + " was removed: " + problem);
+                throw new Violation("a live broker is not removed", eviction.broker() + " was removed: " + problem);
             }
         }
     }

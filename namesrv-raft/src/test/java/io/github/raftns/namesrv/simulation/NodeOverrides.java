@@ -39,7 +39,7 @@ interface NodeOverrides {
         return real;
     }
 
-    default BrokerDirectory roll(BrokerDirectory real) {
+    default BrokerDirectory directory(BrokerDirectory real) {
         return real;
     }
 
@@ -47,15 +47,15 @@ interface NodeOverrides {
         return real;
     }
 
-    default HandlerLimits door(HandlerLimits real) {
+    default HandlerLimits handlerLimits(HandlerLimits real) {
         return real;
     }
 
-    default MonotonicClock livenessClock(SimulatedNode node, NodeTime real) {
+    default MonotonicClock clock(SimulatedNode node, NodeTime real) {
         return real;
     }
 
-    default LeaderApi desk(LeaderApi real, Proposer proposer, RouteViewHolder views) {
+    default LeaderApi leaderApi(LeaderApi real, Proposer proposer, RouteViewHolder views) {
         return real;
     }
 

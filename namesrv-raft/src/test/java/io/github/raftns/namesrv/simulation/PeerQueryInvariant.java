@@ -19,10 +19,10 @@ final class PeerQueryInvariant implements Invariant {
 
     @Override
     public void proposed(SimulatedNode node, Command command) {
-        if (command instanceof ExpireBroker verdict) {
-            wereAsked(node, verdict.broker(), verdict.epoch());
-        } else if (command instanceof FenceBroker verdict) {
-            wereAsked(node, verdict.broker(), verdict.epoch());
+        if (command instanceof ExpireBroker eviction) {
+            wereAsked(node, eviction.broker(), eviction.epoch());
+        } else if (command instanceof FenceBroker eviction) {
+            wereAsked(node, eviction.broker(), eviction.epoch());
         }
     }
 

@@ -65,14 +65,14 @@ enum PlantedBug {
 
         @Override
         public Proposer proposer(Proposer real) {
-            return FaultyPorts.verdicts(real, (command, expectedTerm) -> real.propose(command, Origin.NONE));
+            return FaultyPorts.withTerm(real, (command, expectedTerm) -> real.propose(command, Origin.NONE));
         }
     }),
 
     /** Eight seconds from before its leadership count against the leases of a new leader: its clock makes up for them. */
     NO_GRACE_AT_TAKE_OVER(() -> new NodeOverrides() {
         @Override
-        public MonotonicClock livenessClock(SimulatedNode node, NodeTime real) {
+        public MonotonicClock clock(SimulatedNode node, NodeTime real) {
             return new MonotonicClock() {
                 private long last = real.nanoTime();
                 private long ahead;
@@ -136,12 +136,12 @@ enum PlantedBug {
         }
 
         @Override
-        public LeaderApi desk(LeaderApi real, Proposer proposer, RouteViewHolder views) {
-            return FaultyPorts.desk(
+        public LeaderApi leaderApi(LeaderApi real, Proposer proposer, RouteViewHolder views) {
+            return FaultyPorts.leaderApi(
                     (leaderApi, log, shown, request) -> leaderApi.handle(
                             request instanceof LeaderRequest.Direct direct
-                                            && direct.command() instanceof UnregisterBroker goodbye
-                                    ? new LeaderRequest.Direct(FaultyPorts.ofPresentEpoch(goodbye, shown))
+                                            && direct.command() instanceof UnregisterBroker unregistration
+                                    ? new LeaderRequest.Direct(FaultyPorts.ofPresentEpoch(unregistration, shown))
                                     : request),
                     real,
                     proposer,
@@ -150,7 +150,9 @@ enum PlantedBug {
 
         @Override
         public Command read(Command command, Term term, RouteView before) {
-            return command instanceof UnregisterBroker goodbye ? FaultyPorts.ofPresentEpoch(goodbye, before) : command;
+            return command instanceof UnregisterBroker unregistration
+                    ? FaultyPorts.ofPresentEpoch(unregistration, before)
+                    : command;
         }
     }),
 
@@ -188,8 +190,8 @@ enum PlantedBug {
     /** Every registration on a new connection counts as a new process. */
     NEW_CONNECTION_MEANS_NEW_PROCESS(() -> new NodeOverrides() {
         @Override
-        public LeaderApi desk(LeaderApi real, Proposer proposer, RouteViewHolder views) {
-            return FaultyPorts.desk(
+        public LeaderApi leaderApi(LeaderApi real, Proposer proposer, RouteViewHolder views) {
+            return FaultyPorts.leaderApi(
                     (leaderApi, log, shown, request) -> request instanceof LeaderRequest.Register register
                                     && register.arrival().newConnection()
                                     && register.base() != null
@@ -220,7 +222,7 @@ enum PlantedBug {
     /** A node answers renewals by its own state however old that is. */
     STALE_RENEWAL_ANSWERED(() -> new NodeOverrides() {
         @Override
-        public HandlerLimits door(HandlerLimits real) {
+        public HandlerLimits handlerLimits(HandlerLimits real) {
             return new HandlerLimits(
                     real.maxStaleness(),
                     real.unknownTopicWait(),
@@ -241,8 +243,8 @@ enum PlantedBug {
     /** Every registration is taken for a whole table. */
     ABSENCE_READ_AS_REMOVAL(() -> new NodeOverrides() {
         @Override
-        public LeaderApi desk(LeaderApi real, Proposer proposer, RouteViewHolder views) {
-            return FaultyPorts.desk(
+        public LeaderApi leaderApi(LeaderApi real, Proposer proposer, RouteViewHolder views) {
+            return FaultyPorts.leaderApi(
                     (leaderApi, log, before, request) -> leaderApi
                             .handle(request)
                             .thenCompose(outcome -> {
@@ -315,9 +317,9 @@ enum PlantedBug {
 
     NO_FENCE(() -> FaultyPorts.losing(FenceBroker.class)),
 
-    LEASES_TOO_SHORT(() -> FaultyPorts.roll(3, 1)),
+    LEASES_TOO_SHORT(() -> FaultyPorts.scaledLeases(3, 1)),
 
-    LEASES_TOO_LONG(() -> FaultyPorts.roll(1, 3)),
+    LEASES_TOO_LONG(() -> FaultyPorts.scaledLeases(1, 3)),
 
     CLOCK_TOO_FAST(() -> FaultyPorts.clock(1.4)),
 

@@ -1,6 +1,8 @@
 package io.github.raftns.namesrv.simulation;
 
 import io.github.raftns.namesrv.broker.probe.ProbeResult;
+import io.github.raftns.rpc.message.IncomingResponse;
+import io.github.raftns.rpc.message.OutgoingRequest;
 import io.github.raftns.rpc.model.BrokerAddress;
 import java.time.Duration;
 import java.util.HashMap;
@@ -9,7 +11,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 
 /** Simulates who listens at the brokers' addresses, and the result of dialling them. */
-final class SimulatedAddresses {
+final class SimulatedAddresses implements BrokerHosts {
     private final SimulatedNetwork links;
     private final Map<BrokerAddress, SimulatedBroker> listeners = new HashMap<>();
     private final Map<BrokerAddress, ProbeResult> foreign = new HashMap<>();
@@ -29,15 +31,16 @@ final class SimulatedAddresses {
         foreign.put(address, result);
     }
 
-    CompletionStage<ProbeResult> ask(SimulatedNode node, BrokerAddress address, Duration timeout) {
-        CompletableFuture<ProbeResult> word = new CompletableFuture<>();
+    @Override
+    public CompletionStage<ProbeResult> ask(SimulatedNode node, BrokerAddress address, Duration timeout) {
+        CompletableFuture<ProbeResult> reply = new CompletableFuture<>();
         NodeTime asking = node.time();
-        asking.after(timeout, () -> word.complete(ProbeResult.SILENT));
+        asking.after(timeout, () -> reply.complete(ProbeResult.SILENT));
         SimulatedBroker broker = listeners.get(address);
         ProbeResult ofAnother = foreign.get(address);
         if (ofAnother != null) {
             asking.after(
-                    ofAnother == ProbeResult.SILENT ? timeout : Duration.ofMillis(1), () -> word.complete(ofAnother));
+                    ofAnother == ProbeResult.SILENT ? timeout : Duration.ofMillis(1), () -> reply.complete(ofAnother));
         } else if (broker != null) {
             links.send(
                     node.number(),
@@ -45,8 +48,14 @@ final class SimulatedAddresses {
                     () -> broker.dialled(
                             address,
                             result -> links.send(
-                                    broker.place(), node.number(), () -> asking.run(() -> word.complete(result)))));
+                                    broker.place(), node.number(), () -> asking.run(() -> reply.complete(result)))));
         }
-        return word;
+        return reply;
+    }
+
+    @Override
+    public CompletionStage<IncomingResponse> send(
+            SimulatedNode node, BrokerAddress address, OutgoingRequest notice, Duration timeout) {
+        throw new AssertionError("no broker here is in controller mode");
     }
 }

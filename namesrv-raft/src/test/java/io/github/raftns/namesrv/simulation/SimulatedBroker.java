@@ -32,7 +32,7 @@ import java.util.stream.Collectors;
  * late, and unregisters from every node. The process can hang, die, lose power or move, and several brokers may share
  * its connections.
  */
-final class SimulatedBroker {
+final class SimulatedBroker implements Channel.Client {
     enum State {
         RUNNING,
         /** Stopped: the kernel keeps its connections, and takes new ones. */
@@ -95,7 +95,7 @@ final class SimulatedBroker {
     private List<Brokers> brokers = List.of();
     private List<SimulatedNativeClient> speeches = List.of();
     private final Map<BrokerIdentity, Set<TopicName>> told = new HashMap<>();
-    private final List<Consumer<ProbeResult>> atTheDoor = new ArrayList<>();
+    private final List<Consumer<ProbeResult>> unansweredProbes = new ArrayList<>();
 
     /** @param group the number of the first broker of its name, which begins as the master */
     SimulatedBroker(
@@ -122,15 +122,18 @@ final class SimulatedBroker {
         this.channels = new Channel[nodes.size()];
     }
 
-    long now() {
+    @Override
+    public long now() {
         return world.now();
     }
 
-    int place() {
+    @Override
+    public int place() {
         return SimulatedNetwork.BROKERS + number;
     }
 
-    NodeTime time() {
+    @Override
+    public NodeTime time() {
         return time;
     }
 
@@ -193,7 +196,8 @@ final class SimulatedBroker {
     }
 
     /** It is asked on a channel, and answers. */
-    void answersOnChannel() {
+    @Override
+    public void answersOnChannel() {
         answeredOnChannel = true;
     }
 
@@ -478,7 +482,7 @@ final class SimulatedBroker {
         if (!node.isUp() || !links.areOpen(place(), node.number())) {
             return null;
         }
-        channels[node.number()] = new Channel(truth.nextConnection(), links, this, node);
+        channels[node.number()] = new Channel(truth.nextConnection(), links, this, node, node.remotingPort());
         channels[node.number()].stall(nextStall);
         nextStall = 0;
         all.add(channels[node.number()]);
@@ -524,8 +528,8 @@ final class SimulatedBroker {
     void goOn() {
         if (state == State.HUNG) {
             change(State.RUNNING);
-            List<Consumer<ProbeResult>> late = List.copyOf(atTheDoor);
-            atTheDoor.clear();
+            List<Consumer<ProbeResult>> late = List.copyOf(unansweredProbes);
+            unansweredProbes.clear();
             late.forEach(each -> each.accept(ProbeResult.ANSWERED));
             time.goOn();
         }
@@ -534,7 +538,7 @@ final class SimulatedBroker {
     void kill() {
         if (state == State.RUNNING || state == State.HUNG) {
             time.end();
-            atTheDoor.clear();
+            unansweredProbes.clear();
             change(State.DEAD);
             connectedAtEnd = identities().stream().filter(this::isSeenToEnd).collect(Collectors.toSet());
             openAtEnd = all.stream().filter(Channel::isOpenAtNode).toList();
@@ -545,7 +549,7 @@ final class SimulatedBroker {
     void powerOff() {
         if (state == State.RUNNING || state == State.HUNG) {
             time.end();
-            atTheDoor.clear();
+            unansweredProbes.clear();
             change(State.OFF);
             for (int i = 0; i < channels.length; i++) {
                 channels[i] = null; // the nodes' ends stay open
@@ -600,18 +604,18 @@ final class SimulatedBroker {
     }
 
     /** Somebody dials that address, which is or was ours. */
-    void dialled(BrokerAddress address, Consumer<ProbeResult> word) {
+    void dialled(BrokerAddress address, Consumer<ProbeResult> reply) {
         if (!dialable || state == State.OFF) {
             return;
         }
         boolean listening =
                 brokers.stream().anyMatch(each -> each.identity().address().equals(address));
         if (state == State.DEAD || !listening) {
-            word.accept(ProbeResult.REFUSED);
+            reply.accept(ProbeResult.REFUSED);
         } else if (state == State.HUNG) {
-            atTheDoor.add(word);
+            unansweredProbes.add(reply);
         } else {
-            word.accept(ProbeResult.ANSWERED);
+            reply.accept(ProbeResult.ANSWERED);
         }
     }
 

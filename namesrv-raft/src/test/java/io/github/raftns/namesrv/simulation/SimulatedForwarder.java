@@ -1,5 +1,6 @@
 package io.github.raftns.namesrv.simulation;
 
+import io.github.raftns.namesrv.replication.leadership.FailoverPeers;
 import io.github.raftns.namesrv.replication.leadership.Forwarder;
 import io.github.raftns.namesrv.replication.leadership.HeartbeatReport;
 import io.github.raftns.namesrv.replication.leadership.HeartbeatReportResult;
@@ -8,6 +9,8 @@ import io.github.raftns.namesrv.replication.leadership.LivenessReply;
 import io.github.raftns.namesrv.state.cluster.Member;
 import io.github.raftns.namesrv.state.command.LeaderRequest;
 import io.github.raftns.namesrv.state.command.Outcome;
+import io.github.raftns.rpc.wire.FailoverAnswer;
+import io.github.raftns.rpc.wire.FailoverCall;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -15,7 +18,7 @@ import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
 
 /** Simulates the requests of one node to another over the Raft port. A request or its reply may be lost. */
-final class SimulatedForwarder implements Forwarder {
+final class SimulatedForwarder implements Forwarder, FailoverPeers {
     private final SimulatedNode self;
     private final Function<Member, SimulatedNode> nodes;
     private final SimulatedNetwork links;
@@ -39,10 +42,10 @@ final class SimulatedForwarder implements Forwarder {
         return call(
                 leader,
                 timeout,
-                new Outcome.Unknown("no word of the leader"),
+                new Outcome.Unknown("no reply from the leader"),
                 node -> arrival(node, delay).thenCompose(arrived -> {
                     listener.forwarded(request);
-                    return node.desk().handle(request);
+                    return node.leaderApi().handle(request);
                 }));
     }
 
@@ -62,7 +65,8 @@ final class SimulatedForwarder implements Forwarder {
                         leader,
                         timeout,
                         HeartbeatReportResult.NOT_ACCEPTED,
-                        node -> CompletableFuture.completedStage(node.desk().handleReport(report)))
+                        node -> CompletableFuture.completedStage(
+                                node.leaderApi().handleReport(report)))
                 .whenComplete((reply, never) -> {
                     if (reply.accepted() && time.isRunning()) {
                         self.heardLeader();
@@ -80,18 +84,27 @@ final class SimulatedForwarder implements Forwarder {
                 node -> node.liveness().handleQuery(query).thenApply(Optional::of));
     }
 
+    @Override
+    public CompletionStage<Optional<FailoverAnswer>> callFailover(Member member, FailoverCall call, Duration timeout) {
+        return call(
+                member,
+                timeout,
+                Optional.empty(),
+                node -> node.failover().answer(call).thenApply(Optional::of));
+    }
+
     private <T> CompletionStage<T> call(
             Member to, Duration timeout, T otherwise, Function<SimulatedNode, CompletionStage<T>> ask) {
-        CompletableFuture<T> word = new CompletableFuture<>();
+        CompletableFuture<T> reply = new CompletableFuture<>();
         NodeTime mine = self.time();
         SimulatedNode other = nodes.apply(to);
-        mine.after(timeout, () -> word.complete(otherwise));
+        mine.after(timeout, () -> reply.complete(otherwise));
         links.send(self.number(), other.number(), () -> {
             NodeTime theirs = other.time(); // of the process that takes it: a later one knows nothing of it
             theirs.run(() -> ask.apply(other)
                     .whenComplete((answer, fault) -> theirs.run(() ->
-                            links.send(other.number(), self.number(), () -> mine.run(() -> word.complete(answer))))));
+                            links.send(other.number(), self.number(), () -> mine.run(() -> reply.complete(answer))))));
         });
-        return word;
+        return reply;
     }
 }

@@ -128,9 +128,9 @@ class SimulatedLogContractTest extends LogContract {
 
         @Override
         public Outcome word(CompletionStage<Outcome> outcome) {
-            CompletableFuture<Outcome> word = outcome.toCompletableFuture();
-            await(word::isDone);
-            return word.join();
+            CompletableFuture<Outcome> reply = outcome.toCompletableFuture();
+            await(reply::isDone);
+            return reply.join();
         }
 
         @Override
@@ -146,7 +146,7 @@ class SimulatedLogContractTest extends LogContract {
         public Set<String> brokers(int node) {
             Set<String> names = new TreeSet<>();
             nodes.get(node)
-                    .window()
+                    .views()
                     .view()
                     .groups()
                     .forEach(group -> group.replicas()

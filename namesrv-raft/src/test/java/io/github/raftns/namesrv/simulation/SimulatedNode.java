@@ -1,49 +1,23 @@
 package io.github.raftns.namesrv.simulation;
 
-import io.github.raftns.namesrv.broker.address.BrokerContacts;
+import io.github.raftns.namesrv.broker.failover.FailoverService;
+import io.github.raftns.namesrv.broker.liveness.BrokerDirectory;
 import io.github.raftns.namesrv.broker.liveness.LivenessLimits;
 import io.github.raftns.namesrv.broker.liveness.LivenessService;
 import io.github.raftns.namesrv.broker.probe.ProbeResult;
 import io.github.raftns.namesrv.broker.probe.Prober;
-import io.github.raftns.namesrv.broker.probe.ProvenAddresses;
-import io.github.raftns.namesrv.broker.probe.SharedProber;
-import io.github.raftns.namesrv.broker.proposal.PendingTables;
-import io.github.raftns.namesrv.broker.proposal.ProposalManager;
-import io.github.raftns.namesrv.broker.registration.DeletionGrace;
 import io.github.raftns.namesrv.metrics.NodeMetrics;
 import io.github.raftns.namesrv.metrics.Transition;
-import io.github.raftns.namesrv.node.ViewBrokerDirectory;
-import io.github.raftns.namesrv.replication.forwarding.SubmitLimits;
-import io.github.raftns.namesrv.replication.forwarding.WriteSubmitter;
-import io.github.raftns.namesrv.replication.leadership.Forwarder;
+import io.github.raftns.namesrv.node.NodeCore;
 import io.github.raftns.namesrv.replication.leadership.HeartbeatReport;
 import io.github.raftns.namesrv.replication.leadership.HeartbeatReportResult;
 import io.github.raftns.namesrv.replication.leadership.LeaderApi;
 import io.github.raftns.namesrv.replication.leadership.Leadership;
 import io.github.raftns.namesrv.replication.leadership.LeadershipWatch;
-import io.github.raftns.namesrv.replication.leadership.ReadBarrier;
-import io.github.raftns.namesrv.replication.leadership.StateAudit;
 import io.github.raftns.namesrv.request.HandlerLimits;
-import io.github.raftns.namesrv.request.NodeInfo;
-import io.github.raftns.namesrv.request.access.AccessControl;
-import io.github.raftns.namesrv.request.admission.AdmissionControl;
-import io.github.raftns.namesrv.request.admission.AdmissionLimits;
-import io.github.raftns.namesrv.request.health.EventLoopLagMonitor;
-import io.github.raftns.namesrv.request.health.IsolationMonitor;
-import io.github.raftns.namesrv.request.health.NodeCondition;
-import io.github.raftns.namesrv.request.health.PauseDetector;
-import io.github.raftns.namesrv.server.handler.HandlerDependencies;
-import io.github.raftns.namesrv.server.handler.HandlerWiring;
-import io.github.raftns.namesrv.server.handler.NodeConfiguration;
-import io.github.raftns.namesrv.server.handler.RequestRouter;
-import io.github.raftns.namesrv.server.watch.WatchLimits;
-import io.github.raftns.namesrv.server.watch.WatchManager;
-import io.github.raftns.namesrv.state.cluster.History;
 import io.github.raftns.namesrv.state.cluster.Member;
 import io.github.raftns.namesrv.state.cluster.NodeId;
 import io.github.raftns.namesrv.state.command.AppliedPoint;
-import io.github.raftns.namesrv.state.command.ClusterSetting;
-import io.github.raftns.namesrv.state.command.ClusterSettings;
 import io.github.raftns.namesrv.state.command.LeaderRequest;
 import io.github.raftns.namesrv.state.command.Outcome;
 import io.github.raftns.namesrv.state.command.Proposer;
@@ -51,41 +25,29 @@ import io.github.raftns.namesrv.state.machine.AppliedBatch;
 import io.github.raftns.namesrv.state.machine.Batch;
 import io.github.raftns.namesrv.state.machine.StateMachine;
 import io.github.raftns.namesrv.state.view.RouteViewHolder;
-import io.github.raftns.namesrv.testing.Nodes;
+import io.github.raftns.namesrv.testing.NodeCores;
 import io.github.raftns.namesrv.testing.RememberedPaths;
-import io.github.raftns.namesrv.testing.TestNode;
-import io.github.raftns.rpc.codec.BodyLimits;
-import io.github.raftns.rpc.codec.RegistrationBodyDecoder;
 import io.github.raftns.rpc.model.BrokerAddress;
 import io.github.raftns.rpc.model.HostPort;
 import io.github.raftns.rpc.model.LogIndex;
-import io.github.raftns.rpc.server.Call;
 import io.github.raftns.rpc.server.Ending;
-import io.github.raftns.rpc.server.Peer;
 import io.github.raftns.rpc.server.PeerAnswer;
-import io.github.raftns.rpc.testing.ManualTime;
-import io.github.raftns.rpc.transport.HostShares;
+import io.github.raftns.rpc.server.RequestHandler;
 import io.github.raftns.store.memory.MemoryStore;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import java.util.Set;
-import java.util.SortedMap;
-import java.util.TreeMap;
-import java.util.UUID;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import java.util.concurrent.Executor;
 import java.util.function.Consumer;
 import java.util.function.Function;
 
 /**
- * Runs one node's real state machine, view, proposal manager, liveness and handlers on one thread, with simulated
- * sockets, disk and log. The log, the saved state and the reachable addresses survive a crash.
+ * Runs one node's real state machine and {@link NodeCore} on one thread, with simulated sockets, disk and log. The log,
+ * the saved state and the reachable addresses survive a crash.
  */
-final class SimulatedNode {
+public final class SimulatedNode {
     private static final LivenessLimits LIMITS = LivenessLimits.DEFAULT;
 
     /** A pause longer than this is seen by the node itself. */
@@ -96,7 +58,7 @@ final class SimulatedNode {
     private record Showing(long index, Runnable next) {}
 
     /** A pause that the node itself sees. */
-    private record Stand(long from, long to) {
+    private record NoticedPause(long from, long to) {
         long since(long start) {
             return Math.max(0, to - Math.max(from, start));
         }
@@ -112,17 +74,18 @@ final class SimulatedNode {
     private SimulatedRaft raft;
     private PeerTrafficListener listener;
     private Function<Member, SimulatedNode> nodes;
-    private SimulatedAddresses addresses;
+    private BrokerHosts addresses;
 
     // of one process
     private NodeTime time;
+    private MemoryStore store;
     private StateMachine machine;
     private RouteViewHolder views;
     private LeadershipWatch leadership;
-    private LivenessService liveness;
-    private DeletionGrace deletions;
+    private NodeCore core;
     private LeaderApi proposals;
-    private RequestRouter router;
+    private RequestHandler remotingPort;
+    private RequestHandler controllerPort;
     private TransitionCounters transitions;
     private long contactNanos;
     private boolean everHeard;
@@ -135,10 +98,11 @@ final class SimulatedNode {
     private long unheard;
     private long stuckSince = -1;
     private boolean up;
+    private boolean portsOpen;
     private long upSince;
     private long pausedUntil;
     private long leaderSince;
-    private final List<Stand> stands = new ArrayList<>();
+    private final List<NoticedPause> noticedPauses = new ArrayList<>();
     private long resumed;
     private Consumer<SimulatedNode> afterApply = node -> {};
 
@@ -169,7 +133,7 @@ final class SimulatedNode {
             PeerTrafficListener hears,
             SimulatedRaft log,
             Function<Member, SimulatedNode> others,
-            SimulatedAddresses asked,
+            BrokerHosts asked,
             Consumer<SimulatedNode> after) {
         listener = hears;
         raft = log;
@@ -200,7 +164,11 @@ final class SimulatedNode {
     }
 
     LivenessService liveness() {
-        return liveness;
+        return core.liveness();
+    }
+
+    FailoverService failover() {
+        return core.failover();
     }
 
     /** For this node's own work. */
@@ -219,7 +187,7 @@ final class SimulatedNode {
         };
     }
 
-    LeaderApi desk() {
+    LeaderApi leaderApi() {
         return proposals;
     }
 
@@ -227,7 +195,7 @@ final class SimulatedNode {
         return machine;
     }
 
-    RouteViewHolder window() {
+    RouteViewHolder views() {
         return views;
     }
 
@@ -249,8 +217,14 @@ final class SimulatedNode {
      * @param kept entries that the kept state has seen
      */
     void start(int kept) {
+        startWithClosedPorts(kept);
+        openPorts();
+    }
+
+    void startWithClosedPorts(int kept) {
         time = new NodeTime(world, rate);
-        machine = new StateMachine(new MemoryStore());
+        store = new MemoryStore();
+        machine = new StateMachine(store);
         views = new RouteViewHolder();
         leadership = new LeadershipWatch();
         everHeard = false;
@@ -263,8 +237,19 @@ final class SimulatedNode {
         pausedUntil = 0;
         up = true;
         upSince = world.now();
+        portsOpen = false;
         build();
         applyCommitted();
+    }
+
+    /** Lets brokers connect. */
+    void openPorts() {
+        portsOpen = true;
+        core.portsOpened();
+    }
+
+    boolean arePortsOpen() {
+        return up && portsOpen;
     }
 
     /** The simulated tables are small. So that they are offered too, all nodes but the last offer any size. */
@@ -283,106 +268,41 @@ final class SimulatedNode {
         SimpleMeterRegistry registry = new SimpleMeterRegistry();
         NodeMetrics metrics = new NodeMetrics(registry);
         transitions = new TransitionCounters(registry);
-        Executor here = task -> time.run(task);
         Proposer proposer = overrides.proposer(raft.proposer(this));
-        ReadBarrier barrier = overrides.barrier(raft.barrier(this));
-        Forwarder forwarder = overrides.forwarder(new SimulatedForwarder(this, nodes, links, listener));
-        EventLoopLagMonitor noLoops = new EventLoopLagMonitor(List.of(), time);
-        deletions = new DeletionGrace(time);
-        BrokerContacts contacts = new BrokerContacts(time, views::view);
-        liveness = new LivenessService(
-                new LivenessService.Ports(
-                        member().id(),
-                        () -> members,
-                        overrides.roll(new ViewBrokerDirectory(views)),
-                        leadership,
-                        forwarder,
-                        proposer,
-                        barrier,
-                        new SharedProber(overrides.prober(new FromHere()), noLoops, time),
-                        noLoops,
-                        new ProvenAddresses(paths),
-                        contacts,
-                        overrides.livenessClock(this, time),
-                        time,
-                        time,
-                        metrics),
-                overrides.limits(LIMITS));
-        PendingTables pendingTables = new PendingTables(time);
-        proposals = overrides.desk(
-                new ProposalManager(
-                        new ProposalManager.Ports(
-                                views,
-                                leadership,
-                                proposer,
-                                barrier,
-                                liveness,
-                                pendingTables,
-                                time,
-                                time,
-                                here,
-                                metrics),
-                        TestNode.UNLIMITED),
-                proposer,
-                views);
-        WriteSubmitter submitter = new WriteSubmitter(
-                new WriteSubmitter.Ports(
-                        member().id(), leadership, overheard(proposals), forwarder, barrier, time, time, here, metrics),
-                SubmitLimits.DEFAULT);
-        IsolationMonitor isolation =
-                new IsolationMonitor(this::leaderAge, HandlerLimits.DEFAULT.maxStaleness(), false, metrics);
-        PauseDetector pauses = new PauseDetector(time);
-        router = HandlerWiring.createRouter(
-                new HandlerDependencies(
-                        new NodeInfo("simulated", History.first(new UUID(0, 1)), member(), number, "1", members, 0),
-                        new NoConfiguration(),
+        SimulatedForwarder peers = new SimulatedForwarder(this, nodes, links, listener);
+        core = new NodeCore(
+                NodeCores.config(member(), members, overrides.limits(LIMITS), overrides.handlerLimits(handlerLimits())),
+                new NodeCore.Raft(
                         views,
                         leadership,
                         this::leaderAge,
-                        () -> new NodeCondition(true, false, List.of(), List.of(), NodeCondition.Security.NONE),
-                        AccessControl.off(),
-                        (request, sender) -> {
-                            throw new AssertionError("no cluster command is sent here");
-                        },
-                        submitter,
-                        pendingTables,
-                        barrier,
-                        liveness,
-                        isolation,
-                        pauses,
-                        noLoops,
-                        new NoAudit(),
-                        () -> {
-                            throw new AssertionError("no event is asked for here");
-                        },
-                        topic -> List.of(),
-                        nobodyWatches(metrics),
-                        deletions,
-                        new RegistrationBodyDecoder(BodyLimits.defaults()),
-                        new AdmissionControl(AdmissionLimits.DEFAULT, metrics),
-                        time,
-                        time,
-                        here,
-                        metrics,
-                        Optional.empty(),
-                        Nodes.verifierWithoutMembers(contacts, time),
-                        Optional.empty(),
-                        List::of,
-                        (request, requester) -> CompletableFuture.failedStage(new AssertionError("no failover here"))),
-                overrides.door(handlerLimits()));
-        liveness.start();
-        time.every(PauseDetector.BEAT, pauses::beat);
-        time.every(IsolationMonitor.INTERVAL, isolation::check);
-    }
+                        () -> members,
+                        proposer,
+                        overrides.barrier(raft.barrier(this)),
+                        overrides.forwarder(peers),
+                        peers,
+                        store::snapshot),
+                NodeCores.threads(overrides.clock(this, time), time, time::run, time::run),
+                new NodeCore.BrokerConnections(
+                        overrides.prober(new FromHere()),
+                        paths,
+                        (address, notice, timeout) -> addresses.send(this, address, notice, timeout)),
+                metrics,
+                new NodeCore.Interceptor() {
+                    @Override
+                    public BrokerDirectory directory(BrokerDirectory real) {
+                        return overrides.directory(real);
+                    }
 
-    /** On a time that stands still: what it would do is no part of the game. */
-    private WatchManager nobodyWatches(NodeMetrics metrics) {
-        ManualTime still = new ManualTime();
-        return new WatchManager(
-                views.view(),
-                new WatchManager.Ports(still, still, () -> false, metrics),
-                WatchLimits.DEFAULT,
-                HostShares.WHOLE_PERCENT);
+                    @Override
+                    public LeaderApi localLeader(LeaderApi real) {
+                        return overheard(overrides.leaderApi(real, proposer, views));
+                    }
+                });
+        proposals = overrides.leaderApi(core.proposals(), proposer, views);
+        remotingPort = core.remotingRouter(NodeCores.openAdministration(), metrics);
+        controllerPort = core.controllerRouter(NodeCores.openAdministration());
+        core.start();
     }
 
     /** The process ends; its connections are reset by whoever keeps them. */
@@ -409,7 +329,7 @@ final class SimulatedNode {
             } else {
                 resumed = world.now();
                 if (resumed - from > NOTICED) {
-                    stands.add(new Stand(from, resumed));
+                    noticedPauses.add(new NoticedPause(from, resumed));
                 }
                 stopped.goOn();
             }
@@ -421,7 +341,7 @@ final class SimulatedNode {
         long start = Math.max(since, leaderSince);
         return world.now()
                 - start
-                - stands.stream().mapToLong(each -> each.since(start)).sum();
+                - noticedPauses.stream().mapToLong(each -> each.since(start)).sum();
     }
 
     long leaderSince() {
@@ -471,7 +391,7 @@ final class SimulatedNode {
             leadership.publish(belief);
             if (enters) {
                 leaderSince = world.now();
-                stands.clear();
+                noticedPauses.clear();
             }
             if (belief.isLeader()) {
                 heardLeader();
@@ -528,8 +448,7 @@ final class SimulatedNode {
                     batch.apply(new LogIndex(applied + 1L), entry.term(), entry.read(overrides, views.view()));
             AppliedBatch done = batch.commit();
             applied++;
-            deletions.applied(done.changes());
-            views.publish(done.applied(), done.changes());
+            core.applied(done.applied(), done.changes());
             afterApply.accept(this);
             tellWaiting(applied, outcome);
         }
@@ -550,16 +469,17 @@ final class SimulatedNode {
         return machine.applied();
     }
 
-    void handle(Call call) {
-        router.handle(call);
+    RequestHandler remotingPort() {
+        return remotingPort;
     }
 
-    void opened(Peer peer) {
-        router.opened(peer);
+    RequestHandler controllerPort() {
+        return controllerPort;
     }
 
-    void closed(Peer peer, Ending ending) {
-        router.closed(peer, overrides.ending(ending));
+    /** Returns what the end of a connection is taken for. */
+    Ending ending(boolean byPeer) {
+        return overrides.ending(new Ending(byPeer));
     }
 
     /** How often this happened since it was asked last. */
@@ -576,39 +496,5 @@ final class SimulatedNode {
 
         @Override
         public void keepOnly(Set<BrokerAddress> addressesOfBrokers) {}
-    }
-
-    private static final class NoConfiguration implements NodeConfiguration {
-        @Override
-        public SortedMap<String, String> values(ClusterSettings settings) {
-            return new TreeMap<>();
-        }
-
-        @Override
-        public SortedMap<ClusterSetting, Boolean> validate(SortedMap<String, String> properties) {
-            return new TreeMap<>();
-        }
-    }
-
-    private static final class NoAudit implements StateAudit {
-        @Override
-        public Optional<String> digestAt(long index) {
-            return Optional.empty();
-        }
-
-        @Override
-        public Range known() {
-            return new Range(0, 0);
-        }
-
-        @Override
-        public Optional<Recount> recount(long index) {
-            return Optional.empty();
-        }
-
-        @Override
-        public Optional<Bucket> bucket(long index, int bucket) {
-            return Optional.empty();
-        }
     }
 }

@@ -55,14 +55,14 @@ final class SimulatedRaft {
         private final long term;
         private final Command command;
         private final Origin origin;
-        private final CompletableFuture<Outcome> word;
+        private final CompletableFuture<Outcome> reply;
         private final SimulatedNode proposer;
 
-        Pending(long term, Command command, Origin origin, CompletableFuture<Outcome> word, SimulatedNode proposer) {
+        Pending(long term, Command command, Origin origin, CompletableFuture<Outcome> reply, SimulatedNode proposer) {
             this.term = term;
             this.command = command;
             this.origin = origin;
-            this.word = word;
+            this.reply = reply;
             this.proposer = proposer;
         }
     }
@@ -319,7 +319,7 @@ final class SimulatedRaft {
                     .time()
                     .after(
                             Duration.ofMillis(world.between(0, 1_500)),
-                            () -> each.word.complete(new Outcome.Unknown("the leadership ended")));
+                            () -> each.reply.complete(new Outcome.Unknown("the leadership ended")));
         }
         pending.clear();
     }
@@ -334,7 +334,7 @@ final class SimulatedRaft {
         for (Pending each : ready) {
             log(each.term, each.command, each.origin);
             int index = entries.size();
-            node.whenApplied(index, outcome -> each.word.complete(outcome));
+            node.whenApplied(index, outcome -> each.reply.complete(outcome));
         }
         node.knowsCommitted(entries.size());
         node.time().run(node::applyCommitted);
@@ -390,28 +390,28 @@ final class SimulatedRaft {
 
     private CompletionStage<Outcome> propose(SimulatedNode node, Command command, Origin origin, long expected) {
         proposed.accept(node, command);
-        CompletableFuture<Outcome> word = new CompletableFuture<>();
+        CompletableFuture<Outcome> reply = new CompletableFuture<>();
         if (!node.belief().isLeader()) {
-            word.complete(new Outcome.NotLeader(""));
-            return word;
+            reply.complete(new Outcome.NotLeader(""));
+            return reply;
         }
         NodeTime time = node.time();
         time.after(
                 Duration.ofNanos(PROPOSAL_TIMEOUT),
-                () -> word.complete(new Outcome.Unknown("no word of the log in time")));
+                () -> reply.complete(new Outcome.Unknown("no reply from the log in time")));
         // one after the other, as they came
         long at = node.nextAppend(world.now() + world.between(0, slipMax));
-        time.after(Duration.ofNanos(at - world.now()), () -> append(node, command, origin, expected, word));
-        return word;
+        time.after(Duration.ofNanos(at - world.now()), () -> append(node, command, origin, expected, reply));
+        return reply;
     }
 
     private void append(
-            SimulatedNode node, Command command, Origin origin, long expected, CompletableFuture<Outcome> word) {
+            SimulatedNode node, Command command, Origin origin, long expected, CompletableFuture<Outcome> reply) {
         boolean leads = leader == node.number() && isInPerson() && node.isRunning();
         if (leads && expected >= 0 && expected != term) {
-            word.complete(new Outcome.NotLeader(""));
+            reply.complete(new Outcome.NotLeader(""));
         } else if (leads) {
-            pending.add(new Pending(term, command, origin, word, node));
+            pending.add(new Pending(term, command, origin, reply, node));
             world.after(world.between(1, 5) * EventScheduler.MILLI, () -> {
                 if (leader == node.number() && isHealthy()) {
                     commit();
@@ -422,9 +422,9 @@ final class SimulatedRaft {
             node.time()
                     .after(
                             Duration.ofMillis(world.between(100, 2_000)),
-                            () -> word.complete(new Outcome.Unknown("deposed")));
+                            () -> reply.complete(new Outcome.Unknown("deposed")));
         } else {
-            word.complete(new Outcome.NotLeader(""));
+            reply.complete(new Outcome.NotLeader(""));
         }
     }
 

@@ -26,17 +26,18 @@ final class StaleCommandInvariant implements Invariant {
         }
         Command command = entry.command();
         RouteView before = entry.before();
-        if (command instanceof ExpireBroker verdict) {
-            verdict(entry, verdict.broker(), verdict.epoch(), verdict.term());
-        } else if (command instanceof FenceBroker verdict) {
-            verdict(entry, verdict.broker(), verdict.epoch(), verdict.term());
-        } else if (command instanceof UnfenceBroker verdict) {
-            verdict(entry, verdict.broker(), verdict.epoch(), verdict.term());
-        } else if (command instanceof UnregisterBroker goodbye) {
+        if (command instanceof ExpireBroker eviction) {
+            eviction(entry, eviction.broker(), eviction.epoch(), eviction.term());
+        } else if (command instanceof FenceBroker eviction) {
+            eviction(entry, eviction.broker(), eviction.epoch(), eviction.term());
+        } else if (command instanceof UnfenceBroker eviction) {
+            eviction(entry, eviction.broker(), eviction.epoch(), eviction.term());
+        } else if (command instanceof UnregisterBroker unregistration) {
             entry.unregistered()
-                    .filter(replica -> goodbye.timestamp() == null
-                            || goodbye.timestamp() < replica.dataVersion().timestamp())
-                    .ifPresent(replica -> epoch(entry, replica, goodbye.epoch()));
+                    .filter(replica -> unregistration.timestamp() == null
+                            || unregistration.timestamp()
+                                    < replica.dataVersion().timestamp())
+                    .ifPresent(replica -> epoch(entry, replica, unregistration.epoch()));
         } else if (command instanceof RegisterBroker registration && registration.base() != null) {
             Base found = base(before, registration.registration().broker().key());
             if (!registration.base().equals(found)) {
@@ -47,7 +48,7 @@ final class StaleCommandInvariant implements Invariant {
         }
     }
 
-    private static void verdict(CommittedEntry entry, BrokerKey broker, Epoch judged, Term term) {
+    private static void eviction(CommittedEntry entry, BrokerKey broker, Epoch judged, Term term) {
         if (!term.equals(entry.term())) {
             throw new Violation(
                     "an eviction applies only in its term", entry.command() + " took effect in term " + entry.term());

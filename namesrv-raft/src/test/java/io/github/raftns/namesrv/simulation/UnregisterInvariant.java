@@ -13,9 +13,9 @@ final class UnregisterInvariant implements Invariant {
 
     @Override
     public void committed(CommittedEntry entry) {
-        if (entry.command() instanceof UnregisterBroker goodbye
+        if (entry.command() instanceof UnregisterBroker unregistration
                 && entry.unregistered().isPresent()) {
-            BrokerIdentity gone = goodbye.broker();
+            BrokerIdentity gone = unregistration.broker();
             if (truth.owner(gone).wasTold(gone)) {
                 throw new Violation(
                         "an unregistration removes only its sender",

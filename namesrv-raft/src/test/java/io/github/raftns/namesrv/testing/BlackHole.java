@@ -15,9 +15,9 @@ import java.util.List;
  */
 public final class BlackHole implements AutoCloseable {
     private static final int QUEUE_MAX = 64;
-    private static final int KNOCK_MILLIS = 300;
+    private static final int CONNECT_MILLIS = 300;
 
-    private final ServerSocket door = new ServerSocket(0, 1, InetAddress.getLoopbackAddress());
+    private final ServerSocket listener = new ServerSocket(0, 1, InetAddress.getLoopbackAddress());
     private final List<Socket> queue = new ArrayList<>();
 
     public BlackHole() throws IOException {
@@ -32,7 +32,7 @@ public final class BlackHole implements AutoCloseable {
         Socket next = new Socket();
         queue.add(next);
         try {
-            next.connect(new InetSocketAddress(door.getInetAddress(), port()), KNOCK_MILLIS);
+            next.connect(new InetSocketAddress(listener.getInetAddress(), port()), CONNECT_MILLIS);
             return true;
         } catch (SocketTimeoutException full) {
             return false;
@@ -40,7 +40,7 @@ public final class BlackHole implements AutoCloseable {
     }
 
     public int port() {
-        return door.getLocalPort();
+        return listener.getLocalPort();
     }
 
     /** As a broker would register it. */
@@ -51,13 +51,13 @@ public final class BlackHole implements AutoCloseable {
     /** Lets everybody in who waits and who comes from now on, and says nothing to them. */
     public void open() throws IOException {
         for (int waiting = queue.size() - 1; waiting > 0; waiting--) {
-            queue.add(door.accept());
+            queue.add(listener.accept());
         }
     }
 
     @Override
     public void close() throws IOException {
-        door.close();
+        listener.close();
         for (Socket waiting : queue) {
             waiting.close();
         }

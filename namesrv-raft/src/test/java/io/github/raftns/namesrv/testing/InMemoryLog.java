@@ -2,6 +2,8 @@ package io.github.raftns.namesrv.testing;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.github.raftns.namesrv.node.NodeCore;
+import io.github.raftns.namesrv.state.command.AppliedPoint;
 import io.github.raftns.namesrv.state.command.ChangeFailoverGroup;
 import io.github.raftns.namesrv.state.command.Command;
 import io.github.raftns.namesrv.state.command.CommandCodec;
@@ -32,6 +34,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.function.BiConsumer;
 
 /**
  * Fakes the replicated log with a list, in front of the real state machine and view. A proposal is applied at once, or
@@ -49,10 +52,11 @@ public final class InMemoryLog implements Proposer {
     private final Deque<Command> goingFirst = new ArrayDeque<>();
     private final Deque<Command> goingAfter = new ArrayDeque<>();
     private Term term = new Term(1);
-    private Follower follower = (before, changes, after) -> {};
+    private final List<Follower> followers = new ArrayList<>();
+    private BiConsumer<AppliedPoint, List<RouteChange>> publisher = views::publish;
     private boolean paused;
 
-    public RouteViewHolder window() {
+    public RouteViewHolder views() {
         return views;
     }
 
@@ -75,9 +79,13 @@ public final class InMemoryLog implements Proposer {
         void applied(RouteView before, List<RouteChange> changes, RouteView after);
     }
 
-    /** From now on; one at a time. */
-    public void follow(Follower other) {
-        follower = other;
+    public void follow(Follower follower) {
+        followers.add(follower);
+    }
+
+    /** Leaves it to a node that was built on {@link #views} to publish the entries there. */
+    void publishThrough(NodeCore node) {
+        publisher = node::applied;
     }
 
     /** Applies an entry at once, past all that waits. */
@@ -96,8 +104,8 @@ public final class InMemoryLog implements Proposer {
         Outcome outcome = batch.apply(index, term, entry);
         AppliedBatch applied = batch.commit();
         RouteView before = views.view();
-        views.publish(applied.applied(), applied.changes());
-        follower.applied(before, applied.changes(), views.view());
+        publisher.accept(applied.applied(), applied.changes());
+        followers.forEach(follower -> follower.applied(before, applied.changes(), views.view()));
         entries.add(entry.command());
         return outcome;
     }

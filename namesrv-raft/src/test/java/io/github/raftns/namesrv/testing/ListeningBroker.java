@@ -21,7 +21,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 public final class ListeningBroker implements AutoCloseable {
     private static final long PATIENCE_SECONDS = 30;
 
-    private final ServerSocket door;
+    private final ServerSocket listener;
     private final List<RawPeer> taken = new CopyOnWriteArrayList<>();
     private final BlockingQueue<String> heard = new LinkedBlockingQueue<>();
     private final Queue<Unanswered> unanswered = new ConcurrentLinkedQueue<>();
@@ -40,7 +40,7 @@ public final class ListeningBroker implements AutoCloseable {
 
     /** Listens at the port that another one has given up. */
     public ListeningBroker(int port) throws IOException {
-        door = new ServerSocket(port, 50, InetAddress.getLoopbackAddress());
+        listener = new ServerSocket(port, 50, InetAddress.getLoopbackAddress());
         acceptor = daemon(this::accept);
     }
 
@@ -65,7 +65,7 @@ public final class ListeningBroker implements AutoCloseable {
 
     /** As it registers it. */
     public String address() {
-        return "127.0.0.1:" + door.getLocalPort();
+        return "127.0.0.1:" + listener.getLocalPort();
     }
 
     /** The header of the next frame, waited for. A frame other than a probe with a body, or with a header that is not JSON, is told as such. */
@@ -116,8 +116,8 @@ public final class ListeningBroker implements AutoCloseable {
 
     private void accept() {
         try {
-            while (!door.isClosed()) {
-                RawPeer peer = RawPeer.wrap(door.accept());
+            while (!listener.isClosed()) {
+                RawPeer peer = RawPeer.wrap(listener.accept());
                 taken.add(peer);
                 daemon(() -> listen(peer));
             }
@@ -166,7 +166,7 @@ public final class ListeningBroker implements AutoCloseable {
     /** Once it has returned the port refuses connections, and nobody is answered. */
     @Override
     public void close() throws IOException {
-        door.close();
+        listener.close();
         try {
             acceptor.join(); // the kernel listens on for as long as a thread is in accept(2)
         } catch (InterruptedException interrupted) {

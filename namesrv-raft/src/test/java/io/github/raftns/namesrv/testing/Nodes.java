@@ -1,22 +1,11 @@
 package io.github.raftns.namesrv.testing;
 
-import io.github.raftns.namesrv.broker.address.AddressVerifier;
-import io.github.raftns.namesrv.broker.address.BrokerContacts;
-import io.github.raftns.namesrv.broker.address.ReplicaRoles;
 import io.github.raftns.namesrv.replication.leadership.Leadership;
-import io.github.raftns.namesrv.request.BrokerSender;
 import io.github.raftns.namesrv.state.cluster.Member;
 import io.github.raftns.namesrv.state.cluster.NodeId;
-import io.github.raftns.rpc.model.BrokerAddress;
-import io.github.raftns.rpc.model.BrokerName;
 import io.github.raftns.rpc.model.HostPort;
 import io.github.raftns.rpc.model.Term;
-import io.github.raftns.rpc.time.MonotonicClock;
-import java.time.Duration;
-import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionStage;
 
 /** Defines the three nodes that tests use, and their leadership states. */
 public final class Nodes {
@@ -45,36 +34,5 @@ public final class Nodes {
                 new NodeId("n" + number),
                 new HostPort("127.0.0.1", 9_876 + number),
                 new HostPort("127.0.0.1", 8_876 + number));
-    }
-
-    /** Returns the address verifier of a node that has no other member to ask. */
-    public static AddressVerifier verifierWithoutMembers(BrokerContacts contacts, MonotonicClock clock) {
-        return new AddressVerifier(
-                new AddressVerifier.Ports(
-                        List::of,
-                        (member, call, timeout) -> {
-                            throw new AssertionError("there is no member to call");
-                        },
-                        contacts,
-                        FixedRoles::new,
-                        clock),
-                Duration.ofMinutes(2));
-    }
-
-    private static final class FixedRoles implements ReplicaRoles {
-        @Override
-        public CompletionStage<Boolean> lacksRole(BrokerSender broker) {
-            return CompletableFuture.completedStage(false);
-        }
-
-        @Override
-        public boolean mayLackMessages(BrokerSender broker) {
-            return false;
-        }
-
-        @Override
-        public CompletionStage<Boolean> lacksRunningMaster(BrokerName name, Optional<BrokerAddress> registered) {
-            return CompletableFuture.completedStage(false);
-        }
     }
 }

@@ -25,10 +25,11 @@ public final class RecordedActivity implements BrokerActivity {
     public final List<Opened> opened = new ArrayList<>();
     public final List<Closed> closed = new ArrayList<>();
     public final Set<BrokerKey> suspects = new HashSet<>();
-    private final LivenessService service;
+    private LivenessService service;
 
-    RecordedActivity(LivenessService service) {
-        this.service = service;
+    RecordedActivity passingOnTo(LivenessService real) {
+        service = real;
+        return this;
     }
 
     @Override

@@ -10,12 +10,15 @@ import io.github.raftns.rpc.message.Response;
 import io.github.raftns.rpc.server.Call;
 import io.github.raftns.rpc.server.Peer;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
 
 /** Fakes a call and records its single reply. */
 public final class RecordedCall implements Call {
     private final RequestHeader header;
     private final Request request;
     private final Peer peer;
+    private final CompletableFuture<Response> replied = new CompletableFuture<>();
     private Response response;
     private boolean closed;
 
@@ -27,6 +30,10 @@ public final class RecordedCall implements Call {
 
     public boolean isAnswered() {
         return response != null;
+    }
+
+    public CompletionStage<Response> whenAnswered() {
+        return replied;
     }
 
     public boolean isClosed() {
@@ -72,6 +79,7 @@ public final class RecordedCall implements Call {
     public void reply(Response given) {
         end();
         response = given;
+        replied.complete(given);
     }
 
     @Override

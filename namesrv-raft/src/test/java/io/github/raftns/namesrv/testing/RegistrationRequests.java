@@ -1,10 +1,12 @@
 package io.github.raftns.namesrv.testing;
 
 import io.github.raftns.rpc.message.RegisterBrokerRequest;
+import io.github.raftns.rpc.message.Response;
 import io.github.raftns.rpc.model.DataVersion;
 import io.github.raftns.rpc.model.ReportedTopic;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
+import java.util.Optional;
 import java.util.stream.Collectors;
 
 /**
@@ -37,6 +39,11 @@ public final class RegistrationRequests {
                 + ",\"mappingDataVersion\":{\"counter\":0,\"stateVersion\":0,\"timestamp\":" + mappingTimestamp
                 + "},\"topicConfigTable\":{" + topics + "},\"topicQueueMappingDetailMap\":{},"
                 + "\"topicQueueMappingInfoMap\":{}}}";
+    }
+
+    /** Returns the master's address that the reply to a slave's registration names. */
+    public static Optional<String> masterIn(Response reply) {
+        return Optional.ofNullable(reply.extFields()).map(fields -> fields.get("masterAddr"));
     }
 
     private static String version(DataVersion version) {

@@ -1,18 +1,12 @@
 package io.github.raftns.namesrv.testing;
 
-import io.github.raftns.namesrv.broker.address.BrokerContacts;
+import io.github.raftns.namesrv.broker.liveness.BrokerActivity;
 import io.github.raftns.namesrv.broker.liveness.LivenessLimits;
 import io.github.raftns.namesrv.broker.liveness.LivenessService;
-import io.github.raftns.namesrv.broker.probe.ProvenAddresses;
-import io.github.raftns.namesrv.broker.probe.SharedProber;
-import io.github.raftns.namesrv.broker.proposal.PendingTables;
 import io.github.raftns.namesrv.broker.proposal.ProposalLimits;
 import io.github.raftns.namesrv.broker.proposal.ProposalManager;
-import io.github.raftns.namesrv.broker.registration.DeletionGrace;
 import io.github.raftns.namesrv.metrics.NodeMetrics;
-import io.github.raftns.namesrv.node.ViewBrokerDirectory;
-import io.github.raftns.namesrv.replication.forwarding.SubmitLimits;
-import io.github.raftns.namesrv.replication.forwarding.WriteSubmitter;
+import io.github.raftns.namesrv.node.NodeCore;
 import io.github.raftns.namesrv.replication.leadership.LeadershipWatch;
 import io.github.raftns.namesrv.replication.leadership.StateAudit;
 import io.github.raftns.namesrv.request.ClusterAdministration;
@@ -21,28 +15,23 @@ import io.github.raftns.namesrv.request.NodeInfo;
 import io.github.raftns.namesrv.request.access.AccessControl;
 import io.github.raftns.namesrv.request.access.AccessPolicy;
 import io.github.raftns.namesrv.request.access.RefusalLog;
-import io.github.raftns.namesrv.request.admission.AdmissionControl;
 import io.github.raftns.namesrv.request.admission.AdmissionLimits;
 import io.github.raftns.namesrv.request.health.EventLoopLagMonitor;
 import io.github.raftns.namesrv.request.health.IsolationMonitor;
 import io.github.raftns.namesrv.request.health.NodeCondition;
 import io.github.raftns.namesrv.request.health.PauseDetector;
-import io.github.raftns.namesrv.server.handler.HandlerDependencies;
-import io.github.raftns.namesrv.server.handler.HandlerWiring;
+import io.github.raftns.namesrv.server.handler.Administration;
 import io.github.raftns.namesrv.server.handler.RequestRouter;
 import io.github.raftns.namesrv.server.watch.WatchLimits;
-import io.github.raftns.namesrv.server.watch.WatchManager;
 import io.github.raftns.namesrv.state.cluster.History;
+import io.github.raftns.namesrv.state.cluster.Member;
 import io.github.raftns.rpc.codec.BodyLimits;
-import io.github.raftns.rpc.codec.RegistrationBodyDecoder;
 import io.github.raftns.rpc.message.Extensions;
 import io.github.raftns.rpc.message.HeaderForm;
 import io.github.raftns.rpc.message.RegisterBrokerRequest;
 import io.github.raftns.rpc.message.Request;
 import io.github.raftns.rpc.message.RequestHeader;
 import io.github.raftns.rpc.testing.ManualTime;
-import io.github.raftns.rpc.transport.HostShares;
-import io.github.raftns.rpc.wire.FailoverStatus;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.time.Duration;
 import java.util.List;
@@ -51,8 +40,8 @@ import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * Runs node n1 as the leader, with the real handlers, proposal manager, state machine, view and liveness, on manual
- * time and without a network.
+ * Runs the {@link NodeCore} of n1 as the leader, on manual time and without a network. Its periodic tasks run only if a
+ * test starts them.
  */
 public final class TestNode {
     public static final History HISTORY = History.first(new UUID(0, 1));
@@ -73,12 +62,12 @@ public final class TestNode {
     public final TestPeer peer = new TestPeer();
     public final ProposalManager proposals;
     public final LivenessService liveness;
-    private final BrokerContacts contacts;
-    public final RecordedActivity activity;
+    public final NodeCore core;
+    public final RecordedActivity activity = new RecordedActivity();
     public final IsolationMonitor isolation;
     public final PauseDetector pauseDetector;
     public final ManualWorkers loop = new ManualWorkers();
-    public final EventLoopLagMonitor eventLoopLag = new EventLoopLagMonitor(List.of(loop), time);
+    public final EventLoopLagMonitor eventLoopLag;
     final Audit audit = new Audit();
     final ScriptedConfiguration configuration = new ScriptedConfiguration();
     public long leaderAgeMillis;
@@ -87,7 +76,7 @@ public final class TestNode {
     public ClusterAdministration admin = (request, sender) -> {
         throw new AssertionError("no cluster command is expected");
     };
-    public List<FailoverStatus> failoverGroups = List.of();
+
     public NodeCondition condition = new NodeCondition(true, false, List.of(), List.of(), NodeCondition.Security.NONE);
     public RuntimeException leaderAgeFault; // thrown once
     public Runnable beforeLeaderAge = () -> {}; // run once
@@ -105,89 +94,54 @@ public final class TestNode {
     public TestNode(AdmissionLimits admissionLimits, long tableBytesMax) {
         leadership.publish(Nodes.leads(Nodes.N1, 1));
         NodeMetrics metrics = new NodeMetrics(registry);
-        contacts = new BrokerContacts(time, log.window()::view);
-        liveness = new LivenessService(
-                new LivenessService.Ports(
-                        Nodes.N1.id(),
-                        () -> List.of(Nodes.N1, Nodes.N2, Nodes.N3),
-                        new ViewBrokerDirectory(log.window()),
+        List<Member> members = List.of(Nodes.N1, Nodes.N2, Nodes.N3);
+        core = new NodeCore(
+                new NodeCore.Config(
+                        new NodeInfo("test", HISTORY, Nodes.N1, 42, "1.0", members, 0),
+                        Optional.empty(),
+                        false,
+                        LivenessLimits.DEFAULT,
+                        HandlerLimits.DEFAULT,
+                        new ProposalLimits(Long.MAX_VALUE, tableBytesMax),
+                        admissionLimits,
+                        WatchLimits.DEFAULT,
+                        BodyLimits.defaults()),
+                new NodeCore.Raft(
+                        log.views(),
                         leadership,
+                        this::leaderAge,
+                        () -> members,
+                        log,
+                        barrier,
                         forwarder,
-                        log,
-                        barrier,
-                        new SharedProber(prober, new ScriptedEventLoopLag(time), time),
-                        new ScriptedEventLoopLag(time),
-                        new ProvenAddresses(new RememberedPaths()),
-                        contacts,
-                        time,
-                        time,
-                        time,
-                        metrics),
-                LivenessLimits.DEFAULT);
-        activity = new RecordedActivity(liveness);
-        isolation = new IsolationMonitor(this::leaderAge, HandlerLimits.DEFAULT.maxStaleness(), false, metrics);
-        pauseDetector = new PauseDetector(time);
-        WatchManager watches = new WatchManager(
-                log.window().view(),
-                new WatchManager.Ports(time, time, isolation::isIsolated, metrics),
-                WatchLimits.DEFAULT,
-                HostShares.WHOLE_PERCENT);
-        DeletionGrace deletions = new DeletionGrace(time);
-        log.follow((before, changes, after) -> {
-            deletions.applied(changes);
-            watches.applied(before, changes, after);
-        });
-        PendingTables pendingTables = new PendingTables(time);
-        proposals = new ProposalManager(
-                new ProposalManager.Ports(
-                        log.window(),
-                        leadership,
-                        log,
-                        barrier,
-                        liveness,
-                        pendingTables,
-                        time,
-                        time,
-                        Runnable::run,
-                        metrics),
-                new ProposalLimits(Long.MAX_VALUE, tableBytesMax));
-        WriteSubmitter submitter = new WriteSubmitter(
-                new WriteSubmitter.Ports(
-                        Nodes.N1.id(), leadership, proposals, forwarder, barrier, time, time, Runnable::run, metrics),
-                SubmitLimits.DEFAULT);
-        HandlerDependencies dependencies = new HandlerDependencies(
-                new NodeInfo("test", HISTORY, Nodes.N1, 42, "1.0", List.of(Nodes.N1, Nodes.N2, Nodes.N3), 0),
-                configuration,
-                log.window(),
-                leadership,
-                this::leaderAge,
-                () -> condition,
-                access,
-                (request, sender) -> admin.handle(request, sender),
-                submitter,
-                pendingTables,
-                barrier,
-                activity,
-                isolation,
-                pauseDetector,
-                eventLoopLag,
-                audit,
-                log::events,
-                proposals::refusedReportsOf,
-                watches,
-                deletions,
-                new RegistrationBodyDecoder(BodyLimits.defaults()),
-                new AdmissionControl(admissionLimits, metrics),
-                time,
-                time,
-                workers,
+                        (member, call, timeout) -> CompletableFuture.completedStage(Optional.empty()),
+                        log::snapshot),
+                NodeCores.threads(time, time, workers, loop),
+                new NodeCore.BrokerConnections(prober, new RememberedPaths(), (address, notice, timeout) -> {
+                    throw new AssertionError("no notice is expected");
+                }),
                 metrics,
-                Optional.empty(),
-                Nodes.verifierWithoutMembers(contacts, time),
-                Optional.empty(),
-                () -> failoverGroups,
-                (request, requester) -> CompletableFuture.failedStage(new AssertionError("no failover here")));
-        router = HandlerWiring.createRouter(dependencies, HandlerLimits.DEFAULT);
+                new NodeCore.Interceptor() {
+                    @Override
+                    public BrokerActivity activity(LivenessService real) {
+                        return activity.passingOnTo(real);
+                    }
+                });
+        log.publishThrough(core);
+        proposals = core.proposals();
+        liveness = core.liveness();
+        isolation = core.isolation();
+        pauseDetector = core.pauses();
+        eventLoopLag = core.loopLag();
+        time.every(EventLoopLagMonitor.INTERVAL, eventLoopLag::sample); // or the node would seem to lag
+        router = core.remotingRouter(
+                new Administration(
+                        access,
+                        configuration,
+                        () -> condition,
+                        (request, sender) -> admin.handle(request, sender),
+                        audit),
+                metrics);
     }
 
     public RecordedCall ask(Request request) {

@@ -1,6 +1,7 @@
 package io.github.raftns.namesrv.server.handler;
 
 import io.github.raftns.namesrv.broker.address.AddressVerifier;
+import io.github.raftns.namesrv.broker.failover.FailoverService;
 import io.github.raftns.namesrv.broker.liveness.BrokerActivity;
 import io.github.raftns.namesrv.broker.proposal.PendingTables;
 import io.github.raftns.namesrv.broker.provisional.ProvisionalRoutes;
@@ -10,15 +11,10 @@ import io.github.raftns.namesrv.replication.forwarding.WriteSubmitter;
 import io.github.raftns.namesrv.replication.leadership.LeaderAge;
 import io.github.raftns.namesrv.replication.leadership.LeadershipWatch;
 import io.github.raftns.namesrv.replication.leadership.ReadBarrier;
-import io.github.raftns.namesrv.replication.leadership.StateAudit;
-import io.github.raftns.namesrv.request.ClusterAdministration;
-import io.github.raftns.namesrv.request.FailoverRequests;
 import io.github.raftns.namesrv.request.NodeInfo;
-import io.github.raftns.namesrv.request.access.AccessControl;
 import io.github.raftns.namesrv.request.admission.AdmissionControl;
 import io.github.raftns.namesrv.request.health.EventLoopLagMonitor;
 import io.github.raftns.namesrv.request.health.IsolationMonitor;
-import io.github.raftns.namesrv.request.health.NodeCondition;
 import io.github.raftns.namesrv.request.health.PauseDetector;
 import io.github.raftns.namesrv.server.watch.WatchManager;
 import io.github.raftns.namesrv.state.command.EventHistory;
@@ -28,8 +24,6 @@ import io.github.raftns.rpc.codec.RegistrationBodyDecoder;
 import io.github.raftns.rpc.model.HostPort;
 import io.github.raftns.rpc.time.MonotonicClock;
 import io.github.raftns.rpc.time.Timers;
-import io.github.raftns.rpc.wire.FailoverStatus;
-import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Executor;
 import java.util.function.Supplier;
@@ -37,20 +31,15 @@ import java.util.function.Supplier;
 /**
  * Lists the components of a node from which {@link HandlerWiring} builds the request handlers. No other class reads it.
  *
- * @param condition supplies this node's health; must be cheap and callable from any thread
  * @param events opens the history of events, which the caller closes
  * @param controllerAddress where brokers dial this node's controller port, if it has one
- * @param failoverGroups describes them by what this node has heard; callable from any thread
  */
 public record HandlerDependencies(
         NodeInfo nodeInfo,
-        NodeConfiguration configuration,
+        Administration administration,
         RouteViewHolder views,
         LeadershipWatch leadership,
         LeaderAge leaderAge,
-        Supplier<NodeCondition> condition,
-        AccessControl access,
-        ClusterAdministration admin,
         WriteSubmitter submitter,
         PendingTables pendingTables,
         ReadBarrier readBarrier,
@@ -58,7 +47,7 @@ public record HandlerDependencies(
         IsolationMonitor isolation,
         PauseDetector pauseDetector,
         EventLoopLagMonitor eventLoopLag,
-        StateAudit audit,
+
         Supplier<EventHistory> events,
         RefusedReports refusedReports,
         WatchManager watches,
@@ -72,5 +61,4 @@ public record HandlerDependencies(
         Optional<ProvisionalRoutes> provisional,
         AddressVerifier addresses,
         Optional<HostPort> controllerAddress,
-        Supplier<List<FailoverStatus>> failoverGroups,
-        FailoverRequests failover) {}
+        FailoverService failover) {}

@@ -1,6 +1,5 @@
 package io.github.raftns.namesrv.server.handler;
 
-import io.github.raftns.namesrv.broker.failover.FailoverService;
 import io.github.raftns.namesrv.broker.provisional.ProvisionalRoutes;
 import io.github.raftns.namesrv.broker.registration.BrokerRequestQueues;
 import io.github.raftns.namesrv.broker.registration.HeartbeatHandler;
@@ -69,12 +68,7 @@ public final class HandlerWiring {
         this.adminWrites = new AdminWrites(node.leadership(), node.submitter(), node.admission());
     }
 
-    /** Returns a router with its own set of handlers and empty caches. */
-    public static RequestRouter createRouter(HandlerDependencies dependencies, HandlerLimits limits) {
-        return createRouter(dependencies, limits, new ConnectedClients());
-    }
-
-    /** Returns a router that keeps its connections in the given list. */
+    /** Returns a router with its own handlers and empty caches, which keeps its connections in the given list. */
     public static RequestRouter createRouter(
             HandlerDependencies dependencies, HandlerLimits limits, ConnectedClients clients) {
         return new HandlerWiring(dependencies, limits, clients, AddressView.REGISTERED).router(Optional.empty());
@@ -84,27 +78,27 @@ public final class HandlerWiring {
     public static RequestRouter createOuterRouter(
             HandlerDependencies node, HandlerLimits limits, ConnectedClients clients) {
         OuterPortRules rules = new OuterPortRules(
-                node.access(), node.nodeInfo().self().remoting().port());
+                node.administration().access(),
+                node.nodeInfo().self().remoting().port());
         return new HandlerWiring(node, limits, clients, AddressView.OUTER).router(Optional.of(rules));
     }
 
     /** Returns the handler of the controller port. */
-    public static RequestHandler createControllerRouter(
-            HandlerDependencies node, HandlerLimits limits, FailoverService failover) {
+    public static RequestHandler createControllerRouter(HandlerDependencies node, HandlerLimits limits) {
         HandlerWiring wiring = new HandlerWiring(node, limits, new ConnectedClients(), AddressView.REGISTERED);
         return new ControllerRouter(
                 node.nodeInfo().self(),
                 node.controllerAddress().orElseThrow(),
-                node.access(),
+                node.administration().access(),
                 wiring.contexts,
-                failover,
-                new ConfigHandler(node.configuration(), wiring.adminWrites));
+                node.failover(),
+                new ConfigHandler(node.administration().configuration(), wiring.adminWrites));
     }
 
     private RequestRouter router(Optional<OuterPortRules> outerPort) {
         return new RequestRouter(
                 node.nodeInfo().history().id().toString(),
-                node.access(),
+                node.administration().access(),
                 outerPort,
                 contexts,
                 connectionTracker(),
@@ -140,7 +134,7 @@ public final class HandlerWiring {
                 new KvHandler(adminWrites),
                 new PermissionHandler(adminWrites),
                 new TopicHandler(adminWrites, new SingleTopicReports(brokerQueues)),
-                new ConfigHandler(node.configuration(), adminWrites),
+                new ConfigHandler(node.administration().configuration(), adminWrites),
                 new UnsupportedHandler(node.controllerAddress()));
     }
 
@@ -186,15 +180,15 @@ public final class HandlerWiring {
                 node.nodeInfo(),
                 node.leadership(),
                 node.leaderAge(),
-                node.condition(),
+                node.administration().condition(),
                 node.liveness(),
                 skippedTopics,
-                node.audit(),
+                node.administration().audit(),
                 node.events(),
                 node.controllerAddress().map(HostPort::port).orElse(0),
-                node.failoverGroups());
+                node.failover()::groups);
         return new NativeHandler(
-                node.admin(),
+                node.administration().cluster(),
                 node.leadership(),
                 node.submitter(),
                 node.admission(),
@@ -206,7 +200,7 @@ public final class HandlerWiring {
                 new InspectionHandler(
                         node.events(),
                         node.refusedReports(),
-                        node.failoverGroups(),
+                        node.failover()::groups,
                         skippedTopics,
                         node.leadership(),
                         node.isolation(),

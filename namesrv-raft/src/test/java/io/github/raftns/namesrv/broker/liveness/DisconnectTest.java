@@ -224,7 +224,7 @@ class DisconnectTest {
         world.pass(1_000);
         world.log.append(new UnregisterBroker(
                 LivenessWorld.of("a").identity(),
-                world.log.window().view().replica(a).epoch()));
+                world.log.views().view().replica(a).epoch()));
         world.registered("a");
 
         world.pass(20_000);
@@ -437,7 +437,7 @@ class DisconnectTest {
 
     @Test
     void aMembersReportCountsThoughTheRegistrationIsAppliedThereFirst() {
-        Epoch next = new Epoch(world.log.window().view().at().index().value() + 1);
+        Epoch next = new Epoch(world.log.views().view().at().index().value() + 1);
         world.service.handleReport(new HeartbeatReport(
                 Nodes.N2.id(), List.of(), List.of(new HeartbeatReport.Disconnected(a, next, 0, 0))));
         world.pass(1_000);
@@ -524,7 +524,7 @@ class DisconnectTest {
         world.forwarder.inquired().forEach(each -> each.word().complete(Optional.empty()));
         world.pass(2_000);
 
-        assertThat(world.log.window().view().brokerCount()).isEqualTo(700);
+        assertThat(world.log.views().view().brokerCount()).isEqualTo(700);
     }
 
     @Test
@@ -539,7 +539,7 @@ class DisconnectTest {
         }
         world.membersAreGone(); // and may have a channel to each of them
         world.passAnswering(5_000);
-        assertThat(world.log.window().view().brokerCount()).isEqualTo(1_001);
+        assertThat(world.log.views().view().brokerCount()).isEqualTo(1_001);
 
         world.behaves("z", ProbeResult.REFUSED);
         world.service.opened(LivenessWorld.of("z").identity().key(), last, 2_000, LivenessWorld.UNUSABLE_CHANNEL);
@@ -550,7 +550,7 @@ class DisconnectTest {
 
     private void disconnects(String name) {
         BrokerKey broker = LivenessWorld.of(name).identity().key();
-        Epoch epoch = world.log.window().view().replica(broker).epoch();
+        Epoch epoch = world.log.views().view().replica(broker).epoch();
         world.service.opened(broker, epoch, epoch.index(), LivenessWorld.UNUSABLE_CHANNEL);
         world.service.closed(epoch.index(), true);
     }

@@ -54,7 +54,7 @@ final class LivenessWorld {
     final ScriptedEventLoopLag lag = new ScriptedEventLoopLag(time);
     final RememberedPaths paths = new RememberedPaths();
     final ProvenAddresses proven = new ProvenAddresses(paths);
-    final BrokerContacts contacts = new BrokerContacts(time, log.window()::view);
+    final BrokerContacts contacts = new BrokerContacts(time, log.views()::view);
     final SimpleMeterRegistry registry = new SimpleMeterRegistry();
     final LivenessService service;
     private long connections;
@@ -68,7 +68,7 @@ final class LivenessWorld {
                 new LivenessService.Ports(
                         Nodes.N1.id(),
                         () -> List.of(Nodes.N1, Nodes.N2, Nodes.N3),
-                        new ViewBrokerDirectory(log.window()),
+                        new ViewBrokerDirectory(log.views()),
                         leadership,
                         forwarder,
                         log,
@@ -105,7 +105,7 @@ final class LivenessWorld {
 
     Epoch registered(Brokers broker) {
         log.append(new RegisterBroker(broker.registration(), null, true, 1));
-        return new Epoch(log.window().view().at().index().value());
+        return new Epoch(log.views().view().at().index().value());
     }
 
     /** The same, at an address that has answered this node. */
@@ -175,7 +175,7 @@ final class LivenessWorld {
     }
 
     boolean isRegistered(String name) {
-        return log.window().view().replica(of(name).identity().key()) != null;
+        return log.views().view().replica(of(name).identity().key()) != null;
     }
 
     /** What this node says of that broker when a leader has it dialled, which takes a second. */
@@ -190,7 +190,7 @@ final class LivenessWorld {
     }
 
     boolean isFenced(String name) {
-        return log.window().view().replica(of(name).identity().key()).isFenced();
+        return log.views().view().replica(of(name).identity().key()).isFenced();
     }
 
     /** Every member says the same of whoever it is asked about next. */

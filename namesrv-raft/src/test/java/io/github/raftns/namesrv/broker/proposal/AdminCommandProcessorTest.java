@@ -31,7 +31,7 @@ class AdminCommandProcessorTest {
     private final ManualTime time = new ManualTime();
 
     private final AdminCommandProcessor processor = new AdminCommandProcessor(new ProposalManager.Ports(
-            log.window(),
+            log.views(),
             new LeadershipWatch(),
             log,
             barrier,

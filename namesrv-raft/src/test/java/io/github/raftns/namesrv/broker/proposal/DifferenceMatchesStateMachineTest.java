@@ -107,7 +107,7 @@ class DifferenceMatchesStateMachineTest {
 
         Brokers broker = random(random);
         RegistrationDifference difference =
-                RegistrationDifference.between(byTables.window().view(), broker.registration());
+                RegistrationDifference.between(byTables.views().view(), broker.registration());
         boolean none = difference.isEmpty();
         var rowsBefore = byTables.rows();
         Outcome machines = byTables.append(whole(broker));
@@ -138,7 +138,7 @@ class DifferenceMatchesStateMachineTest {
 
     /** Returns the entry with the whole table, and with the leader's decision on whether the process is new. */
     private RegisterBroker whole(Brokers broker) {
-        RouteView view = byTables.window().view();
+        RouteView view = byTables.views().view();
         Registration registration = broker.registration();
         LogIndex index = view.at().index();
         RegistrationFacts facts = new RegistrationFacts(
@@ -159,7 +159,7 @@ class DifferenceMatchesStateMachineTest {
 
     private Command direct(Random random) {
         List<ReplicaRecord> replicas = new ArrayList<>();
-        byTables.window()
+        byTables.views()
                 .view()
                 .groups()
                 .forEach(group -> replicas.addAll(group.replicas().values()));
@@ -216,7 +216,7 @@ class DifferenceMatchesStateMachineTest {
         leadership.publish(Nodes.leads(Nodes.N1, 1));
         return new ProposalManager(
                 new ProposalManager.Ports(
-                        log.window(),
+                        log.views(),
                         leadership,
                         log,
                         new ScriptedBarrier(),

@@ -42,7 +42,7 @@ class FullRouteTableTest {
         leadership.publish(Nodes.leads(Nodes.N1, 1));
         proposals = new ProposalManager(
                 new ProposalManager.Ports(
-                        log.window(),
+                        log.views(),
                         leadership,
                         log,
                         new ScriptedBarrier(),
@@ -53,7 +53,7 @@ class FullRouteTableTest {
                         Runnable::run,
                         new NodeMetrics(new SimpleMeterRegistry())),
                 new ProposalLimits(
-                        Long.MAX_VALUE, new StorageGrowth(log.window().view()).of(written(holding("b", 0, 100)))));
+                        Long.MAX_VALUE, new StorageGrowth(log.views().view()).of(written(holding("b", 0, 100)))));
     }
 
     @Test
@@ -70,7 +70,7 @@ class FullRouteTableTest {
         assertApplied(register(holding("b", 0, 10)));
         assertFull(register(holding("b", 0, 200).versioned(2)));
 
-        assertThat(log.window().view().topicCount()).isEqualTo(10);
+        assertThat(log.views().view().topicCount()).isEqualTo(10);
     }
 
     @Test
@@ -84,7 +84,7 @@ class FullRouteTableTest {
         assertApplied(first);
         assertFull(second);
         assertApplied(small);
-        assertThat(log.window().view().brokerCount()).isEqualTo(2);
+        assertThat(log.views().view().brokerCount()).isEqualTo(2);
     }
 
     @Test
@@ -125,7 +125,7 @@ class FullRouteTableTest {
         assertFull(register(holding("b", 0, 70)));
         log.append(new UnregisterBroker(
                 broker("c").identity(),
-                log.window().view().replica(broker("c").identity().key()).epoch()));
+                log.views().view().replica(broker("c").identity().key()).epoch()));
         assertThat(proposals.troubles()).hasSize(1);
 
         assertApplied(register(holding("b", 0, 70)));

@@ -53,7 +53,7 @@ class LeadershipConfirmationTest {
         ManualTime time = new ManualTime();
         proposals = new ProposalManager(
                 new ProposalManager.Ports(
-                        log.window(),
+                        log.views(),
                         leadership,
                         log,
                         new ScriptedBarrier(),
@@ -99,7 +99,7 @@ class LeadershipConfirmationTest {
         liveness.say(GONE);
 
         assertThat(renewal).isCompletedWithValue(new Outcome.Applied(new LogIndex(3), 0));
-        assertThat(log.window().view().replica(B).epoch()).isEqualTo(new Epoch(3));
+        assertThat(log.views().view().replica(B).epoch()).isEqualTo(new Epoch(3));
     }
 
     @Test
@@ -134,7 +134,7 @@ class LeadershipConfirmationTest {
 
         assertThat(unregister).isCompletedWithValue(new Outcome.Applied(new LogIndex(2), 0));
         assertThat(renewal).isCompletedWithValue(new Outcome.Applied(new LogIndex(3), 0));
-        assertThat(log.window().view().replica(B).epoch()).isEqualTo(new Epoch(3));
+        assertThat(log.views().view().replica(B).epoch()).isEqualTo(new Epoch(3));
     }
 
     @Test

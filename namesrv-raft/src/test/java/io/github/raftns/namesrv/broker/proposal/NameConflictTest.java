@@ -106,7 +106,7 @@ class NameConflictTest {
     }
 
     private Optional<NameConflict> met(Brokers claimant) {
-        return NameConflict.between(log.window().view(), claimant.registration());
+        return NameConflict.between(log.views().view(), claimant.registration());
     }
 
     private void register(Brokers broker) {

@@ -79,7 +79,7 @@ class NoOpDetectorTest {
                 }
                 int next = random.nextInt(ADMINISTRATION.size());
                 Command command = ADMINISTRATION.get(next);
-                boolean says = NoOpDetector.isNoOp(log.window().view(), command);
+                boolean says = NoOpDetector.isNoOp(log.views().view(), command);
                 SortedMap<String, String> before = log.rows();
                 boolean holds = log.append(command).isSuccess();
                 assertThat(says)
@@ -93,7 +93,7 @@ class NoOpDetectorTest {
     }
 
     private static void fenceSomebody(InMemoryLog log, Random random) {
-        List<ReplicaRecord> replicas = log.window().view().groups().stream()
+        List<ReplicaRecord> replicas = log.views().view().groups().stream()
                 .flatMap(group -> group.replicas().values().stream())
                 .toList();
         if (!replicas.isEmpty()) {

@@ -92,7 +92,7 @@ class ProposalManagerTest {
 
         assertThat(outcome).isEqualTo(new Outcome.Applied(new LogIndex(2), 0));
         assertThat(topicsOfB()).containsExactly("t1", "t2", "t3");
-        assertThat(log.window().view().replica(B).epoch()).isEqualTo(new Epoch(1));
+        assertThat(log.views().view().replica(B).epoch()).isEqualTo(new Epoch(1));
         assertThat(update(broker("b").versioned(2).with("t3"), new Epoch(1)))
                 .as("sent again")
                 .isInstanceOf(Outcome.Unchanged.class);
@@ -110,7 +110,7 @@ class ProposalManagerTest {
         log.goesBeforeNext(new UnregisterBroker(broker("b").identity(), new Epoch(1)));
         assertThat(update(broker("b").versioned(2).with("t3"), new Epoch(1))).satisfies(ProposalManagerTest::isStale);
 
-        assertThat(log.window().view().replica(B)).isNull();
+        assertThat(log.views().view().replica(B)).isNull();
         assertThat(topicsOfB()).isEmpty();
     }
 
@@ -204,7 +204,7 @@ class ProposalManagerTest {
     }
 
     private List<String> topicsOfB() {
-        return log.window().view().topicsOf(B.name()).names().stream()
+        return log.views().view().topicsOf(B.name()).names().stream()
                 .map(TopicName::value)
                 .toList();
     }
@@ -291,7 +291,7 @@ class ProposalManagerTest {
 
         assertThat(log.entries()).hasSize(2);
         assertThat(conflicts("refused")).isEqualTo(1);
-        assertThat(log.window().view().replica(B).identity())
+        assertThat(log.views().view().replica(B).identity())
                 .isEqualTo(broker("b").identity());
     }
 
@@ -409,7 +409,7 @@ class ProposalManagerTest {
 
         assertThat(first).isCompletedWithValue(new Outcome.Applied(new LogIndex(2), 0));
         assertThat(comesBack).isCompletedWithValue(new Outcome.Applied(new LogIndex(4), 0));
-        assertThat(log.window().view().replica(B).epoch()).isEqualTo(new Epoch(4));
+        assertThat(log.views().view().replica(B).epoch()).isEqualTo(new Epoch(4));
     }
 
     @Test
@@ -423,7 +423,7 @@ class ProposalManagerTest {
         log.resume();
 
         assertThat(log.entries()).hasSize(3);
-        assertThat(log.window().view().brokerCount()).isEqualTo(3);
+        assertThat(log.views().view().brokerCount()).isEqualTo(3);
     }
 
     @Test
@@ -550,7 +550,7 @@ class ProposalManagerTest {
         log.resume();
 
         assertThat(started).allSatisfy(result -> assertThat(result).isCompletedWithValueMatching(Outcome::isSuccess));
-        assertThat(log.window().view().replica(B)).isNull();
+        assertThat(log.views().view().replica(B)).isNull();
     }
 
     @Test
@@ -634,7 +634,7 @@ class ProposalManagerTest {
     private ProposalManager newProposalManager(ProposalLimits limits) {
         return new ProposalManager(
                 new ProposalManager.Ports(
-                        log.window(),
+                        log.views(),
                         leadership,
                         log,
                         barrier,

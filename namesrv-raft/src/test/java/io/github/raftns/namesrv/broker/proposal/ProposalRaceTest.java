@@ -54,8 +54,8 @@ class ProposalRaceTest {
             }
 
             assertThat(proposals.inFlight()).isZero();
-            assertThat(log.window().view().brokerCount()).isEqualTo(BROKERS);
-            assertThat(log.window().view().topicCount()).isEqualTo(VERSIONS);
+            assertThat(log.views().view().brokerCount()).isEqualTo(BROKERS);
+            assertThat(log.views().view().topicCount()).isEqualTo(VERSIONS);
             int logged = log.entries().size();
             assertThat(logged).isBetween(BROKERS, BROKERS * VERSIONS * NODES);
             CompletableFuture<Outcome> once = handle(proposals, 0, VERSIONS);
@@ -102,7 +102,7 @@ class ProposalRaceTest {
         };
         return new ProposalManager(
                 new ProposalManager.Ports(
-                        log.window(),
+                        log.views(),
                         leadership,
                         onItsThread,
                         new ScriptedBarrier(),

@@ -255,6 +255,6 @@ class RegistrationDifferenceTest {
     }
 
     private RegistrationDifference difference(Brokers broker) {
-        return RegistrationDifference.between(log.window().view(), broker.registration());
+        return RegistrationDifference.between(log.views().view(), broker.registration());
     }
 }

@@ -118,7 +118,7 @@ class RegistrationRulesTest {
     }
 
     private Decision decide(Brokers broker) {
-        RouteView view = log.window().view();
+        RouteView view = log.views().view();
         Request request = new Request(
                 broker.registration(), null, Epoch.NONE, arrival, view.at().index(), 0);
         return RegistrationRules.decide(

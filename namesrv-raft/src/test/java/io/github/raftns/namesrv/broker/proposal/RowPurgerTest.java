@@ -129,7 +129,7 @@ class RowPurgerTest {
         log.append(new ChangeMembership(Membership.NONE.withFeatureLevel(level)));
         LeadershipWatch leadership = new LeadershipWatch();
         leadership.publish(Nodes.leads(Nodes.N1, log.term().number()));
-        new RowPurger(log.window(), leadership, log, time).start(time);
+        new RowPurger(log.views(), leadership, log, time).start(time);
     }
 
     private void expireWithTombstone() {
@@ -155,6 +155,6 @@ class RowPurgerTest {
     }
 
     private RouteView view() {
-        return log.window().view();
+        return log.views().view();
     }
 }

@@ -207,7 +207,7 @@ class StorageQuotaTest {
             }
         };
         StorageQuota bound = new StorageQuota(
-                broken, log.window()::view, 5_000, Runnable::run, new ManualTime(), new NodeMetrics(registry));
+                broken, log.views()::view, 5_000, Runnable::run, new ManualTime(), new NodeMetrics(registry));
         Command big = registers(broker("b").with(Brokers.topics(names(10))));
         for (int i = 0; i < 20; i++) {
             assertThatIllegalStateException().isThrownBy(() -> bound.propose(big, Origin.NONE));
@@ -217,11 +217,11 @@ class StorageQuotaTest {
 
     private StorageQuota bound(long bytes) {
         return new StorageQuota(
-                log, log.window()::view, bytes, Runnable::run, new ManualTime(), new NodeMetrics(registry));
+                log, log.views()::view, bytes, Runnable::run, new ManualTime(), new NodeMetrics(registry));
     }
 
     private RouteView view() {
-        return log.window().view();
+        return log.views().view();
     }
 
     private static Outcome propose(StorageQuota bound, Command command) {

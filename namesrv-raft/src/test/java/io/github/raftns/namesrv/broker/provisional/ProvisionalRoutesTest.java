@@ -28,9 +28,9 @@ class ProvisionalRoutesTest {
 
     private final ManualTime time = new ManualTime();
     private final InMemoryLog log = new InMemoryLog();
-    private final BrokerContacts contacts = new BrokerContacts(time, log.window()::view);
+    private final BrokerContacts contacts = new BrokerContacts(time, log.views()::view);
     private final ProvisionalRoutes routes = new ProvisionalRoutes(
-            new ProvisionalRoutes.Ports(log.window(), log::snapshot, () -> {}, contacts, time, time, time),
+            new ProvisionalRoutes.Ports(log.views(), log::snapshot, () -> {}, contacts, time, time, time),
             Duration.ofMinutes(2),
             Long.MAX_VALUE);
     private boolean withoutLeader = true;

@@ -73,7 +73,7 @@ class AbsurdRegistrationsTest {
                         .answer()
                         .code())
                 .isZero();
-        assertThat(node.log.window().view().replica(broker.identity().key())).isNull();
+        assertThat(node.log.views().view().replica(broker.identity().key())).isNull();
         assertThat(route("t1")).isEqualTo(saneRoute);
     }
 

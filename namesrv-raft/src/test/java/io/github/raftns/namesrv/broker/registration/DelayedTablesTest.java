@@ -131,6 +131,6 @@ class DelayedTablesTest {
     }
 
     private RouteView view() {
-        return node.log.window().view();
+        return node.log.views().view();
     }
 }

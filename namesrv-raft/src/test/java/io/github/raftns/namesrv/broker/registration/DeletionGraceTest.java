@@ -177,6 +177,6 @@ class DeletionGraceTest {
     }
 
     private RouteView view() {
-        return node.log.window().view();
+        return node.log.views().view();
     }
 }

@@ -93,7 +93,7 @@ class NativeRegistrationsTest {
             assertThat(send(request, 1).code()).isEqualTo(ResponseCode.UNKNOWN_EPOCH);
         }
         assertThat(node.activity.heard).isEmpty();
-        assertThat(node.log.window().view().brokerCount()).isEqualTo(1);
+        assertThat(node.log.views().view().brokerCount()).isEqualTo(1);
 
         node.log.append(new UnregisterBroker(BROKER.identity(), new Epoch(3)));
         for (Request request : ALL) {
@@ -127,7 +127,7 @@ class NativeRegistrationsTest {
         assertThat(node.ask(UNREGISTER, new TestPeer(2), named(1)).answer().code())
                 .isZero();
 
-        assertThat(node.log.window().view().brokerCount()).isZero();
+        assertThat(node.log.views().view().brokerCount()).isZero();
     }
 
     /**
@@ -219,7 +219,7 @@ class NativeRegistrationsTest {
         register(BROKER);
         node.log.append(new UnregisterBroker(BROKER.identity(), new Epoch(1)));
         assertThat(update(BROKER.versioned(2).with("t3"), 1).code()).isEqualTo(ResponseCode.UNKNOWN_EPOCH);
-        assertThat(node.log.window().view().brokerCount()).isZero();
+        assertThat(node.log.views().view().brokerCount()).isZero();
 
         // somebody else registered the very same: no difference, and yet another registration
         node.log.append(new RegisterBroker(BROKER.registration(), null, true, 0));
@@ -261,7 +261,7 @@ class NativeRegistrationsTest {
     }
 
     private List<String> topics() {
-        return node.log.window().view().topicsOf(BROKER.identity().name()).names().stream()
+        return node.log.views().view().topicsOf(BROKER.identity().name()).names().stream()
                 .map(TopicName::value)
                 .toList();
     }

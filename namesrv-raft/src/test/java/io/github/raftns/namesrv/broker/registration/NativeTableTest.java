@@ -150,7 +150,7 @@ class NativeTableTest {
     }
 
     private List<String> topics() {
-        return node.log.window().view().topicsOf(BROKER.identity().name()).names().stream()
+        return node.log.views().view().topicsOf(BROKER.identity().name()).names().stream()
                 .map(TopicName::value)
                 .toList();
     }

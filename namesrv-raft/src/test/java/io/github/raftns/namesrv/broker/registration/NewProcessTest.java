@@ -427,6 +427,6 @@ class NewProcessTest {
     }
 
     private RouteView view() {
-        return node.log.window().view();
+        return node.log.views().view();
     }
 }

@@ -157,7 +157,7 @@ class OvertakenRegistrationsTest {
 
         node.ask(UNREGISTER);
 
-        assertThat(node.log.window().view().lastUnregister(BROKER.identity())).isEqualTo(new LogIndex(3));
+        assertThat(node.log.views().view().lastUnregister(BROKER.identity())).isEqualTo(new LogIndex(3));
     }
 
     @Test
@@ -216,7 +216,7 @@ class OvertakenRegistrationsTest {
     }
 
     private List<String> topics() {
-        return node.log.window().view().topicsOf(BROKER.identity().name()).names().stream()
+        return node.log.views().view().topicsOf(BROKER.identity().name()).names().stream()
                 .map(TopicName::value)
                 .toList();
     }
@@ -235,6 +235,6 @@ class OvertakenRegistrationsTest {
     }
 
     private int brokers() {
-        return node.log.window().view().brokerCount();
+        return node.log.views().view().brokerCount();
     }
 }

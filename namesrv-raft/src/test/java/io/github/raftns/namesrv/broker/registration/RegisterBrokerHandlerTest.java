@@ -54,7 +54,7 @@ class RegisterBrokerHandlerTest {
         RecordedCall call = node.register(broker("b").with("t1"));
 
         assertThat(call.answer()).isEqualTo(SUCCESS);
-        assertThat(node.log.window().view().topicCount()).isEqualTo(1);
+        assertThat(node.log.views().view().topicCount()).isEqualTo(1);
         assertThat(results("changed")).isEqualTo(1);
         assertThat(heardAge("b")).isZero();
     }
@@ -131,7 +131,7 @@ class RegisterBrokerHandlerTest {
 
         node.register(broker("b").versioned(2).with("t3"));
 
-        assertThat(node.log.window().view().topicCount()).isEqualTo(3);
+        assertThat(node.log.views().view().topicCount()).isEqualTo(3);
         assertThat(replica("b").dataVersion()).isEqualTo(Brokers.version(2));
     }
 
@@ -147,7 +147,7 @@ class RegisterBrokerHandlerTest {
         node.workers.resume();
 
         assertThat(call.answer()).isEqualTo(SUCCESS);
-        assertThat(node.log.window().view().topicCount()).isEqualTo(1);
+        assertThat(node.log.views().view().topicCount()).isEqualTo(1);
     }
 
     @Test
@@ -209,7 +209,7 @@ class RegisterBrokerHandlerTest {
     }
 
     private boolean isFenced(String name) {
-        return node.log.window().view().replica(broker(name).identity().key()).isFenced();
+        return node.log.views().view().replica(broker(name).identity().key()).isFenced();
     }
 
     @Test
@@ -487,7 +487,7 @@ class RegisterBrokerHandlerTest {
 
     private ReplicaRecord replica(String name) {
         BrokerKey key = broker(name).identity().key();
-        return node.log.window().view().replica(key);
+        return node.log.views().view().replica(key);
     }
 
     private long heardAge(String name) {

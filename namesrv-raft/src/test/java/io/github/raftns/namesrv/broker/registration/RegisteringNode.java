@@ -81,6 +81,6 @@ final class RegisteringNode {
     }
 
     RouteView view() {
-        return node.log.window().view();
+        return node.log.views().view();
     }
 }

@@ -54,7 +54,7 @@ class RequestOrderTest {
         node.workers.resume();
 
         assertThat(calls).allMatch(call -> call.answer().code() == 0);
-        assertThat(node.log.window().view().topic(group().name(), new TopicName("t")))
+        assertThat(node.log.views().view().topic(group().name(), new TopicName("t")))
                 .isEqualTo(topic("t", 101));
     }
 
@@ -121,6 +121,6 @@ class RequestOrderTest {
     }
 
     private GroupView group() {
-        return node.log.window().view().group(MASTER.identity().name());
+        return node.log.views().view().group(MASTER.identity().name());
     }
 }

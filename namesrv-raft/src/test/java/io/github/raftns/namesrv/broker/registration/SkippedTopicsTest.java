@@ -46,7 +46,7 @@ class SkippedTopicsTest {
         for (int more = 2; more < 5; more++) {
             register(0, topics + more, BLANK);
             assertThat(shown()).containsExactly("");
-            assertThat(node.log.window().view().topicCount()).isEqualTo(topics + more);
+            assertThat(node.log.views().view().topicCount()).isEqualTo(topics + more);
         }
         assertThat(log.messages())
                 .isEqualTo(log.messages(Level.WARN))
@@ -90,7 +90,7 @@ class SkippedTopicsTest {
     void aBrokerThatReturnsThroughAnotherNodeDoesNotInheritIt() throws Exception {
         register(0, 3, BLANK);
         ReplicaRecord replica =
-                node.log.window().view().replica(broker("b").identity().key());
+                node.log.views().view().replica(broker("b").identity().key());
         node.log.append(new UnregisterBroker(replica.identity(), replica.epoch()));
         node.log.append(new RegisterBroker(broker("b").with("t0").registration(), null, true, 0));
 

@@ -92,7 +92,7 @@ class StaticTopicsTest {
     void aMappingOfATopicThatNobodyReportedMakesNone() {
         maps(broker("b").with("b", "c1"), 1);
 
-        assertThat(node.log.window().view().topic(new BrokerName("b"), TOPIC)).isNull();
+        assertThat(node.log.views().view().topic(new BrokerName("b"), TOPIC)).isNull();
     }
 
     @Test
@@ -102,7 +102,7 @@ class StaticTopicsTest {
 
         maps(broker("b").versioned(2).with("b", "c1"), 1);
 
-        assertThat(node.log.window().view().topic(new BrokerName("b"), TOPIC)).isNull();
+        assertThat(node.log.views().view().topic(new BrokerName("b"), TOPIC)).isNull();
     }
 
     /** A chunk with the mappings of other chunks' topics is a chunk, whatever else it holds. */
@@ -115,7 +115,7 @@ class StaticTopicsTest {
             maps(broker("b").with("b", "c1"), 1);
         }
 
-        assertThat(node.log.window().view().topic(new BrokerName("b"), TOPIC)).isNotNull();
+        assertThat(node.log.views().view().topic(new BrokerName("b"), TOPIC)).isNotNull();
     }
 
     @Test
@@ -136,7 +136,7 @@ class StaticTopicsTest {
         for (int arrival = 0; arrival < 3; arrival++) {
             node.register(broker("b").versioned(2).with("b", "c1"));
         }
-        assertThat(node.log.window().view().topic(new BrokerName("b"), TOPIC)).isNull();
+        assertThat(node.log.views().view().topic(new BrokerName("b"), TOPIC)).isNull();
 
         node.register(broker("b").versioned(3).with("static"));
 
@@ -161,7 +161,7 @@ class StaticTopicsTest {
     private String route() {
         return StandardCharsets.UTF_8
                 .decode(node.log
-                        .window()
+                        .views()
                         .view()
                         .route(TOPIC, true, null)
                         .orElseThrow()

@@ -47,7 +47,7 @@ class SteadyRegistrationsTest {
 
         assertThat(learnt).isEqualTo(2 * CHUNKS.length);
         assertThat(node.log.entries()).hasSize(learnt);
-        assertThat(node.log.window().view().topicCount()).isEqualTo(5);
+        assertThat(node.log.views().view().topicCount()).isEqualTo(5);
     }
 
     @Test
@@ -77,7 +77,7 @@ class SteadyRegistrationsTest {
             movingRound(new String[][] {CHUNKS[0], CHUNKS[1], {"t5", "t6"}});
         }
 
-        assertThat(node.log.window().view().topicCount()).isEqualTo(6);
+        assertThat(node.log.views().view().topicCount()).isEqualTo(6);
         // the new content is learnt as any other
         assertThat(node.log.entries()).hasSize(before + 2);
     }
@@ -175,13 +175,13 @@ class SteadyRegistrationsTest {
 
     private DataVersion stored() {
         return node.log
-                .window()
+                .views()
                 .view()
                 .replica(new BrokerKey(new BrokerName("b"), BrokerId.MASTER))
                 .dataVersion();
     }
 
     private boolean has(String topic) {
-        return node.log.window().view().topic(new BrokerName("b"), new TopicName(topic)) != null;
+        return node.log.views().view().topic(new BrokerName("b"), new TopicName(topic)) != null;
     }
 }

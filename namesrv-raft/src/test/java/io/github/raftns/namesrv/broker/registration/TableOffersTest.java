@@ -193,7 +193,7 @@ class TableOffersTest {
         follower.time.advance(Duration.ZERO);
 
         assertThat(call.answer().code()).isZero();
-        assertThat(follower.log.window().view().brokerCount()).isOne();
+        assertThat(follower.log.views().view().brokerCount()).isOne();
     }
 
     @ParameterizedTest

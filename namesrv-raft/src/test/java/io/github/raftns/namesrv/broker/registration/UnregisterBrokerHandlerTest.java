@@ -35,7 +35,7 @@ class UnregisterBrokerHandlerTest {
         node.register(broker("b").with("t1"));
 
         assertThat(unregister(broker("b"), node.peer).answer()).isEqualTo(SUCCESS);
-        assertThat(node.log.window().view().brokerCount()).isZero();
+        assertThat(node.log.views().view().brokerCount()).isZero();
     }
 
     @Test
@@ -60,7 +60,7 @@ class UnregisterBrokerHandlerTest {
         assertThat(unregister(broker("b"), elsewhere).answer()).isEqualTo(SUCCESS);
 
         assertThat(node.log.entries()).hasSize(3);
-        assertThat(node.log.window().view().brokerCount()).isEqualTo(1);
+        assertThat(node.log.views().view().brokerCount()).isEqualTo(1);
     }
 
     @Test
@@ -68,7 +68,7 @@ class UnregisterBrokerHandlerTest {
         node.register(broker("b"));
 
         assertThat(unregister(broker("b"), elsewhere).answer()).isEqualTo(SUCCESS);
-        assertThat(node.log.window().view().brokerCount()).isZero();
+        assertThat(node.log.views().view().brokerCount()).isZero();
     }
 
     @Test
@@ -78,7 +78,7 @@ class UnregisterBrokerHandlerTest {
                 () -> node.log.append(new RegisterBroker(broker("b").registration(), null, true, 0)));
 
         assertThat(unregister(broker("b"), elsewhere).answer()).isEqualTo(SUCCESS);
-        assertThat(node.log.window().view().brokerCount()).isZero();
+        assertThat(node.log.views().view().brokerCount()).isZero();
     }
 
     @Test
@@ -105,7 +105,7 @@ class UnregisterBrokerHandlerTest {
         assertThat(late.answer().code()).as("not wanted any more").isNotZero();
         assertThat(ofAnother.answer()).isEqualTo(SUCCESS);
         assertThat(unregister.answer()).isEqualTo(SUCCESS);
-        assertThat(node.log.window().view().brokerCount()).isZero();
+        assertThat(node.log.views().view().brokerCount()).isZero();
     }
 
     @Test
@@ -122,7 +122,7 @@ class UnregisterBrokerHandlerTest {
 
         assertThat(unregister.answer()).isEqualTo(SUCCESS);
         assertThat(node.log.entries()).hasSize(2);
-        assertThat(node.log.window().view().brokerCount()).isZero();
+        assertThat(node.log.views().view().brokerCount()).isZero();
     }
 
     @Test
@@ -138,7 +138,7 @@ class UnregisterBrokerHandlerTest {
         node.time.advance(Duration.ofSeconds(1));
 
         assertThat(node.log.entries()).hasSize(4);
-        assertThat(node.log.window().view().brokerCount()).isZero();
+        assertThat(node.log.views().view().brokerCount()).isZero();
     }
 
     @Test
@@ -156,7 +156,7 @@ class UnregisterBrokerHandlerTest {
 
         assertThat(register.isAnswered()).isTrue();
         assertThat(unregister.answer().code()).isNotZero();
-        assertThat(node.log.window().view().brokerCount())
+        assertThat(node.log.views().view().brokerCount())
                 .as("it may be a successor's by now, else it goes by its silence")
                 .isEqualTo(1);
     }
@@ -174,7 +174,7 @@ class UnregisterBrokerHandlerTest {
 
         assertThat(unreadable.answer().code()).isEqualTo(ResponseCode.SYSTEM_ERROR);
         assertThat(unregister.answer()).isEqualTo(SUCCESS);
-        assertThat(node.log.window().view().brokerCount()).isEqualTo(1);
+        assertThat(node.log.views().view().brokerCount()).isEqualTo(1);
     }
 
     @Test
@@ -183,7 +183,7 @@ class UnregisterBrokerHandlerTest {
 
         unregister(broker("b", 7).at("b-1:10911"), elsewhere);
 
-        assertThat(node.log.window().view().brokerCount()).isZero();
+        assertThat(node.log.views().view().brokerCount()).isZero();
     }
 
     @Test
@@ -209,7 +209,7 @@ class UnregisterBrokerHandlerTest {
                 new RegisterBroker(broker("b").registration(), null, true, 0, BrokerProcess.NEW, LogIndex.NONE));
 
         assertThat(unregister(broker("b"), node.peer).answer()).isEqualTo(SUCCESS);
-        assertThat(node.log.window().view().brokerCount()).isOne();
+        assertThat(node.log.views().view().brokerCount()).isOne();
     }
 
     @Test
@@ -222,7 +222,7 @@ class UnregisterBrokerHandlerTest {
         node.time.advance(Duration.ofMillis(2_500));
 
         assertThat(call.answer().code()).isEqualTo(ResponseCode.SYSTEM_BUSY);
-        assertThat(node.log.window().view().brokerCount()).isEqualTo(1);
+        assertThat(node.log.views().view().brokerCount()).isEqualTo(1);
     }
 
     @Test
@@ -263,7 +263,7 @@ class UnregisterBrokerHandlerTest {
 
         assertThat(unregister(broker("b"), node.peer).answer()).isEqualTo(SUCCESS);
 
-        assertThat(node.log.window().view().brokerCount()).isZero();
+        assertThat(node.log.views().view().brokerCount()).isZero();
         assertThat(node.peer.probes()).as("one probe for all its requests").isEqualTo(1);
     }
 
@@ -287,7 +287,7 @@ class UnregisterBrokerHandlerTest {
         elsewhere.whenAsked(() -> node.router.closed(elsewhere, new Ending(true)));
 
         assertThat(unregister(broker("b"), elsewhere).answer().code()).isNotZero();
-        assertThat(node.log.window().view().brokerCount()).isEqualTo(1);
+        assertThat(node.log.views().view().brokerCount()).isEqualTo(1);
     }
 
     @Test
@@ -296,7 +296,7 @@ class UnregisterBrokerHandlerTest {
         elsewhere.answers(PeerAnswer.SILENT);
 
         assertThat(unregister(broker("b"), elsewhere).answer()).isEqualTo(SUCCESS);
-        assertThat(node.log.window().view().brokerCount()).isZero();
+        assertThat(node.log.views().view().brokerCount()).isZero();
     }
 
     @Test
@@ -311,7 +311,7 @@ class UnregisterBrokerHandlerTest {
         node.time.advance(Duration.ofSeconds(5));
 
         assertThat(unregister.answer().code()).isNotZero();
-        assertThat(node.log.window().view().brokerCount()).isEqualTo(1);
+        assertThat(node.log.views().view().brokerCount()).isEqualTo(1);
     }
 
     private void pause() {

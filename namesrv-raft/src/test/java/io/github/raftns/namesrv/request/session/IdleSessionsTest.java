@@ -38,7 +38,7 @@ class IdleSessionsTest {
     void start() {
         leadership.publish(Nodes.leads(Nodes.N1, 1));
         new IdleSessions(
-                        new IdleSessions.Ports(log.window(), leadership, log, time, time, new NodeMetrics(registry)),
+                        new IdleSessions.Ports(log.views(), leadership, log, time, time, new NodeMetrics(registry)),
                         new SessionLimits(IDLE, LOOK))
                 .start();
     }
@@ -57,7 +57,7 @@ class IdleSessionsTest {
     }
 
     private boolean isOpen(SessionId session) {
-        return log.window().view().session(session) != null;
+        return log.views().view().session(session) != null;
     }
 
     private double evicted() {
@@ -166,7 +166,7 @@ class IdleSessionsTest {
         log.resume();
         time.advance(LOOK.multipliedBy(2));
 
-        assertThat(log.window().view().sessionCount()).isZero();
+        assertThat(log.views().view().sessionCount()).isZero();
         assertThat(log.entries().stream().filter(EvictSession.class::isInstance))
                 .hasSize(sessions);
     }

@@ -95,7 +95,7 @@ class AdminWritesTest {
         }
 
         assertThat(wiped).hasToString(wiped.toString()).isNotEqualTo(node.log.rows());
-        assertThat(node.log.window().view().group(new BrokerName("b")).isMasked())
+        assertThat(node.log.views().view().group(new BrokerName("b")).isMasked())
                 .isFalse();
     }
 
@@ -192,7 +192,7 @@ class AdminWritesTest {
         assertThat(answer(new RegisterTopicRequest(new TopicName("t"), List.of(queues("a", 3), queues("b", 5)))))
                 .isEqualTo(Response.ok());
 
-        assertThat(node.log.window().view().topic(new BrokerName("b"), new TopicName("t")))
+        assertThat(node.log.views().view().topic(new BrokerName("b"), new TopicName("t")))
                 .isEqualTo(Brokers.topic("t", 5));
         assertThat(topics("a")).isEqualTo(1);
     }
@@ -259,7 +259,7 @@ class AdminWritesTest {
     }
 
     private int topics(String broker) {
-        return node.log.window().view().group(new BrokerName(broker)).topicCount();
+        return node.log.views().view().group(new BrokerName(broker)).topicCount();
     }
 
     private static RouteQueues queues(String broker, int queues) {

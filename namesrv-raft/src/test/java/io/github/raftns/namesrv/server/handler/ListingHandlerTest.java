@@ -153,7 +153,7 @@ class ListingHandlerTest {
     }
 
     private RouteView view() {
-        return node.log.window().view();
+        return node.log.views().view();
     }
 
     private static Brokers withManyTopics() {

@@ -31,7 +31,7 @@ class LookupRouteHandlerTest {
 
         assertThat(lookUp("t1").answer())
                 .isEqualTo(Response.ok(node.log
-                        .window()
+                        .views()
                         .view()
                         .route(new TopicName("t1"), false, null)
                         .orElseThrow()));

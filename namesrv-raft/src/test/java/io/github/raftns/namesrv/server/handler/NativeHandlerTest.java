@@ -72,7 +72,7 @@ class NativeHandlerTest {
                         .setTerm(7)
                         .setLeaderId("n2")
                         .setAppliedIndex(1)
-                        .setDigest(node.log.window().view().at().digest().toString())
+                        .setDigest(node.log.views().view().at().digest().toString())
                         .setLeaderAgeMillis(33)
                         .setBrokers(1)
                         .setTopics(2)
@@ -109,7 +109,7 @@ class NativeHandlerTest {
 
     @Test
     void theBrokerTableShowsEpochsLeasesAndMasks() throws InvalidProtocolBufferException {
-        node.liveness.start();
+        node.core.start();
         node.register(broker("b").with("t1").timeout(10_000).zone("z"));
         node.log.append(new ChangePermission(new BrokerName("b"), false, 777));
         node.time.advance(Duration.ofSeconds(2));
@@ -141,7 +141,7 @@ class NativeHandlerTest {
                         .setBrokerName("b")
                         .setSinceMillis(777)
                         .build());
-        assertThat(node.log.window().view().maskCount()).isEqualTo(1);
+        assertThat(node.log.views().view().maskCount()).isEqualTo(1);
     }
 
     @Test
@@ -149,7 +149,7 @@ class NativeHandlerTest {
         node.register(broker("b"));
         node.register(broker("c"));
         ReplicaRecord replica =
-                node.log.window().view().group(new BrokerName("b")).replicas().get(BrokerId.MASTER);
+                node.log.views().view().group(new BrokerName("b")).replicas().get(BrokerId.MASTER);
         node.log.append(new FenceBroker(
                 replica.key(), replica.epoch(), node.log.term(), FenceCause.SEEMS_GONE, 1_700_000_000_123L));
 

@@ -136,14 +136,14 @@ class NativeLookupsTest {
     @Test
     void manyTopicsAreAnsweredInTheirOrderWithTheBytesAndTagsOfSingleLookups() throws InvalidProtocolBufferException {
         node.register(broker("b").with("t1", "t2", "t3"));
-        String known = node.log.window().view().routeTag(new TopicName("t2"));
+        String known = node.log.views().view().routeTag(new TopicName("t2"));
 
         List<TopicAnswer> answers = answers(ask(question("t1"), question("t2", known), question("t9"), question(" ")));
 
         assertThat(answers)
                 .containsExactly(
                         TopicAnswer.newBuilder()
-                                .setTag(node.log.window().view().routeTag(new TopicName("t1")))
+                                .setTag(node.log.views().view().routeTag(new TopicName("t1")))
                                 .setRoute(ByteString.copyFrom(route("t1").buffer()))
                                 .build(),
                         TopicAnswer.newBuilder()
@@ -244,7 +244,7 @@ class NativeLookupsTest {
     }
 
     private EncodedBody route(String topic) {
-        return node.log.window().view().route(new TopicName(topic), true, null).orElseThrow();
+        return node.log.views().view().route(new TopicName(topic), true, null).orElseThrow();
     }
 
     private Response lookUp(String topic, String tag) {

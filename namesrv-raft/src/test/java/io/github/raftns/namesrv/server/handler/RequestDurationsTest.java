@@ -26,7 +26,7 @@ class RequestDurationsTest {
     private final RequestContextFactory contexts = new RequestContextFactory(
             "n1",
             AddressView.REGISTERED,
-            node.log.window()::view,
+            node.log.views()::view,
             node.leadership,
             () -> 0,
             this::readClock,

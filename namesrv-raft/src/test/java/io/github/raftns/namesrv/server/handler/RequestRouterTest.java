@@ -58,7 +58,7 @@ class RequestRouterTest {
         node.register(broker("b").with("t1"));
 
         assertThat(node.ask(new ClusterInfoRequest()).answer())
-                .isEqualTo(Response.ok(node.log.window().view().clusterInfo()));
+                .isEqualTo(Response.ok(node.log.views().view().clusterInfo()));
         assertThat(node.ask(new TopicListRequest()).answer().body().toString()).contains("t1");
         Response replicas = node.ask(new MemberGroupRequest(new ClusterName("c1"), new BrokerName("b")))
                 .answer();

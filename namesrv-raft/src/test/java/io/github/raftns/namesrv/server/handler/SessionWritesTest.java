@@ -275,7 +275,7 @@ class SessionWritesTest {
     }
 
     private String item() {
-        return node.log.window().view().configuration().value(ITEM).text();
+        return node.log.views().view().configuration().value(ITEM).text();
     }
 
     private static PutKvRequest put(String value) {

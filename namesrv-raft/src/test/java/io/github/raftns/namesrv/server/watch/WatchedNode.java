@@ -35,7 +35,7 @@ final class WatchedNode {
 
     WatchedNode(WatchLimits limits) {
         watches = new WatchManager(
-                log.window().view(),
+                log.views().view(),
                 new WatchManager.Ports(time, time, () -> isolated, new NodeMetrics(registry)),
                 limits,
                 HostShares.WHOLE_PERCENT);
@@ -65,7 +65,7 @@ final class WatchedNode {
     }
 
     RouteView view() {
-        return log.window().view();
+        return log.views().view();
     }
 
     long index() {

@@ -10,7 +10,7 @@ import java.util.Random;
  * @param actsAsMaster a slave also finds its master in its member group, each second
  * @param takesNotices false with access control, or if the controller sends none
  */
-record BrokerSettings(
+public record BrokerSettings(
         int replicas,
         boolean twoOfThreeAcknowledge,
         int heartbeatSeconds,

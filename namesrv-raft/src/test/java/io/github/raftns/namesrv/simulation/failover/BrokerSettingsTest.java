@@ -89,7 +89,7 @@ class BrokerSettingsTest extends GroupScenario {
         world.pass(20_000);
         assertThat(group.routedMaster()).contains(behind.address);
 
-        var inMemberGroup = world.masterInMemberGroup(slave);
+        var inMemberGroup = slave.masterInMemberGroup();
         assertThat(masterInReplyTo(slave)).isEmpty();
         assertThat(inMemberGroup).isCompletedWithValue(Optional.empty());
         slave.state = State.RUNNING;
@@ -108,7 +108,7 @@ class BrokerSettingsTest extends GroupScenario {
         world.pass(500);
 
         assertThat(masterInReplyTo(master)).contains(slave.address);
-        assertThat(world.masterInMemberGroup(master)).isCompletedWithValue(Optional.of(slave.address));
+        assertThat(master.masterInMemberGroup()).isCompletedWithValue(Optional.of(slave.address));
     }
 
     @Test
@@ -126,9 +126,8 @@ class BrokerSettingsTest extends GroupScenario {
     }
 
     private Optional<String> masterInReplyTo(ModelBroker broker) {
-        var reply = world.register(
-                broker,
-                Brokers.broker(group.name.value(), broker.id).at(broker.address).registration());
+        var reply = broker.client.register(
+                Brokers.broker(group.name.value(), broker.id).at(broker.address));
         world.pass(500);
         assertThat(reply).isCompleted();
         return reply.toCompletableFuture().join();

@@ -1,11 +1,5 @@
 package io.github.raftns.namesrv.simulation.failover;
 
-import io.github.raftns.namesrv.broker.probe.ProbeResult;
-import io.github.raftns.namesrv.broker.probe.ReachableAddress;
-import io.github.raftns.rpc.model.BrokerAddress;
-import io.github.raftns.rpc.model.BrokerId;
-import io.github.raftns.rpc.model.BrokerKey;
-import io.github.raftns.rpc.model.Epoch;
 import io.github.raftns.rpc.wire.FailoverRequest.Kind;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
@@ -71,7 +65,7 @@ class EndedMasterTest extends GroupScenario {
 
     @Test
     void afterARestartOfTheNodesARefusalCountsAtAStoredProvenAddress() {
-        storeProofOfMaster();
+
         master.kill();
         world.restartNodes();
 
@@ -81,8 +75,8 @@ class EndedMasterTest extends GroupScenario {
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
     void neitherAnUnansweredDialThereNorARefusalElsewhereDoes(boolean proven) {
-        if (proven) {
-            storeProofOfMaster();
+        if (!proven) {
+            world.forgetProvenAddresses();
         }
         world.dialsAreDropped = proven;
         master.kill();
@@ -132,14 +126,5 @@ class EndedMasterTest extends GroupScenario {
     private void disconnect(ModelBroker broker) {
         broker.closeConnections();
         broker.cutFrom.addAll(List.of(0, 1, 2));
-    }
-
-    private void storeProofOfMaster() {
-        ReachableAddress proof = new ReachableAddress(
-                new BrokerKey(group.name, BrokerId.MASTER),
-                new Epoch(1),
-                new BrokerAddress(master.address),
-                ProbeResult.ANSWERED);
-        world.reachableFrom(master).forEach(node -> node.proven().prove(proof));
     }
 }

@@ -3,7 +3,6 @@ package io.github.raftns.namesrv.simulation.failover;
 import static io.github.raftns.namesrv.simulation.failover.FailoverWorld.request;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.github.raftns.namesrv.broker.probe.ReachableAddress;
 import io.github.raftns.namesrv.request.BrokerSender;
 import io.github.raftns.namesrv.simulation.failover.ModelBroker.State;
 import io.github.raftns.namesrv.state.command.ChangeFailoverGroup;
@@ -14,11 +13,10 @@ import io.github.raftns.namesrv.state.command.Outcome;
 import io.github.raftns.namesrv.state.command.RegisterBroker;
 import io.github.raftns.namesrv.state.view.TouchedTopics;
 import io.github.raftns.namesrv.testing.Brokers;
+import io.github.raftns.namesrv.testing.Nodes;
 import io.github.raftns.rpc.message.ControllerCode;
 import io.github.raftns.rpc.model.BrokerAddress;
 import io.github.raftns.rpc.model.BrokerId;
-import io.github.raftns.rpc.model.BrokerKey;
-import io.github.raftns.rpc.model.Epoch;
 import io.github.raftns.rpc.model.Term;
 import io.github.raftns.rpc.model.TopicName;
 import io.github.raftns.rpc.wire.FailoverHeartbeat;
@@ -51,9 +49,9 @@ class FailoverScenariosTest extends GroupScenario {
         world.pass(50);
 
         assertThat(master()).isNotSameAs(master);
-        assertThat(touched).containsExactly(new TopicName("orders"));
+        assertThat(touched).containsOnly(new TopicName("a"), ModelGroup.TOPIC);
         assertThat(world.log
-                        .window()
+                        .views()
                         .view()
                         .describeRoute(new TopicName("orders"), null)
                         .groups()
@@ -95,17 +93,8 @@ class FailoverScenariosTest extends GroupScenario {
         master.cutFrom.addAll(List.of(0, 1, 2));
         world.time.every(
                 Duration.ofMillis(500),
-                () -> world.reachableFrom(slave).forEach(node -> {
-                    node.addresses().contacts().requested(sender, 1, false);
-                    node.prober()
-                            .ask(sender.address(), Duration.ofSeconds(1))
-                            .thenAccept(answer -> node.proven()
-                                    .prove(new ReachableAddress(
-                                            new BrokerKey(group.name, BrokerId.MASTER),
-                                            new Epoch(1),
-                                            sender.address(),
-                                            answer)));
-                }));
+                () -> world.reachableFrom(slave)
+                        .forEach(node -> node.core.addresses().contacts().requested(sender, 1, false)));
 
         world.pass(11_000);
         assertThat(world.node(0).groups().get(0).getLacksMaster()).isTrue();
@@ -113,12 +102,11 @@ class FailoverScenariosTest extends GroupScenario {
     }
 
     @Test
-    void noTimerRunsUntilThereIsAGroup() {
+    void theTimersOfFailoverStartWithTheFirstGroup() {
         FailoverWorld empty = new FailoverWorld(new Random(1));
-        int timers = empty.time.pending();
+        ScriptedNode node = empty.unlessHung(Nodes.N1).orElseThrow();
+        int timers = node.periodicTasks();
 
-        empty.restartNodes();
-        assertThat(empty.time.pending()).isEqualTo(timers);
         empty.log.append(new ChangeFailoverGroup(
                 new FailoverGroup(
                         group.name,
@@ -130,7 +118,7 @@ class FailoverScenariosTest extends GroupScenario {
                         group.row().status()),
                 EventKind.GROUP_HELD,
                 empty.log.term()));
-        assertThat(empty.time.pending()).isGreaterThan(timers);
+        assertThat(node.periodicTasks()).isGreaterThan(timers);
     }
 
     @Test
@@ -177,7 +165,7 @@ class FailoverScenariosTest extends GroupScenario {
 
     @Test
     void anElectionThatFailedIsRepeated() {
-        world.log.answerNextWith(new Outcome.Unknown("lost"));
+        world.losesNextChange = true;
         master.kill();
         assertReplacedBetween(0, 2_000);
     }
@@ -374,7 +362,7 @@ class FailoverScenariosTest extends GroupScenario {
         world.log.append(
                 new RegisterBroker(Brokers.broker("a", 4).at(master.address).registration(), null, true, 0));
 
-        assertThat(world.log.window().view().group(FailoverWorld.NAME).lacksMaster())
+        assertThat(world.log.views().view().group(FailoverWorld.NAME).lacksMaster())
                 .isTrue();
     }
 

@@ -1,15 +1,9 @@
 package io.github.raftns.namesrv.simulation.failover;
 
-import io.github.raftns.namesrv.broker.address.AddressVerifier;
-import io.github.raftns.namesrv.broker.address.BrokerContacts;
 import io.github.raftns.namesrv.broker.failover.FailoverService;
 import io.github.raftns.namesrv.broker.probe.ProbeResult;
 import io.github.raftns.namesrv.broker.probe.Prober;
-import io.github.raftns.namesrv.broker.probe.ProvenAddresses;
-import io.github.raftns.namesrv.broker.probe.SharedProber;
-import io.github.raftns.namesrv.metrics.NodeMetrics;
-import io.github.raftns.namesrv.replication.leadership.LeadershipWatch;
-import io.github.raftns.namesrv.request.BrokerSender;
+import io.github.raftns.namesrv.node.NodeCore;
 import io.github.raftns.namesrv.state.cluster.Member;
 import io.github.raftns.namesrv.state.cluster.Membership;
 import io.github.raftns.namesrv.state.command.ChangeFailoverGroup;
@@ -22,26 +16,20 @@ import io.github.raftns.namesrv.state.command.FailoverGroup;
 import io.github.raftns.namesrv.state.command.Origin;
 import io.github.raftns.namesrv.state.command.Outcome;
 import io.github.raftns.namesrv.state.command.Proposer;
-import io.github.raftns.namesrv.state.command.RegisterBroker;
-import io.github.raftns.namesrv.state.command.UnregisterBroker;
 import io.github.raftns.namesrv.state.view.RouteView;
 import io.github.raftns.namesrv.testing.InMemoryLog;
 import io.github.raftns.namesrv.testing.Memberships;
 import io.github.raftns.namesrv.testing.Nodes;
 import io.github.raftns.namesrv.testing.RememberedPaths;
-import io.github.raftns.namesrv.testing.ScriptedBarrier;
-import io.github.raftns.namesrv.testing.ScriptedEventLoopLag;
 import io.github.raftns.rpc.message.IncomingResponse;
 import io.github.raftns.rpc.message.OutgoingRequest;
 import io.github.raftns.rpc.model.BrokerAddress;
-import io.github.raftns.rpc.model.BrokerId;
 import io.github.raftns.rpc.model.BrokerName;
 import io.github.raftns.rpc.model.EncodedBody;
-import io.github.raftns.rpc.model.Registration;
 import io.github.raftns.rpc.model.Term;
 import io.github.raftns.rpc.testing.ManualTime;
+import io.github.raftns.rpc.time.Timers;
 import io.github.raftns.rpc.wire.FailoverAnswer;
-import io.github.raftns.rpc.wire.FailoverCall;
 import io.github.raftns.rpc.wire.FailoverReply;
 import io.github.raftns.rpc.wire.FailoverRequest;
 import io.github.raftns.rpc.wire.FailoverRequest.Kind;
@@ -54,7 +42,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
-import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -62,32 +49,18 @@ import java.util.function.BiFunction;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
 
 /**
- * Runs the real failover service and address verifier of three nodes on one state machine, with modelled brokers. For
- * one thread.
+ * Runs three real nodes on one state machine, with modelled brokers. The test says which node leads.
  */
-final class FailoverWorld {
+final class FailoverWorld extends ModelWorld {
     static final BrokerName NAME = new BrokerName("a");
     static final List<Member> MEMBERS = List.of(Nodes.N1, Nodes.N2, Nodes.N3);
     static final int NO_LEADER = -1;
 
-    /** Stands for the liveness service, which after a restart of all nodes takes this long to hide a dead broker. */
-    private static final long ROW_STAYS_MILLIS = 40_000;
-
-    record Node(
-            FailoverService failover,
-            AddressVerifier addresses,
-            SharedProber prober,
-            ProvenAddresses proven,
-            LeadershipWatch leadership) {}
-
     final ManualTime time = new ManualTime();
-    final List<ModelGroup> groups = new ArrayList<>();
-    final List<String> violations = new ArrayList<>();
     final List<String> notified = new ArrayList<>();
-    final Random random;
+
     InMemoryLog log;
 
     /** How long ago the followers were last known to be up to date. */
@@ -98,8 +71,11 @@ final class FailoverWorld {
     /** A firewall drops the nodes' probes and notices. */
     boolean dialsAreDropped;
 
-    /** How long the commit of a change of a failover group takes. */
+    /** How long a commit takes. */
     long commitMillis;
+
+    /** The next change of a failover group does not reach the log. */
+    boolean losesNextChange;
 
     /** Lets a test plant a fault in what brokers are told. */
     BiFunction<FailoverRequest, FailoverReply, FailoverReply> replies = (request, reply) -> reply;
@@ -107,27 +83,35 @@ final class FailoverWorld {
     /** Lets a test change what the nodes tell each other. */
     UnaryOperator<FailoverAnswer> answers = answer -> answer;
 
-    private final List<Node> nodes = new ArrayList<>();
+    private final List<ScriptedNode> nodes = new ArrayList<>();
     private final Set<Member> hung = new HashSet<>();
-    private final Map<BrokerSender, Long> registeredMillis = new HashMap<>();
+
     private final Map<Member, RememberedPaths> storedProofs = new HashMap<>();
     private int leader;
-    private int messages;
 
     FailoverWorld(Random random) {
-        this.random = random;
+        super(random);
         found(List.of());
-        time.every(Duration.ofSeconds(5), this::removeRowsOfDeadBrokers);
     }
 
-    ModelGroup add(String name, BrokerSettings settings) {
-        ModelGroup group = new ModelGroup(this, name, settings);
-        groups.add(group);
-        return group;
+    @Override
+    protected Timers timers() {
+        return time;
+    }
+
+    @Override
+    public long millis() {
+        return time.millis();
+    }
+
+    @Override
+    protected NodeClient clientOf(ModelBroker broker) {
+        return new DirectClient(this, broker);
     }
 
     /** Starts a new history with these rows. */
     void found(List<FailoverGroup> rows) {
+        forgetProvenAddresses();
         log = new InMemoryLog();
         log.append(new ChangeMembership(
                 new Membership(1, FailoverGroup.FEATURE_LEVEL, true, Memberships.VARIED.members())));
@@ -136,8 +120,12 @@ final class FailoverWorld {
                         old.name(), old.cluster(), 1, old.nextId(), old.replicas(), old.roles(), old.status()),
                 EventKind.GROUP_HELD,
                 log.term())));
+        InMemoryLog history = log;
         log.follow((before, changes, after) -> {
-            nodes.forEach(node -> node.failover().viewChanged());
+            if (log != history) {
+                return; // a slow commit has outlasted its cluster
+            }
+            nodes.forEach(node -> node.core.applied(after.at(), changes));
             groups.stream()
                     .filter(group -> after.failoverGroup(group.name).roles().masterEpoch()
                             > before.failoverGroup(group.name).roles().masterEpoch())
@@ -148,25 +136,14 @@ final class FailoverWorld {
 
     /** The nodes keep their state, and forget all that they have heard. */
     void restartNodes() {
-        nodes.forEach(former -> former.leadership().publish(Nodes.noLeader(Integer.MAX_VALUE)));
+        nodes.forEach(ScriptedNode::end);
         nodes.clear();
         MEMBERS.forEach(this::startNode);
-        registeredMillis.replaceAll((broker, millis) -> time.millis());
+
         lead(0);
     }
 
     private void startNode(Member member) {
-        LeadershipWatch leadership = new LeadershipWatch();
-        AddressVerifier addresses = new AddressVerifier(
-                new AddressVerifier.Ports(
-                        () -> MEMBERS.stream()
-                                .filter(other -> !other.equals(member))
-                                .toList(),
-                        this::call,
-                        new BrokerContacts(time, this::view),
-                        () -> node(MEMBERS.indexOf(member)).roles(),
-                        time),
-                Duration.ofMinutes(2));
         Prober prober = new Prober() {
             @Override
             public CompletionStage<ProbeResult> ask(BrokerAddress address, Duration timeout) {
@@ -185,40 +162,18 @@ final class FailoverWorld {
             @Override
             public void keepOnly(Set<BrokerAddress> addresses) {}
         };
-        SharedProber shared = new SharedProber(prober, new ScriptedEventLoopLag(time), time);
-        ProvenAddresses proven =
-                new ProvenAddresses(storedProofs.computeIfAbsent(member, first -> new RememberedPaths()));
-        FailoverService service = new FailoverService(
-                new FailoverService.Ports(
-                        member.id(),
-                        log.window(),
-                        leadership,
-                        () -> leadership.current().isLeader() ? 0 : followerAgeMillis,
-                        this::call,
-                        addresses,
-                        new DelayedLog(),
-                        new ScriptedBarrier(),
-                        shared,
-                        proven,
-                        this::notice,
-                        new ScriptedEventLoopLag(time),
-                        time,
-                        time,
-                        time,
-                        NodeMetrics.discarding()),
-                Long.MAX_VALUE);
-        service.start();
-        nodes.add(new Node(service, addresses, shared, proven, leadership));
+        RememberedPaths proofs = storedProofs.computeIfAbsent(member, first -> new RememberedPaths());
+        nodes.add(new ScriptedNode(
+                this, member, new DelayedLog(), new NodeCore.BrokerConnections(prober, proofs, this::notice)));
     }
 
-    private CompletionStage<Optional<FailoverAnswer>> call(Member to, FailoverCall call, Duration timeout) {
-        FailoverService callee = node(MEMBERS.indexOf(to));
-        return hung.contains(to)
-                ? after(timeout, Optional::empty)
-                : soon(() -> call)
-                        .thenCompose(callee::answer)
-                        .thenApply(answers)
-                        .thenApply(Optional::of);
+    /** At their next start, the nodes do not know that any address has answered them. */
+    void forgetProvenAddresses() {
+        storedProofs.clear();
+    }
+
+    Optional<ScriptedNode> unlessHung(Member member) {
+        return hung.contains(member) ? Optional.empty() : Optional.of(nodes.get(MEMBERS.indexOf(member)));
     }
 
     private CompletionStage<IncomingResponse> notice(BrokerAddress address, OutgoingRequest notice, Duration timeout) {
@@ -231,11 +186,11 @@ final class FailoverWorld {
         });
     }
 
-    private <T> CompletionStage<T> soon(Supplier<T> result) {
+    <T> CompletionStage<T> soon(Supplier<T> result) {
         return after(Duration.ofMillis(1 + random.nextInt(20)), result);
     }
 
-    private <T> CompletionStage<T> after(Duration delay, Supplier<T> result) {
+    <T> CompletionStage<T> after(Duration delay, Supplier<T> result) {
         CompletableFuture<T> done = new CompletableFuture<>();
         time.after(delay, () -> done.complete(result.get()));
         return done;
@@ -249,10 +204,10 @@ final class FailoverWorld {
         long term = log.term().number();
         for (int each = 0; each < MEMBERS.size(); each++) {
             if (node == NO_LEADER) {
-                nodes.get(each).leadership().publish(Nodes.noLeader(term));
+                nodes.get(each).leadership.publish(Nodes.noLeader(term));
             } else {
                 nodes.get(each)
-                        .leadership()
+                        .leadership
                         .publish(
                                 each == node
                                         ? Nodes.leads(MEMBERS.get(node), term)
@@ -268,67 +223,11 @@ final class FailoverWorld {
         hung.add(MEMBERS.get(former));
     }
 
-    List<Node> reachableFrom(ModelBroker broker) {
+    List<ScriptedNode> reachableFrom(ModelBroker broker) {
         return IntStream.range(0, MEMBERS.size())
                 .filter(node -> !broker.cutFrom.contains(node) && !hung.contains(MEMBERS.get(node)))
                 .mapToObj(nodes::get)
                 .toList();
-    }
-
-    /** Registers a broker with all nodes that it reaches, and returns the master's address from one of the replies. */
-    CompletionStage<Optional<String>> register(ModelBroker broker, Registration registration) {
-        List<Node> reached = reachableFrom(broker);
-        BrokerSender sender = BrokerSender.of(registration.broker());
-        reached.forEach(node -> node.addresses().contacts().requested(sender, broker.connection(), false));
-        if (!hasLeader() || reached.isEmpty()) {
-            return CompletableFuture.completedStage(Optional.empty());
-        }
-        AddressVerifier addresses = reached.get(random.nextInt(reached.size())).addresses();
-        CompletionStage<Boolean> lacksRole = AddressVerifier.claimsMasterId(view(), registration.broker())
-                ? addresses.roles().lacksRole(sender)
-                : CompletableFuture.completedStage(false);
-        return lacksRole.thenCompose(refused ->
-                refused ? CompletableFuture.completedStage(Optional.empty()) : store(registration, addresses));
-    }
-
-    private CompletionStage<Optional<String>> store(Registration registration, AddressVerifier addresses) {
-        registeredMillis.put(BrokerSender.of(registration.broker()), time.millis());
-        log.append(new RegisterBroker(registration, null, true, 0));
-        return addresses
-                .masterOf(view(), registration.broker())
-                .thenApply(master -> master.map(found -> found.address().value()));
-    }
-
-    void unregister(ModelBroker broker) {
-        Optional.ofNullable(view().replicaByAddress(broker.group.name, new BrokerAddress(broker.address)))
-                .filter(replica -> hasLeader())
-                .ifPresent(replica -> log.append(new UnregisterBroker(replica.identity(), replica.epoch())));
-    }
-
-    CompletionStage<Optional<String>> masterInMemberGroup(ModelBroker broker) {
-        return memberGroup(broker)
-                .thenApply(members ->
-                        Optional.ofNullable(members.get(BrokerId.MASTER)).map(BrokerAddress::value));
-    }
-
-    /** Never completes if the broker reaches no node. */
-    CompletionStage<SortedMap<BrokerId, BrokerAddress>> memberGroup(ModelBroker broker) {
-        List<Node> reached = reachableFrom(broker);
-        BrokerName name = broker.group.name;
-        return reached.isEmpty()
-                ? new CompletableFuture<>()
-                : reached.get(0).addresses().memberGroup(view(), name, view().memberGroup(name), broker.connection());
-    }
-
-    private void removeRowsOfDeadBrokers() {
-        view().groups().stream()
-                .flatMap(group -> group.replicas().values().stream())
-                .filter(replica -> hasLeader()
-                        && time.millis()
-                                        - registeredMillis.getOrDefault(
-                                                BrokerSender.of(replica.identity()), time.millis())
-                                > ROW_STAYS_MILLIS)
-                .forEach(replica -> log.append(new UnregisterBroker(replica.identity(), replica.epoch())));
     }
 
     boolean hasLeader() {
@@ -336,7 +235,7 @@ final class FailoverWorld {
     }
 
     FailoverService node(int node) {
-        return nodes.get(node).failover();
+        return nodes.get(node).core.failover();
     }
 
     /** Sends a request through a follower, and waits for the reply. */
@@ -362,26 +261,13 @@ final class FailoverWorld {
         time.advance(Duration.ofMillis(millis));
     }
 
-    RouteView view() {
-        return log.window().view();
-    }
-
-    int nextMessage() {
-        return messages++;
-    }
-
-    Stream<ModelBroker> allBrokers() {
-        return groups.stream().flatMap(group -> group.brokers.stream());
+    @Override
+    public RouteView view() {
+        return log.views().view();
     }
 
     void allowUnclean() {
         log.append(new ChangeSettings(new TreeMap<>(Map.of(ClusterSetting.ELECT_UNCLEAN_MASTER, true)), false));
-    }
-
-    Optional<ModelBroker> listeningAt(String address) {
-        return allBrokers()
-                .filter(broker -> broker.listens() && broker.address.equals(address))
-                .findFirst();
     }
 
     private final class DelayedLog implements Proposer {
@@ -394,6 +280,10 @@ final class FailoverWorld {
 
         @Override
         public CompletionStage<Outcome> propose(Command command, Origin origin, Term term) {
+            if (losesNextChange && command instanceof ChangeFailoverGroup) {
+                losesNextChange = false;
+                return CompletableFuture.completedStage(new Outcome.Unknown("lost"));
+            }
             return commitMillis == 0
                     ? history.propose(command, origin, term)
                     : after(Duration.ofMillis(commitMillis), () -> command)

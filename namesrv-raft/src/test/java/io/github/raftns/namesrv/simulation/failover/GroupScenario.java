@@ -54,13 +54,10 @@ abstract class GroupScenario {
 
     /** Registers a broker of the group that sends nothing else. */
     void register(long id, String address, long stateVersion) {
-        world.register(
-                slave,
-                Brokers.broker(group.name.value(), id)
-                        .at(address)
-                        .versioned(new DataVersion(stateVersion, 1, 1))
-                        .with("orders")
-                        .registration());
+        slave.client.register(Brokers.broker(group.name.value(), id)
+                .at(address)
+                .versioned(new DataVersion(stateVersion, 1, 1))
+                .with(group.name.value(), "orders"));
     }
 
     int code(Kind kind, long id) {

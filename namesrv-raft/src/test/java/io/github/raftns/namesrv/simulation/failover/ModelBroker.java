@@ -6,8 +6,9 @@ import io.github.raftns.namesrv.broker.probe.ProbeResult;
 import io.github.raftns.namesrv.simulation.failover.BrokerSettings.StateVersion;
 import io.github.raftns.namesrv.testing.Brokers;
 import io.github.raftns.rpc.message.ControllerCode;
+import io.github.raftns.rpc.model.BrokerAddress;
+import io.github.raftns.rpc.model.BrokerId;
 import io.github.raftns.rpc.model.DataVersion;
-import io.github.raftns.rpc.model.Registration;
 import io.github.raftns.rpc.wire.FailoverHeartbeat;
 import io.github.raftns.rpc.wire.FailoverReply;
 import io.github.raftns.rpc.wire.FailoverRequest;
@@ -16,11 +17,11 @@ import io.github.raftns.rpc.wire.FailoverStatus;
 import java.time.Duration;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 
@@ -28,7 +29,7 @@ import java.util.stream.Collectors;
  * Models a broker of 5.3.3 in controller mode. As a master it takes a message each second. As a slave it copies from
  * whatever broker is at the address that it was given, and it obeys any notice with a higher epoch.
  */
-final class ModelBroker {
+public final class ModelBroker {
     private static final int RETRY_AND_POLL_SECONDS = 5;
     private static final int REGISTRATION_SECONDS = 10;
     private static final int MAY_LAG_SECONDS = 15;
@@ -53,9 +54,11 @@ final class ModelBroker {
     long id;
     final ModelLog log = new ModelLog();
     private long stateVersion;
+    private long roleChanges;
 
     // Of its process.
-    private final FailoverWorld world;
+    final NodeClient client;
+    private final ModelWorld world;
     private final BrokerSettings settings;
     private long connection;
     private boolean listens;
@@ -72,16 +75,18 @@ final class ModelBroker {
     private int seconds;
     private long heardEverywhereMillis;
 
-    ModelBroker(FailoverWorld world, ModelGroup group, String address) {
+    public ModelBroker(ModelWorld world, ModelGroup group, String address) {
         this.world = world;
         this.group = group;
         this.settings = group.settings;
         this.address = address;
         this.connection = world.random.nextInt(Integer.MAX_VALUE);
         this.seconds = world.random.nextInt(60);
-        world.time.after(
-                Duration.ofMillis(world.random.nextInt(1_000)),
-                () -> world.time.every(Duration.ofSeconds(1), this::everySecond));
+        this.client = world.clientOf(this);
+        world.timers()
+                .after(
+                        Duration.ofMillis(world.random.nextInt(1_000)),
+                        () -> world.timers().every(Duration.ofSeconds(1), this::everySecond));
     }
 
     void kill() {
@@ -99,9 +104,8 @@ final class ModelBroker {
 
     /** It unregisters and closes its port, but sends heartbeats and feeds its slaves until it is killed. */
     void beginShutdown() {
-        world.unregister(this);
-        listens = false;
         shutsDown = true;
+        client.unregister(registration().identity()).thenRun(() -> listens = false);
     }
 
     long connection() {
@@ -109,7 +113,7 @@ final class ModelBroker {
     }
 
     void closeConnections() {
-        world.reachableFrom(this).forEach(node -> node.failover().disconnected(connection));
+        client.closeConnections();
         connection++;
     }
 
@@ -123,7 +127,7 @@ final class ModelBroker {
 
     /** Returns whether a heartbeat has reached all nodes within its timeout. */
     boolean isHeardEverywhere() {
-        return world.time.millis() - heardEverywhereMillis < settings.timeoutSeconds() * 1_000L;
+        return world.millis() - heardEverywhereMillis < settings.timeoutSeconds() * 1_000L;
     }
 
     ProbeResult probed() {
@@ -195,7 +199,7 @@ final class ModelBroker {
             goOnline();
         } else if (settings.actsAsMaster()) {
             long sentOn = connection;
-            world.memberGroup(this).thenAccept(members -> {
+            client.memberGroup().thenAccept(members -> {
                 if (connection != sentOn || master != 0) {
                     return;
                 }
@@ -267,31 +271,39 @@ final class ModelBroker {
                 .setMaxOffset(log.size() + extraOffset)
                 .setTimeoutMillis(settings.timeoutSeconds() * 1_000L)
                 .build();
-        world.reachableFrom(this).forEach(node -> node.failover().heartbeat(heartbeat, connection));
+        client.heartbeat(heartbeat);
         if (cutFrom.isEmpty()) {
-            heardEverywhereMillis = world.time.millis();
+            heardEverywhereMillis = world.millis();
         }
     }
 
-    private void registerRoute() {
+    private Brokers registration() {
         long version = settings.stateVersion() == StateVersion.ZERO ? 0 : stateVersion;
-        Registration registration = Brokers.broker(group.name.value(), master == 0 || isMaster() ? 0 : id)
+        return Brokers.broker(group.name.value(), master == 0 || isMaster() ? 0 : id)
                 .at(address)
-                .versioned(new DataVersion(version, 1, seconds))
-                .with("orders")
-                .registration();
+                .versioned(new DataVersion(version, 1, roleChanges))
+                .with(group.name.value(), ModelGroup.TOPIC.value());
+    }
+
+    private void registerRoute() {
         long sentOn = connection;
-        world.register(this, registration).thenAccept(named -> {
+        client.register(registration()).thenAccept(named -> {
             if (connection == sentOn && master != 0 && !isMaster()) {
                 named.ifPresent(found -> copiesFrom = found);
             }
         });
     }
 
+    CompletionStage<Optional<String>> masterInMemberGroup() {
+        return client.memberGroup()
+                .thenApply(members ->
+                        Optional.ofNullable(members.get(BrokerId.MASTER)).map(BrokerAddress::value));
+    }
+
     private void followMaster() {
         if (settings.actsAsMaster() && copiesFrom == null) {
             long sentOn = connection;
-            world.masterInMemberGroup(this).thenAccept(named -> {
+            masterInMemberGroup().thenAccept(named -> {
                 if (connection == sentOn && copiesFrom == null && !isMaster()) {
                     copiesFrom = named.filter(found -> !found.equals(address)).orElse(null);
                 }
@@ -354,6 +366,7 @@ final class ModelBroker {
             master = row.getMasterId();
             epoch = row.getMasterEpoch();
             stateVersion = epoch;
+            roleChanges++;
             if (isMaster()) {
                 log.beginEpoch(epoch);
                 group.becameMaster(this, epoch);
@@ -376,21 +389,13 @@ final class ModelBroker {
         world.allBrokers().forEach(source -> source.caughtUpAtSecond.remove(this));
     }
 
-    private void send(FailoverRequest.Builder builder, Consumer<FailoverReply> next) {
-        List<FailoverWorld.Node> nodes = world.reachableFrom(this);
-        if (nodes.isEmpty()) {
-            return;
-        }
+    private void send(FailoverRequest.Builder request, Consumer<FailoverReply> next) {
         long sentOn = connection;
-        FailoverRequest request =
-                builder.setBroker(group.name.value()).setAddress(address).build();
-        nodes.get(world.random.nextInt(nodes.size()))
-                .failover()
-                .handle(request, address)
-                .thenAccept(reply -> world.time.after(Duration.ofMillis(world.random.nextInt(20)), () -> {
+        client.send(request.setBroker(group.name.value()).setAddress(address).build())
+                .thenAccept(reply -> {
                     if (state == State.RUNNING && connection == sentOn) {
-                        next.accept(world.replies.apply(request, reply));
+                        next.accept(reply);
                     }
-                }));
+                });
     }
 }

@@ -3,6 +3,7 @@ package io.github.raftns.namesrv.simulation.failover;
 import io.github.raftns.namesrv.state.command.FailoverGroup;
 import io.github.raftns.namesrv.state.view.GroupView;
 import io.github.raftns.rpc.model.BrokerName;
+import io.github.raftns.rpc.model.TopicName;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.HashSet;
@@ -11,7 +12,9 @@ import java.util.Optional;
 import java.util.Set;
 
 /** Holds the modelled brokers of one name and the messages that they have acknowledged, and checks the invariants. */
-final class ModelGroup {
+public final class ModelGroup {
+    public static final TopicName TOPIC = new TopicName("orders");
+
     static final String ONE_PROCESS_PER_EPOCH = "an epoch has one master process";
     static final String NOTHING_LOST = "no message of the SyncStateSet is lost";
     static final String GETS_A_MASTER = "a group that can have a master gets one";
@@ -22,10 +25,10 @@ final class ModelGroup {
     final Set<Integer> masterEpochs = new HashSet<>();
     long lastMaster;
 
-    private final FailoverWorld world;
+    private final ModelWorld world;
     private final BitSet acknowledged = new BitSet();
 
-    ModelGroup(FailoverWorld world, String name, BrokerSettings settings) {
+    public ModelGroup(ModelWorld world, String name, BrokerSettings settings) {
         this.world = world;
         this.name = new BrokerName(name);
         this.settings = settings;

@@ -180,9 +180,8 @@ class MovingAddressesTest extends GroupScenario {
     }
 
     private Optional<String> masterToldTo(ModelBroker broker) {
-        CompletableFuture<Optional<String>> told = world.register(
-                        broker,
-                        Brokers.broker("a", broker.id).at(broker.address).registration())
+        CompletableFuture<Optional<String>> told = broker.client
+                .register(Brokers.broker("a", broker.id).at(broker.address))
                 .toCompletableFuture();
         while (!told.isDone()) {
             world.pass(1);

@@ -116,7 +116,7 @@ class ReplicaWithoutRoleTest extends GroupScenario {
     }
 
     private List<String> memberGroupFor(ModelBroker broker) {
-        var members = world.memberGroup(broker).toCompletableFuture();
+        var members = broker.client.memberGroup().toCompletableFuture();
         world.pass(100);
         return members.getNow(null).values().stream().map(BrokerAddress::value).toList();
     }

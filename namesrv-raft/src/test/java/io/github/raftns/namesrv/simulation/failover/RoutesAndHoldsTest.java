@@ -58,7 +58,7 @@ class RoutesAndHoldsTest extends GroupScenario {
         world.log.append(new RegisterBroker(claimOfSlave(2), null, true, 0));
 
         assertThat(group.routedMaster()).contains(slave.address);
-        assertThat(touched).containsExactly(new TopicName("orders"));
+        assertThat(touched).containsOnly(new TopicName("a"), ModelGroup.TOPIC);
     }
 
     @Test

@@ -97,7 +97,7 @@ final class InspectedNode {
     }
 
     private ReplicaRecord replica(Brokers broker) {
-        return node.log.window().view().replica(broker.identity().key());
+        return node.log.views().view().replica(broker.identity().key());
     }
 
     DrainReply drain(String name, boolean drain) {

@@ -75,7 +75,7 @@ class LostBrokersTest {
     }
 
     private RouteView view() {
-        return cluster.node.log.window().view();
+        return cluster.node.log.views().view();
     }
 
     private List<String> addresses() {

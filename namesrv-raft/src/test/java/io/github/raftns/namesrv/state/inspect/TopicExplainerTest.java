@@ -5,13 +5,17 @@ import static io.github.raftns.namesrv.state.inspect.InspectedNode.topics;
 import static io.github.raftns.namesrv.testing.Brokers.broker;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.github.raftns.namesrv.state.command.ChangeFailoverGroup;
 import io.github.raftns.namesrv.state.command.ChangeSettings;
 import io.github.raftns.namesrv.state.command.ClusterSetting;
 import io.github.raftns.namesrv.state.command.DeleteTopic;
+import io.github.raftns.namesrv.state.command.EventKind;
+import io.github.raftns.namesrv.state.command.FailoverGroup;
 import io.github.raftns.namesrv.state.command.RegisterBroker;
 import io.github.raftns.namesrv.testing.Brokers;
 import io.github.raftns.namesrv.testing.Nodes;
 import io.github.raftns.namesrv.testing.TestNode;
+import io.github.raftns.rpc.codec.ControllerRequests;
 import io.github.raftns.rpc.message.NativeRequest;
 import io.github.raftns.rpc.message.RequestCode;
 import io.github.raftns.rpc.message.Response;
@@ -22,9 +26,9 @@ import io.github.raftns.rpc.model.TopicConfig;
 import io.github.raftns.rpc.model.TopicName;
 import io.github.raftns.rpc.wire.BrokerRow;
 import io.github.raftns.rpc.wire.DrainReply;
-import io.github.raftns.rpc.wire.FailoverStatus;
 import io.github.raftns.rpc.wire.Finding;
 import io.github.raftns.rpc.wire.TopicExplanation;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -262,14 +266,15 @@ class TopicExplainerTest {
     @Test
     void aFailoverGroupWithoutAMasterGetsItsAdviceAlsoWhenNoReplicaIsRegistered() {
         cluster.register(A);
-        cluster.node.failoverGroups = List.of(FailoverStatus.newBuilder()
-                .setName("broker-a")
-                .setLacksMaster(true)
-                .addReplicas(FailoverStatus.Replica.newBuilder()
-                        .setId(1)
-                        .setAddress(A.address().toString())
-                        .setInSync(true))
-                .build());
+        FailoverGroup elected = FailoverGroup.absent(A.identity().name())
+                .in(A.identity().cluster())
+                .withAddress(1, A.identity().address())
+                .with(FailoverGroup.Roles.alone(1, 1, 1))
+                .released("it was elected");
+        cluster.node.log.append(
+                new ChangeFailoverGroup(elected.nextRevision(), EventKind.MASTER_ELECTED, cluster.node.log.term()));
+        cluster.node.core.portsOpened();
+        cluster.node.time.advance(Duration.ofMillis(ControllerRequests.DEFAULT_TIMEOUT_MILLIS));
         assertThat(only("Orders", "no-master").getAdvice()).contains("mqadmin cleanBrokerMetadata");
 
         cluster.unregister(A);

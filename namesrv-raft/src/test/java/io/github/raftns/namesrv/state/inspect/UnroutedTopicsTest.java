@@ -138,7 +138,7 @@ class UnroutedTopicsTest {
 
     private UnroutedTopics unrouted() {
         try (EventHistory history = cluster.node.log.events()) {
-            return new UnroutedTopics(cluster.node.log.window().view(), history, nowMillis);
+            return new UnroutedTopics(cluster.node.log.views().view(), history, nowMillis);
         }
     }
 }

@@ -73,7 +73,7 @@ class FencedAnswersTest {
             assertThat(now).as("seed %d, %s fenced", seed, replica.key()).isEqualTo(answers(removed, random));
             assertThat(now)
                     .as("seed %d, built anew", seed)
-                    .isEqualTo(RouteHistory.answers(Rows.rebuilt(fenced.window().view()), random));
+                    .isEqualTo(RouteHistory.answers(Rows.rebuilt(fenced.views().view()), random));
             note(before, now);
         }
         Collections.shuffle(hanging, random);
@@ -139,18 +139,18 @@ class FencedAnswersTest {
         InMemoryLog log = new InMemoryLog();
         log.append(register(Brokers.broker("b1", 0).with("T")));
         log.append(new ChangePermission(new BrokerName("b1"), false, TIME));
-        Optional<EncodedBody> before = log.window().view().route(new TopicName("T"), true, null);
+        Optional<EncodedBody> before = log.views().view().route(new TopicName("T"), true, null);
 
         log.append(fence(log, replicas(log).get(0)));
 
-        RouteView view = log.window().view();
+        RouteView view = log.views().view();
         assertThat(view.route(new TopicName("T"), true, null)).isEmpty();
         assertThat(view.topic(new BrokerName("b1"), new TopicName("T"))).isNotNull();
         assertThat(view.group(new BrokerName("b1")).isMasked()).isTrue();
         assertThat(view.group(new BrokerName("b1")).hasLiveReplica()).isFalse();
         assertThat(view.brokerCount()).isEqualTo(1);
         log.append(unfence(log, replicas(log).get(0)));
-        assertThat(log.window().view().route(new TopicName("T"), true, null)).isEqualTo(before);
+        assertThat(log.views().view().route(new TopicName("T"), true, null)).isEqualTo(before);
     }
 
     @Example
@@ -167,7 +167,7 @@ class FencedAnswersTest {
 
     private static String text(InMemoryLog log) {
         EncodedBody body =
-                log.window().view().route(new TopicName("T"), true, null).orElseThrow();
+                log.views().view().route(new TopicName("T"), true, null).orElseThrow();
         return new String(body.toByteArray(), StandardCharsets.UTF_8);
     }
 
@@ -251,7 +251,7 @@ class FencedAnswersTest {
     }
 
     private static ReplicaRecord now(InMemoryLog log, BrokerKey key) {
-        ReplicaRecord replica = log.window().view().replica(key);
+        ReplicaRecord replica = log.views().view().replica(key);
         assertThat(replica).as("member %s", key).isNotNull();
         return replica;
     }
@@ -263,7 +263,7 @@ class FencedAnswersTest {
 
     private static List<ReplicaRecord> replicas(InMemoryLog log) {
         List<ReplicaRecord> replicas = new ArrayList<>();
-        log.window()
+        log.views()
                 .view()
                 .groups()
                 .forEach(group -> replicas.addAll(group.replicas().values()));
@@ -271,13 +271,13 @@ class FencedAnswersTest {
     }
 
     private static long liveOf(InMemoryLog log, BrokerName name) {
-        return log.window().view().group(name).replicas().values().stream()
+        return log.views().view().group(name).replicas().values().stream()
                 .filter(replica -> !replica.isFenced())
                 .count();
     }
 
     private static Map<String, Optional<EncodedBody>> answers(InMemoryLog log, Random order) {
-        return RouteHistory.answers(log.window().view(), order);
+        return RouteHistory.answers(log.views().view(), order);
     }
 
     private void note(Map<String, Optional<EncodedBody>> before, Map<String, Optional<EncodedBody>> now) {
