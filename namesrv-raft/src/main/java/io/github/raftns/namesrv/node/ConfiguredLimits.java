@@ -49,7 +49,7 @@ final class ConfiguredLimits {
                 bodies(config));
     }
 
-    static BodyLimits bodies(NodeConfig config) {
+    private static BodyLimits bodies(NodeConfig config) {
         BodyLimits defaults = BodyLimits.defaults();
         return new BodyLimits(
                 config.inflatedBytesMax(),
@@ -86,11 +86,12 @@ final class ConfiguredLimits {
                 .withFrame(main.frame().withUnfinishedBytesMax(config.frameBytesMax()));
     }
 
-    static LivenessLimits liveness(NodeConfig config) {
+    private static LivenessLimits liveness(NodeConfig config) {
         LivenessConfig times = config.liveness();
-        return LivenessLimits.DEFAULT
+        LivenessLimits limits = LivenessLimits.DEFAULT
                 .reportingEvery(times.reportInterval())
                 .probing(times.probeAfter(), times.fenceAfter(), times.disconnectGrace());
+        return times.disconnectGraceIsSet() ? limits.withWholeGrace() : limits;
     }
 
     static ReplicationTiming timing(NodeConfig config) {

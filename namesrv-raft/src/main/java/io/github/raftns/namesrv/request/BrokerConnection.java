@@ -44,7 +44,7 @@ public final class BrokerConnection {
     private long lastHeartbeatNanos;
     private boolean isNative;
     private volatile boolean closed; // written by the event loop
-    private boolean closeSuggestsFailure;
+    private CloseKind closeKind; // null while it is open
     private CompletionStage<Boolean> senderProbe; // null until the sender is probed
     private long senderProbeNanos;
     private volatile LogIndex sentAfter = LogIndex.NONE; // written by the event loop
@@ -77,14 +77,9 @@ public final class BrokerConnection {
         return !known;
     }
 
-    /**
-     * Records that the connection has closed.
-     *
-     * @param suggestsFailure whether the close suggests that its brokers have died
-     */
-    public void markClosed(boolean suggestsFailure) {
+    public void markClosed(CloseKind kind) {
         closed = true;
-        closeSuggestsFailure = suggestsFailure;
+        closeKind = kind;
     }
 
     /** Forgets the broker's acknowledged epoch, because it may no longer be the current one. */
@@ -106,9 +101,9 @@ public final class BrokerConnection {
         return isNative;
     }
 
-    /** Returns whether the close suggests a failure, for a registration that is acknowledged after it. */
-    public boolean closeSuggestsFailure() {
-        return closeSuggestsFailure;
+    /** Returns how the connection has closed, for a registration that is acknowledged after that. */
+    public CloseKind closeKind() {
+        return closeKind;
     }
 
     /** May be called from any thread. */

@@ -181,7 +181,7 @@ class RaftReplicationIT {
                     List.of(new HeartbeatReport.Contact(
                             Brokers.registration("b").broker().key(), new Epoch(7), 120)),
                     List.of(new HeartbeatReport.Disconnected(
-                            Brokers.registration("c").broker().key(), new Epoch(8), 3, 60_000)));
+                            Brokers.registration("c").broker().key(), new Epoch(8), 3, 60_000, true)));
             HeartbeatReportResult reply = follower.replication()
                     .forwarder()
                     .report(leader.member(), report, TestRaftGroup.STABLE)

@@ -9,6 +9,7 @@ import io.github.raftns.rpc.message.RegisterBrokerRequest;
 import io.github.raftns.rpc.message.Request;
 import io.github.raftns.rpc.message.RequestHeader;
 import io.github.raftns.rpc.message.Response;
+import io.github.raftns.rpc.message.UnsupportedRequest;
 import io.github.raftns.rpc.model.BrokerIdentity;
 import io.github.raftns.rpc.server.Call;
 import io.github.raftns.rpc.server.Peer;
@@ -19,13 +20,14 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
 
 /** Simulates one connection from a broker to a node. Its two ends do not always agree on whether it is open. */
-final class Channel implements Peer {
+public final class Channel implements Peer {
     private static final int VERSION = 479;
 
     /** The broker at one end. */
@@ -57,7 +59,7 @@ final class Channel implements Peer {
     private final Map<BrokerIdentity, Long> acknowledged = new HashMap<>();
     private final List<CompletableFuture<PeerAnswer>> questions = new ArrayList<>();
 
-    Channel(long id, SimulatedNetwork links, Client broker, SimulatedNode node, RequestHandler port) {
+    public Channel(long id, SimulatedNetwork links, Client broker, SimulatedNode node, RequestHandler port) {
         this.id = id;
         this.port = port;
         this.broker = broker;
@@ -68,11 +70,11 @@ final class Channel implements Peer {
         process.run(() -> port.opened(this));
     }
 
-    boolean isOpenAtNode() {
+    public boolean isOpenAtNode() {
         return openAtNode && node.time() == process && node.isUp();
     }
 
-    boolean isOpenAtBroker() {
+    public boolean isOpenAtBroker() {
         return openAtBroker;
     }
 
@@ -91,7 +93,7 @@ final class Channel implements Peer {
         return isOpenAtNode() && node.isRunning() && unanswered == 0 && !closing;
     }
 
-    SimulatedNode node() {
+    public SimulatedNode node() {
         return node;
     }
 
@@ -100,7 +102,12 @@ final class Channel implements Peer {
         return acknowledged.containsKey(identity);
     }
 
-    /** Since when it has. */
+    /** Whether the node has acknowledged any registration on it. */
+    public boolean hasRegistration() {
+        return !acknowledged.isEmpty();
+    }
+
+    /** Since when it has acknowledged this one. */
     long since(BrokerIdentity identity) {
         return acknowledged.get(identity);
     }
@@ -110,7 +117,7 @@ final class Channel implements Peer {
      *
      * @param answered hears the answer on the broker's process, if one comes; null for a request that wants none
      */
-    void send(Request request, int code, Runnable arrived, Consumer<Response> answered) {
+    public void send(Request request, int code, Runnable arrived, Consumer<Response> answered) {
         BrokerIdentity registering = request instanceof RegisterBrokerRequest register ? register.broker() : null;
         send(new OneCall(request, code, null, registering, answered), arrived);
     }
@@ -129,6 +136,13 @@ final class Channel implements Peer {
         send(new OneCall(request, 0, extensions, speaker, answered), arrived);
     }
 
+    /** The same for a request at the controller port, whose handler decodes it. */
+    public void send(IncomingRequest request, Consumer<Response> answered) {
+        OneCall call = new OneCall(new UnsupportedRequest(request.code()), request.code(), null, null, answered);
+        call.asSent = request;
+        send(call, () -> {});
+    }
+
     private void send(OneCall call, Runnable arrived) {
         boolean oneway = call.oneway;
         toNode.send(() -> process.run(() -> {
@@ -144,12 +158,12 @@ final class Channel implements Peer {
     }
 
     /** The node reads nothing more of it within that time. */
-    void stall(long nanos) {
+    public void stall(long nanos) {
         toNode.stall(nanos);
     }
 
     /** The broker's process closes it, or ends. */
-    void closeByPeer() {
+    public void closeByPeer() {
         openAtBroker = false;
         toNode.send(() -> process.run(() -> end(true)));
     }
@@ -271,6 +285,7 @@ final class Channel implements Peer {
         private final boolean oneway;
         private final BrokerIdentity speaker;
         private final Consumer<Response> answered;
+        private IncomingRequest asSent;
 
         /** @param speaker null when a good answer says nothing of a registration */
         OneCall(Request request, int code, Extensions extensions, BrokerIdentity speaker, Consumer<Response> answered) {
@@ -303,7 +318,7 @@ final class Channel implements Peer {
 
         @Override
         public IncomingRequest asSent() {
-            throw new UnsupportedOperationException("nodes pass nothing on");
+            return Objects.requireNonNull(asSent, "only the controller port reads a request as it was sent");
         }
 
         @Override

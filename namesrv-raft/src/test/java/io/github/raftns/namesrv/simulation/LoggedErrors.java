@@ -43,7 +43,7 @@ public final class LoggedErrors extends AppenderBase<ILoggingEvent> {
     }
 
     /** From now on, those of this thread. */
-    static void breakPromisesOf(EventScheduler world) {
+    public static void breakPromisesOf(EventScheduler world) {
         RUNNING.set(world);
     }
 

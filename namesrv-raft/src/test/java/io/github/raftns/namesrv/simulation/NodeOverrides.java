@@ -20,7 +20,7 @@ import io.github.raftns.rpc.time.MonotonicClock;
  * Lets a run replace the dependencies and limits of its nodes. By default nothing is replaced, and a {@link PlantedBug}
  * overrides some.
  */
-interface NodeOverrides {
+public interface NodeOverrides {
     NodeOverrides NONE = new NodeOverrides() {};
 
     default Proposer proposer(Proposer real) {

@@ -61,11 +61,11 @@ public final class NodeTime implements MonotonicClock, WallClock, Timers {
         return timer;
     }
 
-    void pause() {
+    public void pause() {
         paused = true;
     }
 
-    void goOn() {
+    public void goOn() {
         paused = false;
         while (!paused && !ended && !deferred.isEmpty()) {
             deferred.poll().run();
@@ -79,6 +79,10 @@ public final class NodeTime implements MonotonicClock, WallClock, Timers {
 
     boolean isPaused() {
         return paused;
+    }
+
+    public boolean hasEnded() {
+        return ended;
     }
 
     public boolean isRunning() {

@@ -5,7 +5,7 @@ import io.github.raftns.namesrv.state.cluster.Member;
 import io.github.raftns.namesrv.state.command.LeaderRequest;
 
 /** Observes the messages that nodes send each other. */
-interface PeerTrafficListener {
+public interface PeerTrafficListener {
     /** This has reached another node. */
     default void forwarded(LeaderRequest request) {}
 

@@ -102,6 +102,7 @@ enum PlantedBug {
                     real.probeAfter(),
                     real.fenceAfter(),
                     real.disconnectGrace(),
+                    real.refusalEndsGrace(),
                     real.refusalGrace()))),
 
     /** Nobody is asked whether a broker without channels lives. */

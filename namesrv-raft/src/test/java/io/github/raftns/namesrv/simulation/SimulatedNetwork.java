@@ -9,9 +9,9 @@ import java.util.Map;
  * Simulates the network as one-way links. Nodes have the places 0, 1, 2 and so on, and brokers those from
  * {@link #BROKERS} on. Messages may overtake each other, and those in flight on a link that is cut are lost.
  */
-final class SimulatedNetwork {
+public final class SimulatedNetwork {
     private static final long SLOW = 20 * EventScheduler.MILLI;
-    static final int BROKERS = 100;
+    public static final int BROKERS = 100;
 
     private record Way(int from, int to) {}
 
@@ -24,7 +24,7 @@ final class SimulatedNetwork {
     private long slowUntil = -1;
     private long delayMax = 3 * EventScheduler.MILLI;
 
-    SimulatedNetwork(EventScheduler world) {
+    public SimulatedNetwork(EventScheduler world) {
         this.world = world;
     }
 
@@ -69,7 +69,7 @@ final class SimulatedNetwork {
     }
 
     boolean isOpen(int from, int to) {
-        return !cuts.containsKey(new Way(from, to));
+        return cuts.isEmpty() || !cuts.containsKey(new Way(from, to));
     }
 
     boolean areOpen(int one, int other) {
@@ -87,7 +87,7 @@ final class SimulatedNetwork {
     }
 
     /** Delivers after a while, if the way is open then and now; between nodes some are lost. */
-    void send(int from, int to, Runnable delivery) {
+    public void send(int from, int to, Runnable delivery) {
         boolean lost = from < BROKERS && to < BROKERS && loss > 0 && world.chance(loss);
         if (from == to) {
             world.after(0, delivery);

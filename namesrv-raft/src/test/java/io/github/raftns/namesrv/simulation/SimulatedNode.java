@@ -106,7 +106,7 @@ public final class SimulatedNode {
     private long resumed;
     private Consumer<SimulatedNode> afterApply = node -> {};
 
-    SimulatedNode(
+    public SimulatedNode(
             EventScheduler world,
             SimulatedNetwork links,
             int number,
@@ -121,7 +121,7 @@ public final class SimulatedNode {
         this.overrides = overrides;
     }
 
-    static Member member(int number) {
+    public static Member member(int number) {
         return new Member(
                 new NodeId("n" + number),
                 new HostPort("10.9.0." + number, 9_876),
@@ -129,7 +129,7 @@ public final class SimulatedNode {
     }
 
     /** @param after runs after each applied batch */
-    void connect(
+    public void connect(
             PeerTrafficListener hears,
             SimulatedRaft log,
             Function<Member, SimulatedNode> others,
@@ -142,7 +142,7 @@ public final class SimulatedNode {
         afterApply = after;
     }
 
-    int number() {
+    public int number() {
         return number;
     }
 
@@ -151,15 +151,15 @@ public final class SimulatedNode {
         return overrides.answer(connection);
     }
 
-    Member member() {
+    public Member member() {
         return members.get(number);
     }
 
-    NodeTime time() {
+    public NodeTime time() {
         return time;
     }
 
-    Leadership belief() {
+    public Leadership belief() {
         return leadership.current();
     }
 
@@ -195,19 +195,19 @@ public final class SimulatedNode {
         return machine;
     }
 
-    RouteViewHolder views() {
+    public RouteViewHolder views() {
         return views;
     }
 
-    boolean isUp() {
+    public boolean isUp() {
         return up;
     }
 
-    boolean isRunning() {
+    public boolean isRunning() {
         return up && time.isRunning();
     }
 
-    long upSince() {
+    public long upSince() {
         return upSince;
     }
 
@@ -221,7 +221,7 @@ public final class SimulatedNode {
         openPorts();
     }
 
-    void startWithClosedPorts(int kept) {
+    public void startWithClosedPorts(int kept) {
         time = new NodeTime(world, rate);
         store = new MemoryStore();
         machine = new StateMachine(store);
@@ -243,12 +243,12 @@ public final class SimulatedNode {
     }
 
     /** Lets brokers connect. */
-    void openPorts() {
+    public void openPorts() {
         portsOpen = true;
         core.portsOpened();
     }
 
-    boolean arePortsOpen() {
+    public boolean arePortsOpen() {
         return up && portsOpen;
     }
 
@@ -306,12 +306,12 @@ public final class SimulatedNode {
     }
 
     /** The process ends; its connections are reset by whoever keeps them. */
-    void crash() {
+    public void crash() {
         up = false;
         time.end();
     }
 
-    void pause(long nanos) {
+    public void pause(long nanos) {
         pausedUntil = Math.max(pausedUntil, world.now() + nanos);
         if (!time.isPaused()) {
             time.pause();
@@ -353,11 +353,11 @@ public final class SimulatedNode {
         return resumed;
     }
 
-    void stick() {
+    public void stick() {
         stuckSince = world.now();
     }
 
-    void unstick() {
+    public void unstick() {
         stuckSince = -1;
     }
 
@@ -422,7 +422,7 @@ public final class SimulatedNode {
         known = Math.max(known, index);
     }
 
-    int applied() {
+    public int applied() {
         return applied;
     }
 
@@ -469,11 +469,11 @@ public final class SimulatedNode {
         return machine.applied();
     }
 
-    RequestHandler remotingPort() {
+    public RequestHandler remotingPort() {
         return remotingPort;
     }
 
-    RequestHandler controllerPort() {
+    public RequestHandler controllerPort() {
         return controllerPort;
     }
 

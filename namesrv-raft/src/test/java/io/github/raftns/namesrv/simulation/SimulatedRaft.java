@@ -38,13 +38,13 @@ import java.util.function.Predicate;
  *   <li>A new leader is active once it has applied everything that was committed before it.
  * </ul>
  */
-final class SimulatedRaft {
+public final class SimulatedRaft {
     private static final long TICK = 50 * EventScheduler.MILLI;
     private static final long ELECTION = 1_000 * EventScheduler.MILLI;
     private static final long PROPOSAL_TIMEOUT = 5 * EventScheduler.SECOND;
 
     /** One entry of the log; the index is its place, from 1 on. */
-    record Entry(Term term, Command command, Origin origin) {
+    public record Entry(Term term, Command command, Origin origin) {
         /** Returns what a machine with these overrides applies. */
         CommandEntry read(NodeOverrides overrides, RouteView before) {
             return new CommandEntry(overrides.read(command, term, before), origin);
@@ -84,7 +84,7 @@ final class SimulatedRaft {
      * @param proposed hears of each proposal when a node makes it
      * @param committed hears of each entry once it is committed
      */
-    SimulatedRaft(
+    public SimulatedRaft(
             EventScheduler world,
             SimulatedNetwork links,
             List<SimulatedNode> nodes,
@@ -97,16 +97,16 @@ final class SimulatedRaft {
         this.nodes = nodes;
     }
 
-    void start() {
+    public void start() {
         world.after(TICK, this::tick);
     }
 
-    List<Entry> entries() {
+    public List<Entry> entries() {
         return entries;
     }
 
     /** The node whose entries are committed, -1 when there is none. */
-    int leader() {
+    public int leader() {
         return leader;
     }
 
@@ -120,7 +120,7 @@ final class SimulatedRaft {
     }
 
     /** How long proposals may lie about before they come into the log. */
-    void slipUpTo(long nanos) {
+    public void slipUpTo(long nanos) {
         slipMax = nanos;
     }
 
@@ -153,10 +153,12 @@ final class SimulatedRaft {
         if (!candidate.isRunning()) {
             return false;
         }
-        long reachable = nodes.stream()
-                .filter(other ->
-                        other == candidate || (other.isRunning() && links.areOpen(other.number(), candidate.number())))
-                .count();
+        int reachable = 0;
+        for (SimulatedNode other : nodes) {
+            if (other == candidate || (other.isRunning() && links.areOpen(other.number(), candidate.number()))) {
+                reachable++;
+            }
+        }
         return reachable * 2 > nodes.size();
     }
 
@@ -171,7 +173,7 @@ final class SimulatedRaft {
     }
 
     /** The node whose evictions count now, null when there is none that could reach one. */
-    SimulatedNode judge() {
+    public SimulatedNode judge() {
         if (leader < 0) {
             return null;
         }
@@ -374,7 +376,7 @@ final class SimulatedRaft {
     }
 
     /** The way into the log from one node. */
-    Proposer proposer(SimulatedNode node) {
+    public Proposer proposer(SimulatedNode node) {
         return new Proposer() {
             @Override
             public CompletionStage<Outcome> propose(Command command, Origin origin) {

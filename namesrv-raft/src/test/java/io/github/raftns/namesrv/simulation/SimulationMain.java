@@ -1,13 +1,15 @@
 package io.github.raftns.namesrv.simulation;
 
 import io.github.raftns.namesrv.simulation.lifecycle.LifecycleSeeds;
+import io.github.raftns.namesrv.simulation.pairs.PairRunner;
 import java.util.List;
 import java.util.OptionalInt;
 
 /** Implements the command line of {@code tools/sim}. */
 final class SimulationMain {
     private static final String USAGE =
-            "Usage: sim --seed N | --seeds A..B [--nodes 1|3|5] [--native | --groups] [--lifecycle] [--trace]";
+            "Usage: sim --seed N | --seeds A..B [--nodes 1|3|5] [--native | --groups] [--lifecycle] [--trace]\n"
+                    + "       sim --pair CASE";
 
     private SimulationMain() {}
 
@@ -15,7 +17,23 @@ final class SimulationMain {
         System.exit(run(List.of(arguments)));
     }
 
+    private static int replayPair(String text) {
+        try {
+            System.out.println(PairRunner.replay(text));
+            return 0;
+        } catch (IllegalArgumentException wrong) {
+            System.err.println("sim: " + wrong.getMessage() + "\n" + USAGE);
+            return 2;
+        } catch (AssertionError broken) {
+            System.out.println(broken.getMessage());
+            return 1;
+        }
+    }
+
     private static int run(List<String> arguments) {
+        if (arguments.size() == 2 && arguments.get(0).equals("--pair")) {
+            return replayPair(arguments.get(1));
+        }
         long from = -1;
         long to = -1;
         OptionalInt nodes = OptionalInt.empty();

@@ -4,6 +4,7 @@ import io.github.raftns.namesrv.broker.liveness.BrokerActivity;
 import io.github.raftns.namesrv.broker.liveness.BrokerLiveness;
 import io.github.raftns.namesrv.broker.liveness.ChannelProbe;
 import io.github.raftns.namesrv.broker.liveness.LivenessService;
+import io.github.raftns.namesrv.request.CloseKind;
 import io.github.raftns.rpc.model.BrokerIdentity;
 import io.github.raftns.rpc.model.BrokerKey;
 import io.github.raftns.rpc.model.Epoch;
@@ -19,7 +20,7 @@ import java.util.Set;
 public final class RecordedActivity implements BrokerActivity {
     public record Opened(BrokerKey broker, Epoch epoch, long connection) {}
 
-    public record Closed(long connection, boolean counts) {}
+    public record Closed(long connection, CloseKind kind) {}
 
     public final List<BrokerKey> heard = new ArrayList<>();
     public final List<Opened> opened = new ArrayList<>();
@@ -66,9 +67,9 @@ public final class RecordedActivity implements BrokerActivity {
     }
 
     @Override
-    public void closed(long connection, boolean counts) {
-        closed.add(new Closed(connection, counts));
-        service.closed(connection, counts);
+    public void closed(long connection, CloseKind kind) {
+        closed.add(new Closed(connection, kind));
+        service.closed(connection, kind);
     }
 
     @Override

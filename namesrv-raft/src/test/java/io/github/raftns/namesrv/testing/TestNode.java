@@ -40,8 +40,8 @@ import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * Runs the {@link NodeCore} of n1 as the leader, on manual time and without a network. Its periodic tasks run only if a
- * test starts them.
+ * Runs the {@link NodeCore} of n1 as the leader, on manual time and without a network. It samples the lag of its event
+ * loop, and its other periodic tasks run only if a test starts them.
  */
 public final class TestNode {
     public static final History HISTORY = History.first(new UUID(0, 1));

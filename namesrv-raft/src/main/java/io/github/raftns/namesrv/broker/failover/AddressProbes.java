@@ -49,7 +49,9 @@ final class AddressProbes {
             answeredNanos.put(address, askedNanos);
         }
         if (result == ProbeResult.REFUSED && ports.proven().hasEverAnswered(address)) {
-            return MasterFailure.Probe.REFUSED;
+            return ports.proven().hasAnsweredSinceStart(address)
+                    ? MasterFailure.Probe.REFUSED
+                    : MasterFailure.Probe.REFUSED_SINCE_RESTART;
         }
         // A container's address vanishes with it, and a proxy without its broker closes at once.
         if (result == ProbeResult.UNREACHABLE && ports.proven().hasAnsweredSinceStart(address)) {

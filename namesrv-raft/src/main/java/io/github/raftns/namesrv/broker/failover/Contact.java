@@ -9,7 +9,7 @@ import java.util.stream.LongStream;
 /**
  * Says what the nodes have last heard of one replica. A broker announces its timeout and not its interval.
  *
- * @param steadyMillis how long heartbeats had been arriving, each within the timeout, when this one did
+ * @param steadyMillis how long heartbeats had been arriving on one connection, and without a break, when this one did
  * @param disconnectedMillis how long ago the broker closed the connection, if it has since
  */
 record Contact(

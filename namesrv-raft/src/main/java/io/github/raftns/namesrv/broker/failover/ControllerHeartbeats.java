@@ -70,7 +70,9 @@ final class ControllerHeartbeats {
             return;
         }
         boolean goesOn = last != null && ageMillis(last) < last.heartbeat().getTimeoutMillis();
-        long steadyMillis = goesOn ? last.steadyMillis() + ageMillis(last) : 0;
+        boolean steady =
+                goesOn && last.connection() == connection && !last.history().isBreak(ageMillis(last), heartbeat);
+        long steadyMillis = steady ? last.steadyMillis() + ageMillis(last) : 0;
         Optional<FailoverHeartbeat> previous = Optional.ofNullable(last)
                 .filter(seen -> seen.connection() == connection)
                 .map(Seen::heartbeat);

@@ -21,12 +21,13 @@ import java.util.stream.Collectors;
  * <p>A possible successor that no node has heard is awaited for the longest timeout of its group.
  */
 final class ElectionRules {
-    /** The newest epoch wins, then the longest commit log, then the lowest priority and id. */
+    /** The newest epoch wins, then the longest commit log, then the lowest priority. */
     private static final Comparator<FailoverHeartbeat> BEST_FIRST = Comparator.comparingInt(FailoverHeartbeat::getEpoch)
             .thenComparingLong(FailoverHeartbeat::getMaxOffset)
             .reversed()
-            .thenComparingInt(FailoverHeartbeat::getPriority)
-            .thenComparingLong(FailoverHeartbeat::getId);
+            .thenComparingInt(FailoverHeartbeat::getPriority);
+
+    private static final long NOBODY = -1;
 
     private ElectionRules() {}
 
@@ -37,7 +38,7 @@ final class ElectionRules {
     static Optional<GroupChange> due(GroupFacts facts, MasterFailure.Probe probe) {
         return facts.row().isHeld() || facts.row().roles().inSync().isEmpty()
                 ? Optional.empty()
-                : election(facts, probe).filter(change -> !facts.isStarting(winner(change)));
+                : election(facts, probe, NOBODY).filter(change -> !facts.isStarting(winner(change)));
     }
 
     /** Decides the request of a broker that has started and has no role. */
@@ -55,7 +56,7 @@ final class ElectionRules {
         if (!isEligible(facts, id)) {
             return notInSync(facts, id);
         }
-        return election(facts, MasterFailure.Probe.NOT_PROBED)
+        return election(facts, MasterFailure.Probe.NOT_PROBED, id)
                 .filter(change -> winner(change) == id || !facts.isStarting(winner(change)))
                 .map(change -> changed(facts, change))
                 .orElseGet(() -> refused(
@@ -67,19 +68,31 @@ final class ElectionRules {
      * Returns the election after a failure of the master, once no replica in the SyncStateSet is awaited. Without a
      * successor there is none, so a master that only paused just goes on.
      */
-    private static Optional<GroupChange> election(GroupFacts facts, MasterFailure.Probe probe) {
+    private static Optional<GroupChange> election(GroupFacts facts, MasterFailure.Probe probe, long asking) {
         List<Long> candidates = candidates(facts);
         long witnessMillis =
                 candidates.stream().mapToLong(facts::presentMillis).max().orElse(0);
-        return MasterFailure.of(facts, probe, witnessMillis)
-                .filter(failure -> facts.row().roles().inSync().stream()
-                        .filter(id -> (id != facts.master() || failure.restarted()) && !candidates.equals(List.of(id)))
-                        .noneMatch(id -> isAwaited(facts, id, failure, witnessMillis)))
-                .flatMap(failure -> candidates.stream()
-                        .min(Comparator.comparing(id -> lastHeartbeat(facts, id), BEST_FIRST))
-                        .filter(best -> canTakeOver(facts, best) || hasShownItsLog(facts, best, failure))
-                        .filter(best -> !awaitsLongerLog(facts, best))
-                        .map(best -> elect(facts, best, failure.reason())));
+        return candidates.stream()
+                .min(bestFirst(facts, asking))
+                .flatMap(best -> MasterFailure.of(facts, probe, best, witnessMillis)
+                        .filter(failure -> facts.row().roles().inSync().stream()
+                                .filter(id -> (id != facts.master() || failure.restarted())
+                                        && !candidates.equals(List.of(id)))
+                                .noneMatch(id -> isAwaited(facts, id, failure, witnessMillis)))
+                        .filter(failure -> canTakeOver(facts, best) || hasShownItsLog(facts, best, failure))
+                        .filter(failure -> !awaitsLongerLog(facts, best))
+                        .map(failure -> elect(facts, best, failure.reason())));
+    }
+
+    /**
+     * Between equal logs and priorities the replica that asks wins, since it would ask again only after 5 s. Next comes
+     * one that is in service, because a winner that hangs or shuts down leaves the group without a master.
+     */
+    private static Comparator<Long> bestFirst(GroupFacts facts, long asking) {
+        return Comparator.<Long, FailoverHeartbeat>comparing(id -> lastHeartbeat(facts, id), BEST_FIRST)
+                .thenComparing(id -> id != asking)
+                .thenComparing(id -> !facts.isInService(id))
+                .thenComparing(Comparator.naturalOrder());
     }
 
     /** What a truncated replica has lost may still be on a member that is down, so that one is awaited without a limit. */
@@ -132,7 +145,6 @@ final class ElectionRules {
                 .filter(contact -> !contact.isDisconnected())
                 .map(Contact::heartbeat)
                 .orElseGet(() -> FailoverHeartbeat.newBuilder()
-                        .setId(id)
                         .setEpoch(Integer.MIN_VALUE)
                         .build());
     }

@@ -88,6 +88,15 @@ record GroupFacts(
         return isAlive(id) && !isStarting(id);
     }
 
+    boolean isRegistered(long id) {
+        return address(id).flatMap(this::registeredAt).isPresent();
+    }
+
+    /** Returns whether the replica runs and shows no sign of a hang or a shutdown, in which it would unregister. */
+    boolean isInService(long id) {
+        return isRunning(id) && contact(id).orElseThrow().isCurrent() && isRegistered(id);
+    }
+
     /** Returns whether the replica is alive or asks for a role. */
     boolean isPresent(long id) {
         return isAlive(id) || isStarting(id);

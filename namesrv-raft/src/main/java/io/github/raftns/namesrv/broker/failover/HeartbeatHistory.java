@@ -33,6 +33,11 @@ record HeartbeatHistory(long gapMillis, boolean logHasGrown, long idleUnregister
                 !registered && growth.equals(Optional.of(0L)) ? idleUnregisteredMillis + afterMillis : 0);
     }
 
+    /** Returns whether a gap before this heartbeat was so long and unusual that the nodes may have been cut off. */
+    boolean isBreak(long afterMillis, FailoverHeartbeat heartbeat) {
+        return afterMillis > Math.max(2 * gapMillis, heartbeat.getTimeoutMillis() / 3);
+    }
+
     HeartbeatHistory withGap(long millis) {
         return new HeartbeatHistory(millis, logHasGrown, idleUnregisteredMillis);
     }

@@ -22,8 +22,10 @@ record MasterFailure(String reason, long ageMillis, boolean restarted) {
     /** What a probe has found at the master's address. */
     enum Probe {
         ANSWERS,
-        /** Its host refuses connections, and it has answered this node before, if only before this node's restart. */
+        /** Its host refuses connections, and it has answered since this node's start. */
         REFUSED,
+        /** The same, but it has answered only before this node's restart, so a new firewall may be what refuses. */
+        REFUSED_SINCE_RESTART,
         /** No connection comes about, and it has answered since this node's start. */
         UNREACHABLE,
         SILENT,
@@ -32,14 +34,19 @@ record MasterFailure(String reason, long ageMillis, boolean restarted) {
         boolean isGone() {
             return this == REFUSED || this == UNREACHABLE;
         }
+
+        boolean showsNothing() {
+            return this == SILENT || this == REFUSED_SINCE_RESTART;
+        }
     }
 
     /**
      * Returns the failure of the group's master, if it has failed.
      *
+     * @param successor the replica that would be elected
      * @param witnessMillis how long a possible successor has been heard without a break
      */
-    static Optional<MasterFailure> of(GroupFacts facts, Probe probe, long witnessMillis) {
+    static Optional<MasterFailure> of(GroupFacts facts, Probe probe, long successor, long witnessMillis) {
         long master = facts.master();
         if (master == FailoverGroup.NO_MASTER) {
             return Optional.of(new MasterFailure("the former master's id was cleaned", Long.MAX_VALUE, false));
@@ -49,29 +56,30 @@ record MasterFailure(String reason, long ageMillis, boolean restarted) {
                     .filter(StartingReplicas.Start::repeated)
                     .map(start -> new MasterFailure("the master restarted", start.sinceMillis() + START_MILLIS, true));
         }
-        return closed(facts, probe)
-                .or(() -> shuttingDown(facts, probe))
-                .or(() -> endedUnheard(facts, probe))
+        boolean witnessed = isWitnessed(facts.timeoutMillis(master), witnessMillis);
+        return closed(facts, probe, witnessed)
+                .or(() -> shuttingDown(facts, probe, successor))
+                .or(() -> endedUnheard(facts, probe).filter(failure -> witnessed))
                 .or(() -> timedOut(facts, probe, witnessMillis));
     }
 
     /** A live broker also closes its connection, as does a proxy that reloads, so a close needs a second sign. */
-    private static Optional<MasterFailure> closed(GroupFacts facts, Probe probe) {
+    private static Optional<MasterFailure> closed(GroupFacts facts, Probe probe, boolean witnessed) {
         return facts.contact(facts.master()).filter(Contact::isDisconnected).flatMap(contact -> {
             long closedMillis = contact.disconnectedMillis().orElseThrow();
-            return signOfEnd(facts, probe, closedMillis)
+            return signOfEnd(facts, probe, closedMillis, witnessed)
                     .map(sign -> failure(facts, "closed its connection and " + sign, closedMillis));
         });
     }
 
-    private static Optional<String> signOfEnd(GroupFacts facts, Probe probe, long closedMillis) {
+    private static Optional<String> signOfEnd(GroupFacts facts, Probe probe, long closedMillis, boolean witnessed) {
         if (facts.hasLostAddress(facts.master())) {
             return Optional.of("another broker has its address");
         }
         if (probe.isGone()) {
             return Optional.of("refuses new ones");
         }
-        if (probe != Probe.SILENT) {
+        if (!probe.showsNothing() || !witnessed) {
             return Optional.empty();
         }
         if (hasUnregistered(facts)) {
@@ -88,13 +96,16 @@ record MasterFailure(String reason, long ageMillis, boolean restarted) {
 
     /**
      * A master that shuts down unregisters and closes its port at once, but sends heartbeats and feeds its slaves for some
-     * seconds more. That is of use only until one of them has all its messages. No other slave can then have more,
-     * so heartbeats of any age decide.
+     * seconds more. That is of use only until the successor has all its messages. No other slave can then have more, so
+     * none is awaited. The successor must have been heard since about when the master unregistered, because a hung
+     * slave's log looks whole while the master is idle.
      */
-    private static Optional<MasterFailure> shuttingDown(GroupFacts facts, Probe probe) {
+    private static Optional<MasterFailure> shuttingDown(GroupFacts facts, Probe probe, long successor) {
         boolean handedOver = probe == Probe.REFUSED
                 && hasUnregistered(facts)
-                && runningSlaves(facts).anyMatch(id -> facts.offset(id) >= facts.offset(facts.master()));
+                && facts.isInService(successor)
+                && facts.contact(successor).orElseThrow().ageMillis() <= idleUnregisteredMillis(facts)
+                && facts.offset(successor) >= facts.offset(facts.master());
         return handedOver
                 ? Optional.of(failure(facts, "has unregistered and closed its port", Long.MAX_VALUE))
                 : Optional.empty();
@@ -102,13 +113,14 @@ record MasterFailure(String reason, long ageMillis, boolean restarted) {
 
     /** Requires that a slave is still registered, because the brokers may otherwise just use other NameServers. */
     private static boolean hasUnregistered(GroupFacts facts) {
+        return idleUnregisteredMillis(facts) >= IDLE_MILLIS
+                && runningSlaves(facts).anyMatch(facts::isRegistered);
+    }
+
+    private static long idleUnregisteredMillis(GroupFacts facts) {
         return facts.contact(facts.master())
-                        .filter(contact -> contact.history().idleUnregisteredMillis() >= IDLE_MILLIS)
-                        .isPresent()
-                && runningSlaves(facts)
-                        .anyMatch(id -> facts.registeredAt(
-                                        facts.contact(id).orElseThrow().address())
-                                .isPresent());
+                .map(contact -> contact.history().idleUnregisteredMillis())
+                .orElse(0L);
     }
 
     private static Stream<Long> runningSlaves(GroupFacts facts) {
@@ -120,7 +132,7 @@ record MasterFailure(String reason, long ageMillis, boolean restarted) {
      * several are compared by their heartbeats after the failure, whose time is not known here.
      */
     private static Optional<MasterFailure> endedUnheard(GroupFacts facts, Probe probe) {
-        return probe == Probe.REFUSED
+        return (probe == Probe.REFUSED || probe == Probe.REFUSED_SINCE_RESTART)
                         && facts.contact(facts.master()).isEmpty()
                         && facts.row().roles().inSync().size() == 2
                         && runningSlaves(facts).findAny().isPresent()
@@ -149,13 +161,17 @@ record MasterFailure(String reason, long ageMillis, boolean restarted) {
                 "the former master " + facts.row().masterAddress().orElseThrow() + " " + what, ageMillis, false);
     }
 
-    /**
-     * Returns whether a replica has been silent for this long. That counts only if another one has been heard for half
-     * the time. Otherwise the nodes may have been paused, restarted or cut off themselves, and the other replica is
-     * merely the first to get through again.
-     */
+    /** Returns whether a replica has been silent for this long, while the nodes could have heard it. */
     static boolean hasTimedOut(GroupFacts facts, long id, long allowedMillis, long witnessMillis) {
-        return silentMillis(facts, id, witnessMillis) >= allowedMillis && witnessMillis >= allowedMillis / 2;
+        return silentMillis(facts, id, witnessMillis) >= allowedMillis && isWitnessed(allowedMillis, witnessMillis);
+    }
+
+    /**
+     * A replica's silence counts only if another one has been heard for half the timeout. Otherwise the nodes may have
+     * been paused, restarted or cut off themselves, and the other replica is merely the first to get through again.
+     */
+    private static boolean isWitnessed(long timeoutMillis, long witnessMillis) {
+        return witnessMillis >= timeoutMillis / 2;
     }
 
     /** One that was never heard has been silent only for as long as the nodes could certainly have heard it. */

@@ -12,7 +12,8 @@ import java.util.stream.LongStream;
  * <p>A node that has not heard the master counts every offset, and so may make the group wait needlessly.
  *
  * @param offset the end of a message that the replica has had
- * @param truncatedFrom what that offset was when the log was last wiped, or shrank without a restart; 0 if it never did
+ * @param truncatedFrom what that offset was when the log was last wiped, or shrank without a restart; 0 if it never
+ *     did, or is that long again
  * @param pendingOffset the master's offset that a slave which lags is to reach next. Nodes do not exchange it
  */
 record ReachedOffset(int masterEpoch, long offset, long truncatedFrom, long pendingOffset) {
@@ -30,10 +31,14 @@ record ReachedOffset(int masterEpoch, long offset, long truncatedFrom, long pend
             Optional<FailoverHeartbeat> ofMaster,
             Roles roles) {
         boolean isMaster = heartbeat.getId() == roles.master();
-        if (!roles.inSync().contains(heartbeat.getId()) || (isMaster && heartbeat.getEpoch() < roles.masterEpoch())) {
-            return this;
-        }
         long length = heartbeat.getMaxOffset();
+        if (!roles.inSync().contains(heartbeat.getId()) || (isMaster && heartbeat.getEpoch() < roles.masterEpoch())) {
+            // A wipe counts in the epoch in which it is first seen. So an election accepts one that was known, but not
+            // one that follows before the winner has taken its role.
+            return length <= 0 && truncatedFrom == 0
+                    ? new ReachedOffset(isMaster ? roles.masterEpoch() : masterEpoch, offset, offset, 0)
+                    : this;
+        }
         long messageEnd = isMaster
                 ? length
                 : ofMaster.map(FailoverHeartbeat::getMaxOffset).orElse(length);
@@ -45,12 +50,13 @@ record ReachedOffset(int masterEpoch, long offset, long truncatedFrom, long pend
     }
 
     private ReachedOffset withLength(long length, long messageEnd, boolean cut) {
+        long stillMissing = length < truncatedFrom ? truncatedFrom : 0;
         return new ReachedOffset(
                 masterEpoch,
                 LongStream.of(pendingOffset, messageEnd)
                         .filter(end -> end <= length)
                         .reduce(offset, Math::max),
-                cut && length < offset ? offset : truncatedFrom,
+                cut && length < offset ? offset : stillMissing,
                 pendingOffset > length ? pendingOffset : messageEnd);
     }
 

@@ -1,5 +1,6 @@
 package io.github.raftns.namesrv.broker.liveness;
 
+import io.github.raftns.namesrv.request.CloseKind;
 import io.github.raftns.rpc.model.BrokerIdentity;
 import io.github.raftns.rpc.model.BrokerKey;
 import io.github.raftns.rpc.model.Epoch;
@@ -40,12 +41,8 @@ public interface BrokerActivity {
     /** Whether {@link #registeredOn} was called for this broker, with its present id, and this connection. */
     boolean hasRegisteredOn(BrokerIdentity broker, long connection);
 
-    /**
-     * Records that a connection has closed. Called again if a registration on it is acknowledged after that.
-     *
-     * @param counts whether the close suggests that its brokers have died: false if this node may have caused it
-     */
-    void closed(long connection, boolean counts);
+    /** Records that a connection has closed. Called again if a registration on it is acknowledged after that. */
+    void closed(long connection, CloseKind kind);
 
     /**
      * Whether the leader must confirm this broker's renewal, so that this node may not acknowledge it alone.

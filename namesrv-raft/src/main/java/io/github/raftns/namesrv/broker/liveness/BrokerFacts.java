@@ -3,11 +3,14 @@ package io.github.raftns.namesrv.broker.liveness;
 import io.github.raftns.namesrv.state.command.FenceCause;
 import java.time.Duration;
 import java.util.Optional;
+import java.util.OptionalLong;
 
 /**
  * Holds all that {@link LivenessRules} knows of one registration at one moment. Times count from when this
  * node became the leader.
  *
+ * @param unansweredCloseNanos when it last closed its last channel to some member, whether that counted or not; empty
+ *     if it has shown any sign of life since
  * @param proven whether its address has answered this node
  * @param preserved whether self-preservation protects it
  * @param replies what the members have said about its pending eviction; empty before they are asked
@@ -19,13 +22,14 @@ record BrokerFacts(
         FailedProbes probes,
         Close close,
         Connection connection,
+        OptionalLong unansweredCloseNanos,
         AddressUse address,
         ProbePath path,
         boolean proven,
         boolean preserved,
         Leader leader,
         Optional<Replies> replies) {
-    /** Says what has followed the broker's last close. */
+    /** Says what has followed the broker's last close that counts. */
     enum Connection {
         /** It has not closed, or has sent a heartbeat or had a channel since. */
         OPEN,

@@ -148,8 +148,12 @@ final class BrokerHeartbeatManager implements EvictionCoordinator.Listener {
         TrackedBroker state = brokers.get(disconnect.broker(), disconnect.epoch());
         if (state != null) {
             drainContacts();
-            state.onClose(brokers.sinceLeadership(disconnect.atNanos()), disconnect.period(), brokers.now());
-            if (state.connection() == Connection.CLOSED) {
+            state.onClose(
+                    brokers.sinceLeadership(disconnect.atNanos()),
+                    disconnect.period(),
+                    disconnect.counts(),
+                    brokers.now());
+            if (disconnect.counts() && state.connection() == Connection.CLOSED) {
                 suspect(state.registered());
                 probes.probeNow(state, brokers.now());
             }
@@ -302,7 +306,13 @@ final class BrokerHeartbeatManager implements EvictionCoordinator.Listener {
         }
         if (!result.isAnswer()) {
             state.onProbeFailed(
-                    result, path == ProbePath.ADDRESS && reachability.isProven(state.registered()), brokers.now());
+                    result,
+                    path == ProbePath.ADDRESS && reachability.isProven(state.registered()),
+                    ports.proven().hasAnsweredSinceStart(state.registered().address()),
+                    brokers.now());
+            if (result == ProbeResult.REFUSED && state.connection() == Connection.CLOSED) {
+                evictions.afterPending(state.broker(), () -> removeIfKilled(state));
+            }
             // Leave no gap between probes: a broker that resumes answers the pending one at once.
             probes.probeIfDue(state, brokers.now());
         } else if (path == ProbePath.CHANNEL) {
@@ -312,6 +322,20 @@ final class BrokerHeartbeatManager implements EvictionCoordinator.Listener {
             reachability.prove(state.registered(), result, ports.clock().nanoTime());
             unfenceIfDue(state);
         }
+    }
+
+    /** A killed broker is removed without waiting for the tick. */
+    private void removeIfKilled(TrackedBroker state) {
+        if (open
+                && brokers.get(state.broker()) == state
+                && !state.attempts().removed()
+                && isRefusedWithinGrace(state)) {
+            startEvictions(new ArrayList<>(List.of(new PendingEviction(state, EvictionCause.HUNG_UP))), brokers.now());
+        }
+    }
+
+    private boolean isRefusedWithinGrace(TrackedBroker state) {
+        return rules.isRefusedWithinGrace(facts(state, leaderFacts(), Optional.empty()));
     }
 
     /** A sign of life lifts a fence without waiting for the tick. */
@@ -399,7 +423,8 @@ final class BrokerHeartbeatManager implements EvictionCoordinator.Listener {
                 if (each.answers()) {
                     state.onAnswer(brokers.sinceLeadership(askedNanos), brokers.now(), false);
                 }
-                if (each.channels() > 0) {
+                // So soon after a kill, the member may not have read the close yet. The eviction is only tried again.
+                if (each.channels() > 0 && !isRefusedWithinGrace(state)) {
                     state.onChannelReported(brokers.sinceLeadership(askedNanos));
                 }
             }

@@ -13,10 +13,13 @@ import java.time.Duration;
  * @param waitFromNanos the same, postponed by pauses
  * @param graceFromNanos when this leader learned of the first close since the broker's last sign of life
  * @param probeFailed whether a probe has failed since then
+ * @param refused whether the last probe was sent since then and refused, at an address that has answered this node
+ *     since its start
  * @param period the longest registration period that was reported with these closes; zero if none was
  */
-record Close(long atNanos, long waitFromNanos, long graceFromNanos, boolean probeFailed, Duration period) {
-    static final Close NONE = new Close(Long.MIN_VALUE, 0, 0, false, Duration.ZERO);
+record Close(
+        long atNanos, long waitFromNanos, long graceFromNanos, boolean probeFailed, boolean refused, Duration period) {
+    static final Close NONE = new Close(Long.MIN_VALUE, 0, 0, false, false, Duration.ZERO);
 
     Close repeatedAt(long nanos, Duration observed) {
         return new Close(
@@ -24,18 +27,25 @@ record Close(long atNanos, long waitFromNanos, long graceFromNanos, boolean prob
                 nanos > atNanos ? nanos : waitFromNanos,
                 graceFromNanos,
                 probeFailed,
+                refused,
                 observed.compareTo(period) > 0 ? observed : period);
     }
 
     Close withGraceFrom(long nanos) {
-        return new Close(atNanos, waitFromNanos, nanos, false, period);
+        return new Close(atNanos, waitFromNanos, nanos, false, false, period);
     }
 
-    Close afterFailedProbe() {
-        return new Close(atNanos, waitFromNanos, graceFromNanos, true, period);
+    Close afterFailedProbe(long sentNanos, boolean refusedWhereAnswered) {
+        return new Close(
+                atNanos,
+                waitFromNanos,
+                graceFromNanos,
+                true,
+                refusedWhereAnswered && sentNanos >= graceFromNanos,
+                period);
     }
 
     Close postponed(long nanos) {
-        return new Close(atNanos, waitFromNanos + nanos, graceFromNanos + nanos, false, period);
+        return new Close(atNanos, waitFromNanos + nanos, graceFromNanos + nanos, false, false, period);
     }
 }

@@ -18,7 +18,8 @@ import java.util.function.BiPredicate;
  * There is one record for a broker, of its latest epoch, so the number of brokers bounds the memory.
  *
  * <p>A leader knows nothing from before its term, so each new one is told of a disconnect again, until the broker
- * comes back or is removed. Thread-safe; the lock is held only for work in memory.
+ * comes back or is removed. One that does not count is told to one leader only, since the next would not know that the
+ * broker has answered after it. Thread-safe; the lock is held only for work in memory.
  */
 final class HeartbeatBuffer {
     /** How long the leader must confirm a broker's renewals after a disconnect or the start of an eviction. */
@@ -84,10 +85,12 @@ final class HeartbeatBuffer {
                 .isPresent();
     }
 
-    /** Records that the broker has closed its last channel to this node, which also makes it suspect. */
+    /** Records that the broker has closed its last channel to this node. A close that counts makes it suspect. */
     synchronized void disconnected(Disconnect disconnect) {
         recordOf(disconnect.broker(), disconnect.epoch()).ifPresent(seen -> {
-            seen.suspectedNanos = disconnect.atNanos();
+            if (disconnect.counts()) {
+                seen.suspectedNanos = disconnect.atNanos();
+            }
             seen.disconnect = disconnect;
             seen.disconnectReportedIn = Term.NONE;
         });
@@ -96,8 +99,10 @@ final class HeartbeatBuffer {
     /** Returns the disconnects to report to the leader of that term, except of brokers that have come back. */
     synchronized List<Disconnect> unreported(Term term) {
         return brokers.values().stream()
-                .filter(seen ->
-                        seen.disconnect != null && seen.disconnectReportedIn.compareTo(term) < 0 && !hasComeBack(seen))
+                .filter(seen -> seen.disconnect != null
+                        && seen.disconnectReportedIn.compareTo(term) < 0
+                        && (seen.disconnect.counts() || seen.disconnectReportedIn.equals(Term.NONE))
+                        && !hasComeBack(seen))
                 .map(seen -> seen.disconnect)
                 .toList();
     }

@@ -15,6 +15,7 @@ import java.time.Duration;
  * @param probeAfter a broker that is silent for this long is probed
  * @param fenceAfter a broker that is silent for this long and answers no probe is fenced; zero turns fencing off
  * @param disconnectGrace how long a broker that closed its channels has to reconnect or to answer a probe
+ * @param refusalEndsGrace whether a refused probe ends that time
  * @param refusalGrace how long the address of a broker without contact in this term must refuse connections
  */
 public record LivenessLimits(
@@ -26,6 +27,7 @@ public record LivenessLimits(
         Duration probeAfter,
         Duration fenceAfter,
         Duration disconnectGrace,
+        boolean refusalEndsGrace,
         Duration refusalGrace) {
     public static final LivenessLimits DEFAULT = new LivenessLimits(
             StockTiming.LEASE,
@@ -36,6 +38,7 @@ public record LivenessLimits(
             Duration.ofSeconds(3),
             Duration.ofSeconds(10),
             Duration.ofSeconds(2),
+            true,
             Duration.ofSeconds(10));
 
     public LivenessLimits {
@@ -64,13 +67,38 @@ public record LivenessLimits(
                 probeAfter,
                 fenceAfter,
                 disconnectGrace,
+                refusalEndsGrace,
                 refusalGrace);
     }
 
     /** A copy with other times for probes, fences and disconnects. */
     public LivenessLimits probing(Duration after, Duration fence, Duration grace) {
         return new LivenessLimits(
-                timeout, tick, queryTimeout, pauseMin, reportTimeout, after, fence, grace, refusalGrace);
+                timeout,
+                tick,
+                queryTimeout,
+                pauseMin,
+                reportTimeout,
+                after,
+                fence,
+                grace,
+                refusalEndsGrace,
+                refusalGrace);
+    }
+
+    /** A copy in which a broker that has closed its channels gets its whole grace, even if its address refuses. */
+    public LivenessLimits withWholeGrace() {
+        return new LivenessLimits(
+                timeout,
+                tick,
+                queryTimeout,
+                pauseMin,
+                reportTimeout,
+                probeAfter,
+                fenceAfter,
+                disconnectGrace,
+                false,
+                refusalGrace);
     }
 
     /** How long a member waits for a probe, so that its reply reaches the leader within the query timeout. */

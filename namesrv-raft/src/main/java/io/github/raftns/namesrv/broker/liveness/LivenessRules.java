@@ -66,7 +66,7 @@ record LivenessRules(LivenessLimits limits) {
             case UNHEARD -> hasStayedUnheard(facts);
             case GONE -> hasStayedClosed(facts) || hasStayedUnheard(facts);
             case SILENT -> ignoresProbes(facts) && facts.isSilentFor(silenceMax()) && !facts.preserved();
-            case HUNG_UP -> hasHungUp(facts);
+            case HUNG_UP -> hasHungUp(facts) || isRefusedWithinGrace(facts) || hasClosedWhileFenced(facts);
             case REFUSED ->
                 refuses(facts)
                         && !facts.silence().confirmed()
@@ -88,7 +88,10 @@ record LivenessRules(LivenessLimits limits) {
             case DISCONNECTED, UNHEARD, GONE -> !replies.connected() && !replies.lagged();
             case SILENT -> !replies.lagged();
             case HUNG_UP, REFUSED ->
-                !replies.connected() && (!replies.missing() || facts.probes().refusing());
+                !replies.connected()
+                        && (!replies.missing()
+                                || facts.probes().refusing()
+                                || (hasClosedWhileFenced(facts) && !replies.missingFromRunning()));
             case REPLACED -> !replies.connected() && !replies.lagged() && !replies.missingFromRunning();
         };
     }
@@ -100,6 +103,10 @@ record LivenessRules(LivenessLimits limits) {
         }
         boolean seemsGone = cause != SILENT
                 || facts.hasClosed()
+                || (facts.unansweredCloseNanos().isPresent()
+                        && facts.replies()
+                                .filter(replies -> replies.connected() || replies.missingFromRunning())
+                                .isEmpty())
                 || (facts.probes().refusing()
                         && facts.replies().filter(Replies::connected).isEmpty())
                 || (facts.isUnheardSinceRestart() && !facts.silence().confirmed());
@@ -118,7 +125,9 @@ record LivenessRules(LivenessLimits limits) {
     /** An answer at the address may be another process's, so it counts only if silence is all that was wrong. */
     private boolean isAliveAgain(BrokerFacts facts) {
         Silence silence = facts.silence();
-        boolean addressCounts = facts.state() == LivenessState.FENCED_SILENT && !facts.hasClosed();
+        boolean addressCounts = facts.state() == LivenessState.FENCED_SILENT
+                && !facts.hasClosed()
+                && facts.unansweredCloseNanos().isEmpty();
         return facts.fence().isPresent()
                 && silence.confirmed()
                 && !facts.hasPassed(silenceMax(), addressCounts ? silence.beganNanos() : silence.heardNanos());
@@ -143,6 +152,21 @@ record LivenessRules(LivenessLimits limits) {
                 && probesAgree
                 && facts.hasPassed(limits.disconnectGrace(), close.graceFromNanos())
                 && facts.isSilentFor(limits.queryTimeout());
+    }
+
+    /** The grace is for a live broker whose connections were reset, and such a broker does not refuse a probe. */
+    boolean isRefusedWithinGrace(BrokerFacts facts) {
+        return limits.refusalEndsGrace()
+                && facts.connection() == Connection.CLOSED
+                && facts.close().refused()
+                && !facts.hasPassed(limits.disconnectGrace(), facts.close().graceFromNanos());
+    }
+
+    /** Any close will do here, since a broker that had only given up on a slow node would answer probes. */
+    private boolean hasClosedWhileFenced(BrokerFacts facts) {
+        return facts.state() == LivenessState.FENCED_SILENT
+                && facts.unansweredCloseNanos().stream()
+                        .anyMatch(nanos -> facts.hasPassed(limits.disconnectGrace(), nanos));
     }
 
     /** The time counts only within this term: the previous leader may have had a channel after the close. */

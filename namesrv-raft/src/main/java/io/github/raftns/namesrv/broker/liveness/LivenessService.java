@@ -15,6 +15,7 @@ import io.github.raftns.namesrv.replication.leadership.LivenessQueryHandler;
 import io.github.raftns.namesrv.replication.leadership.LivenessReply;
 import io.github.raftns.namesrv.replication.leadership.ReadBarrier;
 import io.github.raftns.namesrv.request.BrokerSender;
+import io.github.raftns.namesrv.request.CloseKind;
 import io.github.raftns.namesrv.request.health.EventLoopLag;
 import io.github.raftns.namesrv.request.health.ThreadPauseDetector;
 import io.github.raftns.namesrv.state.cluster.Member;
@@ -183,15 +184,14 @@ public final class LivenessService implements BrokerActivity, LeaderLiveness, Li
     }
 
     @Override
-    public void closed(long connection, boolean counts) {
-
+    public void closed(long connection, CloseKind kind) {
         Map<BrokerKey, Epoch> orphans = channels.closed(connection);
-        if (!counts || orphans.isEmpty()) {
+        if (kind == CloseKind.BY_NODE || orphans.isEmpty()) {
             return;
         }
         long now = ports.clock().nanoTime();
-        orphans.forEach(
-                (broker, epoch) -> heartbeats.disconnected(new Disconnect(broker, epoch, now, periodOf(broker))));
+        orphans.forEach((broker, epoch) -> heartbeats.disconnected(
+                new Disconnect(broker, epoch, now, periodOf(broker), kind == CloseKind.COUNTED)));
         scheduleDisconnectFlush();
     }
 
@@ -297,7 +297,8 @@ public final class LivenessService implements BrokerActivity, LeaderLiveness, Li
                                     each.broker(),
                                     each.epoch(),
                                     before(now, each.ageMillis()),
-                                    Duration.ofMillis(each.periodMillis())))));
+                                    Duration.ofMillis(each.periodMillis()),
+                                    each.counts()))));
             scheduleDisconnectFlush();
         }
         return new HeartbeatReportResult(
@@ -492,7 +493,8 @@ public final class LivenessService implements BrokerActivity, LeaderLiveness, Li
                         each.broker(),
                         each.epoch(),
                         TimeUnit.NANOSECONDS.toMillis(now - each.atNanos()),
-                        each.period().toMillis()))
+                        each.period().toMillis(),
+                        each.counts()))
                 .toList();
         List<LastContact> drained = heartbeats.drain();
         drained.forEach(contact -> reachability.onContact(contact, false, now));

@@ -100,7 +100,8 @@ final class ProbeScheduler {
     private boolean isDue(TrackedBroker state, long nowNanos) {
         long sinceProbed = nowNanos - state.probedNanos();
         if (state.connection() == Connection.CLOSED) {
-            return sinceProbed >= limits.tick().toNanos(); // a refusal comes at once
+            // A refusal comes at once, so an interval is needed, but not after a probe that was in flight at the close.
+            return sinceProbed >= limits.tick().toNanos() || !state.isProbedSinceClose();
         }
         boolean fenced = state.registered().fenced();
         boolean silent =

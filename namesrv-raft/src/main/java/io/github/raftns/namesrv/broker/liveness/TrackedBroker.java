@@ -7,6 +7,7 @@ import io.github.raftns.rpc.model.Epoch;
 import io.github.raftns.rpc.model.StockTiming;
 import java.time.Duration;
 import java.util.Optional;
+import java.util.OptionalLong;
 
 /**
  * Applies heartbeats, closes and probe results to the values that the leader keeps of one registration. It decides
@@ -29,6 +30,7 @@ final class TrackedBroker {
     // Reports arrive in any order, so a close is compared with these, and not cleared by them.
     private long aliveNanos = TrackedBrokers.NEVER;
     private long connectedNanos = TrackedBrokers.NEVER;
+    private long anyCloseNanos = Long.MIN_VALUE; // whether it counted or not
 
     private long probedNanos;
     private long stoppedAnsweringNanos = TrackedBrokers.NEVER;
@@ -56,6 +58,7 @@ final class TrackedBroker {
                 probes,
                 close,
                 connection(),
+                anyCloseNanos < aliveNanos ? OptionalLong.empty() : OptionalLong.of(anyCloseNanos),
                 address,
                 path,
                 proven,
@@ -86,6 +89,10 @@ final class TrackedBroker {
 
     long probedNanos() {
         return probedNanos;
+    }
+
+    boolean isProbedSinceClose() {
+        return probedNanos >= close.graceFromNanos();
     }
 
     Connection connection() {
@@ -150,9 +157,10 @@ final class TrackedBroker {
         probedNanos = nowNanos;
     }
 
-    void onProbeFailed(ProbeResult result, boolean atProvenAddress, long nowNanos) {
+    /** @param answeredSinceStart whether the address has answered since this node's start, and not only before */
+    void onProbeFailed(ProbeResult result, boolean atProvenAddress, boolean answeredSinceStart, long nowNanos) {
         boolean refused = result == ProbeResult.REFUSED;
-        close = close.afterFailedProbe();
+        close = close.afterFailedProbe(probedNanos, refused && answeredSinceStart);
         if (probedNanos > silence.heartbeatNanos()) { // an earlier probe is no part of the present silence
             probes = probes.plus(refused, probedNanos, nowNanos);
         }
@@ -163,9 +171,13 @@ final class TrackedBroker {
     }
 
     /** The broker closed its last channel to some member, at {@code atNanos} or before. */
-    void onClose(long atNanos, Duration period, long nowNanos) {
+    void onClose(long atNanos, Duration period, boolean counts, long nowNanos) {
+        anyCloseNanos = Math.max(anyCloseNanos, atNanos);
+        if (!counts) {
+            return;
+        }
         close = switch (connection()) {
-            case OPEN -> new Close(atNanos, atNanos, nowNanos, false, period);
+            case OPEN -> new Close(atNanos, atNanos, nowNanos, false, false, period);
             case CLOSED_BUT_ANSWERED -> close.repeatedAt(atNanos, period).withGraceFrom(nowNanos);
             case CLOSED -> close.repeatedAt(atNanos, period);
         };

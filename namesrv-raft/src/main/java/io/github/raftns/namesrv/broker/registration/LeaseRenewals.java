@@ -137,7 +137,7 @@ public final class LeaseRenewals {
                     peer.connectionId(),
                     connection.isNative() ? ChannelProbe.unlogged(probe) : probe);
             if (connection.isClosed()) { // the broker may have died while the registration was in flight
-                liveness.closed(peer.connectionId(), connection.closeSuggestsFailure());
+                liveness.closed(peer.connectionId(), connection.closeKind());
             }
         }
     }

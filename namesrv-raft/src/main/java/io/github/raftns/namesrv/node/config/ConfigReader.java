@@ -417,7 +417,8 @@ public final class ConfigReader {
                 values.value(Settings.REPORT_INTERVAL),
                 probeAfter,
                 fenceAfter,
-                values.value(Settings.DISCONNECT_GRACE));
+                values.value(Settings.DISCONNECT_GRACE),
+                values.explicit(Settings.DISCONNECT_GRACE).isPresent());
     }
 
     private SocketConfig sockets() throws ConfigFault {

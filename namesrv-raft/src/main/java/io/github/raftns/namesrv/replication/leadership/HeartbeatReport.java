@@ -35,8 +35,9 @@ public record HeartbeatReport(NodeId from, List<Contact> contacts, List<Disconne
      *
      * @param ageMillis how long before the report was sent the last one closed
      * @param periodMillis between its requests, as the node has observed it; 0 if unknown
+     * @param counts false if a live broker had a reason to give up on the node
      */
-    public record Disconnected(BrokerKey broker, Epoch epoch, long ageMillis, long periodMillis) {
+    public record Disconnected(BrokerKey broker, Epoch epoch, long ageMillis, long periodMillis, boolean counts) {
         public Disconnected {
             Objects.requireNonNull(broker, "broker");
             Objects.requireNonNull(epoch, "epoch");

@@ -9,6 +9,7 @@ import io.github.raftns.rpc.model.BrokerKey;
 import io.github.raftns.rpc.model.Epoch;
 import io.github.raftns.rpc.model.LogIndex;
 import io.github.raftns.rpc.model.Term;
+import java.util.stream.Stream;
 
 /**
  * Encodes heartbeat reports and their results as protobuf. Stateless. Decoding throws {@link IllegalArgumentException}.
@@ -23,8 +24,14 @@ final class HeartbeatReportCodec {
             message.addContacts(entry(contact.broker(), contact.epoch(), contact.ageMillis()));
         }
         for (HeartbeatReport.Disconnected disconnect : report.disconnects()) {
-            message.addDisconnects(entry(disconnect.broker(), disconnect.epoch(), disconnect.ageMillis())
-                    .setPeriodMillis(disconnect.periodMillis()));
+            PeerMessages.HeartbeatReport.Entry.Builder entry = entry(
+                            disconnect.broker(), disconnect.epoch(), disconnect.ageMillis())
+                    .setPeriodMillis(disconnect.periodMillis());
+            if (disconnect.counts()) {
+                message.addDisconnects(entry);
+            } else {
+                message.addUncountedDisconnects(entry);
+            }
         }
         return message.build().toByteArray();
     }
@@ -37,8 +44,10 @@ final class HeartbeatReportCodec {
                     message.getContactsList().stream()
                             .map(HeartbeatReportCodec::contact)
                             .toList(),
-                    message.getDisconnectsList().stream()
-                            .map(HeartbeatReportCodec::disconnect)
+                    Stream.concat(
+                                    message.getDisconnectsList().stream().map(entry -> disconnect(entry, true)),
+                                    message.getUncountedDisconnectsList().stream()
+                                            .map(entry -> disconnect(entry, false)))
                             .toList());
         } catch (InvalidProtocolBufferException broken) {
             throw new IllegalArgumentException("not a heartbeat report", broken);
@@ -62,10 +71,10 @@ final class HeartbeatReportCodec {
         return new HeartbeatReport.Contact(registration.broker(), registration.epoch(), message.getAgeMillis());
     }
 
-    private static HeartbeatReport.Disconnected disconnect(PeerMessages.HeartbeatReport.Entry message) {
+    private static HeartbeatReport.Disconnected disconnect(PeerMessages.HeartbeatReport.Entry message, boolean counts) {
         PeerRegistration registration = registration(message);
         return new HeartbeatReport.Disconnected(
-                registration.broker(), registration.epoch(), message.getAgeMillis(), message.getPeriodMillis());
+                registration.broker(), registration.epoch(), message.getAgeMillis(), message.getPeriodMillis(), counts);
     }
 
     static byte[] encode(HeartbeatReportResult reply) {

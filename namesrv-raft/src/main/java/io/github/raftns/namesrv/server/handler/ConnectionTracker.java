@@ -2,6 +2,7 @@ package io.github.raftns.namesrv.server.handler;
 
 import io.github.raftns.namesrv.broker.liveness.BrokerActivity;
 import io.github.raftns.namesrv.request.BrokerConnection;
+import io.github.raftns.namesrv.request.CloseKind;
 import io.github.raftns.namesrv.request.health.EventLoopLagMonitor;
 import io.github.raftns.namesrv.request.health.IsolationMonitor;
 import io.github.raftns.namesrv.request.health.PauseDetector;
@@ -75,15 +76,22 @@ final class ConnectionTracker {
         watches.closed(peer);
         BrokerConnection connection = BrokerConnection.find(peer);
         if (connection != null) {
-            boolean suggestsFailure = suggestsFailure(connection, ending);
-            connection.markClosed(suggestsFailure);
-            liveness.closed(peer.connectionId(), suggestsFailure);
+            CloseKind kind = kindOf(connection, ending);
+            connection.markClosed(kind);
+            liveness.closed(peer.connectionId(), kind);
         }
     }
 
+    private CloseKind kindOf(BrokerConnection connection, Ending ending) {
+        if (!ending.byPeer()) {
+            return CloseKind.BY_NODE;
+        }
+        return suggestsFailure(connection) ? CloseKind.COUNTED : CloseKind.UNCOUNTED;
+    }
+
     /**
-     * Returns whether a closed connection suggests that its brokers have died. Only a close by the peer does, and not
-     * if a live broker had a reason to give up on this node:
+     * Returns whether a close by the peer suggests that its brokers have died. It does not if a live broker had a
+     * reason to give up on this node:
      *
      * <ul>
      *   <li>a reply is overdue, or a recent one was late or busy;
@@ -94,9 +102,8 @@ final class ConnectionTracker {
      * <p>It never does for native brokers, which switch nodes freely. One that dies without unregistering is detected
      * by its missing heartbeats.
      */
-    private boolean suggestsFailure(BrokerConnection connection, Ending ending) {
-        return ending.byPeer()
-                && !connection.isNative()
+    private boolean suggestsFailure(BrokerConnection connection) {
+        return !connection.isNative()
                 && !connection.replies().hasRecentFailure(clock.nanoTime())
                 && !pauseDetector.isRecent()
                 && !eventLoopLag.wasLateRecently()

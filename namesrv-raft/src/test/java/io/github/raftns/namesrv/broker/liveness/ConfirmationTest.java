@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.github.raftns.namesrv.broker.probe.ProbeResult;
 import io.github.raftns.namesrv.replication.leadership.LivenessQuery;
 import io.github.raftns.namesrv.replication.leadership.LivenessReply;
+import io.github.raftns.namesrv.request.CloseKind;
 import io.github.raftns.namesrv.state.command.Outcome;
 import io.github.raftns.namesrv.state.command.Refusal;
 import io.github.raftns.namesrv.state.command.UnfenceBroker;
@@ -191,7 +192,7 @@ class ConfirmationTest {
         world.pass(500);
         world.heartbeat("a", epoch);
         world.service.opened(a, epoch, 1, LivenessWorld.UNUSABLE_CHANNEL);
-        world.service.closed(1, true);
+        world.service.closed(1, CloseKind.COUNTED);
         assertThat(world.service.isSuspect(a, epoch, 0)).isTrue();
         world.pass(11_000);
         world.heartbeat("a", epoch);

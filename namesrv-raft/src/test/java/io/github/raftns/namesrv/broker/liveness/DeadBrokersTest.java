@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.github.raftns.namesrv.broker.probe.ProbeResult;
 import io.github.raftns.namesrv.metrics.Transition;
 import io.github.raftns.namesrv.replication.leadership.HeartbeatReport;
+import io.github.raftns.namesrv.request.CloseKind;
 import io.github.raftns.namesrv.state.command.FenceBroker;
 import io.github.raftns.namesrv.state.command.FenceCause;
 import io.github.raftns.namesrv.testing.Nodes;
@@ -162,7 +163,7 @@ class DeadBrokersTest {
 
     @Test
     void aCloseThatThisNodeMayHaveCausedDoesNotCount() {
-        world.service.closed(world.connect("a", world.proven("a")).id, false);
+        world.service.closed(world.connect("a", world.proven("a")).id, CloseKind.UNCOUNTED);
         world.pass(100_000);
 
         assertThat(world.livenessCommands()).isEmpty();

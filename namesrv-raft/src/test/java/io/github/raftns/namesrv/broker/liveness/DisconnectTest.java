@@ -7,6 +7,7 @@ import io.github.raftns.namesrv.metrics.Transition;
 import io.github.raftns.namesrv.replication.leadership.HeartbeatReport;
 import io.github.raftns.namesrv.replication.leadership.HeartbeatReportResult;
 import io.github.raftns.namesrv.request.BrokerSender;
+import io.github.raftns.namesrv.request.CloseKind;
 import io.github.raftns.namesrv.state.command.ExpireBroker;
 import io.github.raftns.namesrv.state.command.Outcome;
 import io.github.raftns.namesrv.state.command.UnregisterBroker;
@@ -22,7 +23,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests when a broker that closed its channels is removed. */
 class DisconnectTest {
-    private final LivenessWorld world = new LivenessWorld();
+    private LivenessWorld world = new LivenessWorld();
     private final BrokerKey a = LivenessWorld.of("a").identity().key();
 
     private Epoch connected() {
@@ -35,9 +36,10 @@ class DisconnectTest {
 
     @Test
     void aBrokerThatClosedItsChannelAndDoesNotAnswerGoesWithinTheGraceAndAHalfSecond() {
+        world = new LivenessWorld(LivenessLimits.DEFAULT.withWholeGrace());
         connected();
         world.behaves("a", ProbeResult.REFUSED);
-        world.service.closed(1, true);
+        world.service.closed(1, CloseKind.COUNTED);
 
         world.pass(1_900);
         assertThat(world.isRegistered("a")).isTrue();
@@ -51,7 +53,7 @@ class DisconnectTest {
     void aSilentOneGoesToo() {
         connected();
         world.behaves("a", ProbeResult.SILENT);
-        world.service.closed(1, true);
+        world.service.closed(1, CloseKind.COUNTED);
 
         world.pass(3_500);
 
@@ -61,7 +63,7 @@ class DisconnectTest {
     @Test
     void oneThatAnswersStaysUntilItsNextRegistrationIsDue() {
         connected();
-        world.service.closed(1, true);
+        world.service.closed(1, CloseKind.COUNTED);
 
         world.pass(39_000);
 
@@ -78,7 +80,7 @@ class DisconnectTest {
         world.contacts.requestedAtController(sender, 1);
         world.pass(1_000);
 
-        world.service.closed(1, true);
+        world.service.closed(1, CloseKind.COUNTED);
         world.contacts.disconnectedFromController(sender.address());
         for (int second = 0; second < 30; second++) {
             world.pass(1_000);
@@ -93,9 +95,10 @@ class DisconnectTest {
 
     @Test
     void oneThatWasHeardAgainStays() {
+        world = new LivenessWorld(LivenessLimits.DEFAULT.withWholeGrace());
         Epoch epoch = connected();
         world.behaves("a", ProbeResult.REFUSED);
-        world.service.closed(1, true);
+        world.service.closed(1, CloseKind.COUNTED);
         world.pass(1_000);
 
         world.heartbeat("a", epoch);
@@ -109,12 +112,12 @@ class DisconnectTest {
         Epoch epoch = connected();
         world.service.opened(a, epoch, 2, LivenessWorld.UNUSABLE_CHANNEL);
         world.behaves("a", ProbeResult.REFUSED);
-        world.service.closed(1, true);
+        world.service.closed(1, CloseKind.COUNTED);
 
         world.pass(5_000);
         assertThat(world.livenessCommands()).isEmpty();
 
-        world.service.closed(2, true);
+        world.service.closed(2, CloseKind.COUNTED);
         world.pass(3_000);
         assertThat(world.isRegistered("a")).isFalse();
     }
@@ -124,7 +127,7 @@ class DisconnectTest {
         connected();
         world.membersReply(1, false, -1);
         world.behaves("a", ProbeResult.SILENT);
-        world.service.closed(1, true);
+        world.service.closed(1, CloseKind.COUNTED);
 
         world.passAnswering(8_000);
 
@@ -136,9 +139,10 @@ class DisconnectTest {
     /** A heartbeat from before the disconnect is reported later, and must not look like one from after it. */
     @Test
     void aQueryReplyThatTakesLongDoesNotMakeTheLastHeartbeatYoungerThanTheDisconnect() {
+        world = new LivenessWorld(LivenessLimits.DEFAULT.withWholeGrace());
         connected();
         world.behaves("a", ProbeResult.REFUSED);
-        world.service.closed(1, true);
+        world.service.closed(1, CloseKind.COUNTED);
         world.membersReply(0, false, 2_600); // heard 0.6 s before it was asked
         world.pass(2_100);
         assertThat(world.forwarder.inquired()).isNotEmpty();
@@ -153,7 +157,7 @@ class DisconnectTest {
     void aCloseThatDoesNotCountChangesNothing() {
         connected();
         world.behaves("a", ProbeResult.REFUSED);
-        world.service.closed(1, false);
+        world.service.closed(1, CloseKind.UNCOUNTED);
 
         world.pass(8_000);
 
@@ -165,7 +169,7 @@ class DisconnectTest {
         connected();
         world.membersAreGone();
         world.behaves("a", ProbeResult.SILENT);
-        world.service.closed(1, true);
+        world.service.closed(1, CloseKind.COUNTED);
         world.passAnswering(7_000);
         assertThat(world.isRegistered("a")).isTrue();
 
@@ -181,7 +185,7 @@ class DisconnectTest {
         world.pass(1_000);
         world.service.opened(a, epoch, 1, LivenessWorld.UNUSABLE_CHANNEL);
         world.log.answerNextWith(new Outcome.Unknown("timeout"));
-        world.service.closed(1, true);
+        world.service.closed(1, CloseKind.COUNTED);
 
         world.pass(8_000);
 
@@ -196,7 +200,7 @@ class DisconnectTest {
         connected();
         world.membersAreGone();
         world.behaves("a", ProbeResult.SILENT);
-        world.service.closed(1, true);
+        world.service.closed(1, CloseKind.COUNTED);
 
         world.passAnswering(13_000);
 
@@ -209,7 +213,7 @@ class DisconnectTest {
         Epoch epoch = world.registered("a");
         world.pass(1_000);
         world.service.opened(a, epoch, 1, LivenessWorld.UNUSABLE_CHANNEL);
-        world.service.closed(1, true);
+        world.service.closed(1, CloseKind.COUNTED);
 
         world.pass(3_500);
 
@@ -218,9 +222,10 @@ class DisconnectTest {
 
     @Test
     void whoeverRegisteredAnewStays() {
+        world = new LivenessWorld(LivenessLimits.DEFAULT.withWholeGrace());
         connected();
         world.behaves("a", ProbeResult.REFUSED);
-        world.service.closed(1, true);
+        world.service.closed(1, CloseKind.COUNTED);
         world.pass(1_000);
         world.log.append(new UnregisterBroker(
                 LivenessWorld.of("a").identity(),
@@ -241,12 +246,12 @@ class DisconnectTest {
         world.forwarder.reported().get(0).word().complete(accepted());
         int before = world.forwarder.reported().size();
 
-        world.service.closed(1, true);
+        world.service.closed(1, CloseKind.COUNTED);
         world.pass(0);
 
         assertThat(world.forwarder.reported()).hasSize(before + 1);
         assertThat(world.forwarder.reported().get(before).signs().disconnects())
-                .containsExactly(new HeartbeatReport.Disconnected(a, epoch, 0, 0));
+                .containsExactly(new HeartbeatReport.Disconnected(a, epoch, 0, 0, true));
     }
 
     @Test
@@ -255,12 +260,12 @@ class DisconnectTest {
         world.follows();
         world.pass(500);
         world.forwarder.reported().get(0).word().complete(accepted());
-        world.service.closed(1, true);
+        world.service.closed(1, CloseKind.COUNTED);
         world.pass(0);
         fail(1);
         world.pass(2_500);
         assertThat(world.forwarder.reported().get(2).signs().disconnects())
-                .containsExactly(new HeartbeatReport.Disconnected(a, epoch, 500, 0));
+                .containsExactly(new HeartbeatReport.Disconnected(a, epoch, 500, 0, true));
 
         world.forwarder.reported().get(2).word().complete(accepted());
         world.pass(500);
@@ -273,7 +278,7 @@ class DisconnectTest {
         Epoch epoch = connected();
         world.follows();
         world.pass(500);
-        world.service.closed(1, true);
+        world.service.closed(1, CloseKind.COUNTED);
         reportsAreAccepted(3_000);
 
         world.log.nextTerm();
@@ -292,7 +297,7 @@ class DisconnectTest {
         connected();
         world.follows();
         world.pass(500);
-        world.service.closed(1, true);
+        world.service.closed(1, CloseKind.COUNTED);
         reportsAreAccepted(35_000);
 
         world.log.nextTerm();
@@ -308,7 +313,7 @@ class DisconnectTest {
         connected();
         world.follows();
         world.behaves("a", ProbeResult.REFUSED);
-        world.service.closed(1, true);
+        world.service.closed(1, CloseKind.COUNTED);
         world.pass(1_500);
 
         world.log.nextTerm();
@@ -323,7 +328,7 @@ class DisconnectTest {
     void aFailedLeadershipTransferForgetsNobody() {
         connected();
         world.behaves("a", ProbeResult.REFUSED);
-        world.service.closed(1, true);
+        world.service.closed(1, CloseKind.COUNTED);
         world.pass(1_000);
 
         world.nobodyLeads();
@@ -338,7 +343,7 @@ class DisconnectTest {
     @Test
     void aDisconnectedBrokerThatAnsweredTheLastLeaderMayPauseUnderTheNext() {
         connected();
-        world.service.closed(1, true);
+        world.service.closed(1, CloseKind.COUNTED);
         world.pass(5_000);
 
         world.log.nextTerm();
@@ -354,7 +359,7 @@ class DisconnectTest {
         Epoch epoch = connected();
         world.follows();
         world.pass(500);
-        world.service.closed(1, true);
+        world.service.closed(1, CloseKind.COUNTED);
         reportsAreAccepted(1_000);
         world.heartbeat("a", epoch); // on a connection that has closed since, or reported by another node
 
@@ -369,13 +374,13 @@ class DisconnectTest {
     @Test
     void aMembersReportCountsForALeaderThatHasJustBegunItsNextTerm() {
         Epoch epoch = connected();
-        world.service.closed(1, false);
+        world.service.closed(1, CloseKind.BY_NODE);
         world.behaves("a", ProbeResult.REFUSED);
         world.log.nextTerm();
         world.leads();
 
         world.service.handleReport(new HeartbeatReport(
-                Nodes.N2.id(), List.of(), List.of(new HeartbeatReport.Disconnected(a, epoch, 0, 0))));
+                Nodes.N2.id(), List.of(), List.of(new HeartbeatReport.Disconnected(a, epoch, 0, 0, true))));
         world.pass(3_500);
 
         assertThat(world.isRegistered("a")).isFalse();
@@ -387,7 +392,7 @@ class DisconnectTest {
         world.pass(1_000);
         world.service.opened(a, epoch, 1, LivenessWorld.UNUSABLE_CHANNEL);
         world.follows();
-        world.service.closed(1, true);
+        world.service.closed(1, CloseKind.COUNTED);
         world.pass(1_500);
 
         world.log.nextTerm();
@@ -402,7 +407,7 @@ class DisconnectTest {
         Epoch epoch = connected();
         world.follows();
         world.pass(500); // this report is in flight
-        world.service.closed(1, true);
+        world.service.closed(1, CloseKind.COUNTED);
         world.service.opened(a, epoch, 2, LivenessWorld.UNUSABLE_CHANNEL);
         world.forwarder.reported().get(0).word().complete(accepted());
         world.pass(500);
@@ -413,11 +418,11 @@ class DisconnectTest {
     @Test
     void theLeaderAcceptsAMembersReportAndProbesTheBroker() {
         Epoch epoch = connected();
-        world.service.closed(1, false); // its channel here went before
+        world.service.closed(1, CloseKind.BY_NODE); // its channel here went before
         world.behaves("a", ProbeResult.REFUSED);
 
         world.service.handleReport(new HeartbeatReport(
-                Nodes.N2.id(), List.of(), List.of(new HeartbeatReport.Disconnected(a, epoch, 0, 0))));
+                Nodes.N2.id(), List.of(), List.of(new HeartbeatReport.Disconnected(a, epoch, 0, 0, true))));
         world.pass(3_000);
 
         assertThat(world.isRegistered("a")).isFalse();
@@ -428,7 +433,7 @@ class DisconnectTest {
         Epoch epoch = world.registered("a"); // and no tick has seen it
         world.service.opened(a, epoch, 1, LivenessWorld.UNUSABLE_CHANNEL);
         world.heartbeat("a", epoch);
-        world.service.closed(1, true);
+        world.service.closed(1, CloseKind.COUNTED);
 
         world.pass(3_500);
 
@@ -439,7 +444,7 @@ class DisconnectTest {
     void aMembersReportCountsThoughTheRegistrationIsAppliedThereFirst() {
         Epoch next = new Epoch(world.log.views().view().at().index().value() + 1);
         world.service.handleReport(new HeartbeatReport(
-                Nodes.N2.id(), List.of(), List.of(new HeartbeatReport.Disconnected(a, next, 0, 0))));
+                Nodes.N2.id(), List.of(), List.of(new HeartbeatReport.Disconnected(a, next, 0, 0, true))));
         world.pass(1_000);
 
         assertThat(world.registered("a")).isEqualTo(next);
@@ -453,7 +458,7 @@ class DisconnectTest {
         Epoch epoch = connected();
         world.behaves("a", ProbeResult.SILENT);
         world.membersReply(0, false, -1); // whoever has it again has not been told so yet
-        world.service.closed(1, true);
+        world.service.closed(1, CloseKind.COUNTED);
         world.passAnswering(1_900);
 
         world.service.registered(a, epoch, world.time.nanoTime());
@@ -543,7 +548,7 @@ class DisconnectTest {
 
         world.behaves("z", ProbeResult.REFUSED);
         world.service.opened(LivenessWorld.of("z").identity().key(), last, 2_000, LivenessWorld.UNUSABLE_CHANNEL);
-        world.service.closed(2_000, true);
+        world.service.closed(2_000, CloseKind.COUNTED);
         world.passAnswering(5_000);
         assertThat(world.isRegistered("z")).isFalse();
     }
@@ -552,7 +557,7 @@ class DisconnectTest {
         BrokerKey broker = LivenessWorld.of(name).identity().key();
         Epoch epoch = world.log.views().view().replica(broker).epoch();
         world.service.opened(broker, epoch, epoch.index(), LivenessWorld.UNUSABLE_CHANNEL);
-        world.service.closed(epoch.index(), true);
+        world.service.closed(epoch.index(), CloseKind.COUNTED);
     }
 
     private HeartbeatReportResult accepted() {

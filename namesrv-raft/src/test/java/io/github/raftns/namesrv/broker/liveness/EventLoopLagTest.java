@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.github.raftns.namesrv.broker.probe.ProbeResult;
 import io.github.raftns.namesrv.replication.leadership.LivenessReply;
+import io.github.raftns.namesrv.request.CloseKind;
 import io.github.raftns.namesrv.testing.Brokers;
 import io.github.raftns.rpc.model.BrokerKey;
 import io.github.raftns.rpc.model.Epoch;
@@ -24,7 +25,7 @@ class EventLoopLagTest {
         connect(world.proven("a"));
         world.lag.fallBehind();
         world.behaves("a", seemingly);
-        world.service.closed(1, true);
+        world.service.closed(1, CloseKind.COUNTED);
 
         isRemovedOnlyAfterCatchingUp();
     }
@@ -33,7 +34,7 @@ class EventLoopLagTest {
     void aBrokerThatNeverAnsweredAProbeIsRemovedOnlyAfterTheEventLoopsCatchUp() {
         connect(world.registered("a"));
         world.lag.fallBehind();
-        world.service.closed(1, true);
+        world.service.closed(1, CloseKind.COUNTED);
 
         isRemovedOnlyAfterCatchingUp();
     }
@@ -43,7 +44,7 @@ class EventLoopLagTest {
         connect(world.proven("a"));
         world.lag.fallBehind();
         world.behaves("a", ProbeResult.REFUSED);
-        world.service.closed(1, true);
+        world.service.closed(1, CloseKind.COUNTED);
 
         world.pass(3_000);
 

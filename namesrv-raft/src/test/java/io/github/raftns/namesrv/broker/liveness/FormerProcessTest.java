@@ -3,6 +3,7 @@ package io.github.raftns.namesrv.broker.liveness;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.github.raftns.namesrv.broker.probe.ProbeResult;
+import io.github.raftns.namesrv.request.CloseKind;
 import io.github.raftns.rpc.model.BrokerIdentity;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -14,7 +15,7 @@ import org.junit.jupiter.api.Test;
 class FormerProcessTest {
     private static final BrokerIdentity A = LivenessWorld.of("a").identity();
 
-    private final LivenessWorld world = new LivenessWorld();
+    private LivenessWorld world = new LivenessWorld();
     private LivenessWorld.Channel channel;
 
     @BeforeEach
@@ -40,6 +41,8 @@ class FormerProcessTest {
 
     @Test
     void aDisconnectAndAnAddressThatThenFailsShowIt() {
+        world = new LivenessWorld(LivenessLimits.DEFAULT.withWholeGrace());
+        register();
         channel.close();
         failsFor(ProbeResult.REFUSED, 600);
 
@@ -59,7 +62,7 @@ class FormerProcessTest {
         failsFor(ProbeResult.REFUSED, 5_000);
         assertThat(hasEnded()).isFalse();
 
-        world.service.closed(77, false);
+        world.service.closed(77, CloseKind.BY_NODE);
 
         assertThat(hasEnded()).isFalse();
     }

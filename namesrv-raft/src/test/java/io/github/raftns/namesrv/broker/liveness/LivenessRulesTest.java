@@ -10,6 +10,7 @@ import java.time.Duration;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Random;
 import java.util.Set;
 import java.util.regex.Pattern;
@@ -86,8 +87,9 @@ class LivenessRulesTest {
                 new Lease(time(), time(), flag()),
                 new Silence(time(), time(), flag() ? time() : TrackedBrokers.NEVER, flag()),
                 new FailedProbes(random.nextInt(3), time(), flag(), time(), anyOf(FailedProbes.Listener.values())),
-                new Close(time(), time(), time(), flag(), Duration.ZERO),
+                new Close(time(), time(), time(), flag(), flag(), Duration.ZERO),
                 anyOf(BrokerFacts.Connection.values()),
+                flag() ? OptionalLong.empty() : OptionalLong.of(time()),
                 new AddressUse(flag(), new Epoch(1), time(), flag(), time()),
                 anyOf(ProbePath.values()),
                 flag(),

@@ -12,6 +12,7 @@ import io.github.raftns.namesrv.node.ViewBrokerDirectory;
 import io.github.raftns.namesrv.replication.leadership.LeadershipWatch;
 import io.github.raftns.namesrv.replication.leadership.LivenessQuery;
 import io.github.raftns.namesrv.replication.leadership.LivenessReply;
+import io.github.raftns.namesrv.request.CloseKind;
 import io.github.raftns.namesrv.state.command.Command;
 import io.github.raftns.namesrv.state.command.ExpireBroker;
 import io.github.raftns.namesrv.state.command.FenceBroker;
@@ -150,7 +151,7 @@ final class LivenessWorld {
 
         /** The broker closes it. */
         void close() {
-            service.closed(id, true);
+            service.closed(id, CloseKind.COUNTED);
         }
     }
 

@@ -17,7 +17,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 class LoggedProbesTest {
     private static final BrokerIdentity A = LivenessWorld.of("a").identity();
 
-    private final LivenessWorld world = new LivenessWorld();
+    private LivenessWorld world = new LivenessWorld();
     private Epoch epoch;
     private LivenessWorld.Channel channel;
 
@@ -122,7 +122,8 @@ class LoggedProbesTest {
 
     @ParameterizedTest
     @EnumSource(names = {"REJECTED", "CLOSED"})
-    void aQuickRestartIsRecognised(ProbeResult answer) {
+    void aRestartWithinTheGraceIsRecognised(ProbeResult answer) {
+        world = new LivenessWorld(LivenessLimits.DEFAULT.withWholeGrace());
         register(answer);
         world.behaves("a", ProbeResult.REFUSED);
         channel.close();

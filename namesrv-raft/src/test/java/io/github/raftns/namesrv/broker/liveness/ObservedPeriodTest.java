@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.github.raftns.namesrv.replication.leadership.HeartbeatReport;
 import io.github.raftns.namesrv.request.BrokerSender;
+import io.github.raftns.namesrv.request.CloseKind;
 import io.github.raftns.namesrv.testing.Nodes;
 import io.github.raftns.rpc.model.BrokerIdentity;
 import io.github.raftns.rpc.model.Epoch;
@@ -46,7 +47,7 @@ class ObservedPeriodTest {
     @Test
     void theTimeBetweenTwoConnectionsIsNoPeriod() {
         registerAfter(0, 45);
-        world.service.closed(channel.id, false);
+        world.service.closed(channel.id, CloseKind.BY_NODE);
         channel = world.connect("a", epoch);
         registerAfter(60);
         channel.close();
@@ -71,13 +72,15 @@ class ObservedPeriodTest {
         world.pass(0);
 
         assertThat(world.forwarder.reported().get(0).signs().disconnects())
-                .containsExactly(new HeartbeatReport.Disconnected(BROKER.key(), epoch, 0, 60_000));
+                .containsExactly(new HeartbeatReport.Disconnected(BROKER.key(), epoch, 0, 60_000, true));
     }
 
     @Test
     void aLeaderThatHasObservedNoPeriodTakesThatOfAMember() {
         world.service.handleReport(new HeartbeatReport(
-                Nodes.N2.id(), List.of(), List.of(new HeartbeatReport.Disconnected(BROKER.key(), epoch, 0, 60_000))));
+                Nodes.N2.id(),
+                List.of(),
+                List.of(new HeartbeatReport.Disconnected(BROKER.key(), epoch, 0, 60_000, true))));
         world.pass(100);
         channel.close();
 

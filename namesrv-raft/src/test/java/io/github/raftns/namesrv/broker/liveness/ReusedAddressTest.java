@@ -3,6 +3,7 @@ package io.github.raftns.namesrv.broker.liveness;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.github.raftns.namesrv.broker.probe.ProbeResult;
+import io.github.raftns.namesrv.request.CloseKind;
 import io.github.raftns.namesrv.state.command.UnfenceBroker;
 import io.github.raftns.namesrv.state.command.UnregisterBroker;
 import io.github.raftns.namesrv.testing.Brokers;
@@ -202,7 +203,7 @@ class ReusedAddressTest {
 
     @Test
     void anAnswerOnAChannelToAnotherMemberKeepsIt() {
-        world.service.closed(channelOfA.id, false);
+        world.service.closed(channelOfA.id, CloseKind.BY_NODE);
         world.membersReply(1, true, 20_000);
         startB();
 

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.github.raftns.namesrv.broker.probe.ProbeResult;
 import io.github.raftns.namesrv.metrics.Transition;
+import io.github.raftns.namesrv.request.CloseKind;
 import io.github.raftns.rpc.model.Epoch;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -182,7 +183,7 @@ class SelfPreservationTest {
             world.behaves(name, ProbeResult.REFUSED);
         }
         for (String name : List.of("a", "b", "c", "d")) {
-            world.service.closed(name.charAt(0), true);
+            world.service.closed(name.charAt(0), CloseKind.COUNTED);
         }
 
         world.pass(4_000);

@@ -31,9 +31,9 @@ class TrackedBrokerTest {
     @Test
     void probesWithoutAnAnswerAreCounted() {
         state.onProbeSent(100);
-        state.onProbeFailed(ProbeResult.SILENT, true, 200);
+        state.onProbeFailed(ProbeResult.SILENT, true, true, 200);
         state.onProbeSent(200);
-        state.onProbeFailed(ProbeResult.SILENT, true, 300);
+        state.onProbeFailed(ProbeResult.SILENT, true, true, 300);
 
         assertThat(state.probes().count()).isEqualTo(2);
     }
@@ -42,7 +42,7 @@ class TrackedBrokerTest {
     void aProbeSentBeforeTheLastHeartbeatProvesNoSilenceAfterIt() {
         state.onProbeSent(100);
         state.onHeartbeat(150, 150);
-        state.onProbeFailed(ProbeResult.SILENT, true, 200);
+        state.onProbeFailed(ProbeResult.SILENT, true, true, 200);
 
         assertThat(state.probes().count()).isZero();
     }
@@ -51,9 +51,9 @@ class TrackedBrokerTest {
     void aHeartbeatThatIsReportedAgainALittleYoungerDoesNotEndTheSilenceAfterIt() {
         state.onProbeSent(100);
         state.onHeartbeat(150, 150);
-        state.onProbeFailed(ProbeResult.SILENT, true, 200);
+        state.onProbeFailed(ProbeResult.SILENT, true, true, 200);
         state.onProbeSent(400);
-        state.onProbeFailed(ProbeResult.SILENT, true, 500);
+        state.onProbeFailed(ProbeResult.SILENT, true, true, 500);
         state.onHeartbeat(151, 151);
 
         assertThat(state.probes().count()).isEqualTo(1);
@@ -63,10 +63,10 @@ class TrackedBrokerTest {
     @Test
     void aRepeatedHeartbeatThatFirstCameDuringALaterProbeDoesNotEndTheSilence() {
         state.onProbeSent(100);
-        state.onProbeFailed(ProbeResult.SILENT, true, 200);
+        state.onProbeFailed(ProbeResult.SILENT, true, true, 200);
         state.onProbeSent(300);
         state.onHeartbeat(250, 250);
-        state.onProbeFailed(ProbeResult.SILENT, true, 400);
+        state.onProbeFailed(ProbeResult.SILENT, true, true, 400);
         state.onHeartbeat(251, 251);
 
         assertThat(state.probes().count()).isEqualTo(1);
@@ -75,7 +75,7 @@ class TrackedBrokerTest {
     @Test
     void aNewHeartbeatEndsTheSilence() {
         state.onProbeSent(100);
-        state.onProbeFailed(ProbeResult.SILENT, true, 200);
+        state.onProbeFailed(ProbeResult.SILENT, true, true, 200);
         state.onHeartbeat(250, 250);
 
         assertThat(state.probes().count()).isZero();
@@ -85,7 +85,7 @@ class TrackedBrokerTest {
     @Test
     void anAnswerToAProbeFromBeforeItDisconnectedIsNoLifeAfterThat() {
         state.onProbeSent(100);
-        state.onClose(150, Duration.ZERO, 150);
+        state.onClose(150, Duration.ZERO, true, 150);
         state.onAnswer(100, 200, false);
         assertThat(state.connection()).isEqualTo(Connection.CLOSED);
 
@@ -96,8 +96,8 @@ class TrackedBrokerTest {
 
     @Test
     void aChannelFromBeforeTheLastCloseDoesNotCancelIt() {
-        state.onClose(100, Duration.ZERO, 100); // on one node
-        state.onClose(200, Duration.ZERO, 200); // on the next
+        state.onClose(100, Duration.ZERO, true, 100); // on one node
+        state.onClose(200, Duration.ZERO, true, 200); // on the next
         state.onChannelReported(150);
         state.onHeartbeat(250, 190);
         assertThat(state.connection()).isEqualTo(Connection.CLOSED);
@@ -110,16 +110,16 @@ class TrackedBrokerTest {
     @Test
     void aDisconnectOlderThanTheLastHeartbeatIsIgnored() {
         state.onHeartbeat(150, 140);
-        state.onClose(130, Duration.ZERO, 200);
+        state.onClose(130, Duration.ZERO, true, 200);
         assertThat(state.connection()).isNotEqualTo(Connection.CLOSED);
 
-        state.onClose(145, Duration.ZERO, 200);
+        state.onClose(145, Duration.ZERO, true, 200);
         assertThat(state.connection()).isEqualTo(Connection.CLOSED);
     }
 
     @Test
     void theGraceOfACloseFromBeforeTheTermBeginsWhenTheLeaderLearnsOfIt() {
-        state.onClose(-5_000, Duration.ZERO, 100);
+        state.onClose(-5_000, Duration.ZERO, true, 100);
 
         assertThat(state.connection()).isEqualTo(Connection.CLOSED);
         assertThat(close().atNanos()).isEqualTo(-5_000);

@@ -3,6 +3,7 @@ package io.github.raftns.namesrv.broker.registration;
 import static io.github.raftns.namesrv.testing.Brokers.broker;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.github.raftns.namesrv.request.CloseKind;
 import io.github.raftns.namesrv.state.command.ChangeSettings;
 import io.github.raftns.namesrv.state.command.ClusterSetting;
 import io.github.raftns.namesrv.state.command.LeaderRequest;
@@ -236,7 +237,9 @@ class NativeRegistrationsTest {
         node.router.closed(stock, new Ending(true));
 
         assertThat(node.activity.closed)
-                .containsExactly(new RecordedActivity.Closed(1, false), new RecordedActivity.Closed(2, true));
+                .containsExactly(
+                        new RecordedActivity.Closed(1, CloseKind.UNCOUNTED),
+                        new RecordedActivity.Closed(2, CloseKind.COUNTED));
     }
 
     private Response register(Brokers broker) {

@@ -398,6 +398,12 @@ class ConfigFileTest {
     }
 
     @Test
+    void aDisconnectGraceCountsAsSetEvenWithItsDefaultValue() throws Exception {
+        assertThat(liveness("").disconnectGraceIsSet()).isFalse();
+        assertThat(liveness("raft.disconnectGrace=2s").disconnectGraceIsSet()).isTrue();
+    }
+
+    @Test
     void aFenceLeavesTimeForAProbe() throws Exception {
         assertThat(liveness("")).isEqualTo(liveness(500, 3_000, 10_000, 2_000));
         assertThat(liveness("raft.fenceAfter=5001ms")).isEqualTo(liveness(500, 3_000, 5_001, 2_000));
@@ -418,7 +424,8 @@ class ConfigFileTest {
                 Duration.ofMillis(report),
                 Duration.ofMillis(probe),
                 Duration.ofMillis(fence),
-                Duration.ofMillis(grace));
+                Duration.ofMillis(grace),
+                grace != 2_000);
     }
 
     @Test

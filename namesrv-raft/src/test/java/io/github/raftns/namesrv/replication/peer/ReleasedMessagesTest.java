@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import com.alipay.remoting.exception.CodecException;
+import io.github.raftns.namesrv.replication.leadership.HeartbeatReport;
 import io.github.raftns.namesrv.state.cluster.FeatureGated;
 import io.github.raftns.namesrv.state.command.LeaderRequestCodec;
 import io.github.raftns.namesrv.state.command.OutcomeCodec;
@@ -105,6 +106,21 @@ class ReleasedMessagesTest {
                 .isEqualTo(SampleMessages.REPLY_WITH_LAG);
         assertThat(FailoverCall.parseFrom(content("failover-senders-query"))).isEqualTo(SampleMessages.SENDERS_QUERY);
         assertThat(FailoverAnswer.parseFrom(content("failover-senders-reply"))).isEqualTo(SampleMessages.SENDERS_REPLY);
+    }
+
+    @Test
+    void aCloseThatDoesNotCountIsNotInTheFieldThatFormerReleasesRead() throws IOException {
+        HeartbeatReport.Disconnected close = SampleMessages.REPORT.disconnects().get(0);
+        HeartbeatReport report = new HeartbeatReport(
+                SampleMessages.REPORT.from(),
+                List.of(),
+                List.of(new HeartbeatReport.Disconnected(close.broker(), close.epoch(), 30, 0, false)));
+
+        byte[] bytes = HeartbeatReportCodec.encode(report);
+
+        assertThat(PeerMessages.HeartbeatReport.parseFrom(bytes).getDisconnectsList())
+                .isEmpty();
+        assertThat(HeartbeatReportCodec.decodeReport(bytes)).isEqualTo(report);
     }
 
     @Test

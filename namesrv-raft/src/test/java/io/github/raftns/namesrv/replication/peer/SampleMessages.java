@@ -67,7 +67,7 @@ final class SampleMessages {
     static final HeartbeatReport REPORT = new HeartbeatReport(
             NODE.id(),
             List.of(new HeartbeatReport.Contact(BROKER, EPOCH, 40)),
-            List.of(new HeartbeatReport.Disconnected(BROKER, EPOCH, 30, 0)));
+            List.of(new HeartbeatReport.Disconnected(BROKER, EPOCH, 30, 0, true)));
     static final HeartbeatReportResult REPORT_RESULT = new HeartbeatReportResult(true, new Term(4), new LogIndex(300));
     static final LivenessQuery QUERY = new LivenessQuery(
             NODE.id(),
@@ -153,7 +153,7 @@ final class SampleMessages {
 
     // The following messages have the fields that 0.4.0 added.
     static final HeartbeatReport REPORT_WITH_PERIOD = new HeartbeatReport(
-            NODE.id(), List.of(), List.of(new HeartbeatReport.Disconnected(BROKER, EPOCH, 30, 60_000)));
+            NODE.id(), List.of(), List.of(new HeartbeatReport.Disconnected(BROKER, EPOCH, 30, 60_000, true)));
 
     static final Hello HELLO_WITH_BUILD = new Hello(emptyNode("0.4.0", "a build", 3), 49);
 

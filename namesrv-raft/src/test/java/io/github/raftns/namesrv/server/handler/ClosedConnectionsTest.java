@@ -3,6 +3,7 @@ package io.github.raftns.namesrv.server.handler;
 import static io.github.raftns.namesrv.testing.Brokers.broker;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.github.raftns.namesrv.request.CloseKind;
 import io.github.raftns.namesrv.request.ReplyHistory;
 import io.github.raftns.namesrv.request.health.PauseDetector;
 import io.github.raftns.namesrv.state.command.UnregisterBroker;
@@ -172,7 +173,9 @@ class ClosedConnectionsTest {
         assertThat(node.log.entries()).hasSize(1);
         assertThat(node.activity.opened).containsExactly(new RecordedActivity.Opened(B, new Epoch(1), 7));
         assertThat(node.activity.closed)
-                .containsExactly(new RecordedActivity.Closed(7, true), new RecordedActivity.Closed(7, true));
+                .containsExactly(
+                        new RecordedActivity.Closed(7, CloseKind.COUNTED),
+                        new RecordedActivity.Closed(7, CloseKind.COUNTED));
     }
 
     @Test
@@ -210,6 +213,6 @@ class ClosedConnectionsTest {
         node.router.closed(peer, ending);
         RecordedActivity.Closed told = node.activity.closed.get(node.activity.closed.size() - 1);
         assertThat(told.connection()).isEqualTo(7);
-        return told.counts();
+        return told.kind() == CloseKind.COUNTED;
     }
 }

@@ -29,7 +29,7 @@ public record BrokerSettings(
         ZERO
     }
 
-    static BrokerSettings defaults(int replicas) {
+    public static BrokerSettings defaults(int replicas) {
         return new BrokerSettings(replicas, false, 1, 10, StateVersion.EPOCH, false, false, true);
     }
 

@@ -6,7 +6,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.github.raftns.namesrv.simulation.failover.BrokerSettings.StateVersion;
 import io.github.raftns.namesrv.simulation.failover.ModelBroker.State;
 import io.github.raftns.namesrv.state.command.FailoverGroup;
-import io.github.raftns.namesrv.testing.Brokers;
 import io.github.raftns.rpc.wire.FailoverRequest.Kind;
 import io.github.raftns.rpc.wire.FailoverStatus;
 import java.util.List;
@@ -90,7 +89,8 @@ class BrokerSettingsTest extends GroupScenario {
         assertThat(group.routedMaster()).contains(behind.address);
 
         var inMemberGroup = slave.masterInMemberGroup();
-        assertThat(masterInReplyTo(slave)).isEmpty();
+        assertThat(masterToldTo(slave)).isEmpty();
+        world.pass(500);
         assertThat(inMemberGroup).isCompletedWithValue(Optional.empty());
         slave.state = State.RUNNING;
         world.pass(30_000);
@@ -107,7 +107,7 @@ class BrokerSettingsTest extends GroupScenario {
         register(0, slave.address, 1);
         world.pass(500);
 
-        assertThat(masterInReplyTo(master)).contains(slave.address);
+        assertThat(masterToldTo(master)).contains(slave.address);
         assertThat(master.masterInMemberGroup()).isCompletedWithValue(Optional.of(slave.address));
     }
 
@@ -122,15 +122,7 @@ class BrokerSettingsTest extends GroupScenario {
         world.pass(500);
 
         assertThat(group.routedMaster()).contains("a-3:10911");
-        assertThat(masterInReplyTo(slave)).isEmpty();
-    }
-
-    private Optional<String> masterInReplyTo(ModelBroker broker) {
-        var reply = broker.client.register(
-                Brokers.broker(group.name.value(), broker.id).at(broker.address));
-        world.pass(500);
-        assertThat(reply).isCompleted();
-        return reply.toCompletableFuture().join();
+        assertThat(masterToldTo(slave)).isEmpty();
     }
 
     @Test

@@ -58,10 +58,14 @@ final class DirectClient implements NodeClient {
 
     @Override
     public CompletionStage<Optional<String>> register(Brokers registration) {
+        return replyTo(registration).thenApply(RegistrationRequests::masterIn);
+    }
+
+    CompletionStage<Response> replyTo(Brokers registration) {
         List<CompletionStage<Response>> replies = world.reachableFrom(broker).stream()
                 .map(node -> call(node, RegistrationRequests.request(registration)))
                 .toList();
-        return replies.isEmpty() ? new CompletableFuture<>() : anyOf(replies).thenApply(RegistrationRequests::masterIn);
+        return replies.isEmpty() ? new CompletableFuture<>() : anyOf(replies);
     }
 
     @Override

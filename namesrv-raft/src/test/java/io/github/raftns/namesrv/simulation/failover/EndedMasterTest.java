@@ -35,13 +35,14 @@ class EndedMasterTest extends GroupScenario {
         }
     }
 
-    @Test
-    void aLiveOneOutlastsAnOutageOfAProxyAfterWhichItsSlaveConnectsFirst() {
+    @ParameterizedTest
+    @ValueSource(ints = {500, 3_000, 14_000})
+    void aLiveOneOutlastsAnOutageOfAProxyAfterWhichItsSlaveConnectsFirst(int outageMillis) {
         startBehindFirewall(1);
         group.brokers.forEach(this::disconnect);
-        world.pass(3_000);
+        world.pass(outageMillis);
         slave.cutFrom.clear();
-        world.pass(2_000);
+        world.pass(4_000);
         master.cutFrom.clear();
 
         assertStaysFor(10_000);
@@ -64,12 +65,41 @@ class EndedMasterTest extends GroupScenario {
     }
 
     @Test
-    void afterARestartOfTheNodesARefusalCountsAtAStoredProvenAddress() {
-
+    void afterARestartOfTheNodesARefusalAtAStoredProvenAddressHalvesTheTimeout() {
         master.kill();
         world.restartNodes();
 
-        assertReplacedBetween(0, 1_500);
+        assertReplacedBetween(4_900, 6_500);
+    }
+
+    @Test
+    void aLiveOneOutlastsARestartOfTheNodesBehindANewFirewallThatRefuses() {
+        master.behindFirewall = true;
+        disconnect(master);
+        world.restartNodes();
+        assertStaysFor(4_000);
+        master.cutFrom.clear();
+        world.pass(2_000);
+
+        master.closeConnections();
+
+        assertStaysFor(30_000);
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aLiveOneOutlastsACutOfAlmostItsTimeoutAfterWhichItsSlaveIsHeardFirst(boolean closes) {
+        startBehindFirewall(1);
+        if (closes) {
+            group.brokers.forEach(ModelBroker::closeConnections);
+        }
+        group.brokers.forEach(broker -> broker.cutFrom.addAll(List.of(0, 1, 2)));
+        world.pass(8_000);
+        slave.cutFrom.clear();
+        world.pass(4_000);
+        master.cutFrom.clear();
+
+        assertStaysFor(10_000);
     }
 
     @ParameterizedTest

@@ -95,17 +95,21 @@ class FailoverScenariosTest extends GroupScenario {
                 Duration.ofMillis(500),
                 () -> world.reachableFrom(slave)
                         .forEach(node -> node.core.addresses().contacts().requested(sender, 1, false)));
+        int probes = master.probesAnswered;
 
-        world.pass(11_000);
+        world.pass(8_000);
+        assertThat(master.probesAnswered).as("the probes of liveness").isGreaterThan(probes);
+        world.pass(3_000);
         assertThat(world.node(0).groups().get(0).getLacksMaster()).isTrue();
         assertReplacedBetween(7_900, 11_000);
     }
 
     @Test
-    void theTimersOfFailoverStartWithTheFirstGroup() {
+    void noTimerOfFailoverRunsUntilThereIsAGroup() {
         FailoverWorld empty = new FailoverWorld(new Random(1));
         ScriptedNode node = empty.unlessHung(Nodes.N1).orElseThrow();
-        int timers = node.periodicTasks();
+
+        assertThat(node.periodicTasksSincePortsOpened()).isZero();
 
         empty.log.append(new ChangeFailoverGroup(
                 new FailoverGroup(
@@ -118,7 +122,7 @@ class FailoverScenariosTest extends GroupScenario {
                         group.row().status()),
                 EventKind.GROUP_HELD,
                 empty.log.term()));
-        assertThat(node.periodicTasks()).isGreaterThan(timers);
+        assertThat(node.periodicTasksSincePortsOpened()).isPositive();
     }
 
     @Test

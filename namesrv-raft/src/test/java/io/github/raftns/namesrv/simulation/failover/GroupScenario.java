@@ -4,11 +4,16 @@ import static io.github.raftns.namesrv.simulation.failover.FailoverWorld.request
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.github.raftns.namesrv.testing.Brokers;
+import io.github.raftns.namesrv.testing.RegistrationRequests;
+import io.github.raftns.rpc.message.Response;
+import io.github.raftns.rpc.message.ResponseCode;
 import io.github.raftns.rpc.model.DataVersion;
 import io.github.raftns.rpc.wire.FailoverRequest.Kind;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
 import java.util.Random;
+import java.util.concurrent.CompletableFuture;
 
 /** Gives tests a group of modelled brokers that are in sync. */
 abstract class GroupScenario {
@@ -58,6 +63,18 @@ abstract class GroupScenario {
                 .at(address)
                 .versioned(new DataVersion(stateVersion, 1, 1))
                 .with(group.name.value(), "orders"));
+    }
+
+    /** Registers the broker under its lasting id, asserts that this succeeds, and returns the master that is named. */
+    Optional<String> masterToldTo(ModelBroker broker) {
+        CompletableFuture<Response> reply = ((DirectClient) broker.client)
+                .replyTo(Brokers.broker(group.name.value(), broker.id).at(broker.address))
+                .toCompletableFuture();
+        while (!reply.isDone()) {
+            world.pass(1);
+        }
+        assertThat(reply.join().code()).as(reply.join().remark()).isEqualTo(ResponseCode.SUCCESS);
+        return RegistrationRequests.masterIn(reply.join());
     }
 
     int code(Kind kind, long id) {

@@ -26,15 +26,15 @@ import java.util.function.Consumer;
 import java.util.stream.Collectors;
 
 /**
- * Models a broker of 5.3.3 in controller mode. As a master it takes a message each second. As a slave it copies from
- * whatever broker is at the address that it was given, and it obeys any notice with a higher epoch.
+ * Models a broker of 5.3.3, by default in controller mode. As a master it takes a message each second. As a slave it
+ * copies from whatever broker is at the address that it was given, and it obeys any notice with a higher epoch.
  */
 public final class ModelBroker {
     private static final int RETRY_AND_POLL_SECONDS = 5;
-    private static final int REGISTRATION_SECONDS = 10;
+
     private static final int MAY_LAG_SECONDS = 15;
 
-    enum State {
+    public enum State {
         RUNNING,
         PAUSED,
         KILLED
@@ -44,17 +44,19 @@ public final class ModelBroker {
     final Set<Integer> cutFrom = new HashSet<>();
 
     final ModelGroup group;
-    String address;
-    State state = State.RUNNING;
+    public String address;
+    public State state = State.RUNNING;
     boolean behindFirewall;
     boolean copiesNothing;
     long extraOffset;
+    int probesAnswered;
 
     // On its disk.
-    long id;
+    public long id;
     final ModelLog log = new ModelLog();
     private long stateVersion;
     private long roleChanges;
+    private int emptiedStores;
 
     // Of its process.
     final NodeClient client;
@@ -89,7 +91,7 @@ public final class ModelBroker {
                         () -> world.timers().every(Duration.ofSeconds(1), this::everySecond));
     }
 
-    void kill() {
+    public void kill() {
         closeConnections();
         endReplication();
         state = State.KILLED;
@@ -103,9 +105,32 @@ public final class ModelBroker {
     }
 
     /** It unregisters and closes its port, but sends heartbeats and feeds its slaves until it is killed. */
-    void beginShutdown() {
+    public CompletionStage<Void> beginShutdown() {
         shutsDown = true;
-        client.unregister(registration().identity()).thenRun(() -> listens = false);
+        return client.unregister(registration().identity()).thenRun(() -> listens = false);
+    }
+
+    /** Deletes the commit log of a broker that is down, and perhaps the rest of its store, which has its id. */
+    public void emptyStore(boolean keepsId) {
+        log.keepFirst(0);
+        emptiedStores++;
+        if (!keepsId) {
+            id = 0;
+            stateVersion = 0;
+            roleChanges = 0;
+        }
+    }
+
+    public boolean hasMessages() {
+        return log.size() > 0;
+    }
+
+    public boolean hasRole() {
+        return master != 0;
+    }
+
+    public boolean shutsDown() {
+        return shutsDown;
     }
 
     long connection() {
@@ -117,11 +142,11 @@ public final class ModelBroker {
         connection++;
     }
 
-    boolean listens() {
+    public boolean listens() {
         return listens;
     }
 
-    boolean isElectedMaster() {
+    public boolean isElectedMaster() {
         return isMaster() && epoch == group.row().roles().masterEpoch();
     }
 
@@ -134,10 +159,14 @@ public final class ModelBroker {
         if (behindFirewall) {
             return ProbeResult.REFUSED;
         }
-        return state == State.RUNNING ? ProbeResult.ANSWERED : ProbeResult.SILENT;
+        if (state != State.RUNNING) {
+            return ProbeResult.SILENT;
+        }
+        probesAnswered++;
+        return ProbeResult.ANSWERED;
     }
 
-    void notified(Map<String, String> fields) {
+    public void notified(Map<String, String> fields) {
         long elected = Long.parseLong(fields.get("masterBrokerId"));
         if (state == State.RUNNING && settings.takesNotices()) {
             take(FailoverStatus.newBuilder()
@@ -150,7 +179,7 @@ public final class ModelBroker {
         }
     }
 
-    private boolean isMaster() {
+    public boolean isMaster() {
         return master != 0 && master == id;
     }
 
@@ -171,17 +200,19 @@ public final class ModelBroker {
         }
         if (seconds % RETRY_AND_POLL_SECONDS == 0) {
             listens = true;
-            if (master == 0) {
+            if (group.hasFixedRoles) {
+                takeFixedRole();
+            } else if (master == 0) {
                 join();
             } else {
                 poll();
             }
         }
         if (master != 0 || onlineWithoutRole) {
-            if (seconds % settings.heartbeatSeconds() == 0 && id != 0) {
+            if (seconds % settings.heartbeatSeconds() == 0) {
                 heartbeat();
             }
-            if (seconds % REGISTRATION_SECONDS == 0) {
+            if (seconds % group.registrationSeconds == 0) {
                 stateVersion = settings.stateVersion() == StateVersion.EPOCH ? stateVersion : 0;
                 registerRoute();
             }
@@ -219,6 +250,19 @@ public final class ModelBroker {
         registerRoute();
     }
 
+    /** Each store of the master has its own epoch, since a slave with a fixed role never cuts its log back. */
+    private void takeFixedRole() {
+        if (master == 0) {
+            id = group.brokers.indexOf(this) + 1L;
+            master = 1;
+            inSync = Set.of(1L, 2L);
+            if (isMaster() && log.lastEpoch() < 0) {
+                log.beginEpoch(emptiedStores);
+            }
+            registerRoute();
+        }
+    }
+
     /** It registers once, and then asks for an election until it has a role. */
     private void join() {
         if (id == 0) {
@@ -240,7 +284,7 @@ public final class ModelBroker {
     }
 
     private void claim(long next) {
-        send(request(Kind.CLAIM_ID, next).setCheckCode(address), reply -> {
+        send(request(Kind.CLAIM_ID, next).setCheckCode(address + ";" + emptiedStores), reply -> {
             if (reply.getCode() == 0) {
                 id = next;
                 join();
@@ -261,7 +305,10 @@ public final class ModelBroker {
         });
     }
 
-    private void heartbeat() {
+    void heartbeat() {
+        if (group.hasFixedRoles || id == 0) {
+            return;
+        }
         FailoverHeartbeat heartbeat = FailoverHeartbeat.newBuilder()
                 .setBroker(group.name.value())
                 .setCluster("c1")
@@ -281,7 +328,7 @@ public final class ModelBroker {
         long version = settings.stateVersion() == StateVersion.ZERO ? 0 : stateVersion;
         return Brokers.broker(group.name.value(), master == 0 || isMaster() ? 0 : id)
                 .at(address)
-                .versioned(new DataVersion(version, 1, roleChanges))
+                .versioned(new DataVersion(version, 1 + emptiedStores, roleChanges))
                 .with(group.name.value(), ModelGroup.TOPIC.value());
     }
 
@@ -321,7 +368,9 @@ public final class ModelBroker {
 
     private void takeMessage() {
         int message = world.nextMessage();
-        log.append(message);
+        if (!group.isIdle) {
+            log.append(message);
+        }
         Set<Long> having = new TreeSet<>(Set.of(id));
         Set<Long> keepingUp = new TreeSet<>(having);
         caughtUpAtSecond.replaceAll((slave, second) -> {
@@ -336,12 +385,13 @@ public final class ModelBroker {
             return seconds;
         });
         keepingUp.addAll(having);
-        if (settings.twoOfThreeAcknowledge()
+        boolean replicated = settings.twoOfThreeAcknowledge()
                 ? having.stream().filter(inSync::contains).count() >= 2
-                : having.containsAll(inSync) && having.containsAll(proposed)) {
+                : having.containsAll(inSync) && having.containsAll(proposed);
+        if (replicated && !group.isIdle) {
             group.acknowledged(message, this);
         }
-        if (!keepingUp.equals(inSync)) {
+        if (!keepingUp.equals(inSync) && !group.hasFixedRoles) {
             proposed.addAll(keepingUp);
             send(
                     request(Kind.CHANGE_SET, id)
@@ -393,7 +443,7 @@ public final class ModelBroker {
         long sentOn = connection;
         client.send(request.setBroker(group.name.value()).setAddress(address).build())
                 .thenAccept(reply -> {
-                    if (state == State.RUNNING && connection == sentOn) {
+                    if (state == State.RUNNING && connection == sentOn && !shutsDown) {
                         next.accept(reply);
                     }
                 });

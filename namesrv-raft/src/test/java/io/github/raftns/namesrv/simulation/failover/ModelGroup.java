@@ -15,15 +15,23 @@ import java.util.Set;
 public final class ModelGroup {
     public static final TopicName TOPIC = new TopicName("orders");
 
-    static final String ONE_PROCESS_PER_EPOCH = "an epoch has one master process";
+    public static final String ONE_PROCESS_PER_EPOCH = "an epoch has one master process";
     static final String NOTHING_LOST = "no message of the SyncStateSet is lost";
     static final String GETS_A_MASTER = "a group that can have a master gets one";
 
-    final BrokerName name;
+    public final BrokerName name;
     final BrokerSettings settings;
-    final List<ModelBroker> brokers = new ArrayList<>();
-    final Set<Integer> masterEpochs = new HashSet<>();
+    public final List<ModelBroker> brokers = new ArrayList<>();
+    public final Set<Integer> masterEpochs = new HashSet<>();
     long lastMaster;
+
+    /** Its brokers use no controller: the first is a synchronous master, and the second its slave. */
+    public boolean hasFixedRoles;
+
+    /** Its master is sent no messages. */
+    public boolean isIdle;
+
+    public int registrationSeconds = 10;
 
     private final ModelWorld world;
     private final BitSet acknowledged = new BitSet();
@@ -37,12 +45,12 @@ public final class ModelGroup {
         }
     }
 
-    FailoverGroup row() {
+    public FailoverGroup row() {
         return world.view().failoverGroup(name);
     }
 
     /** Returns the address that routes show as the master's. */
-    Optional<String> routedMaster() {
+    public Optional<String> routedMaster() {
         return Optional.ofNullable(world.view().group(name))
                 .map(GroupView::routedMaster)
                 .map(replica -> replica.address().value());
@@ -79,11 +87,29 @@ public final class ModelGroup {
     }
 
     void checkMessagesOf(ModelBroker broker) {
-        BitSet lacking = (BitSet) acknowledged.clone();
-        lacking.andNot(broker.log.messages());
-        if (!lacking.isEmpty()) {
+        if (messagesMissingAt(List.of(broker)) > 0) {
             world.violations.add(NOTHING_LOST);
         }
+    }
+
+    /** Returns how many acknowledged messages none of these brokers has. */
+    public int messagesMissingAt(List<ModelBroker> holders) {
+        return missingAt(holders).cardinality();
+    }
+
+    /** Expects no more of the acknowledged messages than these brokers have. */
+    public void expectOnlyMessagesOf(List<ModelBroker> holders) {
+        acknowledged.andNot(missingAt(holders));
+    }
+
+    public int acknowledgedMessages() {
+        return acknowledged.cardinality();
+    }
+
+    private BitSet missingAt(List<ModelBroker> holders) {
+        BitSet missing = (BitSet) acknowledged.clone();
+        holders.forEach(broker -> missing.andNot(broker.log.messages()));
+        return missing;
     }
 
     /** Call it after a long time without a fault, and with a leader. */

@@ -4,13 +4,10 @@ import static io.github.raftns.namesrv.simulation.failover.FailoverWorld.request
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.github.raftns.namesrv.simulation.failover.ModelBroker.State;
-import io.github.raftns.namesrv.testing.Brokers;
 import io.github.raftns.rpc.message.ControllerCode;
 import io.github.raftns.rpc.wire.FailoverHeartbeat;
 import io.github.raftns.rpc.wire.FailoverRequest.Kind;
 import java.util.List;
-import java.util.Optional;
-import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -107,7 +104,10 @@ class MovingAddressesTest extends GroupScenario {
     @Test
     void aSlaveIsNotPointedAtAnotherReplicaThatHasTakenItsMastersAddress() {
         start(BrokerSettings.defaults(3));
-        killMasterAfterItsSlaves();
+        slaves().forEach(ModelBroker::kill);
+        world.pass(5_000);
+        master.cutFrom.addAll(List.of(0, 1, 2)); // no node sees its close, so it stays in the routes
+        master.kill();
         ModelBroker other = slaves().get(0);
         other.address = master.address;
         other.state = State.RUNNING;
@@ -177,15 +177,5 @@ class MovingAddressesTest extends GroupScenario {
 
     private long polledMaster() {
         return world.ask(request(Kind.READ, 0)).getGroups(0).getMasterId();
-    }
-
-    private Optional<String> masterToldTo(ModelBroker broker) {
-        CompletableFuture<Optional<String>> told = broker.client
-                .register(Brokers.broker("a", broker.id).at(broker.address))
-                .toCompletableFuture();
-        while (!told.isDone()) {
-            world.pass(1);
-        }
-        return told.join();
     }
 }

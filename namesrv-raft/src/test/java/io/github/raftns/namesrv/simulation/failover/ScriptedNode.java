@@ -41,6 +41,7 @@ final class ScriptedNode {
 
     private final FailoverWorld world;
     private final List<Timers.Timer> periodic = new ArrayList<>();
+    private final int periodicTasksBeforePortsOpened;
     private boolean ended;
 
     ScriptedNode(FailoverWorld world, Member self, Proposer log, NodeCore.BrokerConnections brokers) {
@@ -65,11 +66,12 @@ final class ScriptedNode {
         core.reset(world.view().at(), world.log.reads());
         core.start();
         remotingPort = core.remotingRouter(NodeCores.openAdministration(), metrics);
+        periodicTasksBeforePortsOpened = periodic.size();
         core.portsOpened();
     }
 
-    int periodicTasks() {
-        return periodic.size();
+    int periodicTasksSincePortsOpened() {
+        return periodic.size() - periodicTasksBeforePortsOpened;
     }
 
     void end() {

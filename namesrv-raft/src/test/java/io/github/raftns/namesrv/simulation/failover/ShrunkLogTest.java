@@ -7,10 +7,13 @@ import io.github.raftns.namesrv.simulation.failover.ModelBroker.State;
 import io.github.raftns.rpc.inspect.GroupFinding;
 import io.github.raftns.rpc.inspect.GroupHealth;
 import io.github.raftns.rpc.wire.FailoverRequest.Kind;
+import io.github.raftns.rpc.wire.FailoverStatus;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests the election after a member of the SyncStateSet has lost messages. */
 class ShrunkLogTest extends GroupScenario {
@@ -57,6 +60,29 @@ class ShrunkLogTest extends GroupScenario {
         world.pass(10_000);
 
         assertThat(slave.isElectedMaster()).isTrue();
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aWinnerThatIsWipedBeforeItHasTakenItsRoleIsElectedAgainOnlyByAnOperator(boolean wasWipedBefore) {
+        if (wasWipedBefore) {
+            restartWith(slave, 0);
+            world.pass(30_000);
+        }
+        world.dialsAreDropped = true;
+        master.kill();
+        while (master() == master) {
+            world.pass(10);
+        }
+        restartWith(slave, 0);
+        world.pass(60_000);
+        assertThat(group.masterEpochs).containsOnly(1);
+
+        assertThat(code(Kind.DESIGNATE, slave.id)).isZero();
+        world.pass(10_000);
+
+        assertThat(slave.isElectedMaster()).isTrue();
+        assertThat(world.node(0).groups().get(0).getReplicasList()).noneMatch(FailoverStatus.Replica::getLogShrunk);
     }
 
     @Test

@@ -1,0 +1,11 @@
+package io.github.raftns.namesrv.request;
+
+/** Says what the end of a broker's connection shows about that broker. */
+public enum CloseKind {
+    /** This node closed it, which shows nothing. */
+    BY_NODE,
+    /** The broker closed it, and may have had a reason to give up on this node. */
+    UNCOUNTED,
+    /** The broker closed it without such a reason, which suggests that it has died. */
+    COUNTED
+}

@@ -1,0 +1,77 @@
+package io.github.raftns.namesrv.simulation.pairs;
+
+import io.github.raftns.namesrv.broker.probe.ProbeResult;
+import io.github.raftns.namesrv.simulation.BrokerHosts;
+import io.github.raftns.namesrv.simulation.NodeTime;
+import io.github.raftns.namesrv.simulation.SimulatedNode;
+import io.github.raftns.rpc.message.IncomingResponse;
+import io.github.raftns.rpc.message.OutgoingRequest;
+import io.github.raftns.rpc.model.BrokerAddress;
+import io.github.raftns.rpc.model.EncodedBody;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.function.Consumer;
+
+/** Decides what a node finds at a broker's address, by the state of that broker and what lies between them. */
+final class BrokerAddresses implements BrokerHosts {
+    Setup.Dials dials;
+
+    private final PairSimulation run;
+
+    /** A proxy without its broker either closes the connection, or keeps it while it retries, as HAProxy does. */
+    private final boolean proxyRetries;
+
+    BrokerAddresses(PairSimulation run, Setup.Dials dials) {
+        this.run = run;
+        this.dials = dials;
+        this.proxyRetries = run.random.nextBoolean();
+    }
+
+    @Override
+    public CompletionStage<ProbeResult> ask(SimulatedNode node, BrokerAddress address, Duration timeout) {
+        return dial(node, run.hostAt(address), timeout, () -> {});
+    }
+
+    @Override
+    public CompletionStage<IncomingResponse> send(
+            SimulatedNode node, BrokerAddress address, OutgoingRequest notice, Duration timeout) {
+        BrokerHost host = run.hostAt(address);
+        return dial(node, host, timeout, () -> host.broker.notified(notice.extFields()))
+                .thenCompose(result -> result.isAnswer()
+                        ? CompletableFuture.completedStage(
+                                new IncomingResponse(0, null, new TreeMap<>(), EncodedBody.EMPTY))
+                        : CompletableFuture.failedStage(new IOException(result.name())));
+    }
+
+    /** A hung broker takes the request when it resumes. If it is killed instead, the node dials again. */
+    private CompletionStage<ProbeResult> dial(SimulatedNode node, BrokerHost host, Duration timeout, Runnable request) {
+        CompletableFuture<ProbeResult> result = new CompletableFuture<>();
+        NodeTime asking = node.time();
+        Consumer<ProbeResult> reply =
+                found -> run.network.send(host.place, node.number(), () -> asking.run(() -> result.complete(found)));
+        if (dials == Setup.Dials.DROPPED || (dials == Setup.Dials.DIRECT && host.hasLostAddress)) {
+            asking.after(timeout, () -> result.complete(ProbeResult.UNREACHABLE));
+            return result;
+        }
+        asking.after(timeout, () -> result.complete(ProbeResult.SILENT));
+        run.network.send(node.number(), host.place, () -> {
+            if (dials.reachBrokers() && host.broker.listens()) {
+                if (dials == Setup.Dials.DIRECT && !host.works()) {
+                    host.atEnd(() -> reply.accept(host.hasLostAddress ? ProbeResult.UNREACHABLE : ProbeResult.REFUSED));
+                }
+                host.client.time().run(() -> {
+                    request.run();
+                    reply.accept(ProbeResult.ANSWERED);
+                });
+            } else if (dials != Setup.Dials.THROUGH_PROXY) {
+                reply.accept(ProbeResult.REFUSED);
+            } else if (!proxyRetries && !host.hasLostAddress) {
+                reply.accept(ProbeResult.UNREACHABLE);
+            }
+        });
+        return result;
+    }
+}

@@ -1,0 +1,72 @@
+package io.github.raftns.namesrv.simulation.pairs;
+
+import io.github.raftns.namesrv.simulation.LoggedErrors;
+import io.github.raftns.namesrv.simulation.Violation;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Queue;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.stream.Collectors;
+
+/** Plays cases, one on each core at a time, and fails at findings that are no {@link KnownException}. */
+public final class PairRunner {
+    private static final int FAILURES_SHOWN = 40;
+
+    private final Map<KnownException, Integer> exceptions = new ConcurrentSkipListMap<>();
+    private final Queue<String> failures = new ConcurrentLinkedQueue<>();
+
+    private PairRunner() {}
+
+    /**
+     * Returns how often each exception occurred.
+     *
+     * @throws AssertionError naming the cases that failed
+     */
+    static Map<KnownException, Integer> play(List<Case> cases) {
+        return play(cases, false);
+    }
+
+    /**
+     * Plays the case that a failure has named, prints its events, and returns a summary.
+     *
+     * @throws IllegalArgumentException if the text is no case
+     */
+    public static String replay(String text) {
+        return "known exceptions: " + play(List.of(Case.parse(text)), true);
+    }
+
+    private static Map<KnownException, Integer> play(List<Case> cases, boolean trace) {
+        PairRunner runner = new PairRunner();
+        return LoggedErrors.heardDuring(() -> {
+            cases.parallelStream().forEach(each -> runner.judge(each, trace));
+            return runner.result();
+        });
+    }
+
+    private void judge(Case played, boolean trace) {
+        PairSimulation run = new PairSimulation(played);
+        if (trace) {
+            run.scheduler.trace();
+        }
+        try {
+            for (Finding finding : run.play()) {
+                Optional<KnownException> known = KnownException.of(played, finding);
+                known.ifPresentOrElse(
+                        exception -> exceptions.merge(exception, 1, Integer::sum),
+                        () -> failures.add(played + ": " + finding));
+            }
+        } catch (Violation | AssertionError broken) {
+            failures.add(played + ": " + broken.getMessage());
+        }
+    }
+
+    private Map<KnownException, Integer> result() {
+        if (!failures.isEmpty()) {
+            throw new AssertionError("findings: " + failures.size() + ". 'tools/sim --pair CASE' replays a case.\n"
+                    + failures.stream().sorted().limit(FAILURES_SHOWN).collect(Collectors.joining("\n")));
+        }
+        return exceptions;
+    }
+}
