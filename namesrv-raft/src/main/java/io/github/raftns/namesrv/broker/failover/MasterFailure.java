@@ -19,6 +19,9 @@ record MasterFailure(String reason, long ageMillis, boolean restarted) {
     /** A master takes messages while it unregisters, so its log counts as complete only after this long without one. */
     private static final long IDLE_MILLIS = 500;
 
+    /** Without this allowance, five gaps of almost a second would make an election wait for a sixth. */
+    private static final long JITTER_MILLIS = 250;
+
     /** What a probe has found at the master's address. */
     enum Probe {
         ANSWERS,
@@ -171,7 +174,7 @@ record MasterFailure(String reason, long ageMillis, boolean restarted) {
      * been paused, restarted or cut off themselves, and the other replica is merely the first to get through again.
      */
     private static boolean isWitnessed(long timeoutMillis, long witnessMillis) {
-        return witnessMillis >= timeoutMillis / 2;
+        return witnessMillis + JITTER_MILLIS >= timeoutMillis / 2;
     }
 
     /** One that was never heard has been silent only for as long as the nodes could certainly have heard it. */

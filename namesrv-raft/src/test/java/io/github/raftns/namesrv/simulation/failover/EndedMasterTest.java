@@ -1,5 +1,6 @@
 package io.github.raftns.namesrv.simulation.failover;
 
+import io.github.raftns.namesrv.simulation.failover.ModelBroker.State;
 import io.github.raftns.rpc.wire.FailoverRequest.Kind;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
@@ -70,6 +71,21 @@ class EndedMasterTest extends GroupScenario {
         world.restartNodes();
 
         assertReplacedBetween(4_900, 6_500);
+    }
+
+    @Test
+    void heartbeatsThatComeSlightlyEarlyDoNotMakeThatWaitLonger() {
+        slave.state = State.PAUSED;
+        master.kill();
+        world.restartNodes();
+
+        for (int gap = 0; gap < 5; gap++) {
+            slave.heartbeat();
+            assertStaysFor(990);
+        }
+        slave.heartbeat();
+
+        assertReplacedBetween(0, 500);
     }
 
     @Test
