@@ -34,7 +34,7 @@ public final class PairRunner {
      * @throws IllegalArgumentException if the text is no case
      */
     public static String replay(String text) {
-        return "known exceptions: " + play(List.of(Case.parse(text)), true);
+        return "The case has passed. Findings that KnownException allows: " + play(List.of(Case.parse(text)), true);
     }
 
     private static Map<KnownException, Integer> play(List<Case> cases, boolean trace) {
