@@ -43,8 +43,7 @@ public final class BrokerConnection {
     private Registered sole; // the only acknowledged broker; null if there are none or several
     private long lastHeartbeatNanos;
     private boolean isNative;
-    private volatile boolean closed; // written by the event loop
-    private CloseKind closeKind; // null while it is open
+    private volatile CloseKind closeKind; // null while it is open; written by the event loop
     private CompletionStage<Boolean> senderProbe; // null until the sender is probed
     private long senderProbeNanos;
     private volatile LogIndex sentAfter = LogIndex.NONE; // written by the event loop
@@ -78,7 +77,6 @@ public final class BrokerConnection {
     }
 
     public void markClosed(CloseKind kind) {
-        closed = true;
         closeKind = kind;
     }
 
@@ -108,7 +106,7 @@ public final class BrokerConnection {
 
     /** May be called from any thread. */
     public boolean isClosed() {
-        return closed;
+        return closeKind != null;
     }
 
     /**

@@ -81,10 +81,6 @@ public final class NodeTime implements MonotonicClock, WallClock, Timers {
         return paused;
     }
 
-    public boolean hasEnded() {
-        return ended;
-    }
-
     public boolean isRunning() {
         return !paused && !ended;
     }

@@ -207,7 +207,7 @@ public final class SimulatedNode {
         return up && time.isRunning();
     }
 
-    public long upSince() {
+    long upSince() {
         return upSince;
     }
 

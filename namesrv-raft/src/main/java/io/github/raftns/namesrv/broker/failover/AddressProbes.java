@@ -51,7 +51,7 @@ final class AddressProbes {
         if (result == ProbeResult.REFUSED && ports.proven().hasEverAnswered(address)) {
             return ports.proven().hasAnsweredSinceStart(address)
                     ? MasterFailure.Probe.REFUSED
-                    : MasterFailure.Probe.REFUSED_SINCE_RESTART;
+                    : MasterFailure.Probe.REFUSED_BUT_ANSWERED_BEFORE_RESTART;
         }
         // A container's address vanishes with it, and a proxy without its broker closes at once.
         if (result == ProbeResult.UNREACHABLE && ports.proven().hasAnsweredSinceStart(address)) {

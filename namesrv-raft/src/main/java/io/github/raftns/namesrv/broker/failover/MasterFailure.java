@@ -28,7 +28,7 @@ record MasterFailure(String reason, long ageMillis, boolean restarted) {
         /** Its host refuses connections, and it has answered since this node's start. */
         REFUSED,
         /** The same, but it has answered only before this node's restart, so a new firewall may be what refuses. */
-        REFUSED_SINCE_RESTART,
+        REFUSED_BUT_ANSWERED_BEFORE_RESTART,
         /** No connection comes about, and it has answered since this node's start. */
         UNREACHABLE,
         SILENT,
@@ -39,7 +39,7 @@ record MasterFailure(String reason, long ageMillis, boolean restarted) {
         }
 
         boolean showsNothing() {
-            return this == SILENT || this == REFUSED_SINCE_RESTART;
+            return this == SILENT || this == REFUSED_BUT_ANSWERED_BEFORE_RESTART;
         }
     }
 
@@ -59,7 +59,7 @@ record MasterFailure(String reason, long ageMillis, boolean restarted) {
                     .filter(StartingReplicas.Start::repeated)
                     .map(start -> new MasterFailure("the master restarted", start.sinceMillis() + START_MILLIS, true));
         }
-        boolean witnessed = isWitnessed(facts.timeoutMillis(master), witnessMillis);
+        boolean witnessed = isSilenceCredible(facts.timeoutMillis(master), witnessMillis);
         return closed(facts, probe, witnessed)
                 .or(() -> shuttingDown(facts, probe, successor))
                 .or(() -> endedUnheard(facts, probe).filter(failure -> witnessed))
@@ -135,7 +135,7 @@ record MasterFailure(String reason, long ageMillis, boolean restarted) {
      * several are compared by their heartbeats after the failure, whose time is not known here.
      */
     private static Optional<MasterFailure> endedUnheard(GroupFacts facts, Probe probe) {
-        return (probe == Probe.REFUSED || probe == Probe.REFUSED_SINCE_RESTART)
+        return (probe == Probe.REFUSED || probe == Probe.REFUSED_BUT_ANSWERED_BEFORE_RESTART)
                         && facts.contact(facts.master()).isEmpty()
                         && facts.row().roles().inSync().size() == 2
                         && runningSlaves(facts).findAny().isPresent()
@@ -166,14 +166,15 @@ record MasterFailure(String reason, long ageMillis, boolean restarted) {
 
     /** Returns whether a replica has been silent for this long, while the nodes could have heard it. */
     static boolean hasTimedOut(GroupFacts facts, long id, long allowedMillis, long witnessMillis) {
-        return silentMillis(facts, id, witnessMillis) >= allowedMillis && isWitnessed(allowedMillis, witnessMillis);
+        return silentMillis(facts, id, witnessMillis) >= allowedMillis
+                && isSilenceCredible(allowedMillis, witnessMillis);
     }
 
     /**
      * A replica's silence counts only if another one has been heard for half the timeout. Otherwise the nodes may have
      * been paused, restarted or cut off themselves, and the other replica is merely the first to get through again.
      */
-    private static boolean isWitnessed(long timeoutMillis, long witnessMillis) {
+    private static boolean isSilenceCredible(long timeoutMillis, long witnessMillis) {
         return witnessMillis + JITTER_MILLIS >= timeoutMillis / 2;
     }
 

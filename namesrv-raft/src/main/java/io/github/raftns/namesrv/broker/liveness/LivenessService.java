@@ -186,7 +186,7 @@ public final class LivenessService implements BrokerActivity, LeaderLiveness, Li
     @Override
     public void closed(long connection, CloseKind kind) {
         Map<BrokerKey, Epoch> orphans = channels.closed(connection);
-        if (kind == CloseKind.BY_NODE || orphans.isEmpty()) {
+        if (kind == CloseKind.IGNORED || orphans.isEmpty()) {
             return;
         }
         long now = ports.clock().nanoTime();

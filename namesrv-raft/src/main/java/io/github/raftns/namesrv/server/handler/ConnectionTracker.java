@@ -82,9 +82,10 @@ final class ConnectionTracker {
         }
     }
 
+    /** Native brokers switch nodes freely. One that dies without unregistering is detected by its missing heartbeats. */
     private CloseKind kindOf(BrokerConnection connection, Ending ending) {
-        if (!ending.byPeer()) {
-            return CloseKind.BY_NODE;
+        if (!ending.byPeer() || connection.isNative()) {
+            return CloseKind.IGNORED;
         }
         return suggestsFailure(connection) ? CloseKind.COUNTED : CloseKind.UNCOUNTED;
     }
@@ -98,13 +99,9 @@ final class ConnectionTracker {
      *   <li>this process was paused, or an event loop was seconds behind;
      *   <li>this node has no contact with a leader, and may itself be the one that is cut off.
      * </ul>
-     *
-     * <p>It never does for native brokers, which switch nodes freely. One that dies without unregistering is detected
-     * by its missing heartbeats.
      */
     private boolean suggestsFailure(BrokerConnection connection) {
-        return !connection.isNative()
-                && !connection.replies().hasRecentFailure(clock.nanoTime())
+        return !connection.replies().hasRecentFailure(clock.nanoTime())
                 && !pauseDetector.isRecent()
                 && !eventLoopLag.wasLateRecently()
                 && !isolation.isLeaderSilent();

@@ -154,17 +154,6 @@ class DisconnectTest {
     }
 
     @Test
-    void aCloseThatDoesNotCountChangesNothing() {
-        connected();
-        world.behaves("a", ProbeResult.REFUSED);
-        world.service.closed(1, CloseKind.UNCOUNTED);
-
-        world.pass(8_000);
-
-        assertThat(world.livenessCommands()).isEmpty();
-    }
-
-    @Test
     void aMemberThatCannotBeAskedMayHaveAChannelUnlessTheAddressRefuses() {
         connected();
         world.membersAreGone();
@@ -374,7 +363,7 @@ class DisconnectTest {
     @Test
     void aMembersReportCountsForALeaderThatHasJustBegunItsNextTerm() {
         Epoch epoch = connected();
-        world.service.closed(1, CloseKind.BY_NODE);
+        world.service.closed(1, CloseKind.IGNORED);
         world.behaves("a", ProbeResult.REFUSED);
         world.log.nextTerm();
         world.leads();
@@ -418,7 +407,7 @@ class DisconnectTest {
     @Test
     void theLeaderAcceptsAMembersReportAndProbesTheBroker() {
         Epoch epoch = connected();
-        world.service.closed(1, CloseKind.BY_NODE); // its channel here went before
+        world.service.closed(1, CloseKind.IGNORED); // its channel here went before
         world.behaves("a", ProbeResult.REFUSED);
 
         world.service.handleReport(new HeartbeatReport(

@@ -62,7 +62,7 @@ class FormerProcessTest {
         failsFor(ProbeResult.REFUSED, 5_000);
         assertThat(hasEnded()).isFalse();
 
-        world.service.closed(77, CloseKind.BY_NODE);
+        world.service.closed(77, CloseKind.IGNORED);
 
         assertThat(hasEnded()).isFalse();
     }

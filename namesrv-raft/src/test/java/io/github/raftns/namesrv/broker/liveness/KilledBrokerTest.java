@@ -32,6 +32,21 @@ class KilledBrokerTest {
     }
 
     @Test
+    void aProbeJustBeforeTheCloseDoesNotDelayTheNextOne() {
+        Epoch epoch = world.proven("a");
+        world.connect("a", epoch).close();
+        world.pass(50);
+        LivenessWorld.Channel second = world.connect("a", epoch);
+        world.pass(50);
+        world.behaves("a", ProbeResult.REFUSED);
+
+        second.close();
+        world.pass(100);
+
+        assertThat(world.isRegistered("a")).isFalse();
+    }
+
+    @Test
     void aCloseThatAFollowerReportsDoesAsWell() {
         Epoch epoch = world.proven("a");
         world.behaves("a", ProbeResult.REFUSED);
@@ -92,7 +107,20 @@ class KilledBrokerTest {
     }
 
     @Test
-    void soDoesAnAddressThatHasVanished() {
+    void anAddressThatAnsweredOnlyBeforeTheRestartOfTheNodeLeavesTheGrace() {
+        world.proven("a");
+        world = new LivenessWorld(LivenessLimits.DEFAULT, world.paths);
+        world.behaves("a", ProbeResult.REFUSED);
+        LivenessWorld.Channel channel = world.connect("a", world.registered("a"));
+        assertThat(world.proven.of(A)).isPresent();
+
+        channel.close();
+
+        assertRemovedAfterTheGrace();
+    }
+
+    @Test
+    void anAddressThatHasVanishedLeavesTheGrace() {
         LivenessWorld.Channel channel = world.connect("a", world.proven("a"));
         world.behaves("a", ProbeResult.UNREACHABLE);
 
@@ -102,7 +130,7 @@ class KilledBrokerTest {
     }
 
     @ParameterizedTest
-    @EnumSource(names = {"BY_NODE", "UNCOUNTED"})
+    @EnumSource(names = {"IGNORED", "UNCOUNTED"})
     void aCloseThatDoesNotCountRemovesNobodyBeforeAFence(CloseKind kind) {
         LivenessWorld.Channel channel = world.connect("a", world.proven("a"));
         world.behaves("a", ProbeResult.REFUSED);

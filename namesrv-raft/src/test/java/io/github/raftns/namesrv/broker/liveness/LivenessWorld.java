@@ -53,8 +53,8 @@ final class LivenessWorld {
     final ScriptedBarrier barrier = new ScriptedBarrier();
     final Addresses addresses = new Addresses(time);
     final ScriptedEventLoopLag lag = new ScriptedEventLoopLag(time);
-    final RememberedPaths paths = new RememberedPaths();
-    final ProvenAddresses proven = new ProvenAddresses(paths);
+    final RememberedPaths paths;
+    final ProvenAddresses proven;
     final BrokerContacts contacts = new BrokerContacts(time, log.views()::view);
     final SimpleMeterRegistry registry = new SimpleMeterRegistry();
     final LivenessService service;
@@ -65,6 +65,13 @@ final class LivenessWorld {
     }
 
     LivenessWorld(LivenessLimits limits) {
+        this(limits, new RememberedPaths());
+    }
+
+    /** Starts with the proofs that an earlier process has stored. */
+    LivenessWorld(LivenessLimits limits, RememberedPaths paths) {
+        this.paths = paths;
+        proven = new ProvenAddresses(paths);
         service = new LivenessService(
                 new LivenessService.Ports(
                         Nodes.N1.id(),

@@ -47,7 +47,7 @@ class ObservedPeriodTest {
     @Test
     void theTimeBetweenTwoConnectionsIsNoPeriod() {
         registerAfter(0, 45);
-        world.service.closed(channel.id, CloseKind.BY_NODE);
+        world.service.closed(channel.id, CloseKind.IGNORED);
         channel = world.connect("a", epoch);
         registerAfter(60);
         channel.close();

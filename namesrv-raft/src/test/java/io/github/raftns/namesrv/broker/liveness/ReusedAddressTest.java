@@ -203,7 +203,7 @@ class ReusedAddressTest {
 
     @Test
     void anAnswerOnAChannelToAnotherMemberKeepsIt() {
-        world.service.closed(channelOfA.id, CloseKind.BY_NODE);
+        world.service.closed(channelOfA.id, CloseKind.IGNORED);
         world.membersReply(1, true, 20_000);
         startB();
 

@@ -36,7 +36,7 @@ class UncountedCloseTest {
     }
 
     @Test
-    void soIsOneThatClosedWhileThereWasNoLeader() {
+    void aBrokerThatClosedWhileThereWasNoLeaderIsGone() {
         fallSilent();
         world.nobodyLeads();
         world.service.closed(channel.id, CloseKind.UNCOUNTED);
@@ -77,14 +77,14 @@ class UncountedCloseTest {
     }
 
     @Test
-    void soDoesOneWhoseConnectionTheNodeHasClosed() {
-        world.service.closed(channel.id, CloseKind.BY_NODE);
+    void aBrokerWhoseConnectionTheNodeHasClosedStaysReadable() {
+        world.service.closed(channel.id, CloseKind.IGNORED);
 
         assertThat(fenceAfterSilence()).isEqualTo(FenceCause.MERELY_SILENT);
     }
 
     @Test
-    void soDoesOneWithAChannelAtAnotherMember() {
+    void aBrokerWithAChannelAtAnotherMemberStaysReadable() {
         world.membersReply(1, false, -1);
         world.service.closed(channel.id, CloseKind.UNCOUNTED);
 
@@ -92,7 +92,7 @@ class UncountedCloseTest {
     }
 
     @Test
-    void soDoesOneAboutWhichARunningMemberDoesNotReply() {
+    void aBrokerAboutWhichARunningMemberDoesNotReplyStaysReadable() {
         world.membersAreGone();
         world.time.every(
                 Duration.ofMillis(500),
@@ -108,6 +108,17 @@ class UncountedCloseTest {
 
         world.service.closed(channel.id, CloseKind.UNCOUNTED);
         world.pass(4_000);
+
+        assertThat(world.isRegistered("a")).isFalse();
+    }
+
+    @Test
+    void aMemberThatIsDownDoesNotDelayThatRemoval() {
+        world.membersAreGone();
+        assertThat(fenceAfterSilence()).isEqualTo(FenceCause.MERELY_SILENT);
+
+        world.service.closed(channel.id, CloseKind.UNCOUNTED);
+        world.passAnswering(5_000);
 
         assertThat(world.isRegistered("a")).isFalse();
     }

@@ -238,7 +238,7 @@ class NativeRegistrationsTest {
 
         assertThat(node.activity.closed)
                 .containsExactly(
-                        new RecordedActivity.Closed(1, CloseKind.UNCOUNTED),
+                        new RecordedActivity.Closed(1, CloseKind.IGNORED),
                         new RecordedActivity.Closed(2, CloseKind.COUNTED));
     }
 

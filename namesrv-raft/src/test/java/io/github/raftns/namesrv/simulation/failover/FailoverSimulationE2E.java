@@ -11,6 +11,6 @@ class FailoverSimulationE2E {
     @Test
     void theInvariantsHoldForManyMoreSeeds() {
         long first = Long.parseLong(System.getProperty("raftns.seed", "41"));
-        LongStream.range(first, first + 960).forEach(FailoverSimulationTest::assertInvariants);
+        LongStream.range(first, first + 960).parallel().forEach(FailoverSimulationTest::assertInvariants);
     }
 }

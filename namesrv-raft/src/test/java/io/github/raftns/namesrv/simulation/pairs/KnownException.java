@@ -26,16 +26,24 @@ enum KnownException {
 
     /**
      * Where no probe gets through, only a close shows a death, and a disturbed node cannot trust that or has missed it.
-     * The broker then leaves after its time to reconnect or its lease. Heartbeats that the network delivers after the
-     * death also make an address look as if a firewall hid it. Stock does better: by its source, it removes a broker at
-     * any close, live or not.
+     * The broker then leaves after its time to reconnect or its lease. Stock does better: by its source, it removes a
+     * broker at any close, live or not.
      */
     DEATH_BEHIND_FIREWALL(
             Kind.DEAD_BROKER_LISTED,
-            (played, finding) -> (played.hasFirewall() || played.has(Event.BROKERS_CUT_OFF))
+            (played, finding) -> played.hasFirewall()
                     && played.disturbsServers()
                     && played.gapMillis() <= 50_000
                     && finding.millis() <= 122_000),
+
+    /**
+     * Heartbeats that the network delivers after a broker's death make its address look as if a firewall hid it, so it
+     * leaves after its time to reconnect. Stock does better: by its source, it removes a broker at any close.
+     */
+    HEARTBEATS_AFTER_DEATH(
+            Kind.DEAD_BROKER_LISTED,
+            (played, finding) ->
+                    played.has(Event.BROKERS_CUT_OFF) && played.gapMillis() <= 50_000 && finding.millis() <= 45_000),
 
     /**
      * A master that dies before it has reconnected to restarted nodes closes nothing. Unless its port refuses, it looks

@@ -104,7 +104,8 @@ final class RouteJudge {
         if (host.failedMillis >= 0 && host.works()) {
             circumstances.add(Circumstance.RETURNED);
         }
-        if (host.endedHung || host.changedMillis - listedSinceMillis < 1_000) {
+        long listedMillis = host.changedMillis - listedSinceMillis;
+        if (host.endedHung || Math.abs(listedMillis) < 1_000) {
             circumstances.add(Circumstance.ENDED_HUNG_OR_NEW);
         }
         if (host.endedWithoutConnection) {
