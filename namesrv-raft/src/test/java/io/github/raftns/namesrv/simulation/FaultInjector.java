@@ -260,16 +260,32 @@ final class FaultInjector {
         }
     }
 
-    /** The broker restarts and soon unregisters, while its first registration is delayed before or behind a node. */
+    /**
+     * The broker restarts and soon unregisters, while its first registration is delayed before or behind a node. After a
+     * kill that registration is a difference, which its base protects too. After a clean stop it is a whole table.
+     */
     private void overtakeRegistration(SimulatedBroker broker) {
-        long delay = world.between(1_000, 9_000) * EventScheduler.MILLI;
+        if (world.chance(0.5)) {
+            broker.kill();
+            startAndUnregister(broker, 9_000);
+        } else {
+            broker.sendUnregister();
+            world.after(3_100 * EventScheduler.MILLI, () -> startAndUnregister(broker, 6_000));
+        }
+    }
+
+    private void startAndUnregister(SimulatedBroker broker, int delayMillisMax) {
+        if (!on) {
+            return;
+        }
+        long delay = world.between(1_000, delayMillisMax) * EventScheduler.MILLI;
         if (broker.manner().isNative() && world.chance(0.5)) {
             broker.stallNextChannel(delay);
+            broker.start(false);
         } else {
+            broker.start(false);
             broker.identities().forEach(each -> links.delayNextRegistration(each.name(), delay));
         }
-        broker.kill();
-        broker.start(false);
         world.after(world.between(EventScheduler.MILLI, delay * 3 / 4), () -> {
             if (on) {
                 broker.sendUnregister();

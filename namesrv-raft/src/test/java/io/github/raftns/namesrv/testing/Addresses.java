@@ -36,6 +36,12 @@ public final class Addresses implements Prober {
         }
     }
 
+    /** Refuses from now on, and so also ends the probes that are in flight. */
+    public void refusesNow(BrokerAddress address) {
+        behaviour.put(address, ProbeResult.REFUSED);
+        List.copyOf(pending.getOrDefault(address, List.of())).forEach(probe -> probe.complete(ProbeResult.REFUSED));
+    }
+
     /** Every question so far. */
     public List<BrokerAddress> asked() {
         return asked;

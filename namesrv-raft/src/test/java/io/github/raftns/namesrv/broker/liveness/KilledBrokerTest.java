@@ -32,15 +32,16 @@ class KilledBrokerTest {
     }
 
     @Test
-    void aProbeJustBeforeTheCloseDoesNotDelayTheNextOne() {
+    void aProbeThatIsInFlightAtTheCloseDoesNotDelayTheNextOne() {
         Epoch epoch = world.proven("a");
+        world.behaves("a", ProbeResult.SILENT);
         world.connect("a", epoch).close();
         world.pass(50);
         LivenessWorld.Channel second = world.connect("a", epoch);
         world.pass(50);
-        world.behaves("a", ProbeResult.REFUSED);
-
         second.close();
+
+        world.addresses.refusesNow(LivenessWorld.of("a").identity().address());
         world.pass(100);
 
         assertThat(world.isRegistered("a")).isFalse();
