@@ -25,6 +25,16 @@ class EndedMasterTest extends GroupScenario {
         assertReplacedBetween(gapSeconds * 2_000L - 100, gapSeconds * 2_000L + 800);
     }
 
+    @Test
+    void oneThatClosesItsConnectionsToLaggingNodesGetsItsWholeTimeout() {
+        startBehindFirewall(1);
+        world.passWithLag(1_000);
+
+        disconnect(master);
+
+        assertReplacedBetween(8_900, 11_000);
+    }
+
     @ParameterizedTest
     @ValueSource(ints = {1, 4, 8})
     void aLiveOneOutlastsTheReloadsOfAProxy(int gapSeconds) {

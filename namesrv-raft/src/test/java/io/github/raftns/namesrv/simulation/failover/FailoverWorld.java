@@ -34,12 +34,14 @@ import io.github.raftns.rpc.wire.FailoverReply;
 import io.github.raftns.rpc.wire.FailoverRequest;
 import io.github.raftns.rpc.wire.FailoverRequest.Kind;
 import java.time.Duration;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Queue;
 import java.util.Random;
 import java.util.Set;
 import java.util.TreeMap;
@@ -83,6 +85,8 @@ final class FailoverWorld extends ModelWorld {
     /** Lets a test change what the nodes tell each other. */
     UnaryOperator<FailoverAnswer> answers = answer -> answer;
 
+    private final Queue<Runnable> tasksOfEventLoops = new ArrayDeque<>();
+    private boolean eventLoopsLag;
     private final List<ScriptedNode> nodes = new ArrayList<>();
     private final Set<Member> hung = new HashSet<>();
 
@@ -165,6 +169,24 @@ final class FailoverWorld extends ModelWorld {
         RememberedPaths proofs = storedProofs.computeIfAbsent(member, first -> new RememberedPaths());
         nodes.add(new ScriptedNode(
                 this, member, new DelayedLog(), new NodeCore.BrokerConnections(prober, proofs, this::notice)));
+    }
+
+    /** Lets time pass in which the nodes measure that their event loops are behind. */
+    void passWithLag(long millis) {
+        eventLoopsLag = true;
+        pass(millis);
+        eventLoopsLag = false;
+        while (!tasksOfEventLoops.isEmpty()) {
+            tasksOfEventLoops.remove().run();
+        }
+    }
+
+    void runOnEventLoop(Runnable task) {
+        if (eventLoopsLag) {
+            tasksOfEventLoops.add(task);
+        } else {
+            task.run();
+        }
     }
 
     /** At their next start, the nodes do not know that any address has answered them. */

@@ -60,7 +60,7 @@ final class ScriptedNode {
                         peers,
                         peers,
                         world.log::snapshot),
-                NodeCores.threads(world.time, new ProcessTimers(), Runnable::run, Runnable::run),
+                NodeCores.threads(world.time, new ProcessTimers(), Runnable::run, world::runOnEventLoop),
                 brokers,
                 metrics);
         core.reset(world.view().at(), world.log.reads());
