@@ -8,7 +8,6 @@ import io.github.raftns.rpc.message.OutgoingRequest;
 import io.github.raftns.rpc.model.BrokerAddress;
 import io.github.raftns.rpc.model.BrokerName;
 import io.github.raftns.rpc.model.EncodedBody;
-import io.github.raftns.rpc.model.HostPort;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -32,8 +31,7 @@ final class BrokerChannel {
     BrokerChannel(BrokerConnector connector, BrokerName name, BrokerAddress address) {
         broker = name + " at " + address;
         try {
-            // Brokers may register an IPv6 address without brackets.
-            connection = connector.connect(HostPort.parse(address.value().replaceFirst("^([^\\[]*:.*):", "[$1]:")));
+            connection = connector.connect(address.hostPort());
         } catch (IllegalArgumentException malformed) {
             throw new TopicsFailure(broker + " cannot be dialled; correct its brokerIP1", malformed);
         }

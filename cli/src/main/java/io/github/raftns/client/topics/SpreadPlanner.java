@@ -5,6 +5,7 @@ import io.github.raftns.client.topics.SpreadPlan.Action;
 import io.github.raftns.client.topics.SpreadPlan.Cause;
 import io.github.raftns.client.topics.SpreadPlan.Reason;
 import io.github.raftns.rpc.inspect.SystemTopics;
+import io.github.raftns.rpc.model.OrderMark;
 import io.github.raftns.rpc.model.ShellText;
 import io.github.raftns.rpc.model.TopicName;
 import java.util.ArrayList;
@@ -23,10 +24,6 @@ final class SpreadPlanner {
     private static final int MANY_TOPICS = 1_000;
 
     private static final int NAMES_SHOWN = 5;
-
-    /** The topics with these attributes keep the messages of one key in one queue. */
-    private static final Set<String> KEYED_ATTRIBUTES =
-            Set.of("message.type=FIFO", "message.type=LITE", "cleanup.policy=COMPACTION");
 
     private final SpreadFacts facts;
     private final SpreadFacts.Master source;
@@ -117,16 +114,13 @@ final class SpreadPlanner {
     private Optional<String> whyOrdered(TopicName topic) {
         TopicSettings original = source.topics().get(topic);
         if (facts.withOrderItem().contains(topic.value())) {
-            return Optional.of("it is ordered, by its item in ORDER_TOPIC_CONFIG");
+            return Optional.of("it is ordered, by its item in " + OrderMark.ORDER_TOPIC_CONFIG);
         }
         if (original.order()) {
             return Optional.of("it is ordered, by its order flag");
         }
-        return original.attributes().entrySet().stream()
-                .map(Object::toString)
-                .filter(KEYED_ATTRIBUTES::contains)
-                .findFirst()
-                .map(attribute -> "it is ordered, by " + attribute)
+        return OrderMark.among(original.attributes())
+                .map(mark -> "it is ordered, by " + mark.attribute() + "=" + mark)
                 .or(() -> firstGroup(orderlyReaders, topic).map(group -> "group " + group + " consumes it in order"));
     }
 

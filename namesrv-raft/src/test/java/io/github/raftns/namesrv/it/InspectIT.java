@@ -37,7 +37,7 @@ class InspectIT {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"format-1", "release-0.2.0", "release-0.3.0", "release-0.4.0"})
+    @ValueSource(strings = {"format-1", "release-0.2.0", "release-0.3.0", "release-0.4.0", "release-0.5.0"})
     void theDirectoryOfEveryReleaseIsReadAndNotChanged(String release) throws Exception {
         unpack(release);
         Map<Path, Object> before = sizesAndTimes();

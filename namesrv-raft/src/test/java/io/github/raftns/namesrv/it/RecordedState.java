@@ -41,6 +41,12 @@ final class RecordedState {
         assertThat(route(cluster, node, "TopicD")).contains(queues("broker-d", 6));
     }
 
+    /** Checks the topics of the silent master that the data of 0.5.0 adds. That release did not store the type LITE. */
+    static void assertOnlyFifoTopicIsMarked(Cluster cluster, int node) {
+        assertThat(route(cluster, node, "Fifo")).contains(queues("broker-e", 6), queues("broker-f", 6));
+        assertThat(route(cluster, node, "Lite")).contains(queues("broker-e", 6), queues("broker-f", 4));
+    }
+
     private static String queues(String broker, int permission) {
         return "\"brokerName\":\"" + broker + "\",\"perm\":" + permission;
     }

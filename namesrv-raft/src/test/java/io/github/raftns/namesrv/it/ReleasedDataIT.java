@@ -22,7 +22,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 @CsvSource({
     "0.2.0, f2000000-0000-4000-8000-000000000003, 1",
     "0.3.0, f3000000-0000-4000-8000-000000000003, 2",
-    "0.4.0, f4000000-0000-4000-8000-000000000003, 3"
+    "0.4.0, f4000000-0000-4000-8000-000000000003, 3",
+    "0.5.0, f4000000-0000-4000-8000-000000000003, 4"
 })
 class ReleasedDataIT {
     /** The nodes pose as a release that could choose a higher level than that of the data. */
@@ -91,6 +92,9 @@ class ReleasedDataIT {
             }
             if (featureLevel >= Membership.THIRD_FEATURE_LEVEL) {
                 RecordedState.assertSilentMasterIsReadable(cluster, node);
+            }
+            if (featureLevel >= Membership.FOURTH_FEATURE_LEVEL) {
+                RecordedState.assertOnlyFifoTopicIsMarked(cluster, node);
             }
         }
         Operator operator = new Operator(cluster);

@@ -4,6 +4,7 @@ import io.github.raftns.testkit.RawFrame;
 import io.github.raftns.testkit.RawPeer;
 import java.io.IOException;
 import java.net.InetAddress;
+import java.net.NetworkInterface;
 import java.net.ServerSocket;
 import java.util.List;
 import java.util.Queue;
@@ -13,6 +14,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
+import org.junit.jupiter.api.Assumptions;
 
 /**
  * Fakes a broker's listening port on loopback. It records what it receives, and either stays silent or answers "not
@@ -40,7 +42,18 @@ public final class ListeningBroker implements AutoCloseable {
 
     /** Listens at the port that another one has given up. */
     public ListeningBroker(int port) throws IOException {
-        listener = new ServerSocket(port, 50, InetAddress.getLoopbackAddress());
+        this(InetAddress.getLoopbackAddress(), port);
+    }
+
+    /** Listens on IPv6's loopback address, which it registers without brackets. The test is skipped on a host without it. */
+    public static ListeningBroker onIpv6() throws IOException {
+        InetAddress loopback = InetAddress.getByName("::1");
+        Assumptions.assumeTrue(NetworkInterface.getByInetAddress(loopback) != null, "this host has no ::1");
+        return new ListeningBroker(loopback, 0);
+    }
+
+    private ListeningBroker(InetAddress host, int port) throws IOException {
+        listener = new ServerSocket(port, 50, host);
         acceptor = daemon(this::accept);
     }
 
@@ -65,7 +78,7 @@ public final class ListeningBroker implements AutoCloseable {
 
     /** As it registers it. */
     public String address() {
-        return "127.0.0.1:" + listener.getLocalPort();
+        return listener.getInetAddress().getHostAddress() + ":" + listener.getLocalPort();
     }
 
     /** The header of the next frame, waited for. A frame other than a probe with a body, or with a header that is not JSON, is told as such. */

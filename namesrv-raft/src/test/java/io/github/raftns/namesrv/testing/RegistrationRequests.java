@@ -52,7 +52,7 @@ public final class RegistrationRequests {
     }
 
     private static String topic(ReportedTopic topic) {
-        String attributes = topic.fifo() ? "\"message.type\":\"FIFO\"" : "";
+        String attributes = topic.mark() == null ? "" : "\"" + topic.mark().attribute() + "\":\"" + topic.mark() + "\"";
         return "\"" + topic.name() + "\":{\"attributes\":{" + attributes
                 + "},\"order\":false,\"perm\":6,\"readQueueNums\":"
                 + topic.config().readQueues() + ",\"topicFilterType\":\"SINGLE_TAG\",\"topicName\":\"" + topic.name()

@@ -1,10 +1,13 @@
 package io.github.raftns.rpc.codec;
 
 import io.github.raftns.rpc.model.DataVersion;
+import io.github.raftns.rpc.model.OrderMark;
 import io.github.raftns.rpc.model.TopicNumbers;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
 
 /**
  * Reads the JSON of registrations that nearly all brokers send, those without static topics. A table of ten thousand
@@ -28,8 +31,11 @@ final class PlainRegistration {
     private static final byte[] WRITE_QUEUES = PlainJson.ascii("writeQueueNums");
     private static final byte[] PERMISSION = PlainJson.ascii("perm");
     private static final byte[] SYSTEM_FLAGS = PlainJson.ascii("topicSysFlag");
-    private static final byte[] ATTRIBUTES = PlainJson.ascii(TopicAttributes.FIELD);
-    private static final byte[] MESSAGE_TYPE = PlainJson.ascii(TopicAttributes.MESSAGE_TYPE);
+    private static final byte[] ATTRIBUTES = PlainJson.ascii("attributes");
+    private static final Map<String, byte[]> MARK_ATTRIBUTES = OrderMark.attributes().stream()
+            .map(OrderMark::attribute)
+            .distinct()
+            .collect(Collectors.toUnmodifiableMap(name -> name, PlainJson::ascii));
 
     private static final int PATTERNS_MAX = 8;
 
@@ -44,7 +50,7 @@ final class PlainRegistration {
     private final PlainJson json;
     private final TableCollector table;
     private boolean saysFilterServers;
-    private boolean fifo; // of the topic that is being read
+    private OrderMark mark; // of the topic that is being read; null for none
 
     /** Reads the value of the field whose name was read last; false when it is not plain. */
     @FunctionalInterface
@@ -211,7 +217,7 @@ final class PlainRegistration {
         long writeQueues = TopicNumbers.QUEUES_WHEN_ABSENT;
         long permission = TopicNumbers.PERMISSION_WHEN_ABSENT;
         long systemFlags = TopicNumbers.SYSTEM_FLAGS_WHEN_ABSENT;
-        fifo = false;
+        mark = null;
         if (!json.skip('{')) {
             return false;
         }
@@ -246,7 +252,7 @@ final class PlainRegistration {
             return false;
         }
         TopicNumbers numbers =
-                new TopicNumbers((int) readQueues, (int) writeQueues, (int) permission, (int) systemFlags, fifo);
+                new TopicNumbers((int) readQueues, (int) writeQueues, (int) permission, (int) systemFlags, mark);
         add(nameFrom, nameEnd, numbers);
         if (patterns.size() == PATTERNS_MAX) {
             patterns.remove(PATTERNS_MAX - 1);
@@ -256,11 +262,13 @@ final class PlainRegistration {
     }
 
     private boolean attribute() {
-        if (!json.isNamed(MESSAGE_TYPE)) {
-            return json.skipValue();
+        for (Map.Entry<String, byte[]> attribute : MARK_ATTRIBUTES.entrySet()) {
+            if (json.isNamed(attribute.getValue())) {
+                String value = json.string();
+                mark = OrderMark.after(mark, attribute.getKey(), value);
+                return value != null;
+            }
         }
-        String type = json.string();
-        fifo |= TopicAttributes.FIFO.equals(type);
-        return type != null;
+        return json.skipValue();
     }
 }

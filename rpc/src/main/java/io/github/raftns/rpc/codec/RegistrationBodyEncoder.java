@@ -1,6 +1,7 @@
 package io.github.raftns.rpc.codec;
 
 import io.github.raftns.rpc.model.EncodedBody;
+import io.github.raftns.rpc.model.OrderMark;
 import io.github.raftns.rpc.model.ReportedTopic;
 import io.github.raftns.rpc.model.TopicConfig;
 import io.github.raftns.rpc.model.TopicTable;
@@ -36,7 +37,7 @@ public final class RegistrationBodyEncoder {
             }
             first = false;
             json.key(topic.name().value());
-            writeConfig(json, topic.config(), topic.fifo());
+            writeConfig(json, topic.config(), topic.mark());
         }
         json.structure("},\"topicQueueMappingDetailMap\":{},\"topicQueueMappingInfoMap\":{");
         first = true;
@@ -54,10 +55,13 @@ public final class RegistrationBodyEncoder {
     }
 
     /** With the fields that no NameServer reads, as they are by default. */
-    private static void writeConfig(BodyText json, TopicConfig config, boolean fifo) {
-        json.structure("{\"attributes\":{")
-                .structure(fifo ? TopicAttributes.FIFO_ENTRY : "")
-                .structure("},\"order\":false,\"perm\":")
+    private static void writeConfig(BodyText json, TopicConfig config, OrderMark mark) {
+        json.structure("{\"attributes\":{");
+        if (mark != null) {
+            json.key(mark.attribute());
+            json.text(mark.name());
+        }
+        json.structure("},\"order\":false,\"perm\":")
                 .number(config.permission().bits())
                 .structure(",\"readQueueNums\":")
                 .number(config.readQueues())

@@ -2,6 +2,7 @@ package io.github.raftns.rpc.codec;
 
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonToken;
+import io.github.raftns.rpc.model.OrderMark;
 import io.github.raftns.rpc.model.TopicNumbers;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -115,7 +116,7 @@ final class RegistrationJson {
         int writeQueues = TopicNumbers.QUEUES_WHEN_ABSENT;
         int permission = TopicNumbers.PERMISSION_WHEN_ABSENT;
         int systemFlags = TopicNumbers.SYSTEM_FLAGS_WHEN_ABSENT;
-        boolean fifo = false;
+        OrderMark mark = null;
         for (String name = parser.nextFieldName(); name != null; name = parser.nextFieldName()) {
             parser.nextToken();
             switch (name) {
@@ -124,29 +125,30 @@ final class RegistrationJson {
                 case "writeQueueNums" -> writeQueues = JsonValues.integer(parser, name, writeQueues);
                 case "perm" -> permission = JsonValues.integer(parser, name, permission);
                 case "topicSysFlag" -> systemFlags = JsonValues.integer(parser, name, systemFlags);
-                case TopicAttributes.FIELD -> fifo |= attributesSayFifo();
+                case "attributes" -> mark = markAfterAttributes(mark);
                 default -> parser.skipChildren();
             }
         }
         if (topic == null) {
             table.skip(key, "its entry has no topicName");
         } else {
-            table.topic(topic, new TopicNumbers(readQueues, writeQueues, permission, systemFlags, fifo));
+            table.topic(topic, new TopicNumbers(readQueues, writeQueues, permission, systemFlags, mark));
         }
     }
 
-    private boolean attributesSayFifo() throws IOException {
+    /** Attributes that are no mark are skipped, whatever their form. */
+    private OrderMark markAfterAttributes(OrderMark known) throws IOException {
         if (parser.currentToken() != JsonToken.START_OBJECT) {
             parser.skipChildren();
-            return false;
+            return known;
         }
-        boolean fifo = false;
+        OrderMark mark = known;
         for (String name = parser.nextFieldName(); name != null; name = parser.nextFieldName()) {
             parser.nextToken();
-            fifo |= name.equals(TopicAttributes.MESSAGE_TYPE) && TopicAttributes.FIFO.equals(parser.getText());
+            mark = OrderMark.after(mark, name, parser.getText());
             parser.skipChildren();
         }
-        return fifo;
+        return mark;
     }
 
     private void mappings() throws IOException {

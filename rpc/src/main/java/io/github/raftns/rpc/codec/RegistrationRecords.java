@@ -2,6 +2,7 @@ package io.github.raftns.rpc.codec;
 
 import com.fasterxml.jackson.core.JsonParser;
 import io.github.raftns.rpc.model.DataVersion;
+import io.github.raftns.rpc.model.OrderMark;
 import io.github.raftns.rpc.model.Printable;
 import io.github.raftns.rpc.model.TopicNumbers;
 import io.netty.buffer.Unpooled;
@@ -68,7 +69,18 @@ final class RegistrationRecords {
                         number(fields.group(2), "writeQueues"),
                         number(fields.group(3), "perm"),
                         TopicNumbers.SYSTEM_FLAGS_WHEN_ABSENT,
-                        record.indexOf(TopicAttributes.FIFO_ENTRY, fields.end()) >= 0));
+                        markIn(record, fields.end())));
+    }
+
+    /** Brokers write the attributes as JSON without spaces. Returns null if none of them is a mark. */
+    private static OrderMark markIn(String record, int from) {
+        if (record.indexOf('"', from) < 0) {
+            return null;
+        }
+        return OrderMark.attributes().stream()
+                .filter(mark -> record.indexOf("\"" + mark.attribute() + "\":\"" + mark + "\"", from) >= 0)
+                .findFirst()
+                .orElse(null);
     }
 
     private static int number(String text, String what) throws BodyException {

@@ -69,7 +69,7 @@ final class TableCollector {
                 numbers.writeQueues(),
                 Permission.of(numbers.permission()),
                 numbers.systemFlags());
-        topics.add(new ReportedTopic(config, null, numbers.fifo()));
+        topics.add(new ReportedTopic(config, null, numbers.mark()));
         checkCount("topics", ++topicEntries, limits.topicsMax());
     }
 

@@ -7,6 +7,15 @@ public record BrokerAddress(String value) implements Comparable<BrokerAddress> {
         Names.check("brokerAddr", value);
     }
 
+    /**
+     * Returns its host and port. As in RocketMQ, the last colon parts them, so an IPv6 address needs no brackets.
+     *
+     * @throws IllegalArgumentException when it has no host or no valid port
+     */
+    public HostPort hostPort() {
+        return HostPort.split(value, false);
+    }
+
     @Override
     public int compareTo(BrokerAddress other) {
         return value.compareTo(other.value);

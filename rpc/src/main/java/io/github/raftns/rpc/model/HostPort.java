@@ -25,6 +25,11 @@ public record HostPort(String host, int port) {
      * @throws IllegalArgumentException with the text and the expected form
      */
     public static HostPort parse(String text) {
+        return split(text, true);
+    }
+
+    /** @param needsBrackets whether an IPv6 address without them is refused, since its last group could be taken for a port */
+    static HostPort split(String text, boolean needsBrackets) {
         int colon = text.lastIndexOf(':');
         if (colon <= 0) {
             throw new IllegalArgumentException("'" + text + "' is not host:port");
@@ -32,7 +37,7 @@ public record HostPort(String host, int port) {
         String host = text.substring(0, colon).trim();
         if (host.startsWith("[") && host.endsWith("]")) {
             host = host.substring(1, host.length() - 1);
-        } else if (host.indexOf(':') >= 0) {
+        } else if (needsBrackets && host.indexOf(':') >= 0) {
             throw new IllegalArgumentException(
                     "'" + text + "' is not host:port; write an IPv6 address as [address]:port");
         }

@@ -6,7 +6,6 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
-import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
@@ -23,7 +22,7 @@ public record OuterAddressMapping(BrokerName broker, BrokerAddress registered, H
     private static final int VIP_PORT_OFFSET = 2;
 
     private static final int HOST_LENGTH_MAX = 253;
-    private static final Pattern REGISTERED = Pattern.compile("([^\\s@/]+):(\\d{1,5})");
+    private static final Pattern REGISTERED = Pattern.compile("[^\\s@/]+:\\d{1,5}");
     private static final Pattern HOST_NAME = Pattern.compile("(?![\\d.]+$)\\w[\\w-]*(\\.\\w[\\w-]*)*\\.?");
     private static final String IPV4_NUMBER = "(25[0-5]|2[0-4]\\d|1\\d\\d|[1-9]?\\d)";
     private static final Pattern IPV4 = Pattern.compile(IPV4_NUMBER + "(\\." + IPV4_NUMBER + "){3}");
@@ -81,15 +80,16 @@ public record OuterAddressMapping(BrokerName broker, BrokerAddress registered, H
 
     /** Returns the outer address and that of its VIP channel. Other spellings of them give equal texts. */
     public List<String> takenAddresses() {
-        return takenAddresses(outer.host(), outer.port());
+        return takenAddresses(outer);
     }
 
     /** Returns the same for a broker that outer clients dial at its registered address. */
     public static List<String> takenAddresses(BrokerAddress registered) {
-        Matcher parts = REGISTERED.matcher(registered.value());
-        return parts.matches()
-                ? takenAddresses(parts.group(1).replaceAll("[\\[\\]]", ""), Integer.parseInt(parts.group(2)))
-                : List.of();
+        try {
+            return takenAddresses(registered.hostPort());
+        } catch (IllegalArgumentException cannotBeDialled) {
+            return List.of();
+        }
     }
 
     /** Says how its outer address clashes with that of another mapping. */
@@ -101,9 +101,9 @@ public record OuterAddressMapping(BrokerName broker, BrokerAddress registered, H
                         + ", and clients with the VIP channel dial a port minus 2";
     }
 
-    private static List<String> takenAddresses(String host, int port) {
-        String canonical = canonicalHost(host).orElse(host);
-        return List.of(canonical + ":" + port, canonical + ":" + (port - VIP_PORT_OFFSET));
+    private static List<String> takenAddresses(HostPort address) {
+        String canonical = canonicalHost(address.host()).orElse(address.host());
+        return List.of(canonical + ":" + address.port(), canonical + ":" + (address.port() - VIP_PORT_OFFSET));
     }
 
     /** Returns empty if the text is neither a host name nor an IP address. */

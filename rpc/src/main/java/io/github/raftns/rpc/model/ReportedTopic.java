@@ -6,14 +6,25 @@ import java.util.Objects;
  * Holds one topic as one broker reports it: its configuration and, for a static topic, its mapping.
  *
  * @param mapping null for all but static topics, and for static ones whose mapping is not said here
- * @param fifo whether it has the attribute {@code message.type=FIFO}; a cluster below feature level 4 ignores that
+ * @param mark the attribute that binds its keys to queues, or null. A cluster ignores FIFO below feature level 4, and
+ *     the others below level 5
  */
-public record ReportedTopic(TopicConfig config, TopicMapping mapping, boolean fifo) {
+public record ReportedTopic(TopicConfig config, TopicMapping mapping, OrderMark mark) {
+    /** @throws IllegalArgumentException when the mark is no attribute */
     public ReportedTopic {
         Objects.requireNonNull(config, "config");
+        if (mark != null && !mark.isAttribute()) {
+            throw new IllegalArgumentException("a broker cannot report " + mark + " for the topic " + config.topic()
+                    + "; put an item into that key-value namespace instead");
+        }
     }
 
-    /** One whose message type is not FIFO. */
+    /** One whose message type is FIFO, or one without a mark. */
+    public ReportedTopic(TopicConfig config, TopicMapping mapping, boolean fifo) {
+        this(config, mapping, fifo ? OrderMark.FIFO : null);
+    }
+
+    /** One without a mark. */
     public ReportedTopic(TopicConfig config, TopicMapping mapping) {
         this(config, mapping, false);
     }
@@ -29,7 +40,12 @@ public record ReportedTopic(TopicConfig config, TopicMapping mapping, boolean fi
     }
 
     public ReportedTopic withMapping(TopicMapping other) {
-        return new ReportedTopic(config, other, fifo);
+        return new ReportedTopic(config, other, mark);
+    }
+
+    /** Returns whether it has the attribute {@code message.type=FIFO}. */
+    public boolean fifo() {
+        return mark == OrderMark.FIFO;
     }
 
     public TopicName name() {

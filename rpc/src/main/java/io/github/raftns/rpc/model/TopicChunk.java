@@ -192,13 +192,12 @@ public final class TopicChunk {
         return withFlag(TopicRecord.PINNED, true);
     }
 
-    boolean hasFifoType() {
-        return IntStream.range(0, size())
-                .anyMatch(index -> TopicRecord.hasFlag(records, start(index), TopicRecord.FIFO));
+    boolean hasAnyFlag(int flags) {
+        return IntStream.range(0, size()).anyMatch(index -> TopicRecord.hasFlag(records, start(index), flags));
     }
 
-    TopicChunk withFifoTypeCleared() {
-        return hasFifoType() ? withFlag(TopicRecord.FIFO, false) : this;
+    TopicChunk withoutFlags(int flags) {
+        return hasAnyFlag(flags) ? withFlag(flags, false) : this;
     }
 
     private TopicChunk withFlag(int flag, boolean on) {

@@ -1,7 +1,7 @@
 package io.github.raftns.rpc.model;
 
-/** Holds the numbers of one topic as a body says them, and whether its message type is FIFO. */
-public record TopicNumbers(int readQueues, int writeQueues, int permission, int systemFlags, boolean fifo) {
+/** Holds the numbers of one topic as a body says them, and the mark in its attributes, or null. */
+public record TopicNumbers(int readQueues, int writeQueues, int permission, int systemFlags, OrderMark mark) {
     /** What stock assumes where a body says nothing. */
     public static final int QUEUES_WHEN_ABSENT = 16;
 

@@ -18,7 +18,10 @@ final class TopicRecord {
     // The bits of the byte behind the numbers.
     private static final int HAS_MAPPING = 1;
     static final int PINNED = 2;
-    static final int FIFO = 4;
+    private static final int FIFO = 4;
+    private static final int LITE = 8;
+    private static final int COMPACTION = 16;
+    private static final int MARKS = FIFO | LITE | COMPACTION;
 
     private TopicRecord() {}
 
@@ -44,7 +47,7 @@ final class TopicRecord {
         out.writeSInt32NoTag(numbers.writeQueues());
         out.writeSInt32NoTag(numbers.permission());
         out.writeSInt32NoTag(numbers.systemFlags());
-        out.writeRawByte(numbers.fifo() ? FIFO : 0);
+        out.writeRawByte(flagOf(numbers.mark()));
     }
 
     /**
@@ -62,7 +65,7 @@ final class TopicRecord {
                 return -1;
             }
         }
-        return (bytes[numbers + NUMBERS] & ~FIFO) == 0 ? numbers + NUMBERS + 1 : -1;
+        return hasOnly(bytes[numbers + NUMBERS], 0) ? numbers + NUMBERS + 1 : -1;
     }
 
     static void write(ReportedTopic topic, CodedOutputStream out) throws IOException {
@@ -72,7 +75,7 @@ final class TopicRecord {
         out.writeSInt32NoTag(config.writeQueues());
         out.writeSInt32NoTag(config.permission().bits());
         out.writeSInt32NoTag(config.systemFlags());
-        out.writeRawByte((topic.mapping() != null ? HAS_MAPPING : 0) | (topic.fifo() ? FIFO : 0));
+        out.writeRawByte((topic.mapping() != null ? HAS_MAPPING : 0) | flagOf(topic.mark()));
         if (topic.mapping() != null) {
             write(topic.mapping(), out);
         }
@@ -104,10 +107,37 @@ final class TopicRecord {
                 Permission.of(in.readSInt32()),
                 in.readSInt32());
         int flags = in.readRawByte();
-        if ((flags & ~(HAS_MAPPING | PINNED | FIFO)) != 0) {
+        if (!hasOnly(flags, HAS_MAPPING | PINNED)) {
             throw new IllegalArgumentException("topic " + config.topic() + " has the unknown flags " + flags);
         }
-        return new ReportedTopic(config, (flags & HAS_MAPPING) != 0 ? readMapping(in) : null, (flags & FIFO) != 0);
+        return new ReportedTopic(config, (flags & HAS_MAPPING) != 0 ? readMapping(in) : null, markOf(flags));
+    }
+
+    /** Returns whether the flags are at most one mark and some of the given others. */
+    private static boolean hasOnly(int flags, int others) {
+        return (flags & ~(others | MARKS)) == 0 && Integer.bitCount(flags & MARKS) <= 1;
+    }
+
+    /** Returns 0 for null. */
+    static int flagOf(OrderMark mark) {
+        if (mark == null) {
+            return 0;
+        }
+        return switch (mark) {
+            case FIFO -> FIFO;
+            case LITE -> LITE;
+            case COMPACTION -> COMPACTION;
+            case ORDER_TOPIC_CONFIG -> 0;
+        };
+    }
+
+    private static OrderMark markOf(int flags) {
+        return switch (flags & MARKS) {
+            case FIFO -> OrderMark.FIFO;
+            case LITE -> OrderMark.LITE;
+            case COMPACTION -> OrderMark.COMPACTION;
+            default -> null;
+        };
     }
 
     static boolean hasFlag(byte[] bytes, int start, int flag) {

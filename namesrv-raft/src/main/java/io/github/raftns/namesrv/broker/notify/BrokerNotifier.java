@@ -10,7 +10,6 @@ import io.github.raftns.rpc.message.IncomingResponse;
 import io.github.raftns.rpc.message.OutgoingRequest;
 import io.github.raftns.rpc.model.BrokerAddress;
 import io.github.raftns.rpc.model.BrokerName;
-import io.github.raftns.rpc.model.HostPort;
 import io.github.raftns.rpc.model.Printable;
 import io.github.raftns.rpc.time.DaemonThreads;
 import io.github.raftns.rpc.time.MonotonicClock;
@@ -147,8 +146,8 @@ public final class BrokerNotifier implements AutoCloseable {
 
     /** Sends another notice, which the broker answers, on a connection of its own. Any thread. */
     public CompletionStage<IncomingResponse> ask(BrokerAddress address, OutgoingRequest notice, Duration timeout) {
-        return CompletableFuture.completedStage(address.value())
-                .thenCompose(text -> client.connect(HostPort.parse(text), timeout))
+        return CompletableFuture.completedStage(address)
+                .thenCompose(broker -> client.connect(broker.hostPort(), timeout))
                 .thenCompose(connection ->
                         connection.send(notice, timeout).whenComplete((reply, fault) -> connection.close()));
     }

@@ -43,7 +43,7 @@ final class NotifierConnections {
     CompletionStage<NoticeResult> send(BrokerAddress to, OutgoingRequest request, long deadline) {
         HostPort address;
         try {
-            address = HostPort.parse(to.value());
+            address = to.hostPort();
         } catch (IllegalArgumentException notAnAddress) {
             return CompletableFuture.failedStage(notAnAddress);
         }

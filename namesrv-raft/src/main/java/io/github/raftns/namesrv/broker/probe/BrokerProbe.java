@@ -48,7 +48,7 @@ public final class BrokerProbe implements Prober, AutoCloseable {
     public CompletionStage<ProbeResult> ask(BrokerAddress address, Duration timeout) {
         HostPort target;
         try {
-            target = HostPort.parse(address.value());
+            target = address.hostPort();
         } catch (IllegalArgumentException notAnAddress) {
             return CompletableFuture.completedStage(ProbeResult.UNREACHABLE);
         }

@@ -1,8 +1,8 @@
 package io.github.raftns.namesrv.broker.registration;
 
 import io.github.raftns.namesrv.broker.proposal.RegistrationDifference;
-import io.github.raftns.namesrv.state.cluster.Membership;
 import io.github.raftns.namesrv.state.command.Arrival;
+import io.github.raftns.namesrv.state.command.MarkLevels;
 import io.github.raftns.namesrv.state.command.ReplicaRecord;
 import io.github.raftns.namesrv.state.command.SentAfter;
 import io.github.raftns.namesrv.state.view.RouteView;
@@ -13,6 +13,7 @@ import io.github.raftns.rpc.codec.SkippedTopic;
 import io.github.raftns.rpc.message.RegisterBrokerRequest;
 import io.github.raftns.rpc.model.LogIndex;
 import io.github.raftns.rpc.model.Registration;
+import io.github.raftns.rpc.model.TopicSet;
 import io.github.raftns.rpc.model.TopicTable;
 import java.util.Collections;
 import java.util.List;
@@ -41,16 +42,14 @@ record ParsedRegistration(PendingRegistration pending, Registration registration
     /** Returns as much of a report as the cluster can store at its feature level. */
     static Registration registrationOf(RegisterBrokerRequest request, RegistrationBody body, RouteView view) {
         TopicTable table = ChunkMappings.attach(view, request.broker().name(), body);
-        if (view.featureLevel() < Membership.FOURTH_FEATURE_LEVEL) {
-            table = new TopicTable(table.version(), table.topics().withFifoTypeCleared(), table.filterServers());
-        }
+        TopicSet storable = MarkLevels.storableAt(view.featureLevel(), table.topics());
         return new Registration(
                 request.broker(),
                 request.haServerAddress(),
                 request.heartbeatTimeoutMillis(),
                 request.actingMaster(),
                 request.zone(),
-                table);
+                new TopicTable(table.version(), storable, table.filterServers()));
     }
 
     /** Returns what the registration would change in this view. */

@@ -138,6 +138,9 @@ final class StoredFields {
             if (topic.fifo()) {
                 fields.put("fifo", true);
             }
+            if (topic.mark() != null) {
+                fields.put("orderMark", topic.mark().name());
+            }
             if (!unpinned.contains(topic.name())) {
                 fields.put("marked", true);
             }

@@ -30,8 +30,11 @@ public record Membership(long revision, int featureLevel, boolean established, L
      */
     public static final int FOURTH_FEATURE_LEVEL = 4;
 
+    /** From this level on, the state also holds which topics have the message type LITE, or are compacted. */
+    public static final int FIFTH_FEATURE_LEVEL = 5;
+
     /** The newest feature level that this release can run. */
-    public static final int NEWEST_FEATURE_LEVEL = FOURTH_FEATURE_LEVEL;
+    public static final int NEWEST_FEATURE_LEVEL = FIFTH_FEATURE_LEVEL;
 
     /** Stands for the membership of a node that has not received any state yet. */
     public static final Membership NONE = new Membership(0, 0, false, List.of());

@@ -13,7 +13,7 @@ import java.util.TreeMap;
 
 /**
  * Puts a topic on broker names that have replicas, without a registration ({@code REGISTER_TOPIC_IN_NAMESRV}, code
- * 217): on all of them or, when one is not registered, on none. The mapping and the message type that a broker name
+ * 217): on all of them or, when one is not registered, on none. The mapping and the order mark that a broker name
  * reports of the topic stay, since this request has neither. A tombstone goes.
  *
  * @param queues what each broker name holds of the topic, each of them under the topic's own name; sorted, unmodifiable
@@ -43,7 +43,7 @@ public record PutTopic(TopicName topic, SortedMap<BrokerName, TopicConfig> queue
      * @param known what that name has of the topic now, or null
      */
     public TopicSet on(BrokerName broker, ReportedTopic known) {
-        TopicSet one = TopicSet.of(new ReportedTopic(queues.get(broker), null, known != null && known.fifo()));
+        TopicSet one = TopicSet.of(new ReportedTopic(queues.get(broker), null, known == null ? null : known.mark()));
         return pinned ? one.pinned() : one;
     }
 

@@ -1,6 +1,5 @@
 package io.github.raftns.namesrv.state.command;
 
-import io.github.raftns.namesrv.state.cluster.Membership;
 import io.github.raftns.rpc.model.LogIndex;
 import io.github.raftns.rpc.model.Registration;
 import java.util.Objects;
@@ -60,8 +59,6 @@ public record RegisterBroker(
     }
 
     static int levelOf(Registration registration) {
-        return registration.table().topics().hasFifoType()
-                ? Membership.FOURTH_FEATURE_LEVEL
-                : Membership.FIRST_FEATURE_LEVEL;
+        return MarkLevels.requiredBy(registration.table().topics());
     }
 }

@@ -5,6 +5,7 @@ import io.github.raftns.rpc.message.RouteQueues;
 import io.github.raftns.rpc.message.TopicRoute;
 import io.github.raftns.rpc.model.BrokerAddress;
 import io.github.raftns.rpc.model.BrokerName;
+import io.github.raftns.rpc.model.OrderMark;
 import io.github.raftns.rpc.model.Permission;
 import io.github.raftns.rpc.model.ReportedTopic;
 import io.github.raftns.rpc.model.StockQueueOrder;
@@ -13,6 +14,8 @@ import io.github.raftns.rpc.model.TopicMapping;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Predicate;
@@ -80,6 +83,16 @@ final class RouteAssembly {
         }
         String order = options.order() == null ? null : options.order().text();
         return options.addresses().applyTo(new TopicRoute(groups, queues, filterServers, mappings, order));
+    }
+
+    /** The report of one broker name is enough to mark a topic. */
+    static Optional<OrderMark> orderMark(List<TopicReport> reports, RouteOptions options) {
+        return options.hasOrderItem()
+                ? Optional.of(OrderMark.ORDER_TOPIC_CONFIG)
+                : reports.stream()
+                        .map(report -> report.topic().mark())
+                        .filter(Objects::nonNull)
+                        .min(Comparator.naturalOrder());
     }
 
     private static boolean hasWritableMaster(

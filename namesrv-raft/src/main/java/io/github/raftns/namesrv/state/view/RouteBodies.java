@@ -4,6 +4,7 @@ import io.github.raftns.rpc.codec.BodyDialect;
 import io.github.raftns.rpc.codec.RouteBody;
 import io.github.raftns.rpc.message.TopicRoute;
 import io.github.raftns.rpc.model.EncodedBody;
+import io.github.raftns.rpc.model.OrderMark;
 import io.github.raftns.rpc.model.TopicName;
 import java.util.Collections;
 import java.util.List;
@@ -48,7 +49,7 @@ final class RouteBodies {
                 .map(report -> view.listed(report.broker(), topic))
                 .toArray(BrokerGroupSummary[]::new);
         this.options = view.configuration().routeOptions(topic, addresses);
-        this.orderMark = OrderMark.of(reports, options);
+        this.orderMark = RouteAssembly.orderMark(reports, options);
         this.basis = view.routeBasis();
     }
 

@@ -93,6 +93,16 @@ class BrokerNotifierIT {
     }
 
     @Test
+    void anIpv6AddressNeedsNoBrackets() throws IOException {
+        try (ListeningBroker broker = ListeningBroker.onIpv6()) {
+            come(9, broker.address());
+            come(8, "127.0.0.1:1");
+
+            assertThat(broker.next()).contains("\"minBrokerId\":\"8\"");
+        }
+    }
+
+    @Test
     void aBrokerThatDisconnectsIsDialledAnew() throws IOException {
         try (ListeningBroker broker = new ListeningBroker()) {
             come(9, broker.address());

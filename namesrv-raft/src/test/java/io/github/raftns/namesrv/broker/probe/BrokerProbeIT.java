@@ -90,6 +90,15 @@ class BrokerProbeIT {
     }
 
     @Test
+    void anIpv6AddressNeedsNoBrackets() throws IOException {
+        try (ListeningBroker other = ListeningBroker.onIpv6()) {
+            other.answering(true);
+
+            assertThat(result(ask(other.address(), TIMEOUT))).isEqualTo(ProbeResult.ANSWERED);
+        }
+    }
+
+    @Test
     void aProbeOnANewConnectionNeitherUsesNorClosesTheKeptOne() {
         broker.answering(true);
         assertThat(result(ask())).isEqualTo(ProbeResult.ANSWERED);

@@ -30,7 +30,7 @@ import org.junit.jupiter.params.provider.CsvSource;
  * envelopes.
  */
 @ParameterizedClass(name = "{0}")
-@CsvSource({"0.2.0, 1, 11", "0.3.0, 2, 15", "0.4.0, 3, 20"})
+@CsvSource({"0.2.0, 1, 11", "0.3.0, 2, 15", "0.4.0, 3, 20", "0.5.0, 4, 22"})
 class ReleasedMessagesTest {
     private final Properties released = new Properties();
     private final int featureLevel;
@@ -106,6 +106,16 @@ class ReleasedMessagesTest {
                 .isEqualTo(SampleMessages.REPLY_WITH_LAG);
         assertThat(FailoverCall.parseFrom(content("failover-senders-query"))).isEqualTo(SampleMessages.SENDERS_QUERY);
         assertThat(FailoverAnswer.parseFrom(content("failover-senders-reply"))).isEqualTo(SampleMessages.SENDERS_REPLY);
+    }
+
+    @Test
+    void theHistoryOfAReplicaIsReadAsAFormerReleaseWroteIt() throws CodecException, IOException {
+        assumeTrue(featureLevel >= 4);
+
+        assertThat(FailoverAnswer.parseFrom(content("failover-reply-with-shrunk-log")))
+                .isEqualTo(SampleMessages.REPLY_WITH_SHRUNK_LOG);
+        assertThat(FailoverAnswer.parseFrom(content("failover-query-reply-with-history")))
+                .isEqualTo(SampleMessages.QUERY_REPLY_WITH_HISTORY);
     }
 
     @Test

@@ -182,6 +182,24 @@ final class SampleMessages {
             .setKnowsSenders(true)
             .build();
 
+    // The following messages have the fields that 0.5.0 added.
+
+    static final FailoverAnswer REPLY_WITH_SHRUNK_LOG = FailoverAnswer.newBuilder()
+            .setReply(FailoverReply.newBuilder()
+                    .addGroups(GROUP.toBuilder()
+                            .setReplicas(0, GROUP.getReplicas(0).toBuilder().setLogShrunk(true))))
+            .build();
+    static final FailoverAnswer QUERY_REPLY_WITH_HISTORY = FailoverAnswer.newBuilder()
+            .addHeard(FAILOVER_QUERY_REPLY.getHeard(0).toBuilder()
+                    .setGapMillis(1_000)
+                    .setLogHasGrown(true)
+                    .setIdleUnregisteredMillis(70)
+                    .setReachedInEpoch(2)
+                    .setReachedOffset(8)
+                    .setTruncatedFromOffset(9))
+            .addAddressesWithoutRole("127.0.0.1:10921")
+            .build();
+
     private SampleMessages() {}
 
     public static void main(String[] args) throws CodecException {
@@ -234,6 +252,8 @@ final class SampleMessages {
         all.put("failover-reply-with-lag", new FailoverCallReply("", REPLY_WITH_LAG.toByteArray()));
         all.put("failover-senders-query", new FailoverCallRequest(HISTORY, SENDERS_QUERY.toByteArray()));
         all.put("failover-senders-reply", new FailoverCallReply("", SENDERS_REPLY.toByteArray()));
+        all.put("failover-reply-with-shrunk-log", new FailoverCallReply("", REPLY_WITH_SHRUNK_LOG.toByteArray()));
+        all.put("failover-query-reply-with-history", new FailoverCallReply("", QUERY_REPLY_WITH_HISTORY.toByteArray()));
         return all;
     }
 

@@ -4,6 +4,9 @@ import io.github.raftns.namesrv.state.cluster.Membership;
 import io.github.raftns.namesrv.state.command.BrokerProcess;
 import io.github.raftns.namesrv.state.command.ChangeFailoverGroup;
 import io.github.raftns.namesrv.state.command.ChangeMembership;
+import io.github.raftns.namesrv.state.command.ChangePermission;
+import io.github.raftns.namesrv.state.command.ChangeSettings;
+import io.github.raftns.namesrv.state.command.ClusterSetting;
 import io.github.raftns.namesrv.state.command.Command;
 import io.github.raftns.namesrv.state.command.CommandCodec;
 import io.github.raftns.namesrv.state.command.DeleteTopic;
@@ -25,18 +28,22 @@ import io.github.raftns.namesrv.state.command.RegisterBroker;
 import io.github.raftns.namesrv.state.command.ReplicaRecord;
 import io.github.raftns.namesrv.state.command.SentAfter;
 import io.github.raftns.namesrv.state.command.SessionRecord;
-import io.github.raftns.namesrv.state.command.StateDigest;
+import io.github.raftns.namesrv.state.command.UnfenceBroker;
 import io.github.raftns.namesrv.state.command.UnregisterBroker;
+import io.github.raftns.namesrv.state.view.RouteViewHolder;
 import io.github.raftns.namesrv.testing.Memberships;
 import io.github.raftns.rpc.model.BrokerAddress;
 import io.github.raftns.rpc.model.BrokerIdentity;
 import io.github.raftns.rpc.model.BrokerKey;
 import io.github.raftns.rpc.model.BrokerName;
 import io.github.raftns.rpc.model.DataVersion;
+import io.github.raftns.rpc.model.Epoch;
 import io.github.raftns.rpc.model.KvKey;
 import io.github.raftns.rpc.model.KvNamespace;
 import io.github.raftns.rpc.model.KvValue;
 import io.github.raftns.rpc.model.LogIndex;
+import io.github.raftns.rpc.model.OuterAddressMapping;
+import io.github.raftns.rpc.model.ReportedTopic;
 import io.github.raftns.rpc.model.Term;
 import io.github.raftns.rpc.model.TopicName;
 import io.github.raftns.store.memory.MemoryStore;
@@ -49,7 +56,9 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.Map;
 import java.util.Random;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Stream;
 import java.util.zip.GZIPOutputStream;
@@ -71,6 +80,7 @@ final class LogRecorder {
 
     private final List<String> lines = new ArrayList<>();
     private Node node;
+    private RouteViewHolder views;
 
     private LogRecorder() {}
 
@@ -82,6 +92,7 @@ final class LogRecorder {
             }
         });
         recorder.recordPurges();
+        recorder.recordRoutes();
         recorder.recordLimits();
         try (OutputStream file = new GZIPOutputStream(Files.newOutputStream(Path.of(args[0])))) {
             file.write(String.join("\n", recorder.lines).getBytes(StandardCharsets.US_ASCII));
@@ -89,7 +100,7 @@ final class LogRecorder {
     }
 
     private void recordRandomLog() {
-        node = new Node(new MemoryStore());
+        startLog();
         RandomGenerator<SmallWorld.Move> moves = SmallWorld.moves().generator(1_000);
         Membership first = Membership.NONE.withFeatureLevel(Membership.NEWEST_FEATURE_LEVEL);
         append(new ChangeMembership(first));
@@ -182,7 +193,7 @@ final class LogRecorder {
 
     /** Purges both kinds of row, after attempts that a replica or another revision refuses. */
     private void recordPurges() {
-        node = new Node(new MemoryStore());
+        startLog();
         append(new ChangeMembership(Membership.NONE.withFeatureLevel(Membership.NEWEST_FEATURE_LEVEL)));
         BrokerIdentity broker = SmallWorld.identity("c", "a", 0, "h0");
         append(SmallWorld.whole(SmallWorld.registration(broker, SmallWorld.version(1), SmallWorld.topic("t", 4))));
@@ -207,9 +218,48 @@ final class LogRecorder {
         append(new PurgeRows(broker.name(), PurgeRows.Kind.FAILOVER_GROUP, 2));
     }
 
+    /** Takes two brokers through a fence and a drain, with each kind of topic and setting on which a route depends. */
+    private void recordRoutes() {
+        startLog();
+        append(new ChangeMembership(Membership.NONE.withFeatureLevel(Membership.NEWEST_FEATURE_LEVEL)));
+        BrokerIdentity healthy = SmallWorld.identity("c", "broker-a", 0, "h0:1");
+        BrokerIdentity silent = SmallWorld.identity("c", "broker-b", 0, "h1:1");
+        ReportedTopic[] topics = {
+            SmallWorld.topic("unmarked", 4),
+            SmallWorld.topic("item", 4),
+            new ReportedTopic(SmallWorld.topic("fifo", 4).config(), null, true)
+        };
+        append(SmallWorld.whole(SmallWorld.registration(healthy, SmallWorld.version(1), topics)));
+        append(SmallWorld.whole(SmallWorld.registration(silent, SmallWorld.version(1), topics)));
+        append(new PutKv(
+                new KvKey(new KvNamespace("ORDER_TOPIC_CONFIG"), "item"), new KvValue("broker-a:4;broker-b:4")));
+        append(new PutKv(new KvKey(OuterAddressMapping.NAMESPACE, "broker-b@h1:1"), new KvValue("outer:30911")));
+        Epoch epoch = node.base(silent.key()).epoch();
+        append(new FenceBroker(silent.key(), epoch, node.term(), FenceCause.MERELY_SILENT, 8, null));
+        append(SmallWorld.whole(SmallWorld.registration(
+                SmallWorld.identity("c", "broker-b", 1, "h2:1"),
+                SmallWorld.version(1),
+                SmallWorld.topic("of-the-slave", 4))));
+        for (ClusterSetting setting : List.of(
+                ClusterSetting.STOCK_QUEUE_ORDER,
+                ClusterSetting.ORDER_MESSAGE_ENABLE,
+                ClusterSetting.SUPPORT_ACTING_MASTER)) {
+            append(new ChangeSettings(new TreeMap<>(Map.of(setting, true)), false));
+        }
+        append(new ChangePermission(healthy.name(), false, 9));
+        append(new ChangePermission(healthy.name(), true, 9));
+        append(new FenceBroker(silent.key(), epoch, node.term(), FenceCause.SEEMS_GONE, 10, null));
+        append(new UnfenceBroker(silent.key(), epoch, node.term()));
+    }
+
+    private void startLog() {
+        node = new Node(new MemoryStore());
+        views = new RouteViewHolder();
+    }
+
     /** Fills the key-value rows and the sessions until they refuse, since their limits are part of the format. */
     private void recordLimits() {
-        node = new Node(new MemoryStore());
+        startLog();
         KvValue longest = new KvValue("v".repeat(KvValue.LENGTH_MAX));
         for (int item = 0; item <= KvRows.BYTES_MAX / KvValue.LENGTH_MAX; item++) {
             append(new PutKv(new KvKey(new KvNamespace("n"), "k" + item), longest));
@@ -225,9 +275,11 @@ final class LogRecorder {
         byte[] entry = OriginCodec.append(CommandCodec.encode(command), origin);
         Batch batch = node.machine().begin();
         Outcome outcome = batch.apply(index, node.term(), CommandCodec.decode(ByteBuffer.wrap(entry)));
-        StateDigest digest = batch.commit().applied().digest();
+        AppliedBatch applied = batch.commit();
+        views.publish(applied.applied(), applied.changes());
         HexFormat hex = HexFormat.of();
         lines.add(index.value() + " " + node.term().number() + " " + hex.formatHex(entry) + " "
-                + hex.formatHex(OutcomeCodec.encode(outcome)) + " " + digest);
+                + hex.formatHex(OutcomeCodec.encode(outcome)) + " "
+                + applied.applied().digest() + " " + RouteChecksum.of(views.view()));
     }
 }

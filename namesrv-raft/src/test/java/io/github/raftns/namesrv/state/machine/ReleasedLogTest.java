@@ -7,6 +7,7 @@ import io.github.raftns.namesrv.state.command.CommandEntry;
 import io.github.raftns.namesrv.state.command.OriginCodec;
 import io.github.raftns.namesrv.state.command.Outcome;
 import io.github.raftns.namesrv.state.command.OutcomeCodec;
+import io.github.raftns.namesrv.state.view.RouteViewHolder;
 import io.github.raftns.rpc.model.LogIndex;
 import io.github.raftns.rpc.model.Term;
 import io.github.raftns.store.memory.MemoryStore;
@@ -17,6 +18,8 @@ import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
 import java.util.zip.GZIPInputStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedClass;
@@ -27,7 +30,7 @@ import org.junit.jupiter.params.provider.CsvSource;
  * one cluster: express the new rule as a new command or field of a higher feature level, and leave the file as it is.
  */
 @ParameterizedClass(name = "{0}")
-@CsvSource({"0.2.0, 1, 18", "0.3.0, 2, 19", "0.4.0, 3, 20"})
+@CsvSource({"0.2.0, 1, 18", "0.3.0, 2, 19", "0.4.0, 3, 20", "0.5.0, 4, 20"})
 class ReleasedLogTest {
     private static final HexFormat HEX = HexFormat.of();
 
@@ -41,7 +44,9 @@ class ReleasedLogTest {
         this.commands = commands;
     }
 
-    private record Recorded(LogIndex index, Term term, String hex, Outcome outcome, String digest) {
+    /** @param routes the {@link RouteChecksum}, which is recorded from 0.5.0 on */
+    private record Recorded(
+            LogIndex index, Term term, String hex, Outcome outcome, String digest, Optional<String> routes) {
         static Recorded parse(String line) {
             String[] words = line.split(" ", -1);
             return new Recorded(
@@ -49,7 +54,8 @@ class ReleasedLogTest {
                     new Term(Long.parseLong(words[1])),
                     words[2],
                     OutcomeCodec.decode(ByteBuffer.wrap(HEX.parseHex(words[3]))),
-                    words[4]);
+                    words[4],
+                    Stream.of(words).skip(5).findFirst());
         }
 
         CommandEntry content() {
@@ -58,11 +64,13 @@ class ReleasedLogTest {
     }
 
     @Test
-    void everyEntryGivesTheOutcomeAndTheDigestOfTheRelease() {
+    void everyEntryGivesTheOutcomeTheDigestAndTheRoutesOfTheRelease() {
         StateMachine machine = null;
+        RouteViewHolder views = null;
         for (Recorded entry : entries) {
             if (entry.index().value() == 1) {
                 machine = new StateMachine(new MemoryStore());
+                views = new RouteViewHolder();
             }
             CommandEntry content = entry.content();
             Batch batch = machine.begin();
@@ -70,9 +78,16 @@ class ReleasedLogTest {
             assertThat(batch.apply(entry.index(), entry.term(), content))
                     .as("the outcome of entry %s, %s", entry.index(), content)
                     .isEqualTo(entry.outcome());
-            assertThat(batch.commit().applied().digest())
+            AppliedBatch applied = batch.commit();
+            assertThat(applied.applied().digest())
                     .as("the digest after entry %s, %s", entry.index(), content)
                     .hasToString(entry.digest());
+            if (entry.routes().isPresent()) {
+                views.publish(applied.applied(), applied.changes());
+                assertThat(RouteChecksum.of(views.view()))
+                        .as("the routes after entry %s, %s", entry.index(), content)
+                        .isEqualTo(entry.routes().get());
+            }
         }
     }
 

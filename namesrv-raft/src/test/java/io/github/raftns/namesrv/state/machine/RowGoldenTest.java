@@ -27,6 +27,7 @@ import io.github.raftns.rpc.model.KvKey;
 import io.github.raftns.rpc.model.KvNamespace;
 import io.github.raftns.rpc.model.KvValue;
 import io.github.raftns.rpc.model.LogIndex;
+import io.github.raftns.rpc.model.OrderMark;
 import io.github.raftns.rpc.model.ReportedTopic;
 import io.github.raftns.rpc.model.SessionId;
 import io.github.raftns.rpc.model.Term;
@@ -114,9 +115,19 @@ class RowGoldenTest {
                 .chunks()
                 .get(0);
         rows.put("row-2-topics", new RouteChange.TopicsReplaced(BROKER, chunk.bucket(), chunk));
-        TopicChunk fifo = TopicSet.of(new ReportedTopic(SmallWorld.topic("T", 8).config(), null, true))
-                .chunk(chunk.bucket());
-        rows.put("row-4-topics-fifo", new RouteChange.TopicsReplaced(BROKER, fifo.bucket(), fifo));
+        Map.of(
+                        "row-4-topics-fifo",
+                        OrderMark.FIFO,
+                        "row-5-topics-lite",
+                        OrderMark.LITE,
+                        "row-5-topics-compaction",
+                        OrderMark.COMPACTION)
+                .forEach((name, mark) -> {
+                    TopicChunk marked = TopicSet.of(
+                                    new ReportedTopic(SmallWorld.topic("T", 8).config(), null, mark))
+                            .chunk(chunk.bucket());
+                    rows.put(name, new RouteChange.TopicsReplaced(BROKER, marked.bucket(), marked));
+                });
         rows.put(
                 "row-1-tombstone",
                 new RouteChange.TombstonePut(

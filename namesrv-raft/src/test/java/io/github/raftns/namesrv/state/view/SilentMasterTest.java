@@ -18,6 +18,7 @@ import io.github.raftns.rpc.model.ClusterName;
 import io.github.raftns.rpc.model.DataVersion;
 import io.github.raftns.rpc.model.EncodedBody;
 import io.github.raftns.rpc.model.LogIndex;
+import io.github.raftns.rpc.model.OrderMark;
 import io.github.raftns.rpc.model.ReportedTopic;
 import io.github.raftns.rpc.model.TopicName;
 import io.github.raftns.rpc.model.TopicSet;
@@ -86,12 +87,12 @@ class SilentMasterTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"a", "b"})
-    void aTopicThatAnyBrokerReportsAsFifoKeepsItsWritePermissionUntilADrain(String reporter) {
+    @CsvSource({"a, FIFO", "b, FIFO", "a, LITE", "b, LITE", "a, COMPACTION", "b, COMPACTION"})
+    void aTopicThatAnyBrokerReportsWithAMarkKeepsItsWritePermissionUntilADrain(String reporter, OrderMark mark) {
         addOtherBroker();
-        ReportedTopic fifo = new ReportedTopic(views.view().topic(B, ORDERS).config(), null, true);
+        ReportedTopic marked = new ReportedTopic(views.view().topic(B, ORDERS).config(), null, mark);
 
-        apply(Rows.topics(reporter, TopicSet.of(fifo)).toArray(RouteChange[]::new));
+        apply(Rows.topics(reporter, TopicSet.of(marked)).toArray(RouteChange[]::new));
         assertThat(permissionOfB(null)).isEqualTo(READ_WRITE);
         apply(Rows.group("b", "CL", 2, true));
         assertThat(permissionOfB(null)).isEqualTo(READ);
