@@ -78,6 +78,7 @@ class NsRouteIT {
             // the search for nodes takes its whole timeout, since fake nodes do not stamp their responses
             Waits.withGrowingTimeout(millis -> {
                 Ns ns = Ns.run("route", "T", "--json", "--timeout", millis + "ms", "--address", page.url());
+                Waits.repeatIf(ns.err().matches("(?is).*(within \\d+ ms|timed out|in time).*"), ns);
                 assertThat(ns.err()).isEmpty();
                 assertThat(ns.lines()).containsExactly(ROUTE);
             });

@@ -109,6 +109,12 @@ class NsStatusIT {
 
         Waits.withGrowingTimeout(millis -> {
             Ns ns = Ns.ask(cluster.all(), "status", "--timeout", millis + "ms");
+            Waits.repeatIf(
+                    ns.lines().stream()
+                                    .filter(line -> line.contains("no answer within"))
+                                    .count()
+                            > 1,
+                    ns);
 
             assertThat(ns.code()).isEqualTo(1);
             assertThat(ns.out()).contains("no answer within " + millis + " ms");

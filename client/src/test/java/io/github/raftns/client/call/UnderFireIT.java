@@ -1,7 +1,6 @@
 package io.github.raftns.client.call;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatCode;
 
 import io.github.raftns.client.ClientOptions;
 import io.github.raftns.client.NameServerClient;
@@ -101,20 +100,30 @@ class UnderFireIT {
         ClientOptions options = ClientOptions.of(leader.node.address + ";" + follower.node.address)
                 .withTimeout(timeout);
         try (NameServerClient client = NameServerClient.start(options)) {
-            assertThatCode(() -> client.putKv("n", "k", "first")).doesNotThrowAnyException();
+            awaitSuccess(CompletableFuture.runAsync(() -> client.putKv("n", "k", "first")));
             Waits.await()
                     .until(() -> client.cluster().nodes().stream()
                             .anyMatch(node -> node.address().equals(follower.node.address)
                                     && !node.standing().isBetterThan(Standing.SILENT)));
 
             leader.node.holding = true;
-            Future<?> write = CompletableFuture.runAsync(() -> client.putKv("n", "k", "second"));
+            CompletableFuture<Void> write = CompletableFuture.runAsync(() -> client.putKv("n", "k", "second"));
             Waits.await().until(() -> leader.node.ignored.get() > 0 || write.isDone());
             follower.restart();
 
-            assertThat(write).succeedsWithin(Waits.LIMIT);
+            awaitSuccess(write);
             assertThat(sessions.applied).containsExactly("first", "second");
         }
+    }
+
+    private static void awaitSuccess(CompletableFuture<Void> write) {
+        Throwable fault = write.handle((done, thrown) -> thrown == null ? null : thrown.getCause())
+                .join();
+        Waits.repeatIf(
+                fault instanceof NameServerException failure
+                        && failure.reason() == NameServerException.Reason.NO_ANSWER,
+                fault);
+        assertThat(fault).isNull();
     }
 
     private static String work(

@@ -21,7 +21,7 @@ public final class Waits {
     }
 
     /**
-     * Runs a check in which one timeout must fire for some requests and not for others. While it fails, it is repeated
+     * Runs a check in which one timeout must fire for some requests and not for others. Only {@link #repeatIf} repeats it,
      * with twice the timeout, so a loaded machine makes it slower but not wrong.
      *
      * @param check takes the timeout in milliseconds
@@ -31,11 +31,26 @@ public final class Waits {
             try {
                 check.accept(millis);
                 return;
-            } catch (AssertionError failed) {
+            } catch (TimedOut tooShort) {
                 if (millis * 4 > LIMIT.toMillis()) {
-                    throw failed;
+                    throw tooShort;
                 }
             }
+        }
+    }
+
+    /** Ends a run of {@link #withGrowingTimeout} if a request has timed out that should not have. */
+    public static void repeatIf(boolean timedOut, Object evidence) {
+        if (timedOut) {
+            throw new TimedOut(evidence);
+        }
+    }
+
+    private static final class TimedOut extends AssertionError {
+        private static final long serialVersionUID = 1L;
+
+        TimedOut(Object evidence) {
+            super("a request has timed out: " + evidence);
         }
     }
 }
