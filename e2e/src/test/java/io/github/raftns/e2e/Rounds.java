@@ -46,10 +46,8 @@ public final class Rounds {
                 .flatMap(round -> eldestVersion().stream().map(version -> Arguments.of(version, round)));
     }
 
-    /** Checks a promised time in the long form alone, which has the machine to itself. */
-    public static void assertInLongForm(String what, Duration measured, Duration promised) {
-        if (TestJvm.isFullForm()) {
-            assertThat(measured).as(what).isLessThanOrEqualTo(promised);
-        }
+    /** Checks a promised time. The short form shares the machine with other tests, and allows three times as long. */
+    public static void assertWithinPromise(String what, Duration measured, Duration promised) {
+        assertThat(measured).as(what).isLessThanOrEqualTo(promised.multipliedBy(TestJvm.isFullForm() ? 1 : 3));
     }
 }

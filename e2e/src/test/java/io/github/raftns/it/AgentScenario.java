@@ -3,18 +3,17 @@ package io.github.raftns.it;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.github.raftns.lab.comparison.Traffic;
 import io.github.raftns.lab.process.Lab;
 import io.github.raftns.lab.rocketmq.ApplicationSpec;
 import io.github.raftns.lab.rocketmq.Receipt;
 import io.github.raftns.lab.rocketmq.Send;
 import io.github.raftns.lab.rocketmq.StockApplication;
 import java.time.Duration;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Holds the waits that the tests with a {@link StockApplication} share. */
@@ -26,9 +25,6 @@ public final class AgentScenario {
 
     /** The agent promises to leave a silent NameServer within this time. */
     public static final Duration MOVE_TIME = Duration.ofSeconds(3);
-
-    /** A broker may hold a pull for 5 s too long. A consumer that waits for its own timer or timeout needs 20 s or more. */
-    private static final Duration READ_DELAY_MAX = Duration.ofSeconds(10);
 
     private static final Duration POLL = Duration.ofMillis(100);
 
@@ -73,15 +69,16 @@ public final class AgentScenario {
         List<Send> sends = acknowledged(producer);
         awaitState(consumer, "all messages", () -> {
             SendClock clock = new SendClock(producer);
-            Map<String, Long> readAt = firstReads(consumer);
+            Map<String, Receipt> read = Traffic.of(producer, consumer).firstReads();
             for (Send send : sends) {
                 long delay = clock.millisBetween(
-                        Math.max(send.endMillis(), readableMillis), readAt.getOrDefault(send.id(), Long.MAX_VALUE));
-                if (delay > READ_DELAY_MAX.toMillis()) {
+                        Math.max(send.endMillis(), readableMillis),
+                        read.containsKey(send.id()) ? read.get(send.id()).millis() : Long.MAX_VALUE);
+                if (delay > Traffic.LATE_AFTER.toMillis()) {
                     throw new IllegalStateException(send + " was unread for " + delay + " ms by " + consumer.child());
                 }
             }
-            return sends.stream().map(Send::id).allMatch(readAt::containsKey);
+            return sends.stream().map(Send::id).allMatch(read::containsKey);
         });
     }
 
@@ -90,25 +87,18 @@ public final class AgentScenario {
      * can count a consumer twice for two minutes, with or without the agent.
      */
     public static void awaitNothingLost(StockApplication producer, StockApplication... consumers) {
-        Set<String> missing =
-                acknowledged(producer).stream().map(Send::id).collect(Collectors.toCollection(HashSet::new));
-        await().atMost(TIMEOUT.multipliedBy(2)).pollInterval(POLL).untilAsserted(() -> {
-            Stream.of(consumers)
-                    .forEach(consumer -> missing.removeAll(firstReads(consumer).keySet()));
-            assertThat(missing)
-                    .as("unconsumed messages of %s", producer.child())
-                    .isEmpty();
-        });
-    }
-
-    /** Returns when the consumer first got each message, by its id. */
-    public static Map<String, Long> firstReads(StockApplication consumer) {
-        return consumer.receipts().stream().collect(Collectors.toMap(Receipt::id, Receipt::millis, Math::min));
+        Set<Send> sends = Set.copyOf(acknowledged(producer));
+        await().atMost(TIMEOUT.multipliedBy(2))
+                .pollInterval(POLL)
+                .untilAsserted(() -> assertThat(Traffic.of(producer, consumers)
+                                .where(sends::contains)
+                                .lost())
+                        .as("unconsumed messages of %s", producer.child())
+                        .isEmpty());
     }
 
     private static List<Send> acknowledged(StockApplication producer) {
-        List<Send> sends =
-                producer.sends().stream().filter(send -> !send.failed()).toList();
+        List<Send> sends = Traffic.of(producer).acknowledged();
         assertThat(sends).isNotEmpty();
         return sends;
     }

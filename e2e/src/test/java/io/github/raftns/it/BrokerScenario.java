@@ -39,11 +39,7 @@ public final class BrokerScenario {
 
     /** Waits until a broker that was just started is known to every node, and returns it. */
     public static StockBroker awaitRegistered(StockBroker broker, RaftnsCluster cluster) throws InterruptedException {
-        broker.awaitReady();
-        for (RaftnsNode node : cluster.nodes()) {
-            broker.awaitKnownTo(node.address());
-        }
-        return broker;
+        return broker.awaitRegistered(cluster.addresses());
     }
 
     /** Creates a topic with a request to the broker, which saves starting {@code mqadmin}. */
@@ -65,8 +61,7 @@ public final class BrokerScenario {
             throws IOException {
         int permission = readable ? UpdateTopicRequest.READ_AND_WRITE : UpdateTopicRequest.WRITE_ONLY;
         Map<String, String> fields = UpdateTopicRequest.fields(topic, 4, permission, attributes);
-        RawResponse response = RawClient.ask(broker.address(), UpdateTopicRequest.CODE, fields, ASK_TIMEOUT);
-        assertThat(response.code()).as("%s", response).isZero();
+        RawClient.require(broker.address(), UpdateTopicRequest.CODE, fields);
     }
 
     /** Describes an application without the agent that soon notices whatever happens to its NameServers. */

@@ -4,6 +4,7 @@ import static io.github.raftns.it.AgentScenario.TIMEOUT;
 import static io.github.raftns.it.AgentScenario.awaitAllConsumed;
 import static io.github.raftns.it.AgentScenario.awaitLeft;
 import static io.github.raftns.it.AgentScenario.awaitSendsTo;
+import static io.github.raftns.it.AgentScenario.sendsSince;
 import static io.github.raftns.it.AgentScenario.startReady;
 import static io.github.raftns.it.BrokerScenario.NODES;
 import static io.github.raftns.it.BrokerScenario.TOPIC;
@@ -24,13 +25,14 @@ import io.github.raftns.lab.process.Lab;
 import io.github.raftns.lab.rocketmq.ApplicationSpec;
 import io.github.raftns.lab.rocketmq.ConsumeMode;
 import io.github.raftns.lab.rocketmq.RocketmqVersion;
+import io.github.raftns.lab.rocketmq.Send;
 import io.github.raftns.lab.rocketmq.SendMode;
 import io.github.raftns.lab.rocketmq.StockApplication;
 import io.github.raftns.lab.rocketmq.StockBroker;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.regex.Pattern;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -45,9 +47,10 @@ final class LeaderKillIT {
 
     private static final int PER_SECOND = 20;
 
-    /** How a send fails when a busy machine keeps the broker from answering in time. */
-    private static final Pattern SLOW_BROKER =
-            Pattern.compile("RemotingTooMuchRequestException|RemotingTimeoutException|broker busy|system busy");
+    private static final String TIMED_TOPIC = "SentDirectly";
+
+    @AutoClose
+    private DirectSends direct;
 
     @Test
     void messagesFlowAndRoutesChangeWhileTheLeaderIsKilledAndComesBack() throws Exception {
@@ -55,15 +58,16 @@ final class LeaderKillIT {
             RaftnsCluster cluster =
                     RaftnsCluster.start(lab, NODES, new ReadyzLeaderLookup(), Map.of("raft.electionTimeout", "3s"));
             cluster.awaitReady(TIMEOUT);
-            StockBroker broker =
-                    awaitRegistered(StockBroker.startWithTopics(lab, spec(VERSION, cluster), List.of(TOPIC)), cluster);
+            StockBroker broker = awaitRegistered(
+                    StockBroker.startWithTopics(lab, spec(VERSION, cluster), List.of(TOPIC, TIMED_TOPIC)), cluster);
             awaitTopic(cluster.nodes(), TOPIC);
             RaftnsNode first = cluster.awaitLeader(TIMEOUT);
             StockApplication application = startReady(lab, applicationOn(first, cluster));
             awaitSendsTo(application, TOPIC, "broker-a");
 
             leadFromNodeOf(application, cluster);
-
+            direct = new DirectSends(broker, TIMED_TOPIC);
+            long sinceMillis = System.currentTimeMillis();
             RaftnsNode killed = killLeader(cluster);
             createTopic(broker, LATER_TOPIC);
             awaitSendsTo(application, LATER_TOPIC, "broker-a");
@@ -74,11 +78,10 @@ final class LeaderKillIT {
             awaitTopic(List.of(killed), LATER_TOPIC);
             awaitSendsTo(application, TOPIC, "broker-a");
 
-            assertThat(application.failedSends())
-                    .filteredOn(send -> send.topic().equals(TOPIC))
-                    .allMatch(send -> SLOW_BROKER.matcher(send.failure()).find())
-                    .as("at most the sends of two timeouts of 3 s")
-                    .hasSizeLessThanOrEqualTo(6 * PER_SECOND);
+            assertThat(sendsSince(application, TOPIC, sinceMillis))
+                    .filteredOn(Send::failed)
+                    .as("a send may fail only while the broker is slow")
+                    .allMatch(direct.clock()::stoodStillBeforeEndOf);
             awaitAllConsumed(application, application);
             everyNodeHasTheRoute(cluster, broker);
             allNodesHoldTheSame(lab, cluster);

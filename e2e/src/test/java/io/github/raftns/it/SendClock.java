@@ -17,6 +17,7 @@ import java.util.TreeMap;
  */
 public final class SendClock {
     private static final long QUICK_MILLIS = 20;
+    private static final long SEND_TIMEOUT_MILLIS = 3_000;
 
     /** The application must send at least five times a second. */
     private static final long GAP_MILLIS_MAX = 250;
@@ -29,7 +30,11 @@ public final class SendClock {
 
     /** Knows the sends that have ended by now. */
     public SendClock(StockApplication application) {
-        this(application.sends(), System.currentTimeMillis(), TestJvm.isFullForm() ? 1 : 5);
+        this(application.sends());
+    }
+
+    SendClock(List<Send> sends) {
+        this(sends, System.currentTimeMillis(), TestJvm.isFullForm() ? 1 : 5);
     }
 
     SendClock(List<Send> sends, long nowMillis, int slowdownMax) {
@@ -61,6 +66,19 @@ public final class SendClock {
 
     public long millisSince(long fromMillis) {
         return millisBetween(fromMillis, Long.MAX_VALUE);
+    }
+
+    /** Returns whether this clock stood still for most of the time in which a send waited for its timeout. */
+    public boolean explainsTimeoutOf(Send send) {
+        return send.endMillis() - send.startMillis() > 2_500 && stoodStillBeforeEndOf(send);
+    }
+
+    /**
+     * Returns whether a send failed at the end of a time in which this clock mostly stood still. A client that has had a
+     * timeout closes its connection, so younger sends fail with it.
+     */
+    public boolean stoodStillBeforeEndOf(Send send) {
+        return millisBetween(send.endMillis() - SEND_TIMEOUT_MILLIS, send.endMillis()) < SEND_TIMEOUT_MILLIS / 3;
     }
 
     private static boolean isQuick(Send send) {

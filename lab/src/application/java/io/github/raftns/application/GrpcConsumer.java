@@ -54,11 +54,13 @@ final class GrpcConsumer {
                     .setClientConfiguration(proxy)
                     .setConsumerGroup(group)
                     .setSubscriptionExpressions(subscription)
-                    .setMessageListener(message -> {
-                        report(message);
-                        return ConsumeResult.SUCCESS;
-                    })::build);
+                    .setMessageListener(this::consume)::build);
         }
+    }
+
+    ConsumeResult consume(MessageView message) {
+        report(message);
+        return ConsumeResult.SUCCESS;
     }
 
     private void receive(SimpleConsumer consumer) {

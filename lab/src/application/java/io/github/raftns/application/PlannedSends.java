@@ -16,8 +16,10 @@ final class PlannedSends {
         String send(int key, byte[] body) throws Exception;
     }
 
+    static final int KEYS = 4;
+
     private static final ExecutorService THREADS = Executors.newCachedThreadPool();
-    private static final int KEYS = 4;
+
     private static final int WARM_UP_SENDS = 20;
     private static final long KEY_PERIOD_MILLIS = 4_000;
     private static final long PERIOD_MILLIS = 2_000;
@@ -32,7 +34,7 @@ final class PlannedSends {
     }
 
     void begin() {
-        if (client.role.equals("KEYED_PRODUCER")) {
+        if (client.role.equals("KEYED_PRODUCER") || client.role.equals("LITE_TOPIC_PRODUCER")) {
             IntStream.range(0, KEYS).forEach(key -> THREADS.execute(() -> sendInOrder(key)));
         } else if (client.role.equals("WARM_UP_PRODUCER")) {
             THREADS.execute(this::warmUp);

@@ -1,21 +1,14 @@
 package io.github.raftns.bench.cluster;
 
+import io.github.raftns.lab.comparison.NameServerSpec;
 import io.github.raftns.lab.node.NodePlace;
-import io.github.raftns.lab.node.RaftnsCluster;
-import io.github.raftns.lab.node.ReadyzLeaderLookup;
 import io.github.raftns.lab.process.Lab;
 import io.github.raftns.lab.rocketmq.RocketmqVersion;
-import io.github.raftns.lab.rocketmq.StockNameServer;
-import io.github.raftns.rpc.model.HostPort;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
-import java.util.TreeMap;
-import java.util.stream.Collectors;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
@@ -54,54 +47,24 @@ public record Launcher(Installation installation, RocketmqVersion stockVersion, 
 
     /** @param withControllers whether each server embeds a controller */
     public Server stock(String name, String heap, boolean withControllers) throws InterruptedException {
-        String classPath = installation.readable(stockVersion.classPath());
-        List<String> flags = flags(heap, STOCK_FLAGS);
-        return start(name + "-stock", lab -> {
-            List<HostPort> controllers = Stream.generate(() -> new HostPort("127.0.0.1", lab.freePort()))
-                    .limit(withControllers ? size : 0)
-                    .toList();
-            List<StockNameServer> servers = IntStream.range(0, size)
-                    .mapToObj(index -> StockNameServer.start(
-                            lab,
-                            stockVersion,
-                            flags,
-                            classPath,
-                            installation.wrapper(),
-                            withControllers ? controllerKeys(controllers, index) : Map.of()))
-                    .toList();
-            for (StockNameServer server : servers) {
-                server.awaitReady();
-            }
-            return new StockServer(lab, servers, controllers);
-        });
-    }
-
-    private static Map<String, String> controllerKeys(List<HostPort> controllers, int own) {
-        String peers = IntStream.range(0, controllers.size())
-                .mapToObj(index -> "n" + index + "-" + controllers.get(index))
-                .collect(Collectors.joining(";"));
-        return Map.of(
-                "enableControllerInNamesrv",
-                "true",
-                "controllerDLegerGroup",
-                "controllers",
-                "controllerDLegerPeers",
-                peers,
-                "controllerDLegerSelfId",
-                "n" + own,
-                "controllerStorePath",
-                "controller",
-                "mappedFileSize",
-                "16777216");
+        NameServerSpec spec = NameServerSpec.stock(stockVersion)
+                .withControllers(withControllers)
+                .from(installation.readable(stockVersion.classPath()));
+        return start(name + "-stock", spec, size, flags(heap, STOCK_FLAGS));
     }
 
     public Server raftns(String name, String heap) throws InterruptedException {
         return raftns(name, heap, Map.of());
     }
 
+    /** @param withControllers whether the nodes elect the masters of brokers */
+    public Server raftns(String name, String heap, boolean withControllers) throws InterruptedException {
+        return raftns(name, heap, size, NameServerSpec.raftns().withControllers(withControllers));
+    }
+
     /** @param settings those that differ from the defaults */
-    public RaftnsServer raftns(String name, String heap, Map<String, String> settings) throws InterruptedException {
-        return raftns(name, heap, size, settings);
+    public Server raftns(String name, String heap, Map<String, String> settings) throws InterruptedException {
+        return raftns(name, heap, size, NameServerSpec.raftns().with(settings));
     }
 
     /**
@@ -110,32 +73,18 @@ public record Launcher(Installation installation, RocketmqVersion stockVersion, 
      * @param profile a value of {@code raft.profile}
      */
     public ProfiledCluster profiled(String name, String heap, String profile) throws InterruptedException {
-        return new ProfiledCluster(raftns(name, heap, 3, Map.of("raft.profile", profile)));
+        return new ProfiledCluster(
+                raftns(name, heap, 3, NameServerSpec.raftns().with(Map.of("raft.profile", profile))));
     }
 
-    private RaftnsServer raftns(String name, String heap, int nodes, Map<String, String> given)
-            throws InterruptedException {
-        NodePlace place = new NodePlace(
-                NodePlace.LOOPBACK.host(), NodePlace.LOOPBACK.name(), installation.wrapper(), Optional.empty());
+    private Server raftns(String name, String heap, int nodes, NameServerSpec spec) throws InterruptedException {
         List<String> flags = new ArrayList<>(flags(heap, installation.nodeFlags()));
-        Map<String, String> settings = new TreeMap<>(given);
         if (withSecurity) {
             SecuredNodes secured = SecuredNodes.in(installation.directory());
             flags.addAll(secured.flags());
-            settings.putAll(secured.settings());
+            spec.with(secured.settings());
         }
-        boolean recording = flags.stream().anyMatch(flag -> flag.startsWith("-XX:StartFlightRecording"));
-        return start(name, lab -> {
-            RaftnsCluster cluster = RaftnsCluster.start(
-                    lab,
-                    Collections.nCopies(nodes, place),
-                    new ReadyzLeaderLookup(),
-                    settings,
-                    flags,
-                    installation.nodeClassPath());
-            cluster.awaitReady(Server.READY_TIMEOUT);
-            return new RaftnsServer(lab, cluster, recording);
-        });
+        return start(name, spec.from(installation.nodeClassPath()), nodes, flags);
     }
 
     /** The first four restore the JVM's defaults, which the lab changes for its small test processes. */
@@ -150,16 +99,15 @@ public record Launcher(Installation installation, RocketmqVersion stockVersion, 
         return Stream.concat(common, shipped.stream()).toList();
     }
 
-    private interface Start<S> {
-        S in(Lab lab) throws InterruptedException;
-    }
-
     /** Closes the lab if the start fails. Otherwise the server closes it. */
-    private <S> S start(String name, Start<S> start) throws InterruptedException {
+    private Server start(String name, NameServerSpec spec, int count, List<String> flags) throws InterruptedException {
+        NodePlace place = NodePlace.LOOPBACK.within(installation.wrapper().toArray(String[]::new));
+        spec.at(Collections.nCopies(count, place)).withFlags(flags);
+        boolean recording = flags.stream().anyMatch(flag -> flag.startsWith("-XX:StartFlightRecording"));
         Lab lab = Lab.openIn(installation.directory(), name, LIFETIME_MAX);
-        S server = null;
+        Server server = null;
         try {
-            server = start.in(lab);
+            server = new Server(spec.start(lab).awaitReady(), recording);
             return server;
         } finally {
             if (server == null) {

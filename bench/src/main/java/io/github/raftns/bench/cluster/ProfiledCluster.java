@@ -10,17 +10,17 @@ import java.util.List;
 public final class ProfiledCluster implements AutoCloseable {
     private static final Duration READY_TIMEOUT = Server.READY_TIMEOUT;
 
-    private final RaftnsServer server;
+    private final Server server;
     private final RaftnsCluster cluster;
 
-    ProfiledCluster(RaftnsServer server) {
+    ProfiledCluster(Server server) {
         this.server = server;
-        this.cluster = server.cluster();
+        this.cluster = server.servers().cluster().orElseThrow();
     }
 
     /** Where its nodes are asked. */
     public List<HostPort> addresses() {
-        return cluster.nodes().stream().map(RaftnsNode::address).toList();
+        return cluster.addresses();
     }
 
     /** The newest term that a node knows: each election has one of its own. */

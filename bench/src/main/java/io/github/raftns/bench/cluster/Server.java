@@ -1,11 +1,13 @@
 package io.github.raftns.bench.cluster;
 
+import io.github.raftns.lab.comparison.NameServers;
+import io.github.raftns.lab.node.RaftnsNode;
+import io.github.raftns.lab.process.Command;
 import io.github.raftns.lab.process.Lab;
 import io.github.raftns.lab.process.RestartableProcess;
-import io.github.raftns.lab.rocketmq.StockBroker;
+import io.github.raftns.lab.traffic.FirstAnswer;
 import io.github.raftns.lab.traffic.RawClient;
-import io.github.raftns.lab.traffic.RawResponse;
-import io.github.raftns.rpc.message.ResponseCode;
+import io.github.raftns.rpc.message.RequestCode;
 import io.github.raftns.rpc.model.HostPort;
 import io.github.raftns.store.Disk;
 import java.io.IOException;
@@ -13,14 +15,16 @@ import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** Runs one side of a comparison: several stock servers, or the nodes of a raftns cluster. Main thread. */
-public abstract sealed class Server implements AutoCloseable permits RaftnsServer, StockServer {
+/**
+ * Measures the {@link NameServers} of one side, and owns their lab. If nodes make flight recordings, it saves them before
+ * it kills a node. Main thread.
+ */
+public final class Server implements AutoCloseable {
     static final Duration READY_TIMEOUT = Duration.ofMinutes(2);
 
     /**
@@ -32,72 +36,73 @@ public abstract sealed class Server implements AutoCloseable permits RaftnsServe
      */
     public record Counters(long term, long fences, long logBytes) {}
 
-    private final Lab lab;
+    private final NameServers servers;
+    private final boolean recording;
 
-    Server(Lab lab) {
-        this.lab = lab;
+    Server(NameServers servers, boolean recording) {
+        this.servers = servers.leaderFirst();
+        this.recording = recording;
     }
 
-    /** Returns the address of each process. That of the leader comes first. */
-    public abstract List<HostPort> addresses();
+    /** The node that led at the start comes first. Other processes that are started in their lab end with them. */
+    public NameServers servers() {
+        return servers;
+    }
 
-    /** Returns the processes in the order of their addresses. */
-    abstract List<RestartableProcess> processes();
+    public List<HostPort> addresses() {
+        return servers.addresses();
+    }
 
-    /** Returns the directories in which the processes keep their files. */
-    abstract List<Path> homes();
+    /** Returns the outer port of the first node, if the nodes were started with one. */
+    public HostPort outerAddress() {
+        return servers.nodes().get(0).outerAddress();
+    }
 
     /** Returns the counters, which stock does not have. */
-    public abstract Optional<Counters> counters() throws InterruptedException;
+    public Optional<Counters> counters() throws InterruptedException {
+        if (servers.cluster().isEmpty()) {
+            return Optional.empty();
+        }
+        long term = servers.cluster().get().awaitTerm(READY_TIMEOUT);
+        long fences = 0;
+        for (RaftnsNode node : servers.nodes()) {
+            fences += node.meters().removals(); // each node counts those that it decided as the leader
+        }
+        return Optional.of(
+                new Counters(term, fences, servers.nodes().get(0).meters().appliedBytes()));
+    }
 
     /** Tells whether a process still has its routes after a restart. */
-    public abstract boolean keepsRoutes();
-
-    /** Kills the last process, starts it again, and returns the time until it answers a lookup as well as it can. */
-    public abstract Duration restart(String topic) throws InterruptedException;
-
-    /** Takes the write permission of a broker name on all processes. */
-    public final void drain(String brokerName) {
-        drain(brokerName, addresses());
+    public boolean keepsRoutes() {
+        return servers.cluster().isPresent();
     }
 
-    /** Does the same as far as it can be done through these processes. */
-    public abstract void drain(String brokerName, List<HostPort> reachable);
-
-    /** Tells whether another process than the first leads now. Stock has no leader. */
-    public abstract boolean hasNewLeader();
-
-    /** Returns the controller ports in the order of the addresses, if the processes were started with any. */
-    public abstract List<HostPort> controllers();
-
-    /** Returns the position of the process that elects the masters of brokers now. */
-    public abstract int leadingController();
-
-    public final RestartableProcess process(int position) {
-        return processes().get(position);
+    /**
+     * Kills the last process, starts it again, and returns the time until it answers a lookup. A node must give its former
+     * route. Of stock any answer counts, because it has forgotten its brokers.
+     */
+    public Duration restart(String topic) throws InterruptedException {
+        int last = addresses().size() - 1;
+        Optional<String> kept = servers.cluster().map(any -> route(addresses().get(last), topic));
+        saveRecording(last);
+        servers.processes().get(last).kill();
+        servers.processes().get(last).restart();
+        return FirstAnswer.of(
+                addresses().get(last), topic, answer -> kept.stream().allMatch(answer.body()::equals), READY_TIMEOUT);
     }
 
-    /** Waits until the brokers have started and every process knows them. */
-    public final void awaitRegistered(Collection<StockBroker> brokers) throws InterruptedException {
-        for (StockBroker broker : brokers) {
-            broker.awaitReady();
-            addresses().forEach(broker::awaitKnownTo);
+    private void saveRecording(int position) throws InterruptedException {
+        if (recording && servers.processes().get(position).isRunning()) {
+            RaftnsNode node = servers.nodes().get(position);
+            Path file = node.home()
+                    .resolveSibling((position == 0 ? "leader-" : "follower-") + node.id() + "-" + node.pid() + ".jfr");
+            Command.jcmd(node.pid(), "JFR.dump", "filename=" + file);
         }
     }
 
-    /** Stops the first process with SIGSTOP, so that it keeps its connections and answers nothing. */
-    public final void pauseFirst() {
-        processes().get(0).pause();
-    }
-
-    /** Returns the lab of the servers. Other processes that are started in it end with them. */
-    public final Lab lab() {
-        return lab;
-    }
-
     /** Returns the user and system time of all processes so far, which the kernel counts in steps of 10 ms. Any thread. */
-    public final Duration cpu() {
-        return processes().stream()
+    public Duration cpu() {
+        return servers.processes().stream()
                 .map(RestartableProcess::current)
                 .map(child -> ProcessHandle.of(child.pid())
                         .flatMap(process -> process.info().totalCpuDuration())
@@ -106,9 +111,10 @@ public abstract sealed class Server implements AutoCloseable permits RaftnsServe
     }
 
     /** Reads the CPU time of the threads of all processes. Any thread. */
-    public final ThreadTimes threadTimes() {
-        return new ThreadTimes(
-                processes().stream().map(process -> process.current().pid()).toList());
+    public ThreadTimes threadTimes() {
+        return new ThreadTimes(servers.processes().stream()
+                .map(process -> process.current().pid())
+                .toList());
     }
 
     /**
@@ -117,41 +123,18 @@ public abstract sealed class Server implements AutoCloseable permits RaftnsServe
      * @throws IllegalStateException if it gives no route
      */
     public static String route(HostPort address, String topic) {
-        try {
-            RawResponse answer = RawClient.route(address, topic, READY_TIMEOUT);
-            if (answer.code() != ResponseCode.SUCCESS) {
-                throw new IllegalStateException(address + " has no route for " + topic + ": " + answer.header());
-            }
-            return answer.body();
-        } catch (IOException failure) {
-            throw new IllegalStateException(address + " did not answer a lookup of " + topic, failure);
-        }
-    }
-
-    /**
-     * Sends one request to a NameServer or a broker.
-     *
-     * @throws IllegalStateException if it does not succeed
-     */
-    public static void request(HostPort address, int code, Map<String, String> fields, byte[] body) {
-        try {
-            RawResponse answer = RawClient.ask(address, code, fields, body, READY_TIMEOUT);
-            if (answer.code() != ResponseCode.SUCCESS) {
-                throw new IllegalStateException(address + " refused request " + code + ": " + answer.header());
-            }
-        } catch (IOException failure) {
-            throw new IllegalStateException(address + " did not answer request " + code, failure);
-        }
+        return RawClient.require(address, RequestCode.LOOKUP_ROUTE, Map.of("topic", topic))
+                .body();
     }
 
     /** Returns the bytes that the first process has on its heap after a full collection. */
-    public final long liveHeapBytes() throws InterruptedException {
-        return LiveHeap.of(processes().get(0).current().pid());
+    public long liveHeapBytes() throws InterruptedException {
+        return LiveHeap.of(servers.processes().get(0).current().pid());
     }
 
     /** Returns the resident memory of all processes together. */
-    public final long residentBytes() {
-        return processes().stream()
+    public long residentBytes() {
+        return servers.processes().stream()
                 .mapToLong(process -> residentBytes(process.current().pid()))
                 .sum();
     }
@@ -169,8 +152,16 @@ public abstract sealed class Server implements AutoCloseable permits RaftnsServe
     /** Kills the processes and deletes their files, except for their output. */
     @Override
     public void close() {
-        close(lab);
-        homes().stream().filter(Files::exists).forEach(Disk::deleteTree);
+        try {
+            for (int position = 0; position < addresses().size(); position++) {
+                saveRecording(position);
+            }
+        } catch (InterruptedException interrupted) {
+            Thread.currentThread().interrupt();
+        } finally {
+            close(servers.lab());
+            servers.homes().stream().filter(Files::exists).forEach(Disk::deleteTree);
+        }
     }
 
     static void close(Lab lab) {

@@ -1,6 +1,6 @@
 package io.github.raftns.bench.outage;
 
-import io.github.raftns.bench.cluster.Server;
+import io.github.raftns.lab.comparison.NameServers;
 import io.github.raftns.lab.network.LabNetwork;
 import io.github.raftns.lab.network.RootAccess;
 import io.github.raftns.lab.network.TcpRelay;
@@ -22,7 +22,7 @@ final class ApplicationHost implements AutoCloseable {
     private final LabNetwork.Host host;
     private final List<TcpRelay> relays = new ArrayList<>();
 
-    ApplicationHost(Server servers) throws InterruptedException {
+    ApplicationHost(NameServers servers) throws InterruptedException {
         network = RootAccess.require("network namespaces", () -> LabNetwork.open(servers.lab()));
         network.addOwnAddresses(AFFECTED_NUMBER, 1);
         host = network.host();

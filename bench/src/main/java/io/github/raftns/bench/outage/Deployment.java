@@ -1,17 +1,18 @@
 package io.github.raftns.bench.outage;
 
-import static io.github.raftns.bench.outage.BrokerPair.AFFECTED;
-import static io.github.raftns.bench.outage.BrokerPair.HEALTHY;
+import static io.github.raftns.lab.comparison.BrokerPair.AFFECTED;
+import static io.github.raftns.lab.comparison.BrokerPair.HEALTHY;
 import static org.awaitility.Awaitility.await;
 
-import io.github.raftns.bench.cluster.Server;
 import io.github.raftns.bench.scenario.ApplicationKind;
 import io.github.raftns.bench.scenario.Figure;
 import io.github.raftns.bench.scenario.Figures;
 import io.github.raftns.bench.scenario.Side;
 import io.github.raftns.bench.scenario.Value;
+import io.github.raftns.lab.comparison.NameServers;
 import io.github.raftns.lab.rocketmq.ApplicationSpec;
 import io.github.raftns.lab.rocketmq.ConsumeMode;
+import io.github.raftns.lab.rocketmq.ControlledGroup;
 import io.github.raftns.lab.rocketmq.Receipt;
 import io.github.raftns.lab.rocketmq.Send;
 import io.github.raftns.lab.rocketmq.SendMode;
@@ -31,17 +32,17 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * Runs applications on one set of NameServers and one {@link BrokerPair}, and measures them through one event. All
+ * Runs applications on one set of NameServers and its {@link EventBrokers}, and measures them through one event. All
  * processes end with the NameServers' lab.
  */
 final class Deployment implements AutoCloseable {
     private static final int SENDS_PER_SECOND = 10;
     private static final Duration READY_TIMEOUT = Duration.ofMinutes(2);
 
-    private final Server servers;
+    private final NameServers servers;
     private final Event event;
     private final Duration limit;
-    private final BrokerPair brokers;
+    private final EventBrokers brokers;
     private final Map<ApplicationKind, List<Application>> applications = new LinkedHashMap<>();
     private final int applicationsPerSide;
 
@@ -75,7 +76,7 @@ final class Deployment implements AutoCloseable {
      * @param limit the time after the event within which a recovery counts
      */
     Deployment(
-            Server servers,
+            NameServers servers,
             StockRelease brokerRelease,
             List<ApplicationKind> kinds,
             Event event,
@@ -87,7 +88,7 @@ final class Deployment implements AutoCloseable {
         this.limit = limit;
         this.applicationsPerSide = applicationsPerSide;
         kinds.forEach(kind -> applications.put(kind, new ArrayList<>()));
-        brokers = new BrokerPair(
+        brokers = new EventBrokers(
                 servers,
                 brokerRelease,
                 event,
@@ -119,7 +120,7 @@ final class Deployment implements AutoCloseable {
     /** Does not wait. Each consumer has a group of its own, so that it reads every queue. */
     StockApplication start(ApplicationKind kind) throws InterruptedException {
         ApplicationSpec spec =
-                kind.side().applyTo(ApplicationSpec.of(kind.client(), BrokerPair.joined(brokers.nameServers())));
+                kind.side().applyTo(ApplicationSpec.of(kind.client(), ControlledGroup.joined(brokers.nameServers())));
         for (String topic : topicsOf(kind)) {
             spec = spec.nextApplication(phases(kind.side()).step(), firstServer());
             if (!event.isAddition()) {
@@ -173,8 +174,8 @@ final class Deployment implements AutoCloseable {
     }
 
     /** A leader or an application that has moved during the start would make the fault milder than its title says. */
-    static void requireAllOnFirstServer(Server servers, String first, List<StockApplication> applications) {
-        if (servers.hasNewLeader()) {
+    static void requireAllOnFirstServer(NameServers servers, String first, List<StockApplication> applications) {
+        if (!servers.leaderFirst().addresses().equals(servers.addresses())) {
             throw new IllegalStateException(
                     first + " stopped leading before the fault; repeat the run on an idle machine");
         }

@@ -9,7 +9,7 @@ import io.github.raftns.bench.scenario.Resources;
 import io.github.raftns.bench.scenario.Rounds;
 import io.github.raftns.bench.scenario.Scenario;
 import io.github.raftns.bench.scenario.Setup;
-import io.github.raftns.lab.node.RaftnsNode;
+import io.github.raftns.lab.comparison.NameServers;
 import io.github.raftns.lab.process.DueTime;
 import io.github.raftns.lab.process.RestartableProcess;
 import io.github.raftns.lab.rocketmq.ApplicationSpec;
@@ -53,17 +53,23 @@ public record MasterLoss(String name, String title, boolean hangs, boolean withL
     /** The period of a broker's registration and of a client's own poll. All other timers are shorter. */
     private static final int CYCLE_MILLIS = 30_000;
 
-    private record Pair(Server servers, ControlledGroup group, StockApplication producer, List<Figures> rounds) {}
+    private record Pair(NameServers servers, ControlledGroup group, StockApplication producer, List<Figures> rounds) {}
 
     @Override
     public Rounds run(Setup setup) throws InterruptedException {
         try (Resources resources = new Resources()) {
             List<Pair> pairs = new ArrayList<>();
             pairs.add(deploy(
-                    resources.add(setup.launcher().raftns(name, HEAP, RaftnsNode.WITH_CONTROLLER), Server::close),
+                    resources
+                            .add(setup.launcher().raftns(name, HEAP, true), Server::close)
+                            .servers(),
                     setup));
             if (setup.withStock()) {
-                pairs.add(deploy(resources.add(setup.launcher().stock(name, HEAP, true), Server::close), setup));
+                pairs.add(deploy(
+                        resources
+                                .add(setup.launcher().stock(name, HEAP, true), Server::close)
+                                .servers(),
+                        setup));
             }
             for (int round = 0; round < setup.pace().rounds(); round++) {
                 for (Pair pair : pairs) {
@@ -90,7 +96,7 @@ public record MasterLoss(String name, String title, boolean hangs, boolean withL
         }
     }
 
-    private static Pair deploy(Server servers, Setup setup) throws InterruptedException {
+    private static Pair deploy(NameServers servers, Setup setup) throws InterruptedException {
         String addresses = ControlledGroup.joined(servers.addresses());
         ControlledGroup group = ControlledGroup.start(
                 servers.lab(),
@@ -119,11 +125,11 @@ public record MasterLoss(String name, String title, boolean hangs, boolean withL
         StockBroker master = pair.group().masterIn(pair.group().awaitInSync());
         StockBroker slave =
                 pair.group().brokers().get(1 - pair.group().brokers().indexOf(master));
-        int leader = pair.servers().leadingController();
+        int leader = pair.servers().awaitLeadingController();
         HostPort follower = pair.servers().addresses().get(leader == 0 ? 1 : 0);
         List<RestartableProcess> paused = new ArrayList<>(hangs ? List.of(master.process()) : List.of());
         if (withLeader) {
-            paused.add(pair.servers().process(leader));
+            paused.add(pair.servers().processes().get(leader));
         }
         Pattern routed =
                 Pattern.compile("[{,]\"?0\"?:\"" + Pattern.quote(slave.address().toString()));

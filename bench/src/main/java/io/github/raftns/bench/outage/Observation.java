@@ -4,6 +4,7 @@ import io.github.raftns.bench.scenario.Figure;
 import io.github.raftns.bench.scenario.Figures;
 import io.github.raftns.bench.scenario.Timeline;
 import io.github.raftns.bench.scenario.Value;
+import io.github.raftns.lab.comparison.Traffic;
 import io.github.raftns.lab.rocketmq.Receipt;
 import io.github.raftns.lab.rocketmq.Send;
 import java.time.Duration;
@@ -24,8 +25,6 @@ import java.util.stream.LongStream;
 record Observation(long eventMillis, Duration limit) {
     /** A send that times out is known only this long after its start. */
     private static final Duration SEND_TIMEOUT = Duration.ofSeconds(3);
-
-    private static final Duration SLOW = Duration.ofSeconds(1);
 
     /** An application has recovered when it has gone on sending for this long without an affected send. */
     private static final Duration CONFIRMATION = SEND_TIMEOUT.plusSeconds(5);
@@ -73,13 +72,11 @@ record Observation(long eventMillis, Duration limit) {
      * has not been read counts until the last send.
      */
     Value longestDelay(List<Send> sends, List<Receipt> receipts, String broker) {
-        Map<String, Long> readAt = receipts.stream().collect(Collectors.toMap(Receipt::id, Receipt::millis, Math::min));
+
         long known = sends.stream().mapToLong(Send::endMillis).max().orElse(eventMillis);
-        return Value.of(sends.stream()
-                        .filter(send -> send.broker().equals(broker) && send.startMillis() >= eventMillis)
-                        .mapToLong(send -> readAt.getOrDefault(send.id(), known) - send.endMillis())
-                        .reduce(0, Math::max)
-                / 1e3);
+        Traffic stored = new Traffic(sends, receipts)
+                .where(send -> send.broker().equals(broker) && send.startMillis() >= eventMillis);
+        return Value.of(stored.longestDelayMillis(known) / 1e3);
     }
 
     /**
@@ -99,18 +96,13 @@ record Observation(long eventMillis, Duration limit) {
         if (sends.isEmpty()) {
             return figures;
         }
-        List<Send> affected = sends.stream()
-                .filter(send -> send.endMillis() >= eventMillis && send.startMillis() < limitMillis())
-                .toList();
-        long failed = affected.stream().filter(Send::failed).count();
-        long slow = affected.stream().filter(Observation::isSlow).count();
-        return figures.with(Figure.FAILED_SENDS, Math.ceil((double) failed / recoveries.size()))
-                .with(Figure.SLOW_SENDS, Math.ceil((double) slow / recoveries.size()))
+        Traffic affected = new Traffic(sends, List.of())
+                .where(send -> send.endMillis() >= eventMillis && send.startMillis() < limitMillis());
+        return figures.with(
+                        Figure.FAILED_SENDS,
+                        Math.ceil((double) affected.failed().size() / recoveries.size()))
+                .with(Figure.SLOW_SENDS, Math.ceil((double) affected.slow().size() / recoveries.size()))
                 .with(timeline(sends));
-    }
-
-    static boolean isSlow(Send send) {
-        return !send.failed() && send.endMillis() - send.startMillis() > SLOW.toMillis();
     }
 
     /** Leaves out the last seconds, of which only the successful sends are known yet. */

@@ -115,7 +115,7 @@ public record Outage(Event event, boolean earlyFence) implements Scenario {
                     .toList();
             deployments.add(resources.add(
                     new Deployment(
-                            servers,
+                            servers.servers(),
                             launcher.stockVersion(),
                             kinds,
                             event,

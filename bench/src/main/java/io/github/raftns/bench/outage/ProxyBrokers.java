@@ -1,15 +1,15 @@
 package io.github.raftns.bench.outage;
 
-import static io.github.raftns.bench.outage.BrokerPair.AFFECTED;
-import static io.github.raftns.bench.outage.BrokerPair.HEALTHY;
+import static io.github.raftns.lab.comparison.BrokerPair.AFFECTED;
+import static io.github.raftns.lab.comparison.BrokerPair.HEALTHY;
 
-import io.github.raftns.bench.cluster.Server;
+import io.github.raftns.lab.comparison.BrokerPair;
+import io.github.raftns.lab.comparison.NameServers;
 import io.github.raftns.lab.process.RestartableProcess;
 import io.github.raftns.lab.rocketmq.BrokerSpec;
 import io.github.raftns.lab.rocketmq.ControlledGroup;
 import io.github.raftns.lab.rocketmq.StockBroker;
 import io.github.raftns.lab.rocketmq.StockRelease;
-import io.github.raftns.rpc.model.HostPort;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -19,36 +19,37 @@ import java.util.Set;
 
 /** Runs the two real brokers of a {@link ProxyDeployment}, and applies its event. They end with the NameServers' lab. */
 final class ProxyBrokers {
-    private final List<Server> clusters;
+    private final List<NameServers> clusters;
     private final ProxyEvent event;
     private final List<String> topics;
-    private final List<StockBroker> brokers = new ArrayList<>();
+    private final List<StockBroker> brokers;
     private final Map<String, Long> createdMillis = new HashMap<>();
     private final Optional<ControlledGroup> replicas;
     private final List<RestartableProcess> paused = new ArrayList<>();
 
     /** Starts the brokers, and does not wait for them. */
-    ProxyBrokers(List<Server> clusters, StockRelease release, ProxyEvent event, List<String> topics)
+    ProxyBrokers(List<NameServers> clusters, StockRelease release, ProxyEvent event, List<String> topics)
             throws InterruptedException {
-        Server servers = clusters.get(0);
+        NameServers servers = clusters.get(0);
         this.clusters = clusters;
         this.event = event;
         this.topics = topics;
         if (event == ProxyEvent.MASTER_KILLED) {
             replicas = Optional.of(
                     ControlledGroup.start(servers.lab(), spec(release, AFFECTED), 2, servers.controllers(), topics));
-            brokers.addAll(replicas.get().brokers());
+            brokers = replicas.get().brokers();
         } else {
             replicas = Optional.empty();
-            for (String name : List.of(HEALTHY, AFFECTED)) {
-                brokers.add(StockBroker.startWithTopics(
-                        servers.lab(), spec(release, name), namesWithTopics().contains(name) ? topics : List.of()));
-            }
+            brokers = BrokerPair.start(name -> StockBroker.startWithTopics(
+                            servers.lab(),
+                            spec(release, name),
+                            namesWithTopics().contains(name) ? topics : List.of()))
+                    .both();
         }
     }
 
     private BrokerSpec spec(StockRelease release, String name) {
-        return BrokerPair.master(BrokerPair.addressesOf(clusters), release, name)
+        return EventBrokers.master(NameServers.addressesOf(clusters), release, name)
                 .forPopConsumers();
     }
 
@@ -62,8 +63,8 @@ final class ProxyBrokers {
     }
 
     void awaitReady() throws InterruptedException {
-        for (Server cluster : clusters) {
-            cluster.awaitRegistered(brokers);
+        for (StockBroker broker : brokers) {
+            broker.awaitRegistered(NameServers.addressesOf(clusters));
         }
         replicas.ifPresent(ControlledGroup::awaitInSync);
     }
@@ -77,14 +78,14 @@ final class ProxyBrokers {
             case ONLY_BROKER_PAUSES, BROKER_HANGS -> paused.add(affected.process());
             case HOST_HANGS -> {
                 paused.add(affected.process());
-                clusters.forEach(cluster -> paused.add(cluster.process(0)));
+                clusters.forEach(cluster -> paused.add(cluster.processes().get(0)));
             }
             case MASTER_KILLED -> affected.process().kill();
-            case DRAIN -> clusters.forEach(cluster -> cluster.drain(AFFECTED));
+            case DRAIN -> clusters.forEach(cluster -> cluster.setDrained(AFFECTED, true));
             case NEW_TOPIC -> {
-                HostPort broker = brokers.get(0).address();
                 for (String topic : topics) {
-                    createdMillis.put(topic, BrokerRequests.createTopic(broker, topic));
+                    createdMillis.put(topic, System.currentTimeMillis());
+                    brokers.get(0).createTopic(topic, EventBrokers.QUEUES, "");
                 }
             }
         }

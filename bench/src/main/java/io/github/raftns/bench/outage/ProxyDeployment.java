@@ -1,18 +1,20 @@
 package io.github.raftns.bench.outage;
 
-import static io.github.raftns.bench.outage.BrokerPair.AFFECTED;
-import static io.github.raftns.bench.outage.BrokerPair.HEALTHY;
+import static io.github.raftns.lab.comparison.BrokerPair.AFFECTED;
+import static io.github.raftns.lab.comparison.BrokerPair.HEALTHY;
 import static org.awaitility.Awaitility.await;
 
-import io.github.raftns.bench.cluster.Server;
 import io.github.raftns.bench.scenario.Figure;
 import io.github.raftns.bench.scenario.Figures;
 import io.github.raftns.bench.scenario.Side;
 import io.github.raftns.bench.scenario.Timeline;
 import io.github.raftns.bench.scenario.Value;
+import io.github.raftns.lab.comparison.NameServers;
+import io.github.raftns.lab.comparison.Traffic;
 import io.github.raftns.lab.process.DueTime;
 import io.github.raftns.lab.rocketmq.ApplicationSpec;
 import io.github.raftns.lab.rocketmq.ConsumeMode;
+import io.github.raftns.lab.rocketmq.ControlledGroup;
 import io.github.raftns.lab.rocketmq.ProxySpec;
 import io.github.raftns.lab.rocketmq.Receipt;
 import io.github.raftns.lab.rocketmq.Send;
@@ -42,7 +44,7 @@ final class ProxyDeployment {
     /** A message that a push consumer did not get stays invisible for a minute. */
     private static final Duration CONSUMPTION_TIMEOUT = Duration.ofMinutes(3);
 
-    private final Map<Side, Server> servers;
+    private final Map<Side, NameServers> servers;
     private final StockRelease release;
     private final ProxyEvent event;
     private final List<Side> sides;
@@ -50,7 +52,8 @@ final class ProxyDeployment {
     private final Map<Side, StockProxy> proxies = new EnumMap<>(Side.class);
     private final Map<Side, StockApplication> applications = new EnumMap<>(Side.class);
 
-    ProxyDeployment(Map<Side, Server> servers, StockRelease release, ProxyEvent event) throws InterruptedException {
+    ProxyDeployment(Map<Side, NameServers> servers, StockRelease release, ProxyEvent event)
+            throws InterruptedException {
         this.servers = servers;
         this.release = release;
         this.event = event;
@@ -167,7 +170,8 @@ final class ProxyDeployment {
 
     private ProxySpec proxySpec(Side side) {
         ProxySpec spec = ProxySpec.of(
-                        release.number(), BrokerPair.joined(servers.get(side).addresses()))
+                        release.number(),
+                        ControlledGroup.joined(servers.get(side).addresses()))
                 .withProcess(process -> process.startingOn(firstServer(side)));
         return switch (side) {
             case STOCK_AT_ITS_BEST, RAFTNS_AT_ITS_BEST -> spec.withStockRemedies();
@@ -203,18 +207,15 @@ final class ProxyDeployment {
             return observation.untilLast(
                     sendsWithBrokers(application), send -> send.broker().equals(AFFECTED));
         }
-        return observation.untilLast(application.sends(), send -> send.failed() || Observation.isSlow(send));
+        return observation.untilLast(application.sends(), send -> send.failed() || send.isSlow());
     }
 
     /** A new consumer may skip what was sent before its start, so this begins only shortly before the event. */
     private static long unconsumed(StockApplication application, long eventMillis, long endMillis) {
-        Set<String> read = application.receipts().stream().map(Receipt::id).collect(Collectors.toSet());
-        long beginMillis = eventMillis - Timeline.LEAD_IN.toMillis();
-        return application.sends().stream()
-                .filter(send -> !send.failed() && send.startMillis() >= beginMillis && send.startMillis() < endMillis)
-                .map(Send::id)
-                .filter(id -> !read.contains(id))
-                .count();
+        return Traffic.of(application, application)
+                .begunBetween(eventMillis - Timeline.LEAD_IN.toMillis(), endMillis)
+                .lost()
+                .size();
     }
 
     private static void pollUntil(BooleanSupplier condition) {

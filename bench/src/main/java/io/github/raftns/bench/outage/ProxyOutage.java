@@ -1,6 +1,5 @@
 package io.github.raftns.bench.outage;
 
-import io.github.raftns.bench.cluster.Server;
 import io.github.raftns.bench.scenario.ApplicationKind;
 import io.github.raftns.bench.scenario.Figures;
 import io.github.raftns.bench.scenario.Resources;
@@ -8,6 +7,7 @@ import io.github.raftns.bench.scenario.Rounds;
 import io.github.raftns.bench.scenario.Scenario;
 import io.github.raftns.bench.scenario.Setup;
 import io.github.raftns.bench.scenario.Side;
+import io.github.raftns.lab.comparison.NameServers;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.Collections;
@@ -67,7 +67,8 @@ public record ProxyOutage(ProxyEvent event) implements Scenario {
         return event == ProxyEvent.MASTER_KILLED;
     }
 
-    private Map<ApplicationKind, Figures> measure(Map<Side, Server> servers, Setup setup) throws InterruptedException {
+    private Map<ApplicationKind, Figures> measure(Map<Side, NameServers> servers, Setup setup)
+            throws InterruptedException {
         Map<ApplicationKind, Figures> kinds = new LinkedHashMap<>();
         new ProxyDeployment(servers, setup.launcher().stockVersion(), event)
                 .measure(Collections.min(List.of(LIMIT, setup.pace().outage())))

@@ -4,7 +4,7 @@ import io.github.raftns.bench.cluster.Launcher;
 import io.github.raftns.bench.cluster.Server;
 import io.github.raftns.bench.scenario.Resources;
 import io.github.raftns.bench.scenario.Side;
-import io.github.raftns.lab.node.RaftnsNode;
+import io.github.raftns.lab.comparison.NameServers;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
@@ -15,18 +15,18 @@ final class SideServers {
 
     private SideServers() {}
 
-    static Map<Side, Server> start(
+    static Map<Side, NameServers> start(
             List<Side> sides, String name, boolean withControllers, Launcher launcher, Resources resources)
             throws InterruptedException {
-        Map<Side, Server> servers = new EnumMap<>(Side.class);
+        Map<Side, NameServers> servers = new EnumMap<>(Side.class);
         for (boolean stock :
                 sides.stream().map(Side::hasStockServers).distinct().toList()) {
             Server started = resources.add(
-                    stock
-                            ? launcher.stock(name, HEAP, withControllers)
-                            : launcher.raftns(name, HEAP, withControllers ? RaftnsNode.WITH_CONTROLLER : Map.of()),
+                    stock ? launcher.stock(name, HEAP, withControllers) : launcher.raftns(name, HEAP, withControllers),
                     Server::close);
-            sides.stream().filter(side -> side.hasStockServers() == stock).forEach(side -> servers.put(side, started));
+            sides.stream()
+                    .filter(side -> side.hasStockServers() == stock)
+                    .forEach(side -> servers.put(side, started.servers()));
         }
         return servers;
     }

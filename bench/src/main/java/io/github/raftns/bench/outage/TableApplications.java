@@ -1,14 +1,17 @@
 package io.github.raftns.bench.outage;
 
-import io.github.raftns.bench.cluster.Server;
 import io.github.raftns.bench.scenario.Side;
+import io.github.raftns.lab.comparison.BrokerPair;
+import io.github.raftns.lab.comparison.NameServers;
+import io.github.raftns.lab.comparison.Traffic;
 import io.github.raftns.lab.rocketmq.ApplicationSpec;
 import io.github.raftns.lab.rocketmq.ConsumeMode;
-import io.github.raftns.lab.rocketmq.Receipt;
+import io.github.raftns.lab.rocketmq.ControlledGroup;
 import io.github.raftns.lab.rocketmq.SendMode;
 import io.github.raftns.lab.rocketmq.StockApplication;
 import io.github.raftns.rpc.model.HostPort;
 import java.util.List;
+import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -20,16 +23,16 @@ import java.util.stream.Stream;
  * different servers. Which queues go wrong depends on the place of the misled member in its group, so each group has it
  * in another place. Further applications keep starting, and send one message each.
  */
-record TableApplications(Side side, Server servers, StockApplication process) {
+record TableApplications(Side side, NameServers servers, StockApplication process) {
     private static final int GROUPS = 3;
     private static final int SENDS_PER_SECOND = 2;
     private static final int STARTS_PER_SECOND = 2;
     private static final int TOPICS_OF_ONE_BROKER = 10;
 
     /** Does not wait. */
-    static TableApplications start(Side side, Server servers, TableEvent event) throws InterruptedException {
+    static TableApplications start(Side side, NameServers servers, TableEvent event) throws InterruptedException {
         ApplicationSpec spec =
-                side.applyTo(ApplicationSpec.of(Outage.NEW_CLIENT, BrokerPair.joined(servers.addresses())));
+                side.applyTo(ApplicationSpec.of(Outage.NEW_CLIENT, ControlledGroup.joined(servers.addresses())));
         List<String> topics = onBoth(side).toList();
         for (int number = 0; number < GROUPS * GROUPS; number++) {
             String topic = topics.get(number % GROUPS);
@@ -70,15 +73,16 @@ record TableApplications(Side side, Server servers, StockApplication process) {
     }
 
     /** Returns what has become so far of the sends that began in this time. */
-    Deliveries between(long fromMillis, long untilMillis) {
+    Traffic between(long fromMillis, long untilMillis) {
         if (!process.child().isAlive()) {
             throw new IllegalStateException("an application has ended: " + process.child());
         }
-        return new Deliveries(
-                process.sends().stream()
-                        .filter(send -> send.startMillis() >= fromMillis && send.startMillis() < untilMillis)
-                        .toList(),
-                process.receipts().stream().collect(Collectors.groupingBy(Receipt::id)),
-                onBoth(side).collect(Collectors.toSet()));
+        return Traffic.of(process, process).begunBetween(fromMillis, untilMillis);
+    }
+
+    /** Does the same for the topics that have a consumer. */
+    Traffic toBeReadBetween(long fromMillis, long untilMillis) {
+        Set<String> consumed = onBoth(side).collect(Collectors.toSet());
+        return between(fromMillis, untilMillis).where(send -> consumed.contains(send.topic()));
     }
 }

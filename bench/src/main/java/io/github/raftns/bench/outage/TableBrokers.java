@@ -1,7 +1,8 @@
 package io.github.raftns.bench.outage;
 
-import io.github.raftns.bench.cluster.Server;
 import io.github.raftns.bench.scenario.Side;
+import io.github.raftns.lab.comparison.BrokerPair;
+import io.github.raftns.lab.comparison.NameServers;
 import io.github.raftns.lab.network.TcpRelay;
 import io.github.raftns.lab.process.DueTime;
 import io.github.raftns.lab.process.Lab;
@@ -25,18 +26,17 @@ final class TableBrokers implements AutoCloseable {
     private static final Duration REGISTRATION_PERIOD = Duration.ofSeconds(30);
 
     private final Map<HostPort, TcpRelay> relays = new HashMap<>();
-    private final StockBroker healthy;
-    private final StockBroker affected;
+    private final BrokerPair pair;
     private final long healthyStartNanos;
 
     /** Starts them a third of their period apart, and waits until all servers know them. */
-    TableBrokers(List<Server> clusters, StockRelease release, TableEvent event, Collection<Side> sides)
+    TableBrokers(List<NameServers> clusters, StockRelease release, TableEvent event, Collection<Side> sides)
             throws IOException, InterruptedException {
         Lab lab = clusters.get(0).lab();
-        List<HostPort> direct = BrokerPair.addressesOf(clusters);
+        List<HostPort> direct = NameServers.addressesOf(clusters);
         List<HostPort> relayed = new ArrayList<>(direct);
         if (event == TableEvent.SPLIT) {
-            for (Server cluster : clusters) {
+            for (NameServers cluster : clusters) {
                 HostPort first = cluster.addresses().get(0);
                 relays.put(first, new TcpRelay(lab.freePort(), first));
                 Collections.replaceAll(
@@ -44,13 +44,11 @@ final class TableBrokers implements AutoCloseable {
             }
         }
         long begun = System.nanoTime();
-        healthy = start(lab, BrokerPair.master(direct, release, BrokerPair.HEALTHY), event, sides);
+        StockBroker healthy = start(lab, EventBrokers.master(direct, release, BrokerPair.HEALTHY), event, sides);
         healthyStartNanos = System.nanoTime();
         DueTime.await(begun + REGISTRATION_PERIOD.dividedBy(3).toNanos());
-        affected = start(lab, BrokerPair.master(relayed, release, BrokerPair.AFFECTED), event, sides);
-        for (Server cluster : clusters) {
-            cluster.awaitRegistered(List.of(healthy, affected));
-        }
+        StockBroker affected = start(lab, EventBrokers.master(relayed, release, BrokerPair.AFFECTED), event, sides);
+        pair = new BrokerPair(healthy, affected).awaitRegistered(direct);
     }
 
     /**
@@ -92,16 +90,16 @@ final class TableBrokers implements AutoCloseable {
     }
 
     void deleteFromHealthy(String topic) {
-        BrokerRequests.deleteTopic(healthy.address(), topic);
+        pair.healthy().deleteTopic(topic);
     }
 
     /** Counts the topics of a side that began on one broker and are now on the other too. */
     long autoCreatedTopics(Side side) throws IOException {
         return TableApplications.onlyOn(BrokerPair.AFFECTED, side)
-                        .filter(healthy.topics()::contains)
+                        .filter(pair.healthy().topics()::contains)
                         .count()
                 + TableApplications.onlyOn(BrokerPair.HEALTHY, side)
-                        .filter(affected.topics()::contains)
+                        .filter(pair.affected().topics()::contains)
                         .count();
     }
 

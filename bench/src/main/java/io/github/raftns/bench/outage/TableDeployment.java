@@ -2,15 +2,18 @@ package io.github.raftns.bench.outage;
 
 import static org.awaitility.Awaitility.await;
 
-import io.github.raftns.bench.cluster.Server;
 import io.github.raftns.bench.scenario.Figure;
 import io.github.raftns.bench.scenario.Figures;
 import io.github.raftns.bench.scenario.Resources;
 import io.github.raftns.bench.scenario.Setup;
 import io.github.raftns.bench.scenario.Side;
+import io.github.raftns.bench.scenario.Value;
+import io.github.raftns.lab.comparison.BrokerPair;
+import io.github.raftns.lab.comparison.NameServers;
+import io.github.raftns.lab.comparison.Traffic;
 import io.github.raftns.lab.process.DueTime;
 import io.github.raftns.lab.process.RestartableProcess;
-import io.github.raftns.lab.rocketmq.Send;
+import io.github.raftns.lab.traffic.RawClient;
 import io.github.raftns.rpc.message.RequestCode;
 import io.github.raftns.rpc.model.HostPort;
 import java.io.IOException;
@@ -38,12 +41,12 @@ final class TableDeployment {
 
     private final TableEvent event;
     private final Duration window;
-    private final List<Server> clusters;
+    private final List<NameServers> clusters;
     private final TableBrokers brokers;
     private final List<TableApplications> sides = new ArrayList<>();
     private final Map<Side, Figures> figures = new EnumMap<>(Side.class);
 
-    TableDeployment(Map<Side, Server> servers, TableEvent event, Setup setup, Resources resources)
+    TableDeployment(Map<Side, NameServers> servers, TableEvent event, Setup setup, Resources resources)
             throws IOException, InterruptedException {
         this.event = event;
         window = Collections.min(List.of(WINDOW, setup.pace().outage()));
@@ -51,7 +54,7 @@ final class TableDeployment {
         brokers = resources.add(
                 new TableBrokers(clusters, setup.launcher().stockVersion(), event, servers.keySet()),
                 TableBrokers::close);
-        for (Map.Entry<Side, Server> side : servers.entrySet()) {
+        for (Map.Entry<Side, NameServers> side : servers.entrySet()) {
             sides.add(TableApplications.start(side.getKey(), side.getValue(), event));
         }
     }
@@ -77,11 +80,16 @@ final class TableDeployment {
                 .pollInterval(Duration.ofSeconds(1))
                 .until(() -> {
                     long until = System.currentTimeMillis() - 1_000;
-                    return sides.stream()
-                            .map(side -> side.between(until - READ_TIME.toMillis(), until))
-                            .allMatch(lately -> lately.messages() > 0
-                                    && lately.unread() + lately.repeated() + lately.count(Send::failed) == 0);
+                    return sides.stream().allMatch(side -> wasSteady(side, until - READ_TIME.toMillis(), until));
                 });
+    }
+
+    private static boolean wasSteady(TableApplications side, long from, long until) {
+        Traffic read = side.toBeReadBetween(from, until);
+        return !read.acknowledged().isEmpty()
+                && read.lost().isEmpty()
+                && read.repeated().isEmpty()
+                && side.between(from, until).failed().isEmpty();
     }
 
     private void split() throws IOException {
@@ -92,27 +100,30 @@ final class TableDeployment {
         DueTime.after(window.plus(READ_TIME));
         sides.forEach(side -> figures.put(
                 side.side(),
-                Figures.NONE.with(Figure.UNCONSUMED, side.between(from, until).unread())));
+                Figures.NONE.with(
+                        Figure.UNCONSUMED,
+                        side.toBeReadBetween(from, until).lost().size())));
         brokers.heal();
         await().forever()
                 .pollInterval(Duration.ofSeconds(1))
                 .until(() -> System.currentTimeMillis() > until + CATCH_UP_MAX.toMillis()
                         || sides.stream()
-                                .allMatch(side -> side.between(from, until).unread() == 0));
+                                .allMatch(side ->
+                                        side.toBeReadBetween(from, until).lost().isEmpty()));
         DueTime.after(READ_TIME);
-        sides.forEach(side -> figures.put(side.side(), withReads(figures.get(side.side()), side.between(from, until))));
+        sides.forEach(side -> figures.put(side.side(), withReads(figures.get(side.side()), side, from, until)));
     }
 
     /** The clusters restart in turn, so that neither takes the other's CPU time. */
     private void restart() throws IOException, InterruptedException {
-        Map<Server, Long> begun = new HashMap<>();
-        for (Server cluster : clusters) {
+        Map<NameServers, Long> begun = new HashMap<>();
+        for (NameServers cluster : clusters) {
             List<RestartableProcess> restarted = IntStream.range(
                             0,
                             event == TableEvent.ALL_RESTART
                                     ? cluster.addresses().size()
                                     : 1)
-                    .mapToObj(cluster::process)
+                    .mapToObj(cluster.processes()::get)
                     .toList();
             brokers.awaitStartOfPeriod();
             begun.put(cluster, System.currentTimeMillis());
@@ -125,31 +136,39 @@ final class TableDeployment {
         DueTime.after(READ_TIME.multipliedBy(2));
         for (TableApplications side : sides) {
             long from = begun.get(side.servers());
-            Deliveries deliveries = side.between(from, from + window.toMillis());
+            long until = from + window.toMillis();
             figures.put(
                     side.side(),
-                    withReads(Figures.NONE, deliveries)
+                    withReads(Figures.NONE, side, from, until)
                             .with(
                                     Figure.NO_ROUTE,
-                                    deliveries.count(send -> send.failure().contains("No route info of this topic")))
+                                    side.between(from, until)
+                                            .select(send -> send.failure().contains("No route info of this topic"))
+                                            .size())
                             .with(Figure.AUTO_CREATED, (double) brokers.autoCreatedTopics(side.side())));
         }
     }
 
-    private static Figures withReads(Figures others, Deliveries deliveries) {
-        return others.with(Figure.MESSAGES, deliveries.messages())
-                .with(Figure.FAILED_SENDS, deliveries.count(Send::failed))
-                .with(Figure.REPEATED, deliveries.repeated())
-                .with(Figure.CONSUMER_DELAY, deliveries.longestDelay(System.currentTimeMillis()));
+    /** An unread message cuts the longest delay short. */
+    private static Figures withReads(Figures others, TableApplications side, long from, long until) {
+        Traffic read = side.toBeReadBetween(from, until);
+        return others.with(Figure.MESSAGES, read.acknowledged().size())
+                .with(Figure.FAILED_SENDS, side.between(from, until).failed().size())
+                .with(Figure.REPEATED, read.repeated().size())
+                .with(
+                        Figure.CONSUMER_DELAY,
+                        new Value(
+                                read.longestDelayMillis(System.currentTimeMillis()) / 1e3,
+                                !read.lost().isEmpty()));
     }
 
     private void changeWithoutFirstServer() throws InterruptedException {
         boolean hangs = event == TableEvent.CHANGES_WHILE_HUNG;
-        for (Server cluster : clusters) {
+        for (NameServers cluster : clusters) {
             if (hangs) {
-                cluster.pauseFirst();
+                cluster.processes().get(0).pause();
             } else {
-                cluster.process(0).kill();
+                cluster.processes().get(0).kill();
             }
         }
         sides.forEach(this::drainAndDelete);
@@ -157,27 +176,29 @@ final class TableDeployment {
         if (!hangs) {
             brokers.awaitStartOfPeriod();
         }
-        for (Server cluster : clusters) {
+        for (NameServers cluster : clusters) {
             if (hangs) {
-                cluster.process(0).resume();
+                cluster.processes().get(0).resume();
             } else {
-                cluster.process(0).restart();
+                cluster.processes().get(0).restart();
             }
         }
         long from = System.currentTimeMillis();
         DueTime.after(window.plus(READ_TIME));
         for (TableApplications side : sides) {
-            Deliveries deliveries = side.between(from, from + window.toMillis());
+            Traffic traffic = side.between(from, from + window.toMillis());
             String deleted = TableApplications.topicToDelete(side.side());
             figures.put(
                     side.side(),
                     Figures.NONE
-                            .with(Figure.SENDS_TO_DRAINED, toDrainedBroker(deliveries))
+                            .with(Figure.SENDS_TO_DRAINED, toDrainedBroker(traffic))
                             // The client names the brokers that it has tried, and without a route it tries none.
                             .with(
                                     Figure.SENDS_TO_DELETED,
-                                    deliveries.count(send -> send.topic().equals(deleted)
-                                            && (!send.failed() || send.failure().contains(BrokerPair.HEALTHY + ",")))));
+                                    traffic.select(send -> send.topic().equals(deleted)
+                                                    && (!send.failed()
+                                                            || send.failure().contains(BrokerPair.HEALTHY + ",")))
+                                            .size()));
         }
     }
 
@@ -193,8 +214,8 @@ final class TableDeployment {
                 });
     }
 
-    private static double toDrainedBroker(Deliveries deliveries) {
-        return deliveries.count(send -> send.broker().equals(BrokerPair.AFFECTED));
+    private static double toDrainedBroker(Traffic traffic) {
+        return traffic.select(send -> send.broker().equals(BrokerPair.AFFECTED)).size();
     }
 
     /** Tells the two other servers, and repeats that while the nodes elect a leader. */
@@ -206,9 +227,9 @@ final class TableDeployment {
                 .atMost(TIMEOUT)
                 .ignoreException(IllegalStateException.class)
                 .untilAsserted(() -> {
-                    side.servers().drain(BrokerPair.AFFECTED, others);
-                    others.forEach(server ->
-                            Server.request(server, RequestCode.DELETE_TOPIC, Map.of("topic", topic), new byte[0]));
+                    side.servers().setDrained(BrokerPair.AFFECTED, true, others);
+                    others.forEach(
+                            server -> RawClient.require(server, RequestCode.DELETE_TOPIC, Map.of("topic", topic)));
                 });
     }
 }

@@ -1,6 +1,5 @@
 package io.github.raftns.bench.outage;
 
-import io.github.raftns.bench.cluster.Server;
 import io.github.raftns.bench.scenario.ApplicationKind;
 import io.github.raftns.bench.scenario.Figures;
 import io.github.raftns.bench.scenario.Resources;
@@ -8,6 +7,7 @@ import io.github.raftns.bench.scenario.Rounds;
 import io.github.raftns.bench.scenario.Scenario;
 import io.github.raftns.bench.scenario.Setup;
 import io.github.raftns.bench.scenario.Side;
+import io.github.raftns.lab.comparison.NameServers;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.LinkedHashMap;
@@ -45,7 +45,7 @@ public record TableOutage(TableEvent event) implements Scenario {
             List<Side> sides = Stream.of(Side.values())
                     .filter(side -> !side.hasAgent() && (setup.withStock() || !side.hasStockServers()))
                     .toList();
-            Map<Side, Server> servers = SideServers.start(sides, name(), false, setup.launcher(), resources);
+            Map<Side, NameServers> servers = SideServers.start(sides, name(), false, setup.launcher(), resources);
             Map<ApplicationKind, Figures> kinds = new LinkedHashMap<>();
             new TableDeployment(servers, event, setup, resources).measure().forEach((side, figures) -> {
                 kinds.put(new ApplicationKind(side, Outage.NEW_CLIENT), figures);

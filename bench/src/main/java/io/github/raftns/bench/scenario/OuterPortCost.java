@@ -1,6 +1,5 @@
 package io.github.raftns.bench.scenario;
 
-import io.github.raftns.bench.cluster.RaftnsServer;
 import io.github.raftns.bench.cluster.Server;
 import io.github.raftns.client.NameServerClient;
 import io.github.raftns.client.api.Freshness;
@@ -39,7 +38,7 @@ public final class OuterPortCost implements Scenario {
     public Rounds run(Setup setup) throws InterruptedException {
         List<Figures> rounds = new ArrayList<>();
         try (Resources resources = new Resources()) {
-            RaftnsServer server = resources.add(
+            Server server = resources.add(
                     setup.launcher().raftns(name(), RequestScenario.HEAP, RaftnsNode.WITH_OUTER_PORT), Server::close);
             CpuMeter meter = CpuMeter.withoutCompilers(server);
             Lookups lookups = new Lookups(name(), topics, false);
@@ -64,7 +63,7 @@ public final class OuterPortCost implements Scenario {
     }
 
     /** The outer addresses are as long as the registered ones, so both ports send equally many bytes. */
-    private void storeOuterAddresses(RaftnsServer server) {
+    private void storeOuterAddresses(Server server) {
         try (NameServerClient client =
                 NameServerClient.connect(server.addresses().get(0).toString())) {
             int number = 1;

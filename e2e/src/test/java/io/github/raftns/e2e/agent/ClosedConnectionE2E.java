@@ -8,8 +8,8 @@ import static io.github.raftns.it.AgentScenario.startReady;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.github.raftns.e2e.Rounds;
-import io.github.raftns.it.BrokerScenario;
 import io.github.raftns.it.SendClock;
+import io.github.raftns.lab.comparison.BrokerPair;
 import io.github.raftns.lab.network.TcpRelay;
 import io.github.raftns.lab.node.RaftnsCluster;
 import io.github.raftns.lab.process.Lab;
@@ -62,12 +62,11 @@ final class ClosedConnectionE2E {
     static void startServers() throws IOException, InterruptedException {
         serversLab = Lab.open("closed-connections", Duration.ofMinutes(30));
         cluster = TwoBrokers.startCluster(serversLab, 1);
-        StockBroker a = startBroker("broker-a", "127.0.0.1");
-        StockBroker b = startBroker("broker-b", RELAY_HOST);
-        int port = b.address().port();
+        BrokerPair pair = BrokerPair.start(
+                name -> startBroker(name, name.equals(BrokerPair.AFFECTED) ? RELAY_HOST : "127.0.0.1"));
+        int port = pair.affected().address().port();
         toBrokerB = new TcpRelay(RELAY_HOST, port, new HostPort("127.0.0.1", port));
-        BrokerScenario.awaitRegistered(a, cluster);
-        BrokerScenario.awaitRegistered(b, cluster);
+        pair.awaitRegistered(cluster.addresses());
     }
 
     private static StockBroker startBroker(String name, String registeredHost) throws InterruptedException {
@@ -122,7 +121,8 @@ final class ClosedConnectionE2E {
                     .anyMatch(send -> closes.stream()
                             .anyMatch(close -> send.startMillis() < close - 50 && send.endMillis() >= close))
                     .filteredOn(Send::failed)
-                    .allMatch(send -> timedOutWhileAllWereSlow(send, clock));
+                    .as("a send that waits on a closed connection times out while the others are quick")
+                    .allMatch(clock::explainsTimeoutOf);
             // A closed pull is repeated after 3 s, and one that times out only after 30 s.
             awaitAllConsumed(application, application, ended);
             assertStartedOnce(application);
@@ -131,18 +131,13 @@ final class ClosedConnectionE2E {
 
     /**
      * A 5.x client misses a close only if another send has replaced the connection before it handles that close. These
-     * replies keep it from doing so for a moment.
+     * replies keep it from doing so for a few sends. It logs each of them, so thousands would hold the close back for longer
+     * than a send's timeout on a busy machine.
      */
     private static byte[] lateReplies() {
         byte[] reply = RawFrame.request(0, -1, RawFrame.REPLY, "{}", "").bytes();
         ByteArrayOutputStream all = new ByteArrayOutputStream();
-        IntStream.range(0, 3_000).forEach(number -> all.writeBytes(reply));
+        IntStream.range(0, 600).forEach(number -> all.writeBytes(reply));
         return all.toByteArray();
-    }
-
-    /** A send that waits on a closed connection times out while the others are quick. */
-    private static boolean timedOutWhileAllWereSlow(Send send, SendClock clock) {
-        long millis = send.endMillis() - send.startMillis();
-        return millis > 2_500 && clock.millisBetween(send.startMillis(), send.endMillis()) < millis / 3;
     }
 }

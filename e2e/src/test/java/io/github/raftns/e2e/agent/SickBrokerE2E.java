@@ -5,7 +5,6 @@ import static io.github.raftns.it.AgentScenario.assertStartedOnce;
 import static io.github.raftns.it.AgentScenario.awaitAllConsumed;
 import static io.github.raftns.it.AgentScenario.awaitSendsTo;
 import static io.github.raftns.it.AgentScenario.awaitState;
-import static io.github.raftns.it.AgentScenario.firstReads;
 import static io.github.raftns.it.AgentScenario.sendsSince;
 import static io.github.raftns.it.AgentScenario.startReady;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -13,11 +12,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.github.raftns.e2e.Jdks;
 import io.github.raftns.it.BrokerScenario;
 import io.github.raftns.it.SendClock;
+import io.github.raftns.lab.comparison.Traffic;
 import io.github.raftns.lab.node.Ns;
 import io.github.raftns.lab.process.FormerRelease;
 import io.github.raftns.lab.process.Lab;
 import io.github.raftns.lab.rocketmq.ApplicationSpec;
 import io.github.raftns.lab.rocketmq.ConsumeMode;
+import io.github.raftns.lab.rocketmq.Receipt;
 import io.github.raftns.lab.rocketmq.Send;
 import io.github.raftns.lab.rocketmq.SendMode;
 import io.github.raftns.lab.rocketmq.StockApplication;
@@ -183,15 +184,17 @@ final class SickBrokerE2E {
                 "later reads",
                 () -> application.receipts().stream().anyMatch(receipt -> receipt.millis() > afterHeartbeats));
 
-        Map<String, Long> readAt = firstReads(application);
+        Map<String, Receipt> read = Traffic.of(application, application).firstReads();
         SendClock clock = new SendClock(application);
         assertThat(application.sends())
                 .filteredOn(send -> send.broker().equals("broker-a")
                         && send.startMillis() > paused
                         && send.endMillis() < afterHeartbeats - 1_000)
                 .isNotEmpty()
-                .allMatch(send ->
-                        clock.millisBetween(send.endMillis(), readAt.getOrDefault(send.id(), Long.MAX_VALUE)) < 1_000);
+                .allMatch(send -> read.containsKey(send.id())
+                        && clock.millisBetween(
+                                        send.endMillis(), read.get(send.id()).millis())
+                                < 1_000);
     }
 
     /** The hung broker stays writable for the ordered topic, so there only the agent keeps free sends from it. */

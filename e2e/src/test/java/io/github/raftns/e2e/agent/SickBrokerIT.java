@@ -10,7 +10,7 @@ import static io.github.raftns.it.BrokerScenario.TOPIC;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.github.raftns.it.BrokerScenario;
+import io.github.raftns.lab.comparison.BrokerPair;
 import io.github.raftns.lab.network.TcpRelay;
 import io.github.raftns.lab.node.RaftnsCluster;
 import io.github.raftns.lab.node.RaftnsNode;
@@ -54,11 +54,12 @@ final class SickBrokerIT {
         serversLab = Lab.open("sick-broker-servers");
         RaftnsCluster cluster = TwoBrokers.startNodeThatNeverFences(serversLab);
         servers = new TwoBrokers(
-                serversLab, cluster, start("broker-a", RELAY_HOST, cluster), start("broker-b", "127.0.0.1", cluster));
+                serversLab,
+                cluster,
+                new BrokerPair(start("broker-a", RELAY_HOST, cluster), start("broker-b", "127.0.0.1", cluster)));
         int port = servers.a().address().port();
         toBrokerA = new TcpRelay(RELAY_HOST, port, new HostPort("127.0.0.1", port));
-        BrokerScenario.awaitRegistered(servers.a(), cluster);
-        BrokerScenario.awaitRegistered(servers.b(), cluster);
+        servers.pair().awaitRegistered(cluster.addresses());
     }
 
     @Test

@@ -6,9 +6,10 @@ import static org.awaitility.Awaitility.await;
 
 import io.github.raftns.it.AgentScenario;
 import io.github.raftns.it.BrokerScenario;
+import io.github.raftns.lab.comparison.BrokerPair;
+import io.github.raftns.lab.comparison.NameServerSpec;
 import io.github.raftns.lab.node.RaftnsCluster;
 import io.github.raftns.lab.node.RaftnsNode;
-import io.github.raftns.lab.node.ReadyzLeaderLookup;
 import io.github.raftns.lab.process.FormerRelease;
 import io.github.raftns.lab.process.Lab;
 import io.github.raftns.lab.rocketmq.ApplicationSpec;
@@ -23,8 +24,8 @@ import java.util.Map;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BiFunction;
 
-/** Runs a raftns cluster with the masters {@code broker-a} and {@code broker-b}. */
-record TwoBrokers(Lab lab, RaftnsCluster cluster, StockBroker a, StockBroker b) {
+/** Runs a raftns cluster with a {@link BrokerPair}, for the tests of the agent. */
+record TwoBrokers(Lab lab, RaftnsCluster cluster, BrokerPair pair) {
     private static final AtomicInteger TOPICS = new AtomicInteger();
 
     static TwoBrokers start(Lab lab, int nodes) throws InterruptedException {
@@ -38,31 +39,34 @@ record TwoBrokers(Lab lab, RaftnsCluster cluster, StockBroker a, StockBroker b) 
     }
 
     static TwoBrokers start(Lab lab, FormerRelease node) throws InterruptedException {
-        RaftnsCluster cluster =
-                RaftnsCluster.startRelease(lab, 1, new ReadyzLeaderLookup(), Map.of(), node.nodeClassPath());
-        cluster.awaitReady(AgentScenario.TIMEOUT);
-        return start(lab, cluster, TwoBrokers::master);
+        return start(lab, ready(lab, NameServerSpec.raftns().from(node.nodeClassPath())), TwoBrokers::master);
     }
 
     private static TwoBrokers start(Lab lab, RaftnsCluster cluster, BiFunction<String, String, BrokerSpec> specs)
             throws InterruptedException {
-        StockBroker a = StockBroker.start(lab, specs.apply("broker-a", cluster.nameServers()));
-        StockBroker b = StockBroker.start(lab, specs.apply("broker-b", cluster.nameServers()));
-        return new TwoBrokers(
-                lab, cluster, BrokerScenario.awaitRegistered(a, cluster), BrokerScenario.awaitRegistered(b, cluster));
+        BrokerPair pair = BrokerPair.start(name -> StockBroker.start(lab, specs.apply(name, cluster.nameServers())));
+        return new TwoBrokers(lab, cluster, pair.awaitRegistered(cluster.addresses()));
     }
 
     static RaftnsCluster startCluster(Lab lab, int nodes) throws InterruptedException {
-        RaftnsCluster cluster = RaftnsCluster.start(lab, nodes, new ReadyzLeaderLookup());
-        cluster.awaitReady(AgentScenario.TIMEOUT);
-        return cluster;
+        return ready(lab, NameServerSpec.raftns().count(nodes));
     }
 
     /** Under this node, only the agent's own evidence moves sends away from a hung broker. */
     static RaftnsCluster startNodeThatNeverFences(Lab lab) throws InterruptedException {
-        RaftnsCluster cluster = RaftnsCluster.start(lab, 1, new ReadyzLeaderLookup(), Map.of("raft.fenceAfter", "0s"));
-        cluster.awaitReady(AgentScenario.TIMEOUT);
-        return cluster;
+        return ready(lab, NameServerSpec.raftns().with(Map.of("raft.fenceAfter", "0s")));
+    }
+
+    private static RaftnsCluster ready(Lab lab, NameServerSpec nodes) throws InterruptedException {
+        return nodes.start(lab).awaitReady().cluster().orElseThrow();
+    }
+
+    StockBroker a() {
+        return pair.healthy();
+    }
+
+    StockBroker b() {
+        return pair.affected();
     }
 
     /** A broker without a free write buffer refuses every send as {@code SYSTEM_BUSY}. */
@@ -108,7 +112,7 @@ record TwoBrokers(Lab lab, RaftnsCluster cluster, StockBroker a, StockBroker b) 
     /** Adds {@code broker-b} to a topic of {@code broker-a}, and waits until the application sends to it. */
     void addBrokerAndAwaitSends(StockApplication application, String topic) throws IOException {
         awaitSendsTo(application, topic, "broker-a");
-        createTopic(b, topic);
+        createTopic(b(), topic);
         awaitSendsTo(application, topic, "broker-a", "broker-b");
     }
 }

@@ -72,6 +72,21 @@ final class ApplicationComparisonE2E {
     }
 
     @Test
+    void aBrokerPausesUnderDefaultClientsOfRocketmq4() throws Exception {
+        assertNoCellFails(Part.of(Event.PAUSE, Releases.V4).withDefaults());
+    }
+
+    @Test
+    void aBrokerPausesUnderDefaultClientsOfRocketmq5() throws Exception {
+        assertNoCellFails(Part.of(Event.PAUSE, Releases.V5).withDefaults());
+    }
+
+    @Test
+    void aBrokerIsKilledUnderDefaultClientsOfRocketmq5() throws Exception {
+        assertNoCellFails(Part.of(Event.KILL, Releases.V5).withDefaults());
+    }
+
+    @Test
     void aBrokerPausesUnderTheFormerAgent() throws Exception {
         assertNoCellFails(Part.of(Event.PAUSE, Releases.V4).withAgent(Side.Agent.V0_4_0));
     }

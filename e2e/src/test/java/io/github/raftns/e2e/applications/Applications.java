@@ -32,7 +32,7 @@ import java.util.stream.Stream;
  */
 final class Applications {
     private static final String PROXY_RELEASE = "5.5.1";
-    private static final boolean KEEPS_RACES = Boolean.getBoolean("raftns.applications.races");
+
     private static final long MEMBER_GAP_MILLIS = 700;
     private static final long START_DIFFERENCE_MAX_MILLIS = 3_000;
 
@@ -69,7 +69,7 @@ final class Applications {
         }
         for (Jvm jvm : writePlans("warm-up", this::warmUpClients)) {
             ApplicationSpec spec = jvm.client() == Client.GRPC
-                    ? proxies.get(Side.STOCK).grpcApplication()
+                    ? proxies.get(Side.STOCK).grpcApplicationWithLiteTopics()
                     : ApplicationSpec.of(
                             jvm.client().label(),
                             deployment.address(Side.Server.STOCK).toString());
@@ -92,7 +92,7 @@ final class Applications {
         ProxySpec spec = ProxySpec.of(
                         PROXY_RELEASE, deployment.address(side.server()).toString())
                 .with("rocketmqMQClientNum", 1);
-        if (part.event() == Event.PAUSE_PAST_LEASE && !KEEPS_RACES) {
+        if (part.event() == Event.PAUSE_PAST_LEASE && !part.hasDefaults()) {
             // Unless it happens to close their connection first, the resumed broker gives messages to pops that a proxy
             // has given up. Those messages stay invisible, by default for a minute.
             spec = spec.with("grpcClientConsumerMaxLongPollingTimeoutMillis", 5_000)
@@ -107,7 +107,7 @@ final class Applications {
 
     private ApplicationSpec configured(ApplicationSpec spec, Side.Agent agent) throws InterruptedException {
         ApplicationSpec quick = agent.addTo(spec.withFlags(QUICK_START));
-        return KEEPS_RACES ? quick : withoutRaces(quick, agent);
+        return part.hasDefaults() ? quick : withoutRaces(quick, agent);
     }
 
     /**
@@ -173,7 +173,7 @@ final class Applications {
     }
 
     private List<PlannedClient> clients(Cell cell, Side side, Timeline timeline) {
-        List<Role> roles = cell.workload().roles();
+        List<Role> roles = rolesOf(cell.workload());
         List<Cell> cells = part.cells();
 
         return IntStream.range(0, roles.size())
@@ -187,6 +187,15 @@ final class Applications {
                         otherRate(cell, side, timeline.eventMillis()),
                         timeline.stopMillis()))
                 .toList();
+    }
+
+    /** A resumed broker can list a default consumer twice, which would hide the delay of a transaction. Broadcasts ignore that list. */
+    private List<Role> rolesOf(Workload workload) {
+        return workload == Workload.TRANSACTIONAL
+                        && part.hasDefaults()
+                        && part.event().isPause()
+                ? List.of(Role.BROADCASTING_CONSUMER, Role.TRANSACTIONAL_PRODUCER)
+                : workload.roles();
     }
 
     private Interval otherRate(Cell cell, Side side, long eventMillis) {

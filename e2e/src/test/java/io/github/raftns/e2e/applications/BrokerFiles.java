@@ -1,7 +1,6 @@
 package io.github.raftns.e2e.applications;
 
 import java.util.Collection;
-import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.UnaryOperator;
@@ -18,10 +17,9 @@ final class BrokerFiles {
 
     /** @param firstStaticQueue the number, within a static topic, of this broker's first queue */
     static Map<String, String> withTopics(Part part, String brokerName, int firstStaticQueue) {
-        List<String> fifo = part.groupsOf(Workload.FIFO::equals);
-        Map<String, String> topics = entries(part.topics(), name -> topic(name, QUEUES, fifo.contains(name)));
-        part.groups().keySet().forEach(group -> topics.put("%RETRY%" + group, topic("%RETRY%" + group, 1, false)));
-        topics.putAll(entries(Applications.warmUpTopics(part), name -> topic(name, 1, false)));
+        Map<String, String> topics = entries(part.topics(), name -> topic(name, QUEUES, part.typeOf(name)));
+        part.groups().keySet().forEach(group -> topics.put("%RETRY%" + group, topic("%RETRY%" + group, 1, "NORMAL")));
+        topics.putAll(entries(Applications.warmUpTopics(part), name -> topic(name, 1, "NORMAL")));
         Map<String, String> files = withoutTopics(part);
         files.put("topics.json", file("topicConfigTable", topics));
         files.put(
@@ -35,17 +33,23 @@ final class BrokerFiles {
     }
 
     static Map<String, String> withoutTopics(Part part) {
-        List<String> fifo = part.groupsOf(Workload.FIFO::equals);
         Map<String, String> groups = entries(
-                part.groups().keySet(),
-                name -> "{\"groupName\":\"%s\",\"consumeMessageOrderly\":%s}".formatted(name, fifo.contains(name)));
+                part.groups().keySet(), name -> group(name, part.groups().get(name)));
         return new TreeMap<>(Map.of("subscriptionGroup.json", file("subscriptionGroupTable", groups)));
     }
 
-    private static String topic(String name, int queues, boolean fifo) {
+    /** A group of lite topics names their parent topic, which has its own name here. */
+    private static String group(String name, Workload workload) {
+        String attributes = workload == Workload.LITE_TOPICS ? "\"lite.bind.topic\":\"" + name + "\"" : "";
+        boolean orderly = workload == Workload.FIFO || workload == Workload.LITE_TOPICS;
+        return "{\"groupName\":\"%s\",\"consumeMessageOrderly\":%s,\"attributes\":{%s}}"
+                .formatted(name, orderly, attributes);
+    }
+
+    private static String topic(String name, int queues, String type) {
         return """
                 {"topicName":"%s","readQueueNums":%s,"writeQueueNums":%s,"perm":6,"attributes":{"message.type":"%s"}}
-                """.formatted(name, queues, queues, fifo ? "FIFO" : "NORMAL");
+                """.formatted(name, queues, queues, type);
     }
 
     private static String mapping(String topic, String brokerName, int firstQueue) {

@@ -1,7 +1,7 @@
 package io.github.raftns.e2e.applications;
 
+import io.github.raftns.lab.comparison.BrokerPair;
 import io.github.raftns.lab.rocketmq.Send;
-import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -22,12 +22,12 @@ final class Feed {
     }
 
     /** Gives the next queue a message. The idle topic gets one for each queue at first, and more only after the event. */
-    void step(boolean affectedIsUsable, boolean afterEvent) throws IOException {
+    void step(boolean affectedIsUsable, boolean afterEvent) {
         int number = steps / (2 * BrokerFiles.QUEUES);
         int queue = steps % BrokerFiles.QUEUES;
-        String broker = steps / BrokerFiles.QUEUES % 2 == 0 ? Deployment.AFFECTED : Deployment.HEALTHY;
+        String broker = steps / BrokerFiles.QUEUES % 2 == 0 ? BrokerPair.AFFECTED : BrokerPair.HEALTHY;
         steps++;
-        if (broker.equals(Deployment.AFFECTED) && !affectedIsUsable) {
+        if (broker.equals(BrokerPair.AFFECTED) && !affectedIsUsable) {
             return;
         }
         String id = broker + "/" + queue + ":" + number;

@@ -2,7 +2,8 @@ package io.github.raftns.e2e.applications;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.github.raftns.e2e.applications.Judgement.Kind;
+import io.github.raftns.lab.comparison.Counts;
+import io.github.raftns.lab.comparison.Traffic;
 import io.github.raftns.lab.rocketmq.Receipt;
 import io.github.raftns.lab.rocketmq.Send;
 import java.util.ArrayList;
@@ -10,12 +11,16 @@ import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.IntFunction;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Checks the way from sends and reads to a cell's failures. The event lasts from second 100 to second 125. */
 final class JudgementTest {
     private static final Timeline TIMELINE = new Timeline(100_000, 125_000);
+    private static final Part PAUSE = Part.of(Event.PAUSE, Part.Releases.V5);
     private static final Side RAFTNS = new Side(Side.Server.RAFTNS, Side.Agent.NONE);
     private static final Side STOCK_WITH_AGENT = new Side(Side.Server.STOCK, Side.Agent.CURRENT);
     private static final Side RAFTNS_WITH_AGENT = new Side(Side.Server.RAFTNS, Side.Agent.CURRENT);
@@ -28,7 +33,7 @@ final class JudgementTest {
 
     @Test
     void aSkippedMessageFailsACellUnlessStockSkipsOneToo() {
-        assertThat(judge(Workload.BROADCASTING, PROMPT, SKIPPING)).containsExactly(Kind.LOST_MESSAGES);
+        assertThat(judge(Workload.BROADCASTING, PROMPT, SKIPPING)).containsExactly("lost");
         assertThat(judge(Workload.BROADCASTING, SKIPPING, SKIPPING)).isEmpty();
         assertThat(judge(Workload.BROADCASTING, SKIPPING, PROMPT)).isEmpty();
     }
@@ -37,25 +42,52 @@ final class JudgementTest {
     void aConsumerThatStopsFailsEvenIfStockSkipsAMessage() {
         Traffic stopped = reading(SENT.replace(" a:2@150", ""));
 
-        assertThat(judge(Workload.CLUSTERING, SKIPPING, stopped)).containsExactly(Kind.HEALTHY_BROKER_READ_LATE);
-        assertThat(judge(Workload.CLUSTERING, PROMPT, stopped)).contains(Kind.LOST_MESSAGES);
+        assertThat(judge(Workload.CLUSTERING, SKIPPING, stopped)).containsExactly("healthy broker delay");
+        assertThat(judge(Workload.CLUSTERING, PROMPT, stopped)).contains("lost");
     }
 
     @Test
     void aCopyFailsOnlyAfterANewerMessageOfAnOrderedTopic() {
         Traffic oldCopy = reading(SENT + " b:1@151");
 
-        assertThat(judge(Workload.KEYED_MARKED, PROMPT, oldCopy)).containsExactly(Kind.OLD_COPIES);
-        assertThat(judge(Workload.FIFO, PROMPT, oldCopy)).containsExactly(Kind.OLD_COPIES);
+        assertThat(judge(Workload.KEYED_MARKED, PROMPT, oldCopy)).containsExactly("reordered");
+        assertThat(judge(Workload.FIFO, PROMPT, oldCopy)).containsExactly("reordered");
         assertThat(judge(Workload.FIFO, oldCopy, oldCopy)).isEmpty();
         assertThat(judge(Workload.FIFO, PROMPT, reading(SENT + " b:2@151"))).isEmpty();
-        assertThat(judge(Workload.KEYED, PROMPT, oldCopy)).isEmpty();
+        assertThat(judge(Workload.LITE_TOPICS, PROMPT, oldCopy)).containsExactly("reordered");
     }
 
     @Test
-    void oneOldCopyUnderStockDoesNotExcuseThree() {
-        assertThat(judge(Workload.FIFO, reading(SENT + " b:1@151"), reading(SENT + " b:1@151".repeat(3))))
-                .containsExactly(Kind.OLD_COPIES);
+    void aFenceMayReorderOnlySoManyMessagesOfAnUnmarkedTopic() {
+        assertThat(judge(Workload.KEYED, PROMPT, reading(SENT + " b:1@151".repeat(12))))
+                .isEmpty();
+        assertThat(judge(Workload.KEYED, PROMPT, reading(SENT + " b:1@151".repeat(13))))
+                .containsExactly("reordered");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"FAILED, 2", "SLOW, 2", "LOST, 2", "REPEATED, 2", "REORDERED, 2", "LATE, 3"})
+    void eachCountMayExceedStocksOnlyByItsKnownDifference(Counts.Kind kind, int known) {
+        assertThat(judgeCounts(PAUSE, Workload.KEYED_MARKED, kind, 100, 100 + known))
+                .isEmpty();
+        assertThat(judgeCounts(PAUSE, Workload.KEYED_MARKED, kind, 100, 101 + known))
+                .containsExactly(Figure.valueOf(kind.name()).toString());
+    }
+
+    @Test
+    void aKnownDifferenceOfDefaultClientsExcusesNoOtherPartAndNoLargerOne() {
+        assertThat(judgeCounts(PAUSE.withDefaults(), Workload.TRANSACTIONAL, Counts.Kind.LATE, 0, 5))
+                .isEmpty();
+        assertThat(judgeCounts(PAUSE.withDefaults(), Workload.TRANSACTIONAL, Counts.Kind.LATE, 0, 6))
+                .containsExactly("late");
+        assertThat(judgeCounts(PAUSE, Workload.TRANSACTIONAL, Counts.Kind.LATE, 0, 5))
+                .containsExactly("late");
+    }
+
+    @Test
+    void oneOldCopyUnderStockDoesNotExcuseFour() {
+        assertThat(judge(Workload.FIFO, reading(SENT + " b:1@151"), reading(SENT + " b:1@151".repeat(4))))
+                .containsExactly("reordered");
     }
 
     @Test
@@ -65,8 +97,8 @@ final class JudgementTest {
         assertThat(judge(Workload.ORDERLY, PROMPT, reading(SENT.replace("@110", "@120"))))
                 .isEmpty();
         assertThat(judge(Workload.ORDERLY, affectedLate, reading(SENT.replace("@110", "@121"))))
-                .containsExactly(Kind.HEALTHY_BROKER_READ_LATE);
-        assertThat(judge(Workload.ORDERLY, PROMPT, affectedLate)).containsExactly(Kind.AFFECTED_BROKER_READ_LATE);
+                .containsExactly("healthy broker delay");
+        assertThat(judge(Workload.ORDERLY, PROMPT, affectedLate)).containsExactly("affected broker delay");
     }
 
     @Test
@@ -80,19 +112,18 @@ final class JudgementTest {
         assertThat(judge(Workload.STATIC_TOPIC, failing(1, 122), failing(1, 132)))
                 .isEmpty();
         assertThat(judge(Workload.STATIC_TOPIC, failing(1, 122), failing(1, 133)))
-                .containsExactly(Kind.SENDS_RECOVER_LATE);
+                .containsExactly("last failed send");
     }
 
     @Test
     void aHungBrokerMayCostAFreeProducerWithTheAgentFiveSends() {
         assertThat(judgeWithAgent(Workload.FREE, failing(5, 100))).isEmpty();
-        assertThat(judgeWithAgent(Workload.FREE, failing(6, 100))).containsExactly(Kind.FAILED_SENDS);
-        assertThat(judgeWithAgent(Workload.KEYED, failing(6, 100))).isEmpty();
+        assertThat(judgeWithAgent(Workload.FREE, failing(6, 100))).containsExactly("failed");
     }
 
     @Test
     void aLossThatTheAgentCausesWithBothServersFails() {
-        assertThat(judgeWithAgent(Workload.TRANSACTIONAL, SKIPPING)).containsExactly(Kind.LOST_MESSAGES);
+        assertThat(judgeWithAgent(Workload.TRANSACTIONAL, SKIPPING)).containsExactly("lost");
     }
 
     @Test
@@ -102,23 +133,33 @@ final class JudgementTest {
                 reading("b:2@130 a:2@150"),
                 reading("a:0@99 b:0@99"),
                 reading("a:0@99 a:2@150"))) {
-            assertThat(judge(Workload.CLUSTERING, idle, idle)).containsExactly(Kind.NO_TRAFFIC, Kind.NO_TRAFFIC);
+            assertThat(judge(Workload.CLUSTERING, idle, idle)).containsExactly("no traffic", "no traffic");
         }
     }
 
-    private static List<Kind> judge(Workload workload, Traffic stock, Traffic raftns) {
+    private static List<String> judge(Workload workload, Traffic stock, Traffic raftns) {
         return judge(workload, Map.of(Side.STOCK, stock, RAFTNS, raftns));
     }
 
-    private static List<Kind> judge(Workload workload, Map<Side, Traffic> sides) {
+    private static List<String> judge(Workload workload, Map<Side, Traffic> sides) {
         Map<Side, Outcome> outcomes = new HashMap<>();
-        sides.forEach((side, traffic) -> outcomes.put(side, traffic.outcome(workload, Event.PAUSE, TIMELINE, 200_000)));
-        return Judgement.failures(Event.PAUSE, new Cell(workload, Client.V5_5_1), outcomes).stream()
-                .map(Judgement.Failure::kind)
+        sides.forEach(
+                (side, traffic) -> outcomes.put(side, Outcome.of(traffic, workload, Event.PAUSE, TIMELINE, 200_000)));
+        return failures(PAUSE, workload, outcomes);
+    }
+
+    private static List<String> judgeCounts(Part part, Workload workload, Counts.Kind kind, int stock, int raftns) {
+        IntFunction<Outcome> counting = count -> new Outcome(true, new Counts(200, Map.of(kind, count)), 0, 0, 0, 0);
+        return failures(part, workload, Map.of(Side.STOCK, counting.apply(stock), RAFTNS, counting.apply(raftns)));
+    }
+
+    private static List<String> failures(Part part, Workload workload, Map<Side, Outcome> outcomes) {
+        return Judgement.failures(part, new Cell(workload, Client.V5_5_1), outcomes).stream()
+                .map(failure -> failure.figure().map(Figure::toString).orElse("no traffic"))
                 .toList();
     }
 
-    private static List<Kind> judgeWithAgent(Workload workload, Traffic withAgent) {
+    private static List<String> judgeWithAgent(Workload workload, Traffic withAgent) {
         return judge(workload, Map.of(Side.STOCK, PROMPT, STOCK_WITH_AGENT, withAgent, RAFTNS_WITH_AGENT, withAgent));
     }
 

@@ -1,28 +1,82 @@
 package io.github.raftns.e2e.applications;
 
+import io.github.raftns.lab.comparison.BrokerPair;
+import io.github.raftns.lab.comparison.Counts;
+import io.github.raftns.lab.comparison.Traffic;
+import io.github.raftns.lab.rocketmq.Receipt;
+import io.github.raftns.lab.rocketmq.Send;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+
 /**
  * Holds the figures of one cell on one side.
  *
  * @param hadTraffic whether it read before the event, unless its topic was idle, read what was sent after the event, and
  *     read from both brokers
- * @param skipped the acknowledged messages that were not read, although a later one of their key was
- * @param unread the other acknowledged messages that were not read
- * @param oldCopies the deliveries that came after one of a newer message of their key
+ * @param skipped those lost messages after which a later one of their key was read
  * @param healthyDelayMillis the longest wait of a message on the healthy broker
  * @param affectedDelayMillis the same for the affected broker, without the time in which that did not run
  * @param recoveryMillis from the start of the event to the start of the last failed send
  */
 record Outcome(
         boolean hadTraffic,
-        int acknowledged,
+        Counts counts,
         int skipped,
-        int unread,
-        int oldCopies,
         long healthyDelayMillis,
         long affectedDelayMillis,
-        int failedSends,
         long recoveryMillis) {
+    private record Wait(boolean atHealthyBroker, long millis) {}
+
+    /**
+     * A skipped message waits until a later one of its key is read, and an unread one until now. So a side that loses
+     * messages does not seem faster for it.
+     */
+    static Outcome of(Traffic traffic, Workload workload, Event event, Timeline timeline, long nowMillis) {
+        Traffic counted = traffic.begunBetween(timeline.countFromMillis(), Long.MAX_VALUE);
+        long affectedRunsFrom = event == Event.DRAIN ? 0 : timeline.eventEndMillis();
+        Function<Send, Wait> waitOf = send -> {
+            Optional<Receipt> read = traffic.firstReadOrNewer(send);
+            boolean healthy = read.map(Receipt::broker).orElse(send.broker()).equals(BrokerPair.HEALTHY);
+            long from = Math.max(send.endMillis(), healthy ? 0 : affectedRunsFrom);
+            return new Wait(healthy, read.map(Receipt::millis).orElse(nowMillis) - from);
+        };
+        Map<Boolean, Long> longest = counted.acknowledged().stream()
+                .map(waitOf)
+                .collect(Collectors.partitioningBy(
+                        Wait::atHealthyBroker, Collectors.reducing(0L, Wait::millis, Math::max)));
+        return new Outcome(
+                hadTraffic(traffic, workload, timeline),
+                traffic.countSince(
+                        timeline.countFromMillis(), send -> waitOf.apply(send).millis()),
+                (int) counted.lost().stream()
+                        .flatMap(send -> traffic.firstReadOrNewer(send).stream())
+                        .count(),
+                longest.get(true),
+                longest.get(false),
+                counted.failed().stream()
+                        .mapToLong(send -> send.startMillis() - timeline.eventMillis())
+                        .reduce(0, Math::max));
+    }
+
+    private static boolean hadTraffic(Traffic traffic, Workload workload, Timeline timeline) {
+        Set<String> read = traffic.firstReads().keySet();
+        boolean before = traffic.receipts().stream().anyMatch(receipt -> receipt.millis() < timeline.eventMillis());
+        boolean after = traffic.sends().stream()
+                .anyMatch(send -> send.startMillis() > timeline.eventEndMillis() && read.contains(send.id()));
+        return (before || workload.isNewGroup())
+                && after
+                && traffic.receipts().stream().map(Receipt::broker).distinct().count() == 2;
+    }
+
     int lost() {
-        return skipped + unread;
+        return counts.of(Counts.Kind.LOST);
+    }
+
+    /** Returns how many of the lost messages may still come to a consumer that reads its queues in order. */
+    int unread() {
+        return lost() - skipped;
     }
 }

@@ -16,8 +16,9 @@ import java.util.stream.Stream;
  *
  * @param agent what the sides with an agent run
  * @param hasSlave whether the affected master has a plain slave
+ * @param hasDefaults whether clients and proxies run with their default settings
  */
-record Part(Event event, Releases releases, Side.Agent agent, boolean hasSlave) {
+record Part(Event event, Releases releases, Side.Agent agent, boolean hasSlave, boolean hasDefaults) {
     /** Divides the clients into two sets, because all together would overload two cores. */
     enum Releases {
         /** Clients of 4.7.1 and 4.9.7, and brokers of 4.9.7. */
@@ -29,15 +30,19 @@ record Part(Event event, Releases releases, Side.Agent agent, boolean hasSlave) 
     private static final Pattern CHOSEN_CELLS = Pattern.compile(System.getProperty("raftns.applications.cells", ""));
 
     static Part of(Event event, Releases releases) {
-        return new Part(event, releases, Side.Agent.CURRENT, false);
+        return new Part(event, releases, Side.Agent.CURRENT, false, false);
     }
 
     Part withAgent(Side.Agent other) {
-        return new Part(event, releases, other, hasSlave);
+        return new Part(event, releases, other, hasSlave, hasDefaults);
     }
 
     Part withSlave() {
-        return new Part(event, releases, agent, true);
+        return new Part(event, releases, agent, true, hasDefaults);
+    }
+
+    Part withDefaults() {
+        return new Part(event, releases, agent, hasSlave, true);
     }
 
     /** One part runs with {@code orderMessageEnable} on both NameServers, so that both values are compared. */
@@ -46,7 +51,9 @@ record Part(Event event, Releases releases, Side.Agent agent, boolean hasSlave) 
     }
 
     String label() {
-        String variant = (hasSlave ? "-slave" : "") + (agent == Side.Agent.CURRENT ? "" : "-former-agent");
+        String variant = (hasSlave ? "-slave" : "")
+                + (hasDefaults ? "-defaults" : "")
+                + (agent == Side.Agent.CURRENT ? "" : "-former-agent");
         return ("applications-" + event + "-" + releases + variant)
                 .toLowerCase(Locale.ROOT)
                 .replace('_', '-');
@@ -90,6 +97,19 @@ record Part(Event event, Releases releases, Side.Agent agent, boolean hasSlave) 
                 .filter(group -> chosen.test(group.getValue()))
                 .map(Map.Entry::getKey)
                 .toList();
+    }
+
+    boolean hasLiteTopics() {
+        return groups().containsValue(Workload.LITE_TOPICS);
+    }
+
+    /** Returns the message type of a topic. That of a cell with a producer has the name of the cell's group. */
+    String typeOf(String topic) {
+        return switch (groups().getOrDefault(topic, Workload.FREE)) {
+            case FIFO -> "FIFO";
+            case LITE_TOPICS -> "LITE";
+            default -> "NORMAL";
+        };
     }
 
     List<String> topics() {

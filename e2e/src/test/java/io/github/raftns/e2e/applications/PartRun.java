@@ -21,7 +21,9 @@ import java.util.stream.Stream;
 /** Plays one part. One thread feeds the topics and makes the event happen, so it never sends to a stopped broker. */
 final class PartRun {
     private static final long STEP_MILLIS = 1_000;
-    private static final long LAST_READS_MAX_MILLIS = 75_000;
+    /** This outlasts the two minutes for which a resumed broker can list a consumer twice. */
+    private static final long LAST_READS_MAX_MILLIS = 120_000;
+
     private static final long SEND_MAX_MILLIS = 1_000;
     private static final OperatingSystemMXBean MACHINE =
             ManagementFactory.getPlatformMXBean(OperatingSystemMXBean.class);

@@ -1,5 +1,7 @@
 package io.github.raftns.e2e.applications;
 
+import io.github.raftns.lab.comparison.BrokerPair;
+import io.github.raftns.lab.comparison.Traffic;
 import io.github.raftns.lab.rocketmq.Receipt;
 import io.github.raftns.lab.rocketmq.Send;
 import java.io.IOException;
@@ -8,14 +10,13 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Holds the traffic and the figures of all cells of a run at one moment, and writes them to files. */
 final class Results {
-    private static final String ROW = "| %-20s | %-18s | %5s | %7s | %6s | %10s | %10s | %10s | %12s | %12s |";
 
     private final Part part;
     private final Timeline timeline;
@@ -34,14 +35,14 @@ final class Results {
                         byGroup.getOrDefault(cell.group(side), List.of()));
                 trafficByGroup.put(cell.group(side), traffic);
                 outcomes.computeIfAbsent(cell, any -> new LinkedHashMap<>())
-                        .put(side, traffic.outcome(cell.workload(), part.event(), timeline, nowMillis));
+                        .put(side, Outcome.of(traffic, cell.workload(), part.event(), timeline, nowMillis));
             }
         }
     }
 
     List<Judgement.Failure> failures() {
         return outcomes.entrySet().stream()
-                .flatMap(cell -> Judgement.failures(part.event(), cell.getKey(), cell.getValue()).stream())
+                .flatMap(cell -> Judgement.failures(part, cell.getKey(), cell.getValue()).stream())
                 .toList();
     }
 
@@ -58,7 +59,7 @@ final class Results {
                 .flatMap(traffic -> traffic.sends().stream())
                 .distinct()
                 .filter(send ->
-                        send.broker().equals(Deployment.HEALTHY) && send.startMillis() >= timeline.countFromMillis())
+                        send.broker().equals(BrokerPair.HEALTHY) && send.startMillis() >= timeline.countFromMillis())
                 .mapToLong(send -> send.endMillis() - send.startMillis())
                 .sorted()
                 .toArray();
@@ -69,29 +70,10 @@ final class Results {
         List<String> lines = new ArrayList<>(List.of("### " + part.label(), ""));
         remarks.forEach(remark -> lines.add("- " + remark));
         lines.add("");
-        lines.add(ROW.formatted(
-                "cell",
-                "side",
-                "acked",
-                "skipped",
-                "unread",
-                "old copies",
-                "delay a, s",
-                "delay b, s",
-                "failed sends",
-                "last fail, s"));
-        lines.add("|---".repeat(10) + "|");
-        outcomes.forEach((cell, sides) -> sides.forEach((side, outcome) -> lines.add(ROW.formatted(
-                cell,
-                side,
-                outcome.acknowledged(),
-                outcome.skipped(),
-                outcome.unread(),
-                outcome.oldCopies(),
-                seconds(outcome.healthyDelayMillis()),
-                seconds(outcome.affectedDelayMillis()),
-                outcome.failedSends(),
-                seconds(outcome.recoveryMillis())))));
+        lines.add(row("cell", "side", "acknowledged", Figure::toString));
+        lines.add(row("---", "---", "---", figure -> "---"));
+        outcomes.forEach((cell, sides) -> sides.forEach((side, outcome) -> lines.add(
+                row(cell, side, outcome.counts().acknowledged(), figure -> Long.toString(figure.of(outcome))))));
         Files.createDirectories(file.getParent());
         Files.write(file, lines);
     }
@@ -123,7 +105,10 @@ final class Results {
                 send.failure());
     }
 
-    private static String seconds(long millis) {
-        return String.format(Locale.ROOT, "%.1f", millis / 1_000.0);
+    private static String row(Object cell, Object side, Object acknowledged, Function<Figure, String> text) {
+        return Stream.of(Figure.values())
+                .map(figure -> ("%" + figure.toString().length() + "s").formatted(text.apply(figure)))
+                .collect(Collectors.joining(
+                        " | ", "| %-20s | %-18s | %12s | ".formatted(cell, side, acknowledged), " |"));
     }
 }

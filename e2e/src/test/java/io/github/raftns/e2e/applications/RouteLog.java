@@ -1,5 +1,6 @@
 package io.github.raftns.e2e.applications;
 
+import io.github.raftns.lab.comparison.BrokerPair;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -15,7 +16,7 @@ final class RouteLog {
     void look(Deployment deployment) throws IOException {
         for (Side.Server server : Side.Server.values()) {
             String route = deployment.route(server, Feed.BUSY_TOPIC);
-            for (String broker : List.of(Deployment.HEALTHY, Deployment.AFFECTED)) {
+            for (String broker : List.of(BrokerPair.HEALTHY, BrokerPair.AFFECTED)) {
                 Listing listing = Listing.of(broker, route);
                 if (!shows(server, broker, listing)) {
                     changes.add(new Change(server, broker, listing, System.currentTimeMillis()));
@@ -25,13 +26,13 @@ final class RouteLog {
     }
 
     boolean anyServerListsAffected() {
-        return Stream.of(Side.Server.values()).anyMatch(server -> !shows(server, Deployment.AFFECTED, Listing.ABSENT));
+        return Stream.of(Side.Server.values()).anyMatch(server -> !shows(server, BrokerPair.AFFECTED, Listing.ABSENT));
     }
 
     List<String> failures(Event event) {
         List<String> failures = new ArrayList<>();
         for (Side.Server server : Side.Server.values()) {
-            Map.of(Deployment.HEALTHY, List.of(Listing.WRITABLE), Deployment.AFFECTED, event.listings(server))
+            Map.of(BrokerPair.HEALTHY, List.of(Listing.WRITABLE), BrokerPair.AFFECTED, event.listings(server))
                     .forEach((broker, expected) -> {
                         List<Listing> shown = listings(server, broker);
                         if (!shown.equals(expected)) {

@@ -3,13 +3,15 @@ package io.github.raftns.e2e.applications;
 import io.github.raftns.lab.process.FormerRelease;
 import io.github.raftns.lab.rocketmq.ApplicationSpec;
 import java.util.Locale;
+import java.util.Optional;
 
 /** Names the NameServer that an application uses, and the agent in its process or in its proxy. */
 record Side(Server server, Agent agent) {
     static final Side STOCK = new Side(Server.STOCK, Agent.NONE);
 
-    /** Puts the node and the agent of 0.4.0 in place of this build's, to see that the comparison finds their faults. */
-    static final boolean RUNS_0_4_0 = Boolean.getBoolean("raftns.applications.former");
+    /** Puts the node and the agent of a release in place of this build's, to see that the comparison finds their faults. */
+    static final Optional<FormerRelease> FORMER = Optional.ofNullable(System.getProperty("raftns.applications.former"))
+            .map(FormerRelease::valueOf);
 
     enum Server {
         STOCK,
@@ -24,7 +26,10 @@ record Side(Server server, Agent agent) {
         ApplicationSpec addTo(ApplicationSpec spec) throws InterruptedException {
             return switch (this) {
                 case NONE -> spec;
-                case CURRENT -> RUNS_0_4_0 ? V0_4_0.addTo(spec) : spec.withAgent();
+                case CURRENT ->
+                    FORMER.isPresent()
+                            ? spec.withFlags("-javaagent:" + FORMER.get().agentJar())
+                            : spec.withAgent();
                 case V0_4_0 -> spec.withFlags("-javaagent:" + FormerRelease.V0_4_0.agentJar());
             };
         }

@@ -18,7 +18,8 @@ enum Workload {
     KEYED_MARKED,
     /** Its topic has the message type FIFO. */
     FIFO,
-
+    /** Its topic has the message type LITE, and each key is a lite topic of it. */
+    LITE_TOPICS,
     STATIC_TOPIC,
     /** A new group, whose topic is idle until the event has ended. */
     NEW_LITE_PULL,
@@ -34,6 +35,7 @@ enum Workload {
             case POP -> List.of(Role.POP_CONSUMER);
             case FREE -> List.of(Role.PUSH_CONSUMER, Role.FREE_PRODUCER);
             case KEYED, KEYED_MARKED, FIFO -> List.of(Role.ORDERLY_CONSUMER, Role.KEYED_PRODUCER);
+            case LITE_TOPICS -> List.of(Role.LITE_TOPIC_CONSUMER, Role.LITE_TOPIC_PRODUCER);
             case TRANSACTIONAL -> List.of(Role.PUSH_CONSUMER, Role.TRANSACTIONAL_PRODUCER);
             case STATIC_TOPIC -> List.of(Role.PUSH_CONSUMER, Role.KEYED_PRODUCER);
             case NEW_PUSH -> List.of(Role.PUSH_CONSUMER);
@@ -45,7 +47,7 @@ enum Workload {
             case CLUSTERING, FREE -> true;
             case POP -> client == Client.V5_5_1 || client == Client.GRPC;
             case KEYED -> client == Client.V4_9_7;
-            case FIFO -> client == Client.GRPC;
+            case FIFO, LITE_TOPICS -> client == Client.GRPC;
             case STATIC_TOPIC -> client == Client.V5_5_1;
             default -> client != Client.GRPC;
         };
@@ -53,7 +55,7 @@ enum Workload {
 
     boolean hasProducer() {
         return switch (this) {
-            case FREE, KEYED, KEYED_MARKED, FIFO, TRANSACTIONAL, STATIC_TOPIC -> true;
+            case FREE, KEYED, KEYED_MARKED, FIFO, LITE_TOPICS, TRANSACTIONAL, STATIC_TOPIC -> true;
             default -> false;
         };
     }
@@ -63,15 +65,19 @@ enum Workload {
         return hasProducer() && this != TRANSACTIONAL;
     }
 
+    boolean sendsByKey() {
+        return roles().contains(Role.KEYED_PRODUCER) || this == LITE_TOPICS;
+    }
+
     boolean isNewGroup() {
         return this == NEW_LITE_PULL || this == NEW_PUSH;
     }
 
     boolean hasOrderedTopic() {
-        return this == KEYED_MARKED || this == FIFO;
+        return this == KEYED_MARKED || this == FIFO || this == LITE_TOPICS;
     }
 
     boolean consumesInOrder() {
-        return roles().contains(Role.ORDERLY_CONSUMER);
+        return roles().contains(Role.ORDERLY_CONSUMER) || this == LITE_TOPICS;
     }
 }

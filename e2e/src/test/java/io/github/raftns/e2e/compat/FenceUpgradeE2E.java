@@ -211,7 +211,7 @@ final class FenceUpgradeE2E {
                     }
                 });
         assertThat(epochsAndDataVersions()).isEqualTo(registrations);
-        assertThat(Lifecycle.awaitVoters(cluster).getFeatureLevel()).isEqualTo(4);
+        assertThat(Lifecycle.awaitVoters(cluster).getFeatureLevel()).isEqualTo(5);
         assertThat(Lifecycle.ns(lab, cluster, "route", UNMARKED)).doesNotContain("FIFO", "ORDER_TOPIC_CONFIG");
     }
 

@@ -68,6 +68,7 @@ final class ProxyE2E {
             admin.createTopic(nameServers, broker, BY_REMOTING);
             admin.createTopic(nameServers, broker, BY_GRPC);
             StockProxy proxy = StockProxy.startReady(lab, ProxySpec.of("5.5.0", nameServers));
+            proxy.warmUp(BY_REMOTING, broker.spec().name());
 
             everyMessageArrives(
                     lab,
@@ -118,6 +119,7 @@ final class ProxyE2E {
                             .withProcess(
                                     process -> withAgent ? process.withAgent().readingMBean() : process));
 
+            proxy.warmUp(BY_REMOTING, broker.spec().name());
             StockApplication producer = startProducer(
                     lab, client(RocketmqVersion.V5_5_0, proxy.remoting().toString()), BY_REMOTING);
             producer.awaitMoreSends(MESSAGES);

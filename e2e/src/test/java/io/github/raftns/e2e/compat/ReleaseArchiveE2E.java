@@ -1,6 +1,6 @@
 package io.github.raftns.e2e.compat;
 
-import static io.github.raftns.e2e.Rounds.assertInLongForm;
+import static io.github.raftns.e2e.Rounds.assertWithinPromise;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -110,7 +110,7 @@ final class ReleaseArchiveE2E {
             assertThat(succeeds("ns", "route", "Hello", "--address", addresses))
                     .contains(broker.address().toString());
             assertLogsAreHealthy(3);
-            assertInLongForm("the first route", served, Duration.ofMinutes(1));
+            assertWithinPromise("the first route", served, Duration.ofMinutes(1));
         }
     }
 

@@ -39,7 +39,7 @@ final class KubernetesPageE2E {
     private static Shell shell;
 
     private static Installation nodes;
-    private static BrokerPair brokers;
+    private static ReplicaPods brokers;
     private static Prometheus prometheus;
     private static boolean hasFailed;
 
@@ -58,7 +58,7 @@ final class KubernetesPageE2E {
         nodes.addValues("failover: true");
         nodes.install();
         prometheus = new Prometheus(nodes);
-        brokers = new BrokerPair(shell, nodes);
+        brokers = new ReplicaPods(shell, nodes);
         brokers.start();
     }
 
@@ -98,7 +98,7 @@ final class KubernetesPageE2E {
             assertThat(log).contains("raft.bootstrap=never").doesNotContain("event=alarm", "event=unreachable");
             Duration waited = Duration.between(timeOf("is in group", log), timeOf("event=serving", log));
             LOG.info("{} served {} ms after it had loaded its state", pod, waited.toMillis());
-            Rounds.assertInLongForm("the wait of " + pod, waited, Duration.ofSeconds(10));
+            Rounds.assertWithinPromise("the wait of " + pod, waited, Duration.ofSeconds(10));
             prometheus.awaitFiring("info", pod + " has restarted.");
         }
         assertThat(prometheus.query("max_over_time(ALERTS{severity='critical', alertstate='firing'}[1h])"))

@@ -1,11 +1,13 @@
 package io.github.raftns.e2e.failover;
 
-import io.github.raftns.e2e.failover.Outcome.Cause;
 import io.github.raftns.e2e.failover.Outcome.Wait;
-import java.util.HashSet;
+import io.github.raftns.lab.comparison.Counts.Kind;
+import java.util.ArrayList;
+import java.util.EnumSet;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
-import java.util.Set;
+import java.util.function.ToIntFunction;
 import java.util.stream.IntStream;
 
 /**
@@ -30,12 +32,43 @@ record ComparisonResult(Schedule schedule, Outcome stock, Outcome raftns, List<O
         return finding().status();
     }
 
-    /** Returns the causes by which raftns has lost messages, and stock has lost none in any run. */
-    Set<Cause> causesOnlyOfRaftns() {
-        Set<Cause> causes = new HashSet<>(raftns.losses().keySet());
-        causes.removeAll(stock.losses().keySet());
-        replays.forEach(replay -> causes.removeAll(replay.losses().keySet()));
-        return causes;
+    /** Describes a count of raftns that is above the highest one of stock by more than any {@link KnownDifference}. */
+    record Excess(int step, String what, int count, int underStock) {
+        @Override
+        public String toString() {
+            return what + ": " + count + ", against " + underStock + " under stock";
+        }
+    }
+
+    List<Excess> excesses() {
+        List<Excess> excesses = new ArrayList<>();
+        raftns.losses()
+                .keySet()
+                .forEach(cause -> excess(
+                                cause.step(),
+                                Kind.LOST,
+                                "lost messages that were " + cause,
+                                run -> run.losses().getOrDefault(cause, 0))
+                        .ifPresent(excesses::add));
+        IntStream.range(1, raftns.counts().size()).forEach(step -> {
+            for (Kind kind : EnumSet.complementOf(EnumSet.of(Kind.LOST))) {
+                excess(
+                                step,
+                                kind,
+                                kind.name().toLowerCase(Locale.ROOT) + " in step " + step,
+                                run -> step < run.counts().size()
+                                        ? run.counts().get(step).of(kind)
+                                        : 0)
+                        .ifPresent(excesses::add);
+            }
+        });
+        return excesses;
+    }
+
+    private Optional<Excess> excess(int step, Kind kind, String what, ToIntFunction<Outcome> count) {
+        int underStock = replays.stream().mapToInt(count).reduce(count.applyAsInt(stock), Math::max);
+        return Optional.of(new Excess(step, what, count.applyAsInt(raftns), underStock))
+                .filter(found -> found.count() > KnownDifference.limit(schedule, step, kind, underStock));
     }
 
     /** Returns the first wait in which raftns got no master, and stock did or did not. */
@@ -51,8 +84,8 @@ record ComparisonResult(Schedule schedule, Outcome stock, Outcome raftns, List<O
         if (stock.losses().keySet().stream().anyMatch(cause -> cause.step() == 0)) {
             return new Finding(Status.ERROR, "messages could not be read from stock's side before any fault");
         }
-        if (!causesOnlyOfRaftns().isEmpty()) {
-            return new Finding(Status.FAILED, "only raftns lost messages that were " + causesOnlyOfRaftns());
+        if (!excesses().isEmpty()) {
+            return new Finding(Status.FAILED, "raftns was worse in " + excesses());
         }
         // Stock may do no better in these two cases, so it cannot be the measure.
         if (raftns.losses().keySet().stream()
@@ -77,7 +110,7 @@ record ComparisonResult(Schedule schedule, Outcome stock, Outcome raftns, List<O
             return new Finding(Status.ERROR, "a side acknowledged fewer than " + ACKNOWLEDGED_MIN + " messages");
         }
         return new Finding(
-                Status.PASSED, raftns.losses().isEmpty() ? "raftns lost nothing" : "stock has the same losses");
+                Status.PASSED, raftns.losses().isEmpty() ? "raftns lost nothing" : "stock has losses of that size too");
     }
 
     /** Returns one line, which starts with the schedule's name and the status. */

@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.github.raftns.e2e.failover.ComparisonResult.Status;
 import io.github.raftns.e2e.failover.Outcome.Cause;
 import io.github.raftns.e2e.failover.Outcome.Wait;
+import io.github.raftns.lab.comparison.Counts;
+import io.github.raftns.lab.comparison.Counts.Kind;
 import io.github.raftns.lab.rocketmq.OtherRelease;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -15,13 +17,15 @@ import java.util.Optional;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 final class ComparisonResultTest {
     private static final Schedule SCHEDULE = Schedule.of(OtherRelease.V5_5_1, 1);
     private static final List<Wait> IN_TIME = List.of(new Wait(1, Optional.of(Duration.ofSeconds(5))));
-    private static final Outcome HEALTHY = new Outcome(500, 500, Map.of(), IN_TIME, List.of(), List.of());
+    private static final Outcome HEALTHY = new Outcome(500, 500, Map.of(), IN_TIME, List.of(), List.of(), List.of());
     private static final Outcome NO_MASTER =
-            new Outcome(500, 500, Map.of(), List.of(new Wait(1, Optional.empty())), List.of(), List.of());
+            new Outcome(500, 500, Map.of(), List.of(new Wait(1, Optional.empty())), List.of(), List.of(), List.of());
 
     @Test
     void aLossThatOnlyRaftnsHasFailsAndIsPrintedWithTheSchedule() {
@@ -41,6 +45,32 @@ final class ComparisonResultTest {
     }
 
     @Test
+    void oneLostMessageUnderStockDoesNotExcuseTwoHundred() {
+        assertThat(result(losing(2, false, 1), losing(2, false, 51)).status()).isEqualTo(Status.PASSED);
+        assertThat(result(losing(2, false, 1), losing(2, false, 52)).status()).isEqualTo(Status.FAILED);
+        assertThat(result(losing(2, false, 1), losing(2, false, 200)).toString())
+                .contains("FAILED", "sent in step 2: 200, against 1 under stock");
+        assertThat(result(HEALTHY, losing(2, false, 1)).status()).isEqualTo(Status.FAILED);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"FAILED, 100", "SLOW, 5", "REPEATED, 0", "REORDERED, 0"})
+    void eachOtherCountMayExceedStocksOnlyByItsKnownDifference(Kind kind, int known) {
+        assertThat(status(Step.Fault.MASTER_KILLED, counting(kind, 3), counting(kind, 3 + known)))
+                .isEqualTo(Status.PASSED);
+        assertThat(status(Step.Fault.MASTER_KILLED, counting(kind, 3), counting(kind, 4 + known)))
+                .isEqualTo(Status.FAILED);
+    }
+
+    @Test
+    void aRestartOfTheServersMayCostMoreSendsButNotAnyNumber() {
+        Step restart = new Step.Restart(List.of(Step.Part.SERVERS, Step.Part.MASTER), false);
+
+        assertThat(status(restart, HEALTHY, counting(Kind.FAILED, 250))).isEqualTo(Status.PASSED);
+        assertThat(status(restart, HEALTHY, counting(Kind.FAILED, 251))).isEqualTo(Status.FAILED);
+    }
+
+    @Test
     void aLossOfStockByAnotherCauseExcusesNothing() {
         assertThat(result(losing(1, true), losing(2, true), losing(2, false)).status())
                 .isEqualTo(Status.FAILED);
@@ -48,7 +78,7 @@ final class ComparisonResultTest {
 
     @Test
     void stockExcusesNeitherALossByAWipedReplicaNorTheReplacementOfAMasterThatIsHeard() {
-        Outcome replaced = new Outcome(500, 500, Map.of(), IN_TIME, List.of(1), List.of());
+        Outcome replaced = new Outcome(500, 500, Map.of(), IN_TIME, List.of(1), List.of(), List.of());
 
         assertThat(statusIfBothHave(losing(1, true), Step.Fault.SLAVE_WIPED)).isEqualTo(Status.FAILED);
         assertThat(statusIfBothHave(replaced, Step.Fault.PROXY_OF_MASTER_RELOADED))
@@ -65,7 +95,8 @@ final class ComparisonResultTest {
 
     @Test
     void aRunWithHardlyAnyAcknowledgedMessageIsAnError() {
-        Outcome few = new Outcome(ComparisonResult.ACKNOWLEDGED_MIN - 1, 500, Map.of(), IN_TIME, List.of(), List.of());
+        Outcome few = new Outcome(
+                ComparisonResult.ACKNOWLEDGED_MIN - 1, 500, Map.of(), IN_TIME, List.of(), List.of(), List.of());
 
         assertThat(result(HEALTHY, few).status()).isEqualTo(Status.ERROR);
         assertThat(result(few, HEALTHY).status()).isEqualTo(Status.ERROR);
@@ -88,8 +119,18 @@ final class ComparisonResultTest {
         assertThat(results.finished(Schedule.of(OtherRelease.V5_3_3, 1))).isEmpty();
     }
 
+    private static Outcome counting(Kind kind, int count) {
+        List<Counts> steps = List.of(new Counts(50, Map.of()), new Counts(450, Map.of(kind, count)));
+        return new Outcome(500, 500, Map.of(), IN_TIME, List.of(), List.of(), steps);
+    }
+
     private static Outcome losing(int step, boolean sentBefore) {
-        return new Outcome(500, 500, Map.of(new Cause(step, sentBefore), 7), IN_TIME, List.of(), List.of());
+        return losing(step, sentBefore, 7);
+    }
+
+    private static Outcome losing(int step, boolean sentBefore, int count) {
+        return new Outcome(
+                500, 500, Map.of(new Cause(step, sentBefore), count), IN_TIME, List.of(), List.of(), List.of());
     }
 
     private static ComparisonResult result(Outcome stock, Outcome raftns, Outcome... replays) {
@@ -97,7 +138,11 @@ final class ComparisonResultTest {
     }
 
     private static Status statusIfBothHave(Outcome outcome, Step step) {
+        return status(step, outcome, outcome);
+    }
+
+    private static Status status(Step step, Outcome stock, Outcome raftns) {
         Schedule schedule = new Schedule(OtherRelease.V5_5_1, 1, Set.of(), List.of(step));
-        return new ComparisonResult(schedule, outcome, outcome, List.of()).status();
+        return new ComparisonResult(schedule, stock, raftns, List.of()).status();
     }
 }

@@ -1,13 +1,12 @@
 package io.github.raftns.e2e.failover;
 
-import io.github.raftns.e2e.failover.Outcome.Cause;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Plays one schedule under stock's controller and under raftns. Some losses depend on timing, such as those of a deposed
- * master that still acknowledges. So if only raftns loses messages, the schedule is replayed under stock's controller.
+ * Plays one schedule under stock's controller and under raftns. The counts depend on timing, such as the losses of a
+ * deposed master that still acknowledges. So if raftns has a higher one, the schedule is replayed under stock's controller.
  */
 final class FaultComparison {
     private static final int REPLAYS_MAX = 2;
@@ -16,8 +15,8 @@ final class FaultComparison {
 
     static ComparisonResult run(Schedule schedule) throws IOException, InterruptedException {
         List<Outcome> outcomes;
-        try (Side stock = new Side(Servers.Kind.STOCK, schedule);
-                Side raftns = new Side(Servers.Kind.RAFTNS, schedule)) {
+        try (Side stock = new Side(Side.Kind.STOCK, schedule);
+                Side raftns = new Side(Side.Kind.RAFTNS, schedule)) {
             outcomes = ScheduleRun.play(schedule, List.of(stock, raftns));
         }
         List<Outcome> replays = new ArrayList<>();
@@ -25,11 +24,11 @@ final class FaultComparison {
             ComparisonResult result =
                     new ComparisonResult(schedule, outcomes.get(0), outcomes.get(1), List.copyOf(replays));
             boolean failsAnyway = result.missedWait(true).isPresent();
-            if (result.causesOnlyOfRaftns().isEmpty() || failsAnyway || replays.size() == REPLAYS_MAX) {
+            if (result.excesses().isEmpty() || failsAnyway || replays.size() == REPLAYS_MAX) {
                 return result;
             }
-            int lastStep = result.causesOnlyOfRaftns().stream()
-                    .mapToInt(Cause::step)
+            int lastStep = result.excesses().stream()
+                    .mapToInt(ComparisonResult.Excess::step)
                     .max()
                     .orElseThrow();
             replays.add(replayUnderStock(schedule.through(lastStep)));
@@ -37,7 +36,7 @@ final class FaultComparison {
     }
 
     private static Outcome replayUnderStock(Schedule schedule) throws IOException, InterruptedException {
-        try (Side stock = new Side(Servers.Kind.STOCK, schedule)) {
+        try (Side stock = new Side(Side.Kind.STOCK, schedule)) {
             return ScheduleRun.play(schedule, List.of(stock)).get(0);
         }
     }

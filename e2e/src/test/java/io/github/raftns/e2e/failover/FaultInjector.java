@@ -195,7 +195,7 @@ final class FaultInjector {
 
     private void delaySyncs(Duration each) throws IOException {
         for (Side side : sides) {
-            side.servers().delaySyncs(each);
+            side.delaySyncs(each);
         }
     }
 
@@ -284,7 +284,7 @@ final class FaultInjector {
     }
 
     private void awaitServers() {
-        sides.forEach(side -> side.servers().awaitLeader());
+        sides.forEach(side -> side.servers().awaitLeadingController());
     }
 
     private List<RestartableProcess> processesOf(List<Part> parts) {
@@ -295,7 +295,8 @@ final class FaultInjector {
     }
 
     private List<RestartableProcess> leaders() {
-        return onAllSides(side -> List.of(side.servers().awaitLeader()));
+        return onAllSides(
+                side -> List.of(side.servers().processes().get(side.servers().awaitLeadingController())));
     }
 
     private List<RestartableProcess> firstSlaves() {

@@ -1,6 +1,7 @@
 package io.github.raftns.e2e.failover;
 
 import io.github.raftns.lab.rocketmq.RawMessageClient;
+import io.github.raftns.lab.rocketmq.Send;
 import io.github.raftns.rpc.model.HostPort;
 import java.io.IOException;
 import java.time.Duration;
@@ -12,6 +13,7 @@ import java.util.concurrent.Future;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 
 /**
@@ -28,7 +30,9 @@ final class GroupProducer implements AutoCloseable {
     private final List<HostPort> nameServers;
     private final RawMessageClient client;
     private final AtomicLong numbers;
+    private final Duration interval;
     private final Consumer<Acknowledgement> listener;
+    private final BiConsumer<Long, Send> failures;
     private final ScheduledExecutorService thread = Executors.newSingleThreadScheduledExecutor();
     private final Future<?> sending;
 
@@ -43,12 +47,15 @@ final class GroupProducer implements AutoCloseable {
             List<HostPort> nameServers,
             RawMessageClient client,
             AtomicLong numbers,
-            Consumer<Acknowledgement> listener) {
+            Consumer<Acknowledgement> listener,
+            BiConsumer<Long, Send> failures) {
         this.group = group;
         this.nameServers = nameServers;
         this.client = client;
         this.numbers = numbers;
+        this.interval = interval;
         this.listener = listener;
+        this.failures = failures;
         this.sending = thread.scheduleWithFixedDelay(this::sendOne, 0, interval.toMillis(), TimeUnit.MILLISECONDS);
     }
 
@@ -57,11 +64,25 @@ final class GroupProducer implements AutoCloseable {
     }
 
     private void sendOne() {
+        long startMillis = System.currentTimeMillis();
         if (sendsUntilLookup == 0) {
             lookUp();
             sendsUntilLookup = SENDS_PER_LOOKUP;
         }
-        sendsUntilLookup = master.isPresent() && sendTo(master.get()) ? sendsUntilLookup - 1 : 0;
+        if (master.isPresent() && sendTo(master.get())) {
+            sendsUntilLookup--;
+        } else {
+            sendsUntilLookup = 0;
+            reportFailures(startMillis, System.currentTimeMillis());
+        }
+    }
+
+    /** The sends that were due during a failed one have failed too. Otherwise a timeout would cost less than a refusal. */
+    private void reportFailures(long startMillis, long endMillis) {
+        for (long due = startMillis; due <= endMillis; due += interval.toMillis()) {
+            long number = numbers.incrementAndGet();
+            failures.accept(number, new Send(Long.toString(number), group, due, endMillis, "", lastFailure));
+        }
     }
 
     private void lookUp() {

@@ -39,7 +39,10 @@ record GroupTraffic(Lab lab, RaftnsCluster cluster, ControlledGroup group, Stock
             throws InterruptedException {
         BrokerSpec spec =
                 BrokerSpec.master(release, "orders", cluster.nameServers()).with("registerNameServerPeriod", "10000");
-        ControlledGroup group = ControlledGroup.start(lab, spec, size, controllers);
+        return start(lab, cluster, ControlledGroup.start(lab, spec, size, controllers));
+    }
+
+    static GroupTraffic start(Lab lab, RaftnsCluster cluster, ControlledGroup group) throws InterruptedException {
         group.awaitInSync();
         GroupTraffic traffic = new GroupTraffic(
                 lab,

@@ -1,5 +1,6 @@
 package io.github.raftns.e2e.failover;
 
+import io.github.raftns.lab.comparison.Counts;
 import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
@@ -17,6 +18,7 @@ import java.util.stream.Collectors;
  * @param waits for a writable master. All sides of a run have the same waits in the same order.
  * @param failovers the steps after which another replica was the master
  * @param outages for each step, the longest time between two sends that the group with replicas acknowledged
+ * @param counts of the sends that began in each step, from the start on
  */
 record Outcome(
         long acknowledged,
@@ -24,7 +26,8 @@ record Outcome(
         Map<Cause, Integer> losses,
         List<Wait> waits,
         List<Integer> failovers,
-        List<Duration> outages) {
+        List<Duration> outages,
+        List<Counts> counts) {
     /**
      * Says which step, counted from 1, lost messages; 0 is the start. A loss of messages that were sent before that step began has
      * another cause than a loss of those that were sent during its fault.
@@ -51,7 +54,7 @@ record Outcome(
         return "acknowledged " + acknowledged + "+" + acknowledgedByOther + ", lost " + lost()
                 + (losses.isEmpty() ? "" : " " + losses) + ", seconds without a master by step " + byStep
                 + ", another master after the steps " + failovers + ", longest outages "
-                + outages.stream().map(Outcome::seconds).toList();
+                + outages.stream().map(Outcome::seconds).toList() + ", counts " + counts;
     }
 
     private static String seconds(Wait wait) {

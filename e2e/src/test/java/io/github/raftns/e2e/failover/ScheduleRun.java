@@ -40,7 +40,7 @@ final class ScheduleRun {
         for (Side side : sides) {
             side.startServers();
         }
-        sides.forEach(side -> side.servers().awaitLeader());
+        sides.forEach(side -> side.servers().awaitLeadingController());
         for (Side side : sides) {
             side.startBrokers();
         }
@@ -49,7 +49,7 @@ final class ScheduleRun {
         }
         sides.forEach(Side::awaitInSync);
         observer.awaitMasters(BOTH_GROUPS);
-        observer.countLosses();
+        observer.count();
     }
 
     private void take(Step step) throws IOException, InterruptedException {

@@ -5,7 +5,11 @@ import static org.awaitility.Awaitility.await;
 
 import io.github.raftns.e2e.failover.GroupProducer.Acknowledgement;
 import io.github.raftns.e2e.failover.Step.Part;
+import io.github.raftns.lab.comparison.NameServerSpec;
+import io.github.raftns.lab.comparison.NameServers;
 import io.github.raftns.lab.network.LabNetwork.Host;
+import io.github.raftns.lab.network.SlowSyncs;
+import io.github.raftns.lab.node.NodePlace;
 import io.github.raftns.lab.process.Lab;
 import io.github.raftns.lab.process.RestartableProcess;
 import io.github.raftns.lab.rocketmq.BrokerSpec;
@@ -13,6 +17,7 @@ import io.github.raftns.lab.rocketmq.ControlledGroup;
 import io.github.raftns.lab.rocketmq.OtherRelease;
 import io.github.raftns.lab.rocketmq.QuickStart;
 import io.github.raftns.lab.rocketmq.RawMessageClient;
+import io.github.raftns.lab.rocketmq.Send;
 import io.github.raftns.lab.rocketmq.StockBroker;
 import io.github.raftns.lab.rocketmq.StockCredentials;
 import io.github.raftns.rpc.auth.RequestSigner;
@@ -27,7 +32,9 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -35,15 +42,23 @@ import org.slf4j.LoggerFactory;
 /**
  * Runs one side of a comparison: its servers, a group with replicas, another group of one broker, and a producer for
  * each group. Both groups have the same topic. Owned by the thread that plays the schedule; the producers only
- * record acknowledgements.
+ * record their sends.
  */
 final class Side implements AutoCloseable {
     static final String GROUP = "broker-a";
     static final String OTHER_GROUP = "broker-b";
 
+    /** The producers of both groups together, rounded up. */
+    static final int SENDS_PER_SECOND = 10;
+
+    enum Kind {
+        STOCK,
+        RAFTNS
+    }
+
     private static final Logger LOG = LoggerFactory.getLogger(Side.class);
 
-    private final Servers.Kind kind;
+    private final Kind kind;
     private final Schedule schedule;
     private final Lab lab;
     private final Map<String, GroupProducer> producers = new TreeMap<>();
@@ -53,8 +68,8 @@ final class Side implements AutoCloseable {
     /** How many messages each group has acknowledged. */
     private final Map<String, Long> acknowledged = new ConcurrentHashMap<>();
 
-    /** When each acknowledged message was sent, by its number. A loss leaves this map once it is counted. */
-    private final Map<Long, Long> expected = new ConcurrentHashMap<>();
+    /** All sends, by their numbers. A lost one leaves this map once it is counted. */
+    private final Map<Long, Send> sends = new ConcurrentHashMap<>();
 
     private final Map<HostPort, StockBroker> brokerAt = new ConcurrentHashMap<>();
 
@@ -65,7 +80,8 @@ final class Side implements AutoCloseable {
     private final List<StockBroker> replicas = new ArrayList<>();
 
     private SideNetwork network;
-    private Servers servers;
+    private NameServers servers;
+    private SlowSyncs syncs;
 
     /** The replicas that can be in sync. */
     private ControlledGroup group;
@@ -75,7 +91,7 @@ final class Side implements AutoCloseable {
     /** The broker that was the master when the present step began. */
     private StockBroker master;
 
-    Side(Servers.Kind kind, Schedule schedule) {
+    Side(Kind kind, Schedule schedule) {
         this.kind = kind;
         this.schedule = schedule;
         this.lab = Lab.open("comparison-" + schedule.name().replace(' ', '-') + "-" + kind, Duration.ofMinutes(30));
@@ -84,7 +100,23 @@ final class Side implements AutoCloseable {
     void startServers() throws IOException, InterruptedException {
         network = new SideNetwork(lab, schedule.settings());
         network.addServerHosts(schedule.servers());
-        servers = Servers.start(lab, kind, schedule, network.serverHosts());
+        syncs = SlowSyncs.compile(lab);
+        NameServerSpec spec = kind == Kind.STOCK
+                ? NameServerSpec.stock(schedule.release()).withFlags(QuickStart.flags())
+                : NameServerSpec.raftns().withFlags(QuickStart.LESS_WORK);
+        schedule.settings().forEach(setting -> spec.with(setting.serverProperties()));
+        List<Host> hosts = network.serverHosts();
+        servers = spec.at(IntStream.range(0, hosts.size())
+                        .mapToObj(i -> NodePlace.on(hosts.get(i)).with(syncs, i))
+                        .toList())
+                .withControllers(true)
+                .start(lab);
+    }
+
+    void delaySyncs(Duration each) throws IOException {
+        for (int server = 0; server < schedule.servers(); server++) {
+            syncs.delay(server, each);
+        }
     }
 
     void startBrokers() throws IOException, InterruptedException {
@@ -130,7 +162,13 @@ final class Side implements AutoCloseable {
         producers.put(
                 name,
                 new GroupProducer(
-                        name, interval, servers.nameServers(), newClient(), numbers, sent -> record(name, sent)));
+                        name,
+                        interval,
+                        servers.addresses(),
+                        newClient(),
+                        numbers,
+                        sent -> record(name, name, sent),
+                        (number, failed) -> sends.put(number, failed)));
     }
 
     private BrokerSpec spec(String name, int size) throws InterruptedException {
@@ -152,7 +190,7 @@ final class Side implements AutoCloseable {
                 "LabCluster",
                 name,
                 -1,
-                network.listedByBrokers(servers.nameServers()),
+                network.listedByBrokers(servers.addresses()),
                 properties,
                 Map.of(),
                 QuickStart.flags());
@@ -169,10 +207,14 @@ final class Side implements AutoCloseable {
     }
 
     /** A route may name the address of another group's broker, whose acknowledgement shows no master of this group. */
-    private void record(String routedGroup, Acknowledgement acknowledgement) {
+    private void record(String routedGroup, String producer, Acknowledgement acknowledgement) {
         String actualGroup = brokerAt.get(acknowledgement.broker()).spec().name();
         acknowledged.merge(actualGroup, 1L, Long::sum);
-        expected.put(acknowledgement.number(), acknowledgement.sentNanos());
+        long nowMillis = System.currentTimeMillis();
+        long startMillis = nowMillis - TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - acknowledgement.sentNanos());
+        // The messages of one producer are in order within one group's log.
+        String id = producer + "/" + actualGroup + ":" + acknowledgement.number();
+        sends.put(acknowledgement.number(), new Send(id, routedGroup, startMillis, nowMillis, actualGroup, ""));
         if (actualGroup.equals(routedGroup)) {
             Acknowledgement former = latest.put(routedGroup, acknowledgement);
             if (former != null && routedGroup.equals(GROUP)) {
@@ -242,7 +284,7 @@ final class Side implements AutoCloseable {
     }
 
     Host leaderHost() {
-        return network.serverHosts().get(servers.processes().indexOf(servers.awaitLeader()));
+        return network.serverHosts().get(servers.awaitLeadingController());
     }
 
     List<StockBroker> brokers() {
@@ -266,37 +308,39 @@ final class Side implements AutoCloseable {
                 if (!client.send(master.address(), next.number(), bytes)) {
                     return;
                 }
-                record(GROUP, next);
+                record(GROUP, "large", next);
             }
         } catch (IOException failure) {
             LOG.info("{}: a large message under {} failed: {}", schedule.name(), kind, failure.toString());
         }
     }
 
-    /** Returns when each acknowledged message was sent that is not yet counted as lost, by its number. */
-    Map<Long, Long> expectedMessages() {
-        return new HashMap<>(expected);
+    /** Returns the sends so far by their numbers, without those that were counted as lost. */
+    Map<Long, Send> sends() {
+        return new HashMap<>(sends);
     }
 
     /**
-     * Removes those numbers from the set that a consumer can pull. It reads a group's master if that has acknowledged
-     * since the given time, and otherwise all its replicas.
+     * Returns the numbers that a consumer can pull from each broker that answers. It reads a group's master if that has
+     * acknowledged since the given time, and otherwise all its replicas.
      */
-    void removeStored(Set<Long> missing, long sinceNanos) {
+    Map<StockBroker, List<Long>> pullAll(long sinceNanos) {
+        Map<StockBroker, List<Long>> logs = new HashMap<>();
         for (StockBroker broker : brokers()) {
             String name = broker.spec().name();
             if (!hasMasterSince(name, sinceNanos) || latest.get(name).broker().equals(broker.address())) {
                 try (RawMessageClient client = newClient()) {
-                    missing.removeAll(client.pullAll(broker.address()));
+                    logs.put(broker, client.pullAll(broker.address()));
                 } catch (IOException failure) {
                     LOG.info("{}: a pull under {} failed: {}", schedule.name(), kind, failure.toString());
                 }
             }
         }
+        return logs;
     }
 
-    void forget(Set<Long> lost) {
-        expected.keySet().removeAll(lost);
+    void forget(List<Send> lost) {
+        sends.values().removeAll(Set.copyOf(lost));
     }
 
     long acknowledgedBy(String name) {
@@ -307,11 +351,11 @@ final class Side implements AutoCloseable {
         return network;
     }
 
-    Servers servers() {
+    NameServers servers() {
         return servers;
     }
 
-    Servers.Kind kind() {
+    Kind kind() {
         return kind;
     }
 

@@ -1,5 +1,6 @@
 package io.github.raftns.e2e.failover;
 
+import io.github.raftns.lab.comparison.NameServers;
 import io.github.raftns.lab.network.Haproxy;
 import io.github.raftns.lab.network.LabNetwork;
 import io.github.raftns.lab.network.LabNetwork.Host;
@@ -53,7 +54,7 @@ final class SideNetwork implements AutoCloseable {
     }
 
     /** Starts a broker on a new host; does not wait. */
-    StockBroker startBroker(BrokerSpec spec, Servers servers) throws IOException, InterruptedException {
+    StockBroker startBroker(BrokerSpec spec, NameServers servers) throws IOException, InterruptedException {
         Host host = network.host();
         if (settings.contains(Setting.FIREWALL)) {
             PacketFilter.dropDials(serverHosts, List.of(host));
@@ -63,7 +64,7 @@ final class SideNetwork implements AutoCloseable {
         if (settings.contains(Setting.PROXY)) {
             Map<HostPort, HostPort> targets = new HashMap<>();
             targets.put(broker.address(), behindProxy(broker.address()));
-            servers.nameServers().forEach(server -> targets.put(behindProxy(server), server));
+            servers.addresses().forEach(server -> targets.put(behindProxy(server), server));
             servers.controllers().forEach(server -> targets.put(behindProxy(server), server));
             proxies.put(broker.address(), Haproxy.start(lab, host.wrapper(), targets));
         }

@@ -4,23 +4,29 @@ import static org.awaitility.Awaitility.await;
 
 import io.github.raftns.e2e.failover.Outcome.Cause;
 import io.github.raftns.e2e.failover.Outcome.Wait;
+import io.github.raftns.lab.comparison.Counts;
+import io.github.raftns.lab.comparison.Traffic;
+import io.github.raftns.lab.rocketmq.Receipt;
+import io.github.raftns.lab.rocketmq.Send;
+import io.github.raftns.lab.rocketmq.StockBroker;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Waits for all sides of a run together, and records their waits and losses. A side's time counts from the moment at which
+ * Waits for all sides of a run together, and records their waits and counts. A side's time counts from the moment at which
  * the first side got there, so a busy machine delays the deadline too. Owned by the thread that plays the schedule.
  */
 final class SideObserver {
@@ -38,14 +44,18 @@ final class SideObserver {
     private static final Logger LOG = LoggerFactory.getLogger(SideObserver.class);
 
     private record Observations(
-            List<Wait> waits, Map<Cause, Integer> losses, List<Integer> failovers, List<Duration> outages) {}
+            List<Wait> waits,
+            Map<Cause, Integer> losses,
+            List<Integer> failovers,
+            List<Duration> outages,
+            List<Counts> counts) {}
 
     private final String name;
     private final List<Side> sides;
     private final Map<Side, Observations> observed = new HashMap<>();
 
     private int step;
-    private long stepBeganNanos;
+    private long stepBeganMillis;
 
     SideObserver(String name, List<Side> sides) {
         this.name = name;
@@ -53,18 +63,23 @@ final class SideObserver {
         for (Side side : sides) {
             observed.put(
                     side,
-                    new Observations(new ArrayList<>(), new LinkedHashMap<>(), new ArrayList<>(), new ArrayList<>()));
+                    new Observations(
+                            new ArrayList<>(),
+                            new LinkedHashMap<>(),
+                            new ArrayList<>(),
+                            new ArrayList<>(),
+                            new ArrayList<>()));
         }
     }
 
     void beginStep() {
         step++;
-        stepBeganNanos = System.nanoTime();
+        stepBeganMillis = System.currentTimeMillis();
     }
 
     void endStep() {
         sides.forEach(side -> observed.get(side).outages().add(side.longestOutage()));
-        countLosses();
+        count();
         sides.stream()
                 .filter(Side::hasSuccessor)
                 .forEach(side -> observed.get(side).failovers().add(step));
@@ -129,40 +144,69 @@ final class SideObserver {
                 : Collections.min(timesOfOthers).plus(LAG_MAX);
     }
 
-    /** Reads all messages, and counts the acknowledged ones that are missing as losses of the present step. */
-    void countLosses() {
+    /**
+     * Reads all messages, and counts the acknowledged ones that are missing as losses of the present step. No consumer
+     * runs meanwhile, so no message counts as late.
+     */
+    void count() {
         long began = System.nanoTime();
+        Map<Side, Map<Long, Send>> sends = new HashMap<>();
+        sides.forEach(side -> sends.put(side, side.sends()));
         for (Side side : sides) {
-            Map<Long, Long> sentNanos = side.expectedMessages();
-            long readBegan = System.nanoTime();
-            Set<Long> missing = new HashSet<>(sentNanos.keySet());
-            await().forever()
-                    .pollInSameThread()
-                    .pollDelay(Duration.ofMillis(250))
-                    .pollInterval(Duration.ofSeconds(1))
-                    .until(() -> {
-                        boolean last = since(readBegan).compareTo(READ_TIMEOUT) > 0;
-                        if (last
-                                || List.of(Side.GROUP, Side.OTHER_GROUP).stream()
-                                        .allMatch(group -> side.hasMasterSince(group, began))) {
-                            side.removeStored(missing, began);
-                        }
-                        return missing.isEmpty() || last;
-                    });
-            for (long number : missing) {
-                observed.get(side)
-                        .losses()
-                        .merge(new Cause(step, sentNanos.get(number) - stepBeganNanos < 0), 1, Integer::sum);
-            }
-            if (!missing.isEmpty()) {
+            Traffic traffic = read(side, sends.get(side), began);
+            observed.get(side)
+                    .counts()
+                    .add(traffic.begunBetween(stepBeganMillis, Long.MAX_VALUE).countSince(0, send -> 0));
+            List<Send> lost = traffic.lost();
+            lost.forEach(send -> observed.get(side)
+                    .losses()
+                    .merge(new Cause(step, send.startMillis() < stepBeganMillis), 1, Integer::sum));
+            if (!lost.isEmpty()) {
                 LOG.warn(
                         "{}: {} has lost the messages {}",
                         name,
                         side.kind(),
-                        missing.stream().sorted().toList());
+                        lost.stream().map(Send::id).sorted().toList());
             }
-            side.forget(missing);
+            side.forget(lost);
         }
+    }
+
+    /** Pulls again while a message is missing. */
+    private static Traffic read(Side side, Map<Long, Send> sends, long sinceNanos) {
+        long began = System.nanoTime();
+        Map<StockBroker, List<Long>> logs = new HashMap<>();
+        await().forever()
+                .pollInSameThread()
+                .pollDelay(Duration.ofMillis(250))
+                .pollInterval(Duration.ofSeconds(1))
+                .until(() -> {
+                    boolean last = since(began).compareTo(READ_TIMEOUT) > 0;
+                    if (last
+                            || Stream.of(Side.GROUP, Side.OTHER_GROUP)
+                                    .allMatch(group -> side.hasMasterSince(group, sinceNanos))) {
+                        logs.putAll(side.pullAll(sinceNanos));
+                    }
+                    return last || traffic(sends, logs.values()).lost().isEmpty();
+                });
+        return traffic(sends, logs.values());
+    }
+
+    /** A message that several replicas have is delivered once, by the one with the longest log. */
+    private static Traffic traffic(Map<Long, Send> sends, Collection<List<Long>> logs) {
+        List<Long> delivered = new ArrayList<>();
+        logs.stream().sorted(Comparator.comparingInt(log -> -log.size())).forEachOrdered(log -> {
+            Set<Long> ofOthers = Set.copyOf(delivered);
+            log.stream()
+                    .filter(number -> sends.containsKey(number) && !ofOthers.contains(number))
+                    .forEachOrdered(delivered::add);
+        });
+        return new Traffic(
+                List.copyOf(sends.values()),
+                delivered.stream()
+                        .map(sends::get)
+                        .map(send -> new Receipt(send.id(), send.topic(), send.broker(), send.endMillis()))
+                        .toList());
     }
 
     /** Returns whether a wait of this side for a master has been in vain. */
@@ -177,7 +221,8 @@ final class SideObserver {
                 observed.get(side).losses(),
                 observed.get(side).waits(),
                 observed.get(side).failovers(),
-                observed.get(side).outages());
+                observed.get(side).outages(),
+                observed.get(side).counts());
     }
 
     private static Duration since(long nanos) {

@@ -1,6 +1,6 @@
 package io.github.raftns.e2e.faults;
 
-import static io.github.raftns.e2e.Rounds.assertInLongForm;
+import static io.github.raftns.e2e.Rounds.assertWithinPromise;
 import static io.github.raftns.it.BrokerScenario.createTopic;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
@@ -292,11 +292,11 @@ final class LivenessE2E {
             lab.figures().round("hung, cut off, collecting, acting, guarded", round, said.toString());
             for (Role role : fenced) {
                 String address = lab.address(role);
-                assertInLongForm(
+                assertWithinPromise(
                         role + " closed for sending",
                         lab.routes().latest(address, false, since.get(role)),
                         FENCED_WITHIN);
-                assertInLongForm(
+                assertWithinPromise(
                         role + " back in all routes",
                         lab.routes().latest(address, true, until.get(role)),
                         role == Role.FAR_5 ? StockTiming.DEFAULT_RECONNECT : BACK_WITHIN);
@@ -310,7 +310,7 @@ final class LivenessE2E {
             assertThat(lab.events(begun))
                     .as("a stock broker that cannot be dialled is not probed, and so not fenced")
                     .noneMatch(event -> event.isAbout(lab.address(Role.UNDIALABLE)));
-            assertInLongForm(
+            assertWithinPromise(
                     "its own timeout, and two seconds",
                     lab.routes().latest(lab.address(Role.MASTER), false, since.get(Role.MASTER)),
                     LivenessLab.ANNOUNCED.plusSeconds(2));
@@ -390,7 +390,7 @@ final class LivenessE2E {
         }
         lab.figures().round("broker killed", round, said.toString());
         for (Role role : killed) {
-            assertInLongForm(
+            assertWithinPromise(
                     role + " gone", lab.routes().latest(lab.address(role), false, since.get(role)), GONE_WITHIN);
         }
         lab.nobodyElseWent(killed);
@@ -583,7 +583,7 @@ final class LivenessE2E {
                         round,
                         "ready after " + ready.toMillis() + " ms; " + killed + " gone " + gone.toMillis()
                                 + " ms after the leadership began");
-        assertInLongForm(killed + " gone", gone, REFUSED_WITHIN);
+        assertWithinPromise(killed + " gone", gone, REFUSED_WITHIN);
         lab.allAreIn();
         lab.nobodyElseWent(Set.of(killed));
     }

@@ -1,7 +1,7 @@
 package io.github.raftns.e2e.faults;
 
 import static io.github.raftns.e2e.Lifecycle.PATIENCE;
-import static io.github.raftns.e2e.Rounds.assertInLongForm;
+import static io.github.raftns.e2e.Rounds.assertWithinPromise;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -212,7 +212,7 @@ final class ObservedCluster implements AutoCloseable {
                 "the latest writes",
                 node -> node.meters().values().getOrDefault("raftns_applied_index", 0.0) >= applied);
         cluster.awaitReady(PATIENCE);
-        assertInLongForm("the recovery", Duration.ofNanos(System.nanoTime() - ended), RECOVERY_TIME_MAX);
+        assertWithinPromise("the recovery", Duration.ofNanos(System.nanoTime() - ended), RECOVERY_TIME_MAX);
         killed.clear();
         assertThat(roundsWithoutAnswer)
                 .as("times at which no node answered a lookup")

@@ -10,6 +10,7 @@ import static org.awaitility.Awaitility.await;
 import io.github.raftns.e2e.Lifecycle;
 import io.github.raftns.it.AgentScenario;
 import io.github.raftns.it.BrokerScenario;
+import io.github.raftns.lab.comparison.Traffic;
 import io.github.raftns.lab.node.RaftnsCluster;
 import io.github.raftns.lab.node.RaftnsNode;
 import io.github.raftns.lab.node.ReadyzLeaderLookup;
@@ -135,7 +136,8 @@ final class OuterClientsE2E {
         awaitNothingLost(producer, first, second);
         assertThat(first.receipts())
                 .extracting(Receipt::id)
-                .doesNotContainAnyElementsOf(AgentScenario.firstReads(second).keySet());
+                .doesNotContainAnyElementsOf(
+                        Traffic.of(second, second).firstReads().keySet());
         for (StockApplication application : List.of(producer, first, second)) {
             application.child().kill();
         }

@@ -1,30 +1,30 @@
 package io.github.raftns.lab.demo;
 
-import static io.github.raftns.lab.demo.SendTables.HEALTHY;
-import static io.github.raftns.lab.demo.SendTables.HUNG;
+import static io.github.raftns.lab.comparison.BrokerPair.AFFECTED;
+import static io.github.raftns.lab.comparison.BrokerPair.HEALTHY;
 
+import io.github.raftns.lab.comparison.BrokerPair;
+import io.github.raftns.lab.comparison.NameServerSpec;
+import io.github.raftns.lab.comparison.NameServers;
 import io.github.raftns.lab.node.RaftnsCluster;
-import io.github.raftns.lab.node.ReadyzLeaderLookup;
 import io.github.raftns.lab.process.ChildProcess;
 import io.github.raftns.lab.process.Lab;
 import io.github.raftns.lab.rocketmq.ApplicationBuild;
 import io.github.raftns.lab.rocketmq.BrokerSpec;
+import io.github.raftns.lab.rocketmq.ControlledGroup;
 import io.github.raftns.lab.rocketmq.RocketmqVersion;
 import io.github.raftns.lab.rocketmq.StockBroker;
+import io.github.raftns.rpc.model.HostPort;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 
 /** Starts the NameServers and two brokers, and runs the two parts of the demo. */
 final class Demo {
     static final RocketmqVersion RELEASE = RocketmqVersion.V5_5_0;
     static final String CLIENT = "5.5.1";
     static final String TOPIC = "orders";
-
-    private static final Duration START_TIMEOUT = Duration.ofSeconds(90);
 
     private Demo() {}
 
@@ -37,31 +37,28 @@ final class Demo {
 
     static void run(Lab lab, String nodeClassPath, PrintStream out) throws IOException, InterruptedException {
         out.println("Starting three raftns nodes, and three of RocketMQ's own (stock) NameServers.");
-        RaftnsCluster cluster = RaftnsCluster.startRelease(lab, 3, new ReadyzLeaderLookup(), Map.of(), nodeClassPath);
-        RestartDemo restart = new RestartDemo(lab, cluster, out);
-        cluster.awaitReady(START_TIMEOUT);
+        NameServers raftns =
+                NameServerSpec.raftns().count(3).from(nodeClassPath).start(lab);
+        NameServers stock = NameServerSpec.stock(RELEASE).count(3).start(lab).awaitReady();
+        RaftnsCluster cluster = raftns.awaitReady().cluster().orElseThrow();
         out.printf(
                 "  The nodes' console is at http://127.0.0.1:%s/%n",
                 cluster.nodes().get(0).ports().httpPort());
 
         out.printf(
                 "Starting %s and %s: unmodified RocketMQ %s, with the topic %s, registered with all six.%n",
-                HEALTHY, HUNG, RELEASE.number(), TOPIC);
-        List<StockBroker> brokers = new ArrayList<>();
-        for (String name : List.of(HEALTHY, HUNG)) {
-            // The first check of transactions creates a topic, and the broker would then register out of turn.
-            BrokerSpec spec = BrokerSpec.master(RELEASE, name, cluster.nameServers() + ";" + restart.stockAddresses())
-                    .with("bindAddress", "127.0.0.1")
-                    .withFirstTransactionCheckAfter(Duration.ofHours(1));
-            brokers.add(StockBroker.startWithTopics(lab, spec, List.of(TOPIC)));
-        }
-        for (StockBroker broker : brokers) {
-            broker.awaitReady();
-            cluster.nodes().forEach(node -> broker.awaitKnownTo(node.address()));
-        }
-
-        restart.run(brokers);
-        new HangDemo(lab, cluster, brokers.get(0), brokers.get(1), out).run();
+                HEALTHY, AFFECTED, RELEASE.number(), TOPIC);
+        List<HostPort> all = NameServers.addressesOf(List.of(raftns, stock));
+        BrokerPair brokers = BrokerPair.start(name -> {
+                    // The first check of transactions creates a topic, and the broker would then register out of turn.
+                    BrokerSpec spec = BrokerSpec.master(RELEASE, name, ControlledGroup.joined(all))
+                            .with("bindAddress", "127.0.0.1")
+                            .withFirstTransactionCheckAfter(Duration.ofHours(1));
+                    return StockBroker.startWithTopics(lab, spec, List.of(TOPIC));
+                })
+                .awaitRegistered(all);
+        RestartDemo.run(stock, raftns, out);
+        new HangDemo(lab, cluster, brokers, out).run();
     }
 
     static void requireAlive(ChildProcess process) {

@@ -1,8 +1,9 @@
 package io.github.raftns.lab.demo;
 
-import static io.github.raftns.lab.demo.SendTables.HEALTHY;
-import static io.github.raftns.lab.demo.SendTables.HUNG;
+import static io.github.raftns.lab.comparison.BrokerPair.AFFECTED;
+import static io.github.raftns.lab.comparison.BrokerPair.HEALTHY;
 
+import io.github.raftns.lab.comparison.BrokerPair;
 import io.github.raftns.lab.node.RaftnsCluster;
 import io.github.raftns.lab.process.ChildProcess;
 import io.github.raftns.lab.process.DueTime;
@@ -48,15 +49,13 @@ final class HangDemo {
     private final Producer withAgent;
 
     /** Waits until both producers send to both brokers. */
-    HangDemo(Lab lab, RaftnsCluster cluster, StockBroker healthyBroker, StockBroker hungBroker, PrintStream out)
-            throws InterruptedException {
+    HangDemo(Lab lab, RaftnsCluster cluster, BrokerPair brokers, PrintStream out) throws InterruptedException {
         this.lab = lab;
         this.out = out;
         this.cluster = cluster;
-        this.hungBroker = hungBroker;
+        this.hungBroker = brokers.affected();
         cluster.nodes().forEach(node -> processes.add(node.process().current()));
-        Stream.of(healthyBroker, hungBroker)
-                .forEach(broker -> processes.add(broker.process().current()));
+        brokers.both().forEach(broker -> processes.add(broker.process().current()));
 
         out.printf(
                 """
@@ -91,12 +90,12 @@ final class HangDemo {
 
         long hangMillis = System.currentTimeMillis();
         hungBroker.process().pause();
-        out.println(">>> " + HUNG + " hangs (SIGSTOP). Its connections stay open, but it answers nothing.");
+        out.println(">>> " + AFFECTED + " hangs (SIGSTOP). Its connections stay open, but it answers nothing.");
         OptionalInt fenceSecond = printOutage();
 
         out.print(SendTables.summary(hangMillis, withoutAgent.application.sends(), withAgent.application.sends()));
         int fencedAfter = fenceSecond.orElseThrow(() -> new IllegalStateException(
-                HUNG + " is still writable after " + SECONDS_MAX + " s; see the logs of the nodes"));
+                AFFECTED + " is still writable after " + SECONDS_MAX + " s; see the logs of the nodes"));
         out.printf("""
 
                 The nodes closed %s for sending after %s s. RocketMQ's own NameServer waits for a 120 s timeout.
@@ -105,7 +104,7 @@ final class HangDemo {
 
                 This was one run with default settings. The client has settings that also save sends, such as
                 sendLatencyFaultEnable. docs/performance.md compares raftns with stock RocketMQ at its best settings.
-                """, HUNG, fencedAfter);
+                """, AFFECTED, fencedAfter);
     }
 
     /** Prints a row each second until the outage is over, and returns the second in which the broker was fenced. */
@@ -124,7 +123,7 @@ final class HangDemo {
             quietSeconds = affected ? 0 : quietSeconds + 1;
             if (fenceSecond.isEmpty() && isFenced()) {
                 fenceSecond = OptionalInt.of(second);
-                out.println(">>> The nodes have closed " + HUNG + " for sending. Consumers keep its queues.");
+                out.println(">>> The nodes have closed " + AFFECTED + " for sending. Consumers keep its queues.");
                 out.println(">>> The producer without the agent gets this route at its next poll, within 30 s.");
             }
         }
@@ -155,7 +154,7 @@ final class HangDemo {
         /** Waits for some sends to each, since the first ones of a JVM are slow. */
         void awaitBothBrokers() throws InterruptedException {
             application.awaitReady();
-            for (String broker : List.of(HEALTHY, HUNG)) {
+            for (String broker : List.of(HEALTHY, AFFECTED)) {
                 application
                         .child()
                         .awaitLine(

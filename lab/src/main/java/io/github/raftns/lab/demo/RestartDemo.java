@@ -1,64 +1,39 @@
 package io.github.raftns.lab.demo;
 
-import io.github.raftns.lab.node.RaftnsCluster;
+import io.github.raftns.lab.comparison.NameServers;
 import io.github.raftns.lab.process.DueTime;
-import io.github.raftns.lab.process.Lab;
 import io.github.raftns.lab.process.RestartableProcess;
 import io.github.raftns.lab.rocketmq.ApplicationSpec;
+import io.github.raftns.lab.rocketmq.ControlledGroup;
 import io.github.raftns.lab.rocketmq.StockApplication;
-import io.github.raftns.lab.rocketmq.StockBroker;
-import io.github.raftns.lab.rocketmq.StockNameServer;
 import java.io.PrintStream;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
-import java.util.stream.Collectors;
 
 /** Restarts one of three stock NameServers and one of three nodes, while applications keep starting. */
 final class RestartDemo {
     private static final int STARTS_PER_SECOND = 3;
     private static final Duration OBSERVED = Duration.ofSeconds(20);
-    private static final Duration TIMEOUT = Duration.ofSeconds(90);
 
     /** A broker registers this long after its start, and then once in each period. */
     private static final Duration FIRST_REGISTRATION = Duration.ofSeconds(10);
 
     private static final Duration PERIOD = Duration.ofSeconds(30);
 
-    private final Lab lab;
-    private final RaftnsCluster cluster;
-    private final PrintStream out;
-    private final List<StockNameServer> stock = new ArrayList<>();
+    private RestartDemo() {}
 
-    /** Starts the stock servers, and waits for them. */
-    RestartDemo(Lab lab, RaftnsCluster cluster, PrintStream out) throws InterruptedException {
-        this.lab = lab;
-        this.cluster = cluster;
-        this.out = out;
-        while (stock.size() < cluster.nodes().size()) {
-            stock.add(StockNameServer.start(lab, Demo.RELEASE));
-        }
-        for (StockNameServer server : stock) {
-            server.awaitReady();
-        }
-    }
-
-    String stockAddresses() {
-        return stock.stream().map(server -> server.address().toString()).collect(Collectors.joining(";"));
-    }
-
-    /** @param brokers those that have just started */
-    void run(List<StockBroker> brokers) throws InterruptedException {
+    /** The brokers must just have started. */
+    static void run(NameServers stock, NameServers raftns, PrintStream out) throws InterruptedException {
         long halfwayNanos =
                 System.nanoTime() + FIRST_REGISTRATION.plus(PERIOD.dividedBy(2)).toNanos();
-        brokers.forEach(broker -> stock.forEach(server -> broker.awaitKnownTo(server.address())));
+
         out.printf("""
 
                 1. A NameServer restarts.
                 On each side, %s producers start every second and send one message. They list all three servers,
                 and have no agent. Waiting until the brokers are halfway between two registrations.
                 """, STARTS_PER_SECOND);
-        List<StockApplication> sides = List.of(startProducers(stockAddresses()), startProducers(cluster.nameServers()));
+        List<StockApplication> sides = List.of(startProducers(stock), startProducers(raftns));
         for (StockApplication side : sides) {
             side.awaitReady();
             side.awaitMoreSends(STARTS_PER_SECOND);
@@ -67,7 +42,7 @@ final class RestartDemo {
 
         long restartMillis = System.currentTimeMillis();
         for (RestartableProcess server :
-                List.of(stock.get(0).process(), cluster.nodes().get(1).process())) {
+                List.of(stock.processes().get(0), raftns.processes().get(1))) {
             server.kill();
             server.restart();
         }
@@ -75,8 +50,8 @@ final class RestartDemo {
                 ">>> One server of each side was killed and is starting again. Counting for %s s.%n",
                 OBSERVED.toSeconds());
         DueTime.after(OBSERVED);
-        stock.get(0).awaitReady();
-        cluster.awaitReady(TIMEOUT);
+        stock.awaitReady();
+        raftns.awaitReady();
         for (StockApplication side : sides) {
             Demo.requireAlive(side.child());
             side.child().kill();
@@ -91,9 +66,10 @@ final class RestartDemo {
                 """);
     }
 
-    private StockApplication startProducers(String servers) throws InterruptedException {
+    private static StockApplication startProducers(NameServers servers) throws InterruptedException {
         return StockApplication.start(
-                lab,
-                ApplicationSpec.of(Demo.CLIENT, servers).startingProducers(List.of(Demo.TOPIC), STARTS_PER_SECOND));
+                servers.lab(),
+                ApplicationSpec.of(Demo.CLIENT, ControlledGroup.joined(servers.addresses()))
+                        .startingProducers(List.of(Demo.TOPIC), STARTS_PER_SECOND));
     }
 }

@@ -1,5 +1,8 @@
 package io.github.raftns.lab.demo;
 
+import static io.github.raftns.lab.comparison.BrokerPair.AFFECTED;
+import static io.github.raftns.lab.comparison.BrokerPair.HEALTHY;
+
 import io.github.raftns.lab.rocketmq.Send;
 import java.util.List;
 import java.util.Locale;
@@ -8,8 +11,6 @@ import java.util.function.Predicate;
 
 /** Formats the sends of two sides beside each other: a row for each second, and the totals since a fault. */
 final class SendTables {
-    static final String HEALTHY = "broker-a";
-    static final String HUNG = "broker-b";
 
     static final String HEADER = """
 
@@ -21,7 +22,7 @@ final class SendTables {
             """;
 
     private static final String NO_ROUTE = "No route info of this topic";
-    private static final long SLOW_MILLIS = 1_000;
+
     private static final String SUMMARY_LINE = "%-38s %17s %17s\n";
 
     private SendTables() {}
@@ -34,8 +35,8 @@ final class SendTables {
         return "%8s  %8s  %4s  %6s"
                 .formatted(
                         cell(storedBy(HEALTHY, sends)),
-                        cell(storedBy(HUNG, sends)),
-                        cell(count(sends, SendTables::isSlow)),
+                        cell(storedBy(AFFECTED, sends)),
+                        cell(count(sends, Send::isSlow)),
                         cell(count(sends, Send::failed)));
     }
 
@@ -47,10 +48,11 @@ final class SendTables {
     static String summary(long hangMillis, List<Send> withoutAgent, List<Send> withAgent) {
         List<Send> without = endedSince(hangMillis, withoutAgent);
         List<Send> with = endedSince(hangMillis, withAgent);
-        return "\n" + SUMMARY_LINE.formatted("Since " + HUNG + " began to hang", "without the agent", "with the agent")
+        return "\n"
+                + SUMMARY_LINE.formatted("Since " + AFFECTED + " began to hang", "without the agent", "with the agent")
                 + line("sends", without, with, List::size)
                 + line("failed sends", without, with, sends -> count(sends, Send::failed))
-                + line("slow sends", without, with, sends -> count(sends, SendTables::isSlow))
+                + line("slow sends", without, with, sends -> count(sends, Send::isSlow))
                 + line("the last failed or slow one began at", without, with, sends -> lastAffected(hangMillis, sends));
     }
 
@@ -90,11 +92,7 @@ final class SendTables {
     }
 
     static boolean isSlowOrFailed(Send send) {
-        return send.failed() || isSlow(send);
-    }
-
-    private static boolean isSlow(Send send) {
-        return !send.failed() && send.endMillis() - send.startMillis() > SLOW_MILLIS;
+        return send.failed() || send.isSlow();
     }
 
     private static long count(List<Send> sends, Predicate<Send> condition) {

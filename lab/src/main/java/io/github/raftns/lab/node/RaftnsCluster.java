@@ -94,6 +94,12 @@ public final class RaftnsCluster {
         return new RaftnsCluster(Stream.concat(nodes.stream(), Stream.of(node)).toList(), sight);
     }
 
+    /** Returns the same nodes, with this one first. */
+    public RaftnsCluster beginningWith(RaftnsNode first) {
+        return new RaftnsCluster(
+                Stream.concat(Stream.of(first), without(first).nodes.stream()).toList(), sight);
+    }
+
     /** Returns these nodes but one. It changes nothing in the running cluster. */
     public RaftnsCluster without(RaftnsNode node) {
         return new RaftnsCluster(nodes.stream().filter(each -> each != node).toList(), sight);
@@ -117,6 +123,10 @@ public final class RaftnsCluster {
         return nodes.stream()
                 .flatMap(node -> node.events().since(sinceNanos).stream())
                 .toList();
+    }
+
+    public List<HostPort> addresses() {
+        return nodes.stream().map(RaftnsNode::address).toList();
     }
 
     public List<HostPort> controllers() {

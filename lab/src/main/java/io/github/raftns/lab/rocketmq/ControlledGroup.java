@@ -111,7 +111,7 @@ public record ControlledGroup(
 
     public StockBroker masterIn(FailoverStatus status) {
         return brokers.stream()
-                .filter(broker -> broker.address().toString().equals(status.getMasterAddress()))
+                .filter(broker -> broker.registeredAddress().equals(status.getMasterAddress()))
                 .findFirst()
                 .orElseThrow();
     }

@@ -38,6 +38,8 @@ public record PlannedClient(
         FREE_PRODUCER,
         /** Sends the messages of each of four keys in order, four seconds apart, and repeats one that has failed. */
         KEYED_PRODUCER,
+        /** Does the same with the gRPC client, and with a lite topic for each key. */
+        LITE_TOPIC_PRODUCER,
         /** Begins a transaction every two seconds, and commits it only when the broker checks back. */
         TRANSACTIONAL_PRODUCER,
         /** Sends a few messages, which loads the client's classes. */
@@ -48,6 +50,8 @@ public record PlannedClient(
         ORDERLY_CONSUMER,
         BROADCASTING_CONSUMER,
         LITE_PULL_CONSUMER,
+        /** Reads the lite topics of such a producer. */
+        LITE_TOPIC_CONSUMER,
         /** With the gRPC client, this is a simple consumer. */
         POP_CONSUMER
     }

@@ -9,11 +9,11 @@ import io.github.raftns.testkit.RawFrame;
 import io.github.raftns.testkit.RawPeer;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.HashMap;
-import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
 
@@ -91,12 +91,12 @@ public final class RawMessageClient implements AutoCloseable {
     }
 
     /**
-     * Returns the numbers of all messages that a consumer can pull from the broker.
+     * Returns the numbers of all messages that a consumer can pull from the broker, in their order.
      *
      * @throws IOException also when the broker refuses a pull
      */
-    public Set<Long> pullAll(HostPort broker) throws IOException {
-        Set<Long> numbers = new HashSet<>();
+    public List<Long> pullAll(HostPort broker) throws IOException {
+        List<Long> numbers = new ArrayList<>();
         RawFrame reply = pull(broker, 0);
         for (long offset = 0; reply.code() != PULL_NOT_FOUND; reply = pull(broker, offset)) {
             NUMBER.matcher(reply.bodyText()).results().forEach(found -> numbers.add(Long.parseLong(found.group(1))));

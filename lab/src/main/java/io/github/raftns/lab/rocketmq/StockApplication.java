@@ -136,7 +136,7 @@ public final class StockApplication {
         return sends.stream().filter(send -> !send.failed()).count();
     }
 
-    /** Leaves out the timeouts of sends that began before the first acknowledgement, while the JVM loads classes. */
+    /** Leaves out the timeouts of sends that began before the first acknowledgement, while the JVMs load classes. */
     public List<Send> failedSends() {
         long warm = sends.stream()
                 .filter(send -> !send.failed())

@@ -32,6 +32,7 @@ import java.util.stream.Stream;
  * of inventing one. Owned by the test thread.
  */
 public final class StockBroker {
+    private static final int DELETE_TOPIC_IN_BROKER = 215;
     private static final String CONFIG = "broker.properties";
     private static final Duration READY_TIMEOUT = Duration.ofMinutes(3);
     private static final Duration REGISTRATION_TIMEOUT = Duration.ofSeconds(45);
@@ -181,6 +182,13 @@ public final class StockBroker {
                         READY_TIMEOUT);
     }
 
+    /** Waits until it has started, and these NameServers know it. */
+    public StockBroker awaitRegistered(List<HostPort> nameServers) throws InterruptedException {
+        awaitReady();
+        nameServers.forEach(this::awaitKnownTo);
+        return this;
+    }
+
     /** Waits until that NameServer, stock or ours, lists this broker. */
     public void awaitKnownTo(HostPort nameServer) {
         await(nameServer + " to know " + spec.name())
@@ -188,7 +196,25 @@ public final class StockBroker {
                 .pollInterval(POLL)
                 .ignoreExceptionsInstanceOf(IOException.class)
                 .until(() ->
-                        RawClient.clusterInfo(nameServer, ASK_TIMEOUT).body().contains(address.toString()));
+                        RawClient.clusterInfo(nameServer, ASK_TIMEOUT).body().contains(registeredAddress()));
+    }
+
+    /** Creates a readable and writable topic, without the start of {@code mqadmin}. */
+    public void createTopic(String topic, int queues, String attributes) {
+        RawClient.require(
+                address,
+                UpdateTopicRequest.CODE,
+                UpdateTopicRequest.fields(topic, queues, UpdateTopicRequest.READ_AND_WRITE, attributes));
+    }
+
+    public void deleteTopic(String topic) {
+        RawClient.require(address, DELETE_TOPIC_IN_BROKER, Map.of("topic", topic));
+    }
+
+    /** Stores a message without a route. */
+    public void store(String topic, int queue, String body) {
+        RawClient.require(
+                address, SendRequest.CODE, SendRequest.fields(topic, queue), body.getBytes(StandardCharsets.UTF_8));
     }
 
     /** Writes another list of NameServers into its configuration file, which holds from its next start on. */
@@ -285,6 +311,11 @@ public final class StockBroker {
 
     public HostPort address() {
         return address;
+    }
+
+    /** Returns its address as it registers it, with no brackets around an IPv6 address. */
+    public String registeredAddress() {
+        return address.host() + ":" + address.port();
     }
 
     public RestartableProcess process() {

@@ -34,19 +34,14 @@ public final class StockNameServer {
     /** @param moreFlags of its JVM, which outdo the lab's own */
     public static StockNameServer start(Lab lab, RocketmqVersion version, List<String> moreFlags)
             throws InterruptedException {
-        return start(lab, version, moreFlags, version.classPath(), List.of());
+        return start(lab, version, moreFlags, version.classPath(), List.of(), Map.of());
     }
 
     /**
      * @param classPath the jars of that release
      * @param wrapper the command that runs its JVM
+     * @param more further keys of its file
      */
-    public static StockNameServer start(
-            Lab lab, RocketmqVersion version, List<String> moreFlags, String classPath, List<String> wrapper) {
-        return start(lab, version, moreFlags, classPath, wrapper, Map.of());
-    }
-
-    /** The same with more keys in its file. */
     public static StockNameServer start(
             Lab lab,
             StockRelease version,

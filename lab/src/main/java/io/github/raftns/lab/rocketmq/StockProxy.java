@@ -1,15 +1,20 @@
 package io.github.raftns.lab.rocketmq;
 
+import static org.awaitility.Awaitility.await;
+
 import io.github.raftns.lab.process.Lab;
 import io.github.raftns.lab.process.TestJvm;
 import io.github.raftns.lab.traffic.RawClient;
 import io.github.raftns.rpc.model.HostPort;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
@@ -21,6 +26,7 @@ import java.util.stream.Collectors;
 public record StockProxy(HostPort remoting, HostPort grpc, StockApplication process) {
     private static final String LOOPBACK = "127.0.0.1";
     private static final String GRPC_CLIENT = "5.0.8";
+    private static final String GRPC_CLIENT_WITH_LITE_TOPICS = "5.2.0";
     private static final Duration LOOKUP_TIMEOUT = Duration.ofSeconds(30);
     private static final Duration START_TIMEOUT = Duration.ofMinutes(3);
     private static final int STARTS_MAX = 5;
@@ -105,6 +111,11 @@ public record StockProxy(HostPort remoting, HostPort grpc, StockApplication proc
         return grpcApplicationAt(grpc.toString());
     }
 
+    /** Does the same with a later client, which the {@link PlannedClient}s of lite topics need. */
+    public ApplicationSpec grpcApplicationWithLiteTopics() {
+        return ApplicationSpec.of(GRPC_CLIENT_WITH_LITE_TOPICS, grpc.toString()).running(ApplicationBuild.GRPC_PROGRAM);
+    }
+
     /** Describes an application with the gRPC client, for any proxy. */
     public static ApplicationSpec grpcApplicationAt(String address) {
         return ApplicationSpec.of(GRPC_CLIENT, address).running(ApplicationBuild.GRPC_PROGRAM);
@@ -127,6 +138,20 @@ public record StockProxy(HostPort remoting, HostPort grpc, StockApplication proc
     /** Makes it cache a topic's message type, by a send of the remoting protocol that names no broker. */
     public void cacheMessageType(String topic) throws IOException {
         RawClient.ask(remoting, SendRequest.CODE, SendRequest.fields(topic), new byte[1], LOOKUP_TIMEOUT);
+    }
+
+    /**
+     * Has it store one message on a broker of a topic, however long that takes. A cold proxy on a busy machine needs more
+     * than the 3 s that a client allows.
+     */
+    public void warmUp(String topic, String brokerName) {
+        Map<String, String> fields = new TreeMap<>(SendRequest.fields(topic));
+        fields.put("bname", brokerName);
+        await("a first message through the proxy")
+                .atMost(START_TIMEOUT)
+                .ignoreException(IllegalStateException.class)
+                .untilAsserted(() -> RawClient.require(
+                        remoting, SendRequest.CODE, fields, "warm-up".getBytes(StandardCharsets.UTF_8)));
     }
 
     /** Returns the route as its cache has it, which is empty for a topic without one. */

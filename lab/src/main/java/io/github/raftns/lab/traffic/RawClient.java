@@ -43,6 +43,28 @@ public final class RawClient {
         return response(askForFrame(nameServer, code, fields, body, timeout));
     }
 
+    public static RawResponse require(HostPort server, int code, Map<String, String> fields) {
+        return require(server, code, fields, new byte[0]);
+    }
+
+    /**
+     * Sends one request to a NameServer or a broker, and waits long enough for a busy machine.
+     *
+     * @throws IllegalStateException if it does not succeed
+     */
+    public static RawResponse require(HostPort server, int code, Map<String, String> fields, byte[] body) {
+        String request = "request " + code + " with " + fields;
+        try {
+            RawResponse reply = ask(server, code, fields, body, Duration.ofMinutes(2));
+            if (reply.code() != 0) {
+                throw new IllegalStateException(server + " refused " + request + ": " + reply.header());
+            }
+            return reply;
+        } catch (IOException failure) {
+            throw new IllegalStateException(server + " did not answer " + request, failure);
+        }
+    }
+
     /** What a node of ours knows of brokers. */
     public static BrokerTable brokers(HostPort node, Duration timeout) throws IOException {
         return BrokerTable.parseFrom(askForFrame(node, RequestCode.BROKER_TABLE, Map.of(), new byte[0], timeout)

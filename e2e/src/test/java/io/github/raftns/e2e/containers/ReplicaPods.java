@@ -15,8 +15,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Runs a master and its slave in pods, with an application without the agent that sends and reads all the time. */
-final class BrokerPair {
-    private static final Logger LOG = LoggerFactory.getLogger(BrokerPair.class);
+final class ReplicaPods {
+    private static final Logger LOG = LoggerFactory.getLogger(ReplicaPods.class);
     private static final String NAMESPACE = "mq-brokers";
     private static final String TOPIC = "orders";
     private static final int SENDS_PER_SECOND = 10;
@@ -28,7 +28,7 @@ final class BrokerPair {
     private ApplicationSpec client;
     private StockApplication application;
 
-    BrokerPair(Shell shell, Installation nodes) throws InterruptedException {
+    ReplicaPods(Shell shell, Installation nodes) throws InterruptedException {
         this.shell = shell;
         this.nodes = nodes;
         this.namespace = new Namespace(shell, NAMESPACE);

@@ -1,12 +1,16 @@
 package io.github.raftns.bench.outage;
 
+import static io.github.raftns.lab.comparison.BrokerPair.AFFECTED;
+import static io.github.raftns.lab.comparison.BrokerPair.HEALTHY;
 import static org.awaitility.Awaitility.await;
 
-import io.github.raftns.bench.cluster.Server;
+import io.github.raftns.lab.comparison.BrokerPair;
+import io.github.raftns.lab.comparison.NameServers;
 import io.github.raftns.lab.network.LoopDisk;
 import io.github.raftns.lab.network.RootAccess;
 import io.github.raftns.lab.process.ResourceHolder;
 import io.github.raftns.lab.rocketmq.BrokerSpec;
+import io.github.raftns.lab.rocketmq.ControlledGroup;
 import io.github.raftns.lab.rocketmq.StockBroker;
 import io.github.raftns.lab.rocketmq.StockRelease;
 import io.github.raftns.lab.traffic.RouteText;
@@ -19,20 +23,19 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.stream.Collectors;
 
 /**
- * Runs the real brokers of a {@link Deployment}, and applies its event. One broker is always healthy, and the event
- * affects a second one or the topic. They end with the NameServers' lab.
+ * Runs the real brokers of a {@link Deployment}, and applies its event. They have the names of a {@link BrokerPair}, whose
+ * second broker an event may add or never need. They end with the NameServers' lab.
  */
-final class BrokerPair implements AutoCloseable {
-    static final String HEALTHY = "broker-a";
-    static final String AFFECTED = "broker-b";
+final class EventBrokers implements AutoCloseable {
+
+    static final int QUEUES = 4;
 
     private static final String LOOPBACK = "127.0.0.1";
     private static final Duration READY_TIMEOUT = Duration.ofMinutes(2);
 
-    private final Server servers;
+    private final NameServers servers;
     private final StockRelease release;
     private final Event event;
     private final List<String> topics;
@@ -43,7 +46,8 @@ final class BrokerPair implements AutoCloseable {
     private Optional<ResourceHolder> diskHang = Optional.empty();
 
     /** Starts the brokers, and does not wait for them. */
-    BrokerPair(Server servers, StockRelease release, Event event, List<String> topics) throws InterruptedException {
+    EventBrokers(NameServers servers, StockRelease release, Event event, List<String> topics)
+            throws InterruptedException {
         this.servers = servers;
         this.release = release;
         this.event = event;
@@ -76,14 +80,16 @@ final class BrokerPair implements AutoCloseable {
     }
 
     static BrokerSpec master(List<HostPort> nameServers, StockRelease release, String name) {
-        return BrokerSpec.master(release, name, joined(nameServers))
+        return BrokerSpec.master(release, name, ControlledGroup.joined(nameServers))
                 // RocketMQ's defaults, which the lab raises for its tests
                 .with("waitTimeMillsInSendQueue", "200")
                 .with("osPageCacheBusyTimeOutMills", "1000");
     }
 
     void awaitReady() throws InterruptedException {
-        servers.awaitRegistered(brokers.values());
+        for (StockBroker broker : brokers.values()) {
+            broker.awaitRegistered(servers.addresses());
+        }
         if (event == Event.NEW_BROKER) {
             storeMessages(brokers.get(HEALTHY));
         }
@@ -109,7 +115,7 @@ final class BrokerPair implements AutoCloseable {
         switch (event) {
             case BROKER_HANGS, BROKER_PAUSES -> brokers.get(AFFECTED).process().pause();
             case HOST_HANGS -> {
-                servers.pauseFirst();
+                servers.processes().get(0).pause();
                 brokers.get(AFFECTED).process().pause();
             }
             case BROKER_KILLED -> brokers.get(AFFECTED).process().kill();
@@ -117,13 +123,13 @@ final class BrokerPair implements AutoCloseable {
                 diskHang = Optional.of(disk.orElseThrow()
                         .hang(brokers.get(AFFECTED).process().current().pid()));
             case LINK_DROPS -> applicationHost.orElseThrow().dropPacketsToAffectedBroker();
-            case DRAIN -> servers.drain(AFFECTED);
+            case DRAIN -> servers.setDrained(AFFECTED, true);
             case NEW_BROKER -> millis = addBroker();
             case NEW_TOPIC -> {
-                HostPort broker = brokers.get(HEALTHY).address();
                 for (String topic : topics) {
-                    createdMillis.put(topic, BrokerRequests.createTopic(broker, topic));
-                    BrokerRequests.storeMessage(broker, topic);
+                    createdMillis.put(topic, System.currentTimeMillis());
+                    brokers.get(HEALTHY).createTopic(topic, QUEUES, "");
+                    brokers.get(HEALTHY).store(topic, 0, "first");
                 }
             }
         }
@@ -166,17 +172,7 @@ final class BrokerPair implements AutoCloseable {
     }
 
     private void storeMessages(StockBroker broker) {
-        topics.forEach(topic -> BrokerRequests.storeMessage(broker.address(), topic));
-    }
-
-    static List<HostPort> addressesOf(List<Server> clusters) {
-        return clusters.stream()
-                .flatMap(cluster -> cluster.addresses().stream())
-                .toList();
-    }
-
-    static String joined(List<HostPort> addresses) {
-        return addresses.stream().map(HostPort::toString).collect(Collectors.joining(";"));
+        topics.forEach(topic -> broker.store(topic, 0, "first"));
     }
 
     private void releaseDisk() {

@@ -1,0 +1,36 @@
+package io.github.raftns.e2e.applications;
+
+import io.github.raftns.lab.comparison.Counts;
+import java.util.Locale;
+
+/** Lists what the comparison judges of an {@link Outcome}: the lab's six counts, and three times in seconds, rounded up. */
+enum Figure {
+    FAILED,
+    SLOW,
+    LOST,
+    REPEATED,
+    REORDERED,
+    LATE,
+    HEALTHY_BROKER_DELAY,
+    AFFECTED_BROKER_DELAY,
+    LAST_FAILED_SEND;
+
+    long of(Outcome outcome) {
+        return switch (this) {
+            case FAILED, SLOW, LOST, REPEATED, REORDERED, LATE ->
+                outcome.counts().of(Counts.Kind.valueOf(name()));
+            case HEALTHY_BROKER_DELAY -> seconds(outcome.healthyDelayMillis());
+            case AFFECTED_BROKER_DELAY -> seconds(outcome.affectedDelayMillis());
+            case LAST_FAILED_SEND -> seconds(outcome.recoveryMillis());
+        };
+    }
+
+    private static long seconds(long millis) {
+        return (millis + 999) / 1_000;
+    }
+
+    @Override
+    public String toString() {
+        return name().toLowerCase(Locale.ROOT).replace('_', ' ');
+    }
+}

@@ -1,0 +1,140 @@
+package io.github.raftns.e2e.applications;
+
+import static io.github.raftns.e2e.applications.Figure.AFFECTED_BROKER_DELAY;
+import static io.github.raftns.e2e.applications.Figure.FAILED;
+import static io.github.raftns.e2e.applications.Figure.HEALTHY_BROKER_DELAY;
+import static io.github.raftns.e2e.applications.Figure.LAST_FAILED_SEND;
+import static io.github.raftns.e2e.applications.Figure.LATE;
+import static io.github.raftns.e2e.applications.Figure.LOST;
+import static io.github.raftns.e2e.applications.Figure.REORDERED;
+import static io.github.raftns.e2e.applications.Figure.REPEATED;
+import static io.github.raftns.e2e.applications.Figure.SLOW;
+
+import java.util.Map;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+
+/**
+ * Lists by how much a side with raftns may exceed stock. Whatever no row allows fails the comparison, and so does a
+ * larger difference. Where several rows apply, the largest counts. A cell has at most one message a second, except for
+ * the fast sends of a free producer.
+ */
+enum KnownDifference {
+    // In these rows raftns is worse. docs/performance.md says so.
+
+    /** A fence moves the keys of a topic that is not marked as ordered. */
+    KEYS_OF_AN_UNMARKED_TOPIC(at -> at.event().isPause() && at.workload() == Workload.KEYED, Map.of(REORDERED, 12)),
+
+    /** A killed broker stays routed until a probe is refused. A producer that polls just then keeps it until its next poll. */
+    POLL_JUST_AFTER_A_KILL(
+            at -> at.event() == Event.KILL && at.workload().sendsByKey() && !at.hasAgent(),
+            Map.of(FAILED, 15, LAST_FAILED_SEND, 30)),
+
+    /**
+     * A default client closes its connection after a timeout, and sends nothing to a read-only broker until its next
+     * heartbeat. The resumed broker cannot check its transactions before that.
+     */
+    TRANSACTION_AFTER_A_PAUSE(
+            at -> at.hasDefaultsInAPause() && at.workload() == Workload.TRANSACTIONAL && !at.hasAgent(),
+            Map.of(AFFECTED_BROKER_DELAY, 30, LATE, 5)),
+
+    // In these rows chance decides which side is worse.
+
+    /** The sides have different phases, so a few sends fall on the other side of an event, a timer or a limit. */
+    PHASES(
+            at -> true,
+            Map.of(
+                    FAILED,
+                    2,
+                    SLOW,
+                    2,
+                    REPEATED,
+                    2,
+                    LATE,
+                    3,
+                    HEALTHY_BROKER_DELAY,
+                    10,
+                    AFFECTED_BROKER_DELAY,
+                    10,
+                    LAST_FAILED_SEND,
+                    10)),
+
+    /** The same holds for losses and for the order, but only where stock has that fault too. */
+    PHASES_OF_A_SHARED_FAULT(at -> at.underStock() > 0, Map.of(LOST, 2, REORDERED, 2)),
+
+    /** The sends that reach a hung broker before the agent avoids it are slow behind a proxy, which repeats them. */
+    FAST_SENDS(
+            at -> Judgement.boundsFailedSends(at.event(), at.cell(), at.side().agent()), Map.of(SLOW, 5, REPEATED, 5)),
+
+    /** Stock finds an expired broker up to 5 s later. Until then, each send to it fails only after its timeout. */
+    SCAN_FOR_EXPIRED_BROKERS(
+            at -> at.event() == Event.PAUSE_PAST_LEASE && at.workload().sendsByKey(), Map.of(FAILED, 10)),
+
+    /** A broker checks a transaction again if it has not yet stored the result of the last check. */
+    TRANSACTION_CHECKED_TWICE(at -> at.workload() == Workload.TRANSACTIONAL, Map.of(REPEATED, 12)),
+
+    /** A queue that changes hands is read again from its stored offset, which may be before all that was waiting. */
+    QUEUE_CHANGES_HANDS(
+            at -> at.event().changesReadableQueues() && !at.workload().hasOrderedTopic(),
+            Map.of(REPEATED, 12, REORDERED, 12)),
+
+    /** A lite topic that moves to another broker is read there only after the consumer's next sync, within 30 s. */
+    LITE_TOPIC_MOVES(
+            at -> at.workload() == Workload.LITE_TOPICS && at.event() != Event.PAUSE,
+            Map.of(HEALTHY_BROKER_DELAY, 30, AFFECTED_BROKER_DELAY, 30, LATE, 15)),
+
+    /**
+     * A resumed broker may read a default consumer's heartbeat after the close of its connection, or the close last. It
+     * then lists that consumer twice for two minutes, or not at all until its next heartbeat and rebalance.
+     */
+    CONSUMER_LISTED_WRONGLY(
+            at -> at.hasDefaultsInAPause()
+                    && at.cell().client() != Client.GRPC
+                    && at.workload() != Workload.TRANSACTIONAL
+                    && at.workload() != Workload.BROADCASTING,
+            Map.of(AFFECTED_BROKER_DELAY, 140, LATE, 25, REPEATED, 12)),
+
+    /** Default consumers that ask for a returned broker's queues too early wait for their next rebalance or lock, in 20 s. */
+    REBALANCE_TOO_EARLY(
+            at -> at.part().hasDefaults()
+                    && at.event().changesReadableQueues()
+                    && at.cell().client() != Client.GRPC,
+            Map.of(HEALTHY_BROKER_DELAY, 25, AFFECTED_BROKER_DELAY, 25, LATE, 12));
+
+    /** Describes what is compared. */
+    record Case(Part part, Cell cell, Side side, long underStock) {
+        Event event() {
+            return part.event();
+        }
+
+        Workload workload() {
+            return cell.workload();
+        }
+
+        boolean hasAgent() {
+            return side.agent() != Side.Agent.NONE;
+        }
+
+        boolean hasDefaultsInAPause() {
+            return part.hasDefaults() && event().isPause();
+        }
+    }
+
+    private final Predicate<Case> applies;
+    private final Map<Figure, Integer> sizes;
+
+    KnownDifference(Predicate<Case> applies, Map<Figure, Integer> sizes) {
+        this.applies = applies;
+        this.sizes = sizes;
+    }
+
+    /** Returns the highest value that passes. */
+    static long limit(Figure figure, Case compared) {
+        return compared.underStock()
+                + Stream.of(values())
+                        .filter(known -> known.applies.test(compared))
+                        .mapToInt(known -> known.sizes.getOrDefault(figure, 0))
+                        .max()
+                        .orElse(0);
+    }
+}

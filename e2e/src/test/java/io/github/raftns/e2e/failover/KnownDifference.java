@@ -1,0 +1,64 @@
+package io.github.raftns.e2e.failover;
+
+import io.github.raftns.lab.comparison.Counts.Kind;
+import java.util.function.BiPredicate;
+import java.util.stream.Stream;
+
+/**
+ * Lists by how much raftns may exceed stock's controller in one step. Whatever no row allows fails the comparison, and so
+ * does a larger difference. Where several rows apply, the largest counts.
+ */
+enum KnownDifference {
+    /**
+     * A deposed master acknowledges until it next asks for its role, which is every 5 s under either controller. So where
+     * stock has lost messages by the same cause, the phase of that timer decides how many.
+     */
+    PHASE_OF_A_LOSS(Kind.LOST, 5 * Side.SENDS_PER_SECOND, (schedule, step) -> true),
+
+    /** A broker asks for its role every 5 s and registers every 10 s, and the two sides have different phases. */
+    PHASE_OF_A_BROKER(Kind.FAILED, 10 * Side.SENDS_PER_SECOND, (schedule, step) -> true),
+
+    /** Brokers that start on either side make a few sends slow on both. */
+    BUSY_MACHINE(Kind.SLOW, 5, (schedule, step) -> true),
+
+    /** Where no probe shows that a master has died, raftns waits for two heartbeats, so that it deposes no live one. */
+    TWO_HEARTBEATS(
+            Kind.FAILED,
+            15 * Side.SENDS_PER_SECOND,
+            (schedule, step) -> schedule.settings().contains(Setting.FIREWALL)
+                    || schedule.settings().contains(Setting.PROXY)),
+
+    /** An election needs a commit, and so does each registration, which stock keeps in memory. */
+    SLOW_COMMITS(Kind.FAILED, 15 * Side.SENDS_PER_SECOND, (schedule, step) -> step instanceof Step.WithSlowSyncs),
+
+    /** Nodes start more slowly, and then wait for a replica that may have more messages. */
+    RESTART_OF_THE_SERVERS(
+            Kind.FAILED,
+            25 * Side.SENDS_PER_SECOND,
+            (schedule, step) ->
+                    step instanceof Step.Restart restart && restart.order().contains(Step.Part.SERVERS));
+
+    private final Kind kind;
+    private final int size;
+    private final BiPredicate<Schedule, Step> applies;
+
+    KnownDifference(Kind kind, int size, BiPredicate<Schedule, Step> applies) {
+        this.kind = kind;
+        this.size = size;
+        this.applies = applies;
+    }
+
+    /** Returns the highest count that passes in this step, which counts from 1. */
+    static int limit(Schedule schedule, int step, Kind kind, int underStock) {
+        if (step == 0 || (kind == Kind.LOST && underStock == 0)) {
+            return underStock;
+        }
+        return underStock
+                + Stream.of(values())
+                        .filter(known -> known.kind == kind
+                                && known.applies.test(schedule, schedule.steps().get(step - 1)))
+                        .mapToInt(known -> known.size)
+                        .max()
+                        .orElse(0);
+    }
+}
