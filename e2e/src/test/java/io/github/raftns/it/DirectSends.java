@@ -1,5 +1,7 @@
 package io.github.raftns.it;
 
+import static org.awaitility.Awaitility.await;
+
 import io.github.raftns.lab.rocketmq.Send;
 import io.github.raftns.lab.rocketmq.StockBroker;
 import java.util.List;
@@ -35,6 +37,13 @@ final class DirectSends implements AutoCloseable {
                 0,
                 INTERVAL_MILLIS,
                 TimeUnit.MILLISECONDS);
+    }
+
+    /** Waits until the clock has readings for a send's whole timeout, since it stands still before its first one. */
+    void awaitReadingsForOneTimeout() {
+        await("direct sends")
+                .atMost(AgentScenario.TIMEOUT)
+                .until(() -> sends.size() * INTERVAL_MILLIS > SendClock.SEND_TIMEOUT_MILLIS);
     }
 
     /** Returns a clock that stands still while the broker or the machine is slow. */

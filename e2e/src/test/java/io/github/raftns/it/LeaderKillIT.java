@@ -32,6 +32,7 @@ import io.github.raftns.lab.rocketmq.StockBroker;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.regex.Pattern;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -49,6 +50,8 @@ final class LeaderKillIT {
 
     private static final String TIMED_TOPIC = "SentDirectly";
 
+    private static final Pattern BUSY_BROKER = Pattern.compile("broker busy|system busy");
+
     @AutoClose
     private DirectSends direct;
 
@@ -65,8 +68,9 @@ final class LeaderKillIT {
             StockApplication application = startReady(lab, applicationOn(first, cluster));
             awaitSendsTo(application, TOPIC, "broker-a");
 
-            leadFromNodeOf(application, cluster);
             direct = new DirectSends(broker, TIMED_TOPIC);
+            direct.awaitReadingsForOneTimeout();
+            leadFromNodeOf(application, cluster);
             long sinceMillis = System.currentTimeMillis();
             RaftnsNode killed = killLeader(cluster);
             createTopic(broker, LATER_TOPIC);
@@ -80,6 +84,8 @@ final class LeaderKillIT {
 
             assertThat(sendsSince(application, TOPIC, sinceMillis))
                     .filteredOn(Send::failed)
+                    .allMatch(send -> send.timedOut()
+                            || BUSY_BROKER.matcher(send.failure()).find())
                     .as("a send may fail only while the broker is slow")
                     .allMatch(direct.clock()::stoodStillBeforeEndOf);
             awaitAllConsumed(application, application);

@@ -16,8 +16,9 @@ import java.util.TreeMap;
  * something, it counts at least a fifth of the wall clock's time, and all of it in the long form.
  */
 public final class SendClock {
+    static final long SEND_TIMEOUT_MILLIS = 3_000;
+
     private static final long QUICK_MILLIS = 20;
-    private static final long SEND_TIMEOUT_MILLIS = 3_000;
 
     /** The application must send at least five times a second. */
     private static final long GAP_MILLIS_MAX = 250;

@@ -125,7 +125,11 @@ public record MasterLoss(String name, String title, boolean hangs, boolean withL
         StockBroker master = pair.group().masterIn(pair.group().awaitInSync());
         StockBroker slave =
                 pair.group().brokers().get(1 - pair.group().brokers().indexOf(master));
-        int leader = pair.servers().awaitLeadingController();
+        // A node that has just resumed may still name itself to brokers.
+        int leader = pair.servers()
+                .cluster()
+                .map(nodes -> nodes.nodes().indexOf(nodes.awaitLeader(LIMIT)))
+                .orElseGet(pair.servers()::awaitLeadingController);
         HostPort follower = pair.servers().addresses().get(leader == 0 ? 1 : 0);
         List<RestartableProcess> paused = new ArrayList<>(hangs ? List.of(master.process()) : List.of());
         if (withLeader) {

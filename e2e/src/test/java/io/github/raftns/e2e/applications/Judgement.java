@@ -10,6 +10,9 @@ import java.util.stream.Stream;
  * Decides whether a cell has failed. No {@link Figure} of a side with raftns may exceed stock's by more than a
  * {@link KnownDifference}. It is compared with stock without an agent, and also with stock with the same agent, so a fault
  * of the agent does not excuse itself.
+ *
+ * <p>Two figures are not compared. A consumer that is not orderly has no order. And a free producer with the agent sends
+ * faster than stock's during a pause, so its failed sends have the limit that the agent promises.
  */
 final class Judgement {
     private static final int FAILED_SENDS_WITH_AGENT_MAX = 5;

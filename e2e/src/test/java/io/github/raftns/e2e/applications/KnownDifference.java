@@ -25,9 +25,13 @@ enum KnownDifference {
     /** A fence moves the keys of a topic that is not marked as ordered. */
     KEYS_OF_AN_UNMARKED_TOPIC(at -> at.event().isPause() && at.workload() == Workload.KEYED, Map.of(REORDERED, 12)),
 
-    /** A killed broker stays routed until a probe is refused. A producer that polls just then keeps it until its next poll. */
+    /** A killed broker stays routed until a probe is refused. A client that polls just then keeps it until its next poll.
+     * A proxy does that at the first send after a while. */
     POLL_JUST_AFTER_A_KILL(
-            at -> at.event() == Event.KILL && at.workload().sendsByKey() && !at.hasAgent(),
+            at -> at.event() == Event.KILL
+                    && at.workload().sendsByKey()
+                    && !at.hasAgent()
+                    && (at.cell().client() == Client.GRPC || Timeline.pollsJustAfterTheEvent()),
             Map.of(FAILED, 15, LAST_FAILED_SEND, 30)),
 
     /**

@@ -13,6 +13,10 @@ record Timeline(long eventMillis, long eventEndMillis) {
     private static final long POLL_SPREAD_MILLIS = 9_000;
     private static final long GRPC_FIRST_POLL_MILLIS = 10_000;
 
+    static boolean pollsJustAfterTheEvent() {
+        return FIRST_POLL_MILLIS < 3_000;
+    }
+
     static Timeline beginningAt(long millis, Event event) {
         return new Timeline(millis + LEAD_MILLIS, millis + LEAD_MILLIS + event.lengthMillis());
     }

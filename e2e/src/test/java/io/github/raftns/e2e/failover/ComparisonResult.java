@@ -42,33 +42,34 @@ record ComparisonResult(Schedule schedule, Outcome stock, Outcome raftns, List<O
 
     List<Excess> excesses() {
         List<Excess> excesses = new ArrayList<>();
-        raftns.losses()
-                .keySet()
-                .forEach(cause -> excess(
-                                cause.step(),
-                                Kind.LOST,
-                                "lost messages that were " + cause,
-                                run -> run.losses().getOrDefault(cause, 0))
-                        .ifPresent(excesses::add));
-        IntStream.range(1, raftns.counts().size()).forEach(step -> {
-            for (Kind kind : EnumSet.complementOf(EnumSet.of(Kind.LOST))) {
-                excess(
-                                step,
-                                kind,
-                                kind.name().toLowerCase(Locale.ROOT) + " in step " + step,
-                                run -> step < run.counts().size()
-                                        ? run.counts().get(step).of(kind)
-                                        : 0)
-                        .ifPresent(excesses::add);
+        raftns.losses().forEach((cause, lost) -> {
+            int underStock = mostUnderStock(run -> run.losses().getOrDefault(cause, 0));
+            boolean byTiming = underStock > 0 && !cause.sentBefore();
+            if (lost > underStock + (byTiming ? KnownDifference.sizeOf(Kind.LOST, schedule, cause.step()) : 0)) {
+                excesses.add(new Excess(cause.step(), "lost messages that were " + cause, lost, underStock));
             }
         });
+        for (int step = 1; step < raftns.counts().size(); step++) {
+            excesses.addAll(otherExcessesIn(step));
+        }
         return excesses;
     }
 
-    private Optional<Excess> excess(int step, Kind kind, String what, ToIntFunction<Outcome> count) {
-        int underStock = replays.stream().mapToInt(count).reduce(count.applyAsInt(stock), Math::max);
-        return Optional.of(new Excess(step, what, count.applyAsInt(raftns), underStock))
-                .filter(found -> found.count() > KnownDifference.limit(schedule, step, kind, underStock));
+    private List<Excess> otherExcessesIn(int step) {
+        List<Excess> excesses = new ArrayList<>();
+        for (Kind kind : EnumSet.complementOf(EnumSet.of(Kind.LOST))) {
+            int count = raftns.count(kind, step);
+            int underStock = mostUnderStock(run -> run.count(kind, step));
+            if (count > underStock + KnownDifference.sizeOf(kind, schedule, step)) {
+                excesses.add(
+                        new Excess(step, kind.name().toLowerCase(Locale.ROOT) + " in step " + step, count, underStock));
+            }
+        }
+        return excesses;
+    }
+
+    private int mostUnderStock(ToIntFunction<Outcome> count) {
+        return replays.stream().mapToInt(count).reduce(count.applyAsInt(stock), Math::max);
     }
 
     /** Returns the first wait in which raftns got no master, and stock did or did not. */
@@ -110,7 +111,11 @@ record ComparisonResult(Schedule schedule, Outcome stock, Outcome raftns, List<O
             return new Finding(Status.ERROR, "a side acknowledged fewer than " + ACKNOWLEDGED_MIN + " messages");
         }
         return new Finding(
-                Status.PASSED, raftns.losses().isEmpty() ? "raftns lost nothing" : "stock has losses of that size too");
+                Status.PASSED,
+                raftns.losses().isEmpty()
+                        ? "raftns lost nothing"
+                        : "raftns lost " + raftns.lost() + ", and stock up to "
+                                + mostUnderStock(run -> (int) run.lost()));
     }
 
     /** Returns one line, which starts with the schedule's name and the status. */

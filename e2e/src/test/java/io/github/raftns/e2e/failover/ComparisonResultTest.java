@@ -53,6 +53,11 @@ final class ComparisonResultTest {
         assertThat(result(HEALTHY, losing(2, false, 1)).status()).isEqualTo(Status.FAILED);
     }
 
+    @Test
+    void timingExcusesNoLossOfMessagesThatWereSentBeforeTheFault() {
+        assertThat(result(losing(2, true, 1), losing(2, true, 2)).status()).isEqualTo(Status.FAILED);
+    }
+
     @ParameterizedTest
     @CsvSource({"FAILED, 100", "SLOW, 5", "REPEATED, 0", "REORDERED, 0"})
     void eachOtherCountMayExceedStocksOnlyByItsKnownDifference(Kind kind, int known) {

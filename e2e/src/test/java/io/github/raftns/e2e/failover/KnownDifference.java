@@ -11,7 +11,7 @@ import java.util.stream.Stream;
 enum KnownDifference {
     /**
      * A deposed master acknowledges until it next asks for its role, which is every 5 s under either controller. So where
-     * stock has lost messages by the same cause, the phase of that timer decides how many.
+     * stock too has lost messages that were sent in this step, the phase of that timer decides how many.
      */
     PHASE_OF_A_LOSS(Kind.LOST, 5 * Side.SENDS_PER_SECOND, (schedule, step) -> true),
 
@@ -48,17 +48,14 @@ enum KnownDifference {
         this.applies = applies;
     }
 
-    /** Returns the highest count that passes in this step, which counts from 1. */
-    static int limit(Schedule schedule, int step, Kind kind, int underStock) {
-        if (step == 0 || (kind == Kind.LOST && underStock == 0)) {
-            return underStock;
-        }
-        return underStock
-                + Stream.of(values())
-                        .filter(known -> known.kind == kind
-                                && known.applies.test(schedule, schedule.steps().get(step - 1)))
-                        .mapToInt(known -> known.size)
-                        .max()
-                        .orElse(0);
+    /** Returns by how much raftns may exceed stock in this step, which counts from 1. The start allows nothing. */
+    static int sizeOf(Kind kind, Schedule schedule, int step) {
+        return Stream.of(values())
+                .filter(known -> step > 0
+                        && known.kind == kind
+                        && known.applies.test(schedule, schedule.steps().get(step - 1)))
+                .mapToInt(known -> known.size)
+                .max()
+                .orElse(0);
     }
 }

@@ -42,6 +42,11 @@ record Outcome(
     /** @param time until all groups that were awaited had a writable master; empty if one got none in time */
     record Wait(int step, Optional<Duration> time) {}
 
+    /** Returns 0 for a step that this run did not reach. */
+    int count(Counts.Kind kind, int step) {
+        return step < counts.size() ? counts.get(step).of(kind) : 0;
+    }
+
     long lost() {
         return losses.values().stream().mapToLong(Integer::longValue).sum();
     }

@@ -19,12 +19,12 @@ public record ReportedTopic(TopicConfig config, TopicMapping mapping, OrderMark 
         }
     }
 
-    /** One whose message type is FIFO, or one without a mark. */
+    /** Creates a topic with the mark FIFO if {@code fifo} is true, and otherwise with none. */
     public ReportedTopic(TopicConfig config, TopicMapping mapping, boolean fifo) {
         this(config, mapping, fifo ? OrderMark.FIFO : null);
     }
 
-    /** One without a mark. */
+    /** Creates a topic without a mark. */
     public ReportedTopic(TopicConfig config, TopicMapping mapping) {
         this(config, mapping, false);
     }

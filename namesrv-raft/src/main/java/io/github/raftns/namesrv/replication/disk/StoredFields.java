@@ -136,7 +136,7 @@ final class StoredFields {
                 fields.put("mapping", fieldsOf(messageOf(topic.mapping())));
             }
             if (topic.fifo()) {
-                fields.put("fifo", true);
+                fields.put("fifo", true); // scripts for 0.5.0 read this field
             }
             if (topic.mark() != null) {
                 fields.put("orderMark", topic.mark().name());
