@@ -123,7 +123,7 @@ final class EventBrokers implements AutoCloseable {
                 diskHang = Optional.of(disk.orElseThrow()
                         .hang(brokers.get(AFFECTED).process().current().pid()));
             case LINK_DROPS -> applicationHost.orElseThrow().dropPacketsToAffectedBroker();
-            case DRAIN -> servers.setDrained(AFFECTED, true);
+            case DRAIN -> servers.changeDrain(AFFECTED, true);
             case NEW_BROKER -> millis = addBroker();
             case NEW_TOPIC -> {
                 for (String topic : topics) {

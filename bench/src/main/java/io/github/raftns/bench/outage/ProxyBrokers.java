@@ -81,7 +81,7 @@ final class ProxyBrokers {
                 clusters.forEach(cluster -> paused.add(cluster.processes().get(0)));
             }
             case MASTER_KILLED -> affected.process().kill();
-            case DRAIN -> clusters.forEach(cluster -> cluster.setDrained(AFFECTED, true));
+            case DRAIN -> clusters.forEach(cluster -> cluster.changeDrain(AFFECTED, true));
             case NEW_TOPIC -> {
                 for (String topic : topics) {
                     createdMillis.put(topic, System.currentTimeMillis());

@@ -227,7 +227,7 @@ final class TableDeployment {
                 .atMost(TIMEOUT)
                 .ignoreException(IllegalStateException.class)
                 .untilAsserted(() -> {
-                    side.servers().setDrained(BrokerPair.AFFECTED, true, others);
+                    side.servers().changeDrain(BrokerPair.AFFECTED, true, others);
                     others.forEach(
                             server -> RawClient.require(server, RequestCode.DELETE_TOPIC, Map.of("topic", topic)));
                 });

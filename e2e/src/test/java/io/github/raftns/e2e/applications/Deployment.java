@@ -140,8 +140,8 @@ final class Deployment {
     }
 
     private void setDrained(boolean drained) {
-        raftns.setDrained(AFFECTED, drained);
-        stock.setDrained(AFFECTED, drained);
+        raftns.changeDrain(AFFECTED, drained);
+        stock.changeDrain(AFFECTED, drained);
     }
 
     HostPort address(Side.Server server) {

@@ -129,9 +129,9 @@ final class MixedReleasesE2E {
         cluster.makeLeader(leader, PATIENCE);
         assertFenceClosesOnly(UNMARKED, "LITE", "COMPACTION");
 
-        servers.setDrained(BrokerPair.AFFECTED, true);
+        servers.changeDrain(BrokerPair.AFFECTED, true);
         awaitEqualRoutes(ATTRIBUTES.keySet());
-        servers.setDrained(BrokerPair.AFFECTED, false);
+        servers.changeDrain(BrokerPair.AFFECTED, false);
         awaitEqualRoutes(Set.of());
 
         StockBroker master = group.masterIn(group.awaitInSync());

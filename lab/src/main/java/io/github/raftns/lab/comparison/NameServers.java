@@ -93,12 +93,12 @@ public record NameServers(
     }
 
     /** Sends what {@code ns drain} sends to one node, or what {@code mqadmin wipeWritePerm} sends to each stock server. */
-    public void setDrained(String brokerName, boolean drained) {
-        setDrained(brokerName, drained, addresses());
+    public void changeDrain(String brokerName, boolean drained) {
+        changeDrain(brokerName, drained, addresses());
     }
 
     /** Does the same as far as it can be done through these servers. */
-    public void setDrained(String brokerName, boolean drained, List<HostPort> reachable) {
+    public void changeDrain(String brokerName, boolean drained, List<HostPort> reachable) {
         if (cluster.isPresent()) {
             DrainRequest drain = DrainRequest.newBuilder()
                     .setBroker(brokerName)

@@ -216,6 +216,10 @@ final class GroundTruth implements PeerTrafficListener {
                 broker, owner(broker).processOf(registration.table().version()));
     }
 
+    boolean isOfFormerProcess(Registration registration) {
+        return senderOf(registration).process() != owner(registration.broker()).processNumber();
+    }
+
     /** Returns when a node last gave a registration of that process to the leader, or a negative number. */
     long lastHandedOver(Incarnation sender) {
         return lastHandedOver.getOrDefault(sender, -1L);

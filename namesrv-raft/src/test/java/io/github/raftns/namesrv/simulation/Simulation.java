@@ -12,8 +12,10 @@ import io.github.raftns.namesrv.state.command.ExpireBroker;
 import io.github.raftns.namesrv.state.command.FenceBroker;
 import io.github.raftns.namesrv.state.command.MarkState;
 import io.github.raftns.namesrv.state.command.Outcome;
+import io.github.raftns.namesrv.state.command.RegisterBroker;
 import io.github.raftns.namesrv.state.command.ReplicaRecord;
 import io.github.raftns.rpc.model.BrokerIdentity;
+import io.github.raftns.rpc.model.Registration;
 import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.List;
@@ -55,6 +57,7 @@ final class Simulation {
     private final boolean brokerGroups;
     private final SimulatedCluster scene;
     private final FinalRoutesInvariant routes;
+    private long formerTableAppliedAt;
     private final boolean dropsTopics;
 
     private Simulation(long seed, int size, NodeOverrides overrides, Coverage coverage) {
@@ -213,7 +216,15 @@ final class Simulation {
         }
         passSeconds(5);
         truth.brokers().forEach(SimulatedBroker::resetBrokenChannels);
+        long began = world.now();
         passSeconds(2 * PERIOD + 1);
+        if (formerTableAppliedAt > began) {
+            // The network has held that table back. For as long as a registration can be under way, the next ones look
+            // older.
+            world.runUntil(formerTableAppliedAt
+                    + Registration.REPLY_TIMEOUT.toNanos()
+                    + (2 * PERIOD + 1) * EventScheduler.SECOND);
+        }
         routes.requireNothingMissing();
         passSeconds(PERIOD);
         routes.quiet();
@@ -316,6 +327,11 @@ final class Simulation {
         }
         if (outcome instanceof Outcome.Refused refused) {
             coverage.refusal(command, refused.reason());
+        }
+        if (command instanceof RegisterBroker register
+                && outcome.isSuccess()
+                && truth.isOfFormerProcess(register.registration())) {
+            formerTableAppliedAt = world.now();
         }
         watch(each -> each.committed(applied));
     }
