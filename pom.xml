@@ -470,6 +470,8 @@
             <compilerArgs>
               <arg>-Xlint:all,-processing,-serial,-classfile,-options</arg>
               <arg>-Werror</arg>
+              <!-- Otherwise the JVM generates classes for each kind of concatenation while a program starts. -->
+              <arg>-XDstringConcat=inline</arg>
             </compilerArgs>
           </configuration>
         </plugin>

@@ -1,13 +1,15 @@
-# Records and finds the class data sharing archive, which shortens a node's start. A start never records one.
-# Sourced by launch.sh. Every function needs find_java first, and takes a node's class path: "JAR:DIRECTORY/*".
+# Finds the class data sharing archives, which shorten the start of a node and of ns. recording.sh writes them. Sourced by
+# launch.sh. Every function needs find_java first. CLASSPATH is "JAR:DIRECTORY/*".
 #
-# An archive fits one set of jars and one JVM, and the file classes.jsa.of beside it says which. It lies beside the
-# node's jar, or, if this user cannot write there, in the user's cache. It never lies in a shared directory such as /tmp,
-# because the JVM runs what it holds.
+# An archive fits one set of jars and one JVM, and the file ARCHIVE.of beside it says which. ARCHIVE.path lists the jars
+# in the order that the JVM insists on; a wildcard gives another order on another file system. An archive lies beside the
+# program's jar, or, if this user cannot write there, in the user's cache. It never lies in a shared directory such as
+# /tmp, because the JVM runs what it holds.
 #
 # shellcheck shell=bash
 
-RECORDING_SECONDS_MAX=180
+# shellcheck disable=SC2034 # for launch.sh and recording.sh
+NODE_ARCHIVE=classes.jsa NS_ARCHIVE=ns-classes.jsa
 
 # archive_inputs CLASSPATH: prints a checksum of the JVM and the jars.
 archive_inputs() {
@@ -25,67 +27,33 @@ archive_places() {
   fi
 }
 
-# was_recorded DIRECTORY INPUTS: whether the archive there was recorded from these inputs.
+# was_recorded ARCHIVE INPUTS: whether the archive was recorded from these inputs.
 was_recorded() {
-  [[ -r $1/classes.jsa.of && $(< "$1/classes.jsa.of") == "$2" ]]
+  [[ -r $1 && -r $1.path && -r $1.of && $(< "$1.of") == "$2" ]]
 }
 
-# find_class_archive CLASSPATH: prints the archive that fits, and fails when there is none.
+# find_class_archive NAME CLASSPATH: prints the archive that fits, and fails when there is none.
 find_class_archive() {
   local inputs place places
-  inputs=$(archive_inputs "$1")
-  archive_places "$1"
+  inputs=$(archive_inputs "$2")
+  archive_places "$2"
   for place in "${places[@]}"; do
-    if was_recorded "$place" "$inputs" && [[ -r $place/classes.jsa ]]; then
-      printf '%s' "$place/classes.jsa"
+    if was_recorded "$place/$1" "$inputs"; then
+      printf '%s' "$place/$1"
       return 0
     fi
   done
   return 1
 }
 
-# record_class_archive CLASSPATH DIRECTORY: records the classes of a short training run of two nodes on loopback. The
-# archive is moved into place only when complete, because a JVM crashes on a partial one.
-record_class_archive() (
-  local archive=$2/classes.jsa inputs home lock training='' port node peers code=0 why
-  mkdir -p "$2" && exec {lock}< "$2" && flock "$lock" || exit
-  inputs=$(archive_inputs "$1")
-  if was_recorded "$2" "$inputs" && [[ -f $archive ]]; then
-    exit 0
-  fi
-  home=$(mktemp -d "$archive.XXXXXX") || exit
-  trap '[[ -z $training ]] || { kill "$training"; wait "$training"; } 2> /dev/null; rm -rf "$home"' EXIT
-  printf 'recording the class archive that speeds up node starts ...\n' >&2
-  port=$((30000 + RANDOM % 2700)) # below those that outgoing connections get, above those of clusters and tests
-  peers=1=127.0.0.1:$port:$((port + 1)),2=127.0.0.1:$((port + 3)):$((port + 4))
-  for node in 1 2; do
-    cat > "$home/$node.properties" << END || exit
-listenPort=$((port + 3 * node - 3))
-bindAddress=127.0.0.1
-raft.clusterId=00000000-0000-0000-0000-000000000001
-raft.nodeId=$node
-raft.peers=$peers
-raft.profile=fast
-raft.dataDir=$(as_property "$home/data-$node")
-raft.httpPort=$((port + 3 * node - 1))
-END
-  done
-  (
-    unset "${!RAFTNS_@}" # they configure the caller's node, and name its data, its peers and its log
-    exec timeout -k 10 "$RECORDING_SECONDS_MAX" "$JAVA" "${NODE_FLAGS[@]}" -XX:+UseG1GC -Xmx256m \
-      "-XX:ArchiveClassesAtExit=$home/classes" '-Xlog:cds*=off' \
-      -cp "$1" io.github.raftns.namesrv.node.CdsTrainingRun "$home"/{1,2}.properties
-  ) > "$home/log" 2>&1 &
-  training=$!
-  wait "$training" || code=$?
-  training=''
-  if ((code != 0)) || [[ ! -s $home/classes ]]; then
-    case $code in
-      124) why="the training run took more than $RECORDING_SECONDS_MAX s" ;;
-      137) why='the training run was killed, for lack of memory or time' ;;
-      *) why=$(tail -n 1 "$home/log") ;;
-    esac
-    die "no class archive was recorded, so nodes start more slowly: $why"
-  fi
-  mv -f "$home/classes" "$archive" && printf '%s\n' "$inputs" > "$archive.of"
-)
+# use_class_archive ARCHIVE: sets archive_flags, and classpath to the one that the archive was recorded with.
+use_class_archive() {
+  # shellcheck disable=SC2034 # the caller's variables
+  classpath=@$1.path archive_flags=(
+    "-XX:SharedArchiveFile=$1"
+    # The JVM ignores an archive that does not fit its other flags, and need not say so.
+    '-Xlog:cds*=off'
+    # At a random address, the JVM would rewrite the whole archive, which takes time and 25 MiB of private memory.
+    -XX:+UnlockDiagnosticVMOptions -XX:ArchiveRelocationMode=0
+  )
+}

@@ -5,6 +5,8 @@
 # What a node needs outside its heap, and the least heap that it starts with.
 OUTSIDE_HEAP_MIB=320
 HEAP_MIB_MIN=64
+# A small cluster needs no more, and the heap grows with the load.
+INITIAL_HEAP_MIB=32
 
 # mebibytes SIZE: prints a JVM size such as 2g in MiB, and fails if it is none.
 mebibytes() {
@@ -46,10 +48,10 @@ fitted_heap() {
   printf '%s' "$heap"
 }
 
-# heap_flags DEFAULT USER_FLAG...: sets heap_size_flags. They go behind the user's flags, whose initial size may be left
-# over from a larger heap.
+# heap_flags DEFAULT USER_FLAG...: sets heap_size and heap_size_flags. They go behind the user's flags, whose initial size
+# may be left over from a larger heap.
 heap_flags() {
-  local heap='' source='' initial=0 by_share='' size name flag
+  local heap='' source='' initial=0 by_share='' initial_by_user='' size name flag
   local -a limits
   heap_size_flags=()
   for name in MAX_HEAP_SIZE MAX_POSSIBLE_HEAP RAFTNS_HEAP; do # the first two are those of RocketMQ's images
@@ -64,7 +66,13 @@ heap_flags() {
       -Xms*) initial=$(mebibytes "${flag#-Xms}") || die "the JVM flag $flag has no size; write it as -Xms512m" ;;
       -XX:MaxRAM*) by_share=yes ;;
     esac
+    case $flag in
+      -Xm[ns]* | -XX:InitialRAM* | -XX:InitialHeapSize=* | -XX:MinHeapSize=*) initial_by_user=yes ;;
+    esac
   done
+  if [[ -z $initial_by_user ]]; then
+    heap_size_flags=("-Xms${INITIAL_HEAP_MIB}m")
+  fi
   if [[ -z $heap ]]; then
     [[ -z $by_share ]] || return 0
     mapfile -t limits <<< "$(memory_limits /proc/self/cgroup /sys/fs/cgroup)"
@@ -79,8 +87,10 @@ heap_flags() {
   if [[ $source == MAX_* || $source == *limit ]]; then
     printf '%s: the heap is %s MiB because of %s; RAFTNS_HEAP sets another\n' "${0##*/}" "$size" "$source" >&2
   fi
-  heap_size_flags=("-Xmx$heap")
-  if ((initial == 0 || initial > size)); then
+  # shellcheck disable=SC2034 # for the caller
+  heap_size=$heap
+  heap_size_flags+=("-Xmx$heap")
+  if ((initial > size || INITIAL_HEAP_MIB > size)); then
     heap_size_flags+=("-Xms$heap")
   fi
 }

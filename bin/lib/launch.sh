@@ -7,6 +7,7 @@
 #   RAFTNS_JAVA_OPTS        the same, after those
 #   RAFTNS_HEAP             heap of a node, default 1g (512m under bin/cluster), or less under a memory limit
 #   RAFTNS_BUILD=never      runs the jars that are there, and builds none
+#   RAFTNS_RECORD_CLASSES=never   a start records no class archive
 # For tests: run from these class paths instead of the built jars; nothing is built then.
 #   RAFTNS_NS_CLASSPATH, RAFTNS_NODE_CLASSPATH, RAFTNS_NODE_MAIN
 #
@@ -37,6 +38,8 @@ source "$RAFTNS_HOME/bin/lib/heap.sh"
 source "$RAFTNS_HOME/bin/lib/directories.sh"
 # shellcheck source=bin/lib/class-archive.sh
 source "$RAFTNS_HOME/bin/lib/class-archive.sh"
+# shellcheck source=bin/lib/recording.sh
+source "$RAFTNS_HOME/bin/lib/recording.sh"
 if [[ -f $RAFTNS_HOME/pom.xml ]]; then
   # shellcheck source=bin/lib/checkout.sh
   source "$RAFTNS_HOME/bin/lib/checkout.sh"
@@ -45,46 +48,51 @@ else
   source "$RAFTNS_HOME/bin/lib/release.sh"
 fi
 
+NS_MAIN=io.github.raftns.client.cli.NsMain
+
 # ns_command: sets NS to the command line that runs ns.
 ns_command() {
-  local classpath=${RAFTNS_NS_CLASSPATH:-}
+  local classpath=${RAFTNS_NS_CLASSPATH:-} archive
+  local -a archive_flags=()
   find_java
   if [[ -z $classpath ]]; then
     ns_jars
+    if archive=$(find_class_archive "$NS_ARCHIVE" "$classpath"); then
+      use_class_archive "$archive"
+    fi
   fi
   # shellcheck disable=SC2034 # for the caller
   NS=(
-    "$JAVA" "${LIBRARY_FLAGS[@]}"
+    "$JAVA" "${LIBRARY_FLAGS[@]}" "${archive_flags[@]}"
     -XX:TieredStopAtLevel=1 -XX:+UseSerialGC -Xshare:auto -Xmx512m -XX:+ExitOnOutOfMemoryError
-    -cp "$classpath" io.github.raftns.client.cli.NsMain
+    -cp "$classpath" "$NS_MAIN"
   )
 }
 
-has_huge_pages() {
-  local modes=/sys/kernel/mm/transparent_hugepage/enabled
-  [[ -r $modes && $(< "$modes") != *'[never]'* ]]
-}
-
-# node_command DEFAULT_HEAP: sets NODE to the command line that runs one node, without its arguments.
+# node_command DEFAULT_HEAP: sets NODE to the command line that runs one node, without its arguments. Sets lacks_archive
+# and heap_size for record_beside_node.
 node_command() {
   local classpath=${RAFTNS_NODE_CLASSPATH:-} archive
-  local -a users heap_size_flags tuning=()
+  local -a users heap_size_flags archive_flags=()
   find_java
   user_flags
   heap_flags "$1" "${users[@]}"
+  lacks_archive=''
   if [[ -z $classpath ]]; then
     node_jars
-    if archive=$(find_class_archive "$classpath"); then
-      # The JVM ignores an archive that does not fit, and need not say so.
-      tuning+=("-XX:SharedArchiveFile=$archive" '-Xlog:cds*=off')
+    if archive=$(find_class_archive "$NODE_ARCHIVE" "$classpath"); then
+      use_class_archive "$archive"
+      # RocksDB and Netty look here first, and would otherwise unpack their libraries at each start.
+      archive_flags+=("-Djava.library.path=$archive.native${LD_LIBRARY_PATH:+:$LD_LIBRARY_PATH}")
+    else
+      lacks_archive=yes
     fi
-  fi
-  if ! has_huge_pages; then
-    tuning+=(-XX:-UseTransparentHugePages) # collector.jvm asks for them, and newer JVMs warn if the kernel has none
   fi
   # HotSpot suspends threads by SIGUSR2, which JRaft takes for its dumps: a flight recording would see no Java code,
   # and have JRaft write a dump for each sample
   export _JAVA_SR_SIGNUM=${_JAVA_SR_SIGNUM:-40}
+  # glibc would keep freed memory in eight arenas for each core.
+  export MALLOC_ARENA_MAX=${MALLOC_ARENA_MAX:-2}
   # shellcheck disable=SC2034 # for the caller
   NODE=(
     "$JAVA"
@@ -93,7 +101,9 @@ node_command() {
     "@$RAFTNS_HOME/bin/lib/collector.jvm"
     # With the default inlining, the optimizing compiler takes half of a node's CPU time for minutes after a start.
     -XX:FreqInlineSize=50 -XX:MaxInlineLevel=5 -XX:InlineSmallCode=500
-    "${tuning[@]}"
+    # With the default thresholds, compiling code that only the start runs takes a fifth of the start's CPU time.
+    -XX:CompileThresholdScaling=3
+    "${archive_flags[@]}"
     "${users[@]}"
     "${heap_size_flags[@]}"
     -cp "$classpath"

@@ -16,12 +16,28 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** Tests what {@code bin/lib/launch.sh} prepares for a JVM. */
 class LaunchScriptIT {
-    @Test
-    void aMaximumHeapAmongTheUsersFlagsIsTheInitialHeapToo() throws IOException, InterruptedException {
-        List<String> command = run(
-                "RAFTNS_JAVA_OPTS=-Xmx300m; source bin/lib/launch.sh; node_command 1g; printf '%s\\n' \"${NODE[@]}\"");
+    @ParameterizedTest
+    @CsvSource({
+        "RAFTNS_HEAP=4g, -Xms32m -Xmx4g",
+        "RAFTNS_JAVA_OPTS=-Xmx300m, -Xmx300m -Xms32m -Xmx300m",
+        "RAFTNS_JAVA_OPTS=-XX:MaxRAMPercentage=50, -Xms32m",
+        "RAFTNS_HEAP=2g RAFTNS_JAVA_OPTS=-Xms1g, -Xms1g -Xmx2g",
+        "RAFTNS_HEAP=2g RAFTNS_JAVA_OPTS=-XX:InitialRAMPercentage=5, -Xmx2g",
+        "RAFTNS_HEAP=2g JAVA_OPT_EXT=-Xmn128m, -Xmn128m -Xmx2g"
+    })
+    void theHeapStartsSmallUnlessTheUserHasSizedIt(String variables, String flags) throws Exception {
+        assertThat(nodeCommand(variables))
+                .filteredOn(flag -> flag.startsWith("-Xm"))
+                .containsExactly(flags.split(" "));
+    }
 
-        assertThat(command).contains("-Xms300m", "-Xmx300m").doesNotContain("-Xms1g");
+    @ParameterizedTest
+    @CsvSource({"1g, '', true", "1g, 2048, true", "512m, 1024, false", "1g, 8192 1536, false"})
+    void classesAreRecordedBesideANodeOnlyIfTheMemoryLimitLeavesRoom(String heap, String limits, boolean room)
+            throws Exception {
+        assertThat(run("source bin/lib/launch.sh; has_memory_for_recording " + heap + " " + limits
+                        + " && echo true || echo false"))
+                .containsExactly(Boolean.toString(room));
     }
 
     @Test

@@ -1,5 +1,6 @@
 package io.github.raftns.e2e.compat;
 
+import java.nio.file.attribute.FileTime;
 import static io.github.raftns.e2e.Rounds.assertWithinPromise;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
@@ -54,7 +55,7 @@ final class ReleaseArchiveE2E {
 
     /** All that a healthy node prints. Anything else is an error or a warning of the JVM. */
     private static final Pattern HEALTHY_LINE = Pattern.compile(
-            "(---- node |load config properties file OK|The Name Server boot success|\\S+ \\S+ (INFO|WARN) ).*");
+            "(---- node |recording the class archive |load config properties file OK|The Name Server boot success|\\S+ \\S+ (INFO|WARN) ).*");
 
     /**
      * JRaft's error at a joining node that was too slow to catch up. The leader has then closed the snapshot's reader,
@@ -219,18 +220,57 @@ final class ReleaseArchiveE2E {
     }
 
     @Test
-    void aStartRecordsNoClassArchiveButUsesOneThatTheUserHasRecorded() throws Exception {
+    void theFirstStartRecordsTheClassArchiveThatTheNextOneUses() throws Exception {
         release = UnpackedRelease.unpack(scratch, THIS_JDK);
         start(1, FreePorts.clusterBase(1));
-        assertThat(release.home().resolve(".cache")).doesNotExist();
 
-        Scripts.Result recorded = release.run(Map.of("RAFTNS_RAFT_NODE_ID", "other"), "record-classes");
-        assertThat(recorded.code()).as(recorded.err()).isZero();
+        await("the recording of the archives")
+                .atMost(Duration.ofMinutes(5))
+                .until(() -> !cachedFiles("ns-classes.jsa.of").isEmpty());
         succeeds("cluster", "restart", "1");
 
+        Path archive = cachedFiles("classes.jsa").get(0);
+        assertThat(mappedFiles())
+                .contains(archive + "\n", archive + ".native/librocksdbjni", archive + ".native/libnetty")
+                .doesNotContain("raftns-rocksdb");
+        assertThat(succeeds("record-classes")).isEqualTo(archive + "\n");
+        assertThat(release.run(Map.of("JDK_JAVA_OPTIONS", "-Xlog:class+load"), "ns", "--version")
+                        .out())
+                .contains("NsMain source: shared objects file");
+    }
+
+    @Test
+    void anArchiveOfOtherJarsIsNotUsed() throws Exception {
+        release = UnpackedRelease.unpack(scratch, Jdks.newest());
+        Scripts.Result recorded = release.run(Map.of("RAFTNS_RAFT_NODE_ID", "other"), "record-classes");
+        assertThat(recorded.code()).as(recorded.err()).isZero();
+        start(1, FreePorts.clusterBase(1));
+        assertThat(mappedFiles()).contains(recorded.out());
+
+        Files.setLastModifiedTime(
+                release.directory().resolve("lib/raftns-store-" + release.version() + ".jar"), FileTime.fromMillis(0));
+        succeeds("cluster", "restart", "1");
+
+        assertThat(mappedFiles()).doesNotContain(recorded.out().strip());
+        assertLogsAreHealthy(1);
+    }
+
+    private String mappedFiles() throws IOException {
         String pid = Files.readString(cluster().resolve("node-1/pid")).split(" ", 2)[0];
-        assertThat(Files.readString(Path.of("/proc", pid, "maps")))
-                .contains(recorded.out().strip());
+        return Files.readString(Path.of("/proc", pid, "maps"));
+    }
+
+    private List<Path> cachedFiles(String name) throws IOException {
+        Path cache = release.home().resolve(".cache/raftns");
+        if (Files.notExists(cache)) {
+            return List.of();
+        }
+        try (Stream<Path> installations = Files.list(cache)) {
+            return installations
+                    .map(directory -> directory.resolve(name))
+                    .filter(Files::exists)
+                    .toList();
+        }
     }
 
     /** The variables are those of a user who also runs a real node. They must reach no node that the scripts start. */

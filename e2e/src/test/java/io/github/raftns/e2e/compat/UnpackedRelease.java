@@ -30,6 +30,7 @@ final class UnpackedRelease {
             "mkdir",
             "mktemp",
             "mv",
+            "nice",
             "nohup",
             "readlink",
             "rm",
@@ -38,6 +39,7 @@ final class UnpackedRelease {
             "sleep",
             "sort",
             "stat",
+            "sync",
             "tail",
             "timeout");
 

@@ -66,7 +66,8 @@ final class ImageE2E {
     void itServesWithStocksCommandAnotherUserAndNothingExecutableOutsideItsVolume() throws Exception {
         shell.run("""
         docker run -d --name raftns --user 4711:0 --read-only --tmpfs /tmp:noexec --cap-drop ALL \\
-          -e 'JAVA_OPT=-Xmx128m -XX:PermSize=64m' -e RAFTNS_RAFT_HTTP_PORT=0 --add-host docker-host:127.0.0.2 \\
+          -e 'JAVA_OPT=-Xmx128m -XX:PermSize=64m -Djava.library.path=/none' \\
+          -e RAFTNS_RAFT_HTTP_PORT=0 --add-host docker-host:127.0.0.2 \\
           -e RAFTNS_RAFT_PEERS=1=docker-host:9876:19876 -e RAFTNS_RAFT_BIND_ADDRESS=127.0.0.1 $1 sh mqnamesrv
         """, image);
         awaitHealth("healthy");
@@ -74,9 +75,9 @@ final class ImageE2E {
         assertThat(shell.run("docker exec raftns ns status --wait")).contains("LEADER");
         assertThat(shell.run("docker exec raftns grep /var/lib/raftns /proc/1/maps"))
                 .contains("data/raftns-rocksdb", "data/libnetty_");
+        assertThat(shell.run("docker exec raftns cat /proc/1/maps")).contains("lib/classes.jsa");
     }
 
-    /** A JVM without the archive of its own classes cannot record ours. */
     @Test
     void aFailedRecordingOfClassesStillGivesAnImageThatServes() throws Exception {
         String base = Images.REGISTRY + "/java:no-archive";
@@ -84,7 +85,7 @@ final class ImageE2E {
         shell.run("""
         docker build --quiet --tag $1 - << 'END'
         FROM eclipse-temurin:17-jre-noble
-        RUN find "$JAVA_HOME/" -name 'classes*.jsa' -delete
+        ENV _JAVA_OPTIONS=-XX:SharedArchiveConfigFile=/missing
         END
         """, base);
 

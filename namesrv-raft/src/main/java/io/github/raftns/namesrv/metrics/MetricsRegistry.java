@@ -22,6 +22,7 @@ import io.prometheus.metrics.model.snapshots.MetricMetadata;
 import io.prometheus.metrics.model.snapshots.Quantiles;
 import io.prometheus.metrics.model.snapshots.SummarySnapshot;
 import io.prometheus.metrics.model.snapshots.SummarySnapshot.SummaryDataPointSnapshot;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.function.BiFunction;
@@ -37,15 +38,22 @@ import java.util.stream.Stream;
  */
 public final class MetricsRegistry implements AutoCloseable {
     private final PrometheusMeterRegistry registry = new PrometheusMeterRegistry(PrometheusConfig.DEFAULT);
-    private final JvmGcMetrics collections = new JvmGcMetrics();
+    private final List<Runnable> beforeFirstScrape = new ArrayList<>(List.of(this::bindJvmMetrics)); // guarded by this
+    private JvmGcMetrics collections; // guarded by this; null before the first scrape
 
-    public MetricsRegistry() {
+    /** Defers the registration of metrics that only a scrape reads, so that it does not delay the node's start. */
+    public synchronized void beforeFirstScrape(Runnable registration) {
+        beforeFirstScrape.add(registration);
+    }
+
+    private synchronized void bindJvmMetrics() {
         new ClassLoaderMetrics().bindTo(registry);
         new JvmMemoryMetrics().bindTo(registry);
         new JvmThreadMetrics().bindTo(registry);
         new ProcessorMetrics().bindTo(registry);
         new FileDescriptorMetrics().bindTo(registry);
         new UptimeMetrics().bindTo(registry);
+        collections = new JvmGcMetrics();
         collections.bindTo(registry);
     }
 
@@ -161,12 +169,20 @@ public final class MetricsRegistry implements AutoCloseable {
 
     /** In the text format of Prometheus. */
     public String text() {
+        synchronized (this) {
+            while (!beforeFirstScrape.isEmpty()) {
+                beforeFirstScrape.remove(0).run();
+            }
+        }
         return registry.scrape();
     }
 
     @Override
-    public void close() {
-        collections.close();
+    public synchronized void close() {
+        beforeFirstScrape.clear();
+        if (collections != null) {
+            collections.close();
+        }
         registry.close();
     }
 }

@@ -3,6 +3,7 @@ package io.github.raftns.namesrv.node;
 import io.github.raftns.namesrv.node.config.ConfigFault;
 import io.github.raftns.namesrv.node.config.ConfigFile;
 import io.github.raftns.namesrv.node.config.NodeConfig;
+import io.github.raftns.namesrv.replication.disk.NativeLibraries;
 import io.github.raftns.rpc.client.ClientLimits;
 import io.github.raftns.rpc.client.RpcClient;
 import io.github.raftns.rpc.client.RpcConnection;
@@ -11,6 +12,7 @@ import io.github.raftns.rpc.message.OutgoingRequest;
 import io.github.raftns.rpc.message.RequestCode;
 import io.github.raftns.rpc.message.RequestText;
 import io.github.raftns.rpc.model.HostPort;
+import io.github.raftns.rpc.time.DaemonThreads;
 import io.github.raftns.rpc.time.SystemTime;
 import io.github.raftns.rpc.transport.EventLoops;
 import java.io.IOException;
@@ -32,12 +34,12 @@ import java.util.concurrent.TimeoutException;
 import java.util.stream.Stream;
 
 /**
- * Runs a small cluster in one process for a few seconds, so that the JVM can record a class data sharing (CDS) archive.
- * The start scripts give that archive to every node, which then need not load classes while hundreds of brokers
- * register or when it becomes leader.
+ * Runs a small cluster in one process and then restarts it, so that the JVM can list the classes for a class data sharing
+ * (CDS) archive. The start scripts give that archive to every node, which then need not load classes while it starts,
+ * while hundreds of brokers register or when it becomes leader.
  *
  * <p>A broker with a large table registers with every node, repeats its registration and is looked up. It then changes
- * during leadership transfers and unregisters. Runs on the main thread.
+ * during leadership transfers, unregisters and returns. Runs on the main thread.
  */
 final class CdsTrainingRun {
     /** Long enough for a start, an election and any request on a busy machine. */
@@ -54,19 +56,28 @@ final class CdsTrainingRun {
     private CdsTrainingRun() {}
 
     /**
-     * Takes the configuration file of each node. Exits with 0 when every request got the expected reply; otherwise the
-     * last line of output says why.
+     * Takes a directory for the native libraries, and the configuration file of each node. After the training, the nodes
+     * start again from the command line's code and run until the process is stopped. If it exits by itself, the last
+     * line of output says why.
      */
     @SuppressWarnings("IllegalCatch") // report any failure in one line, and exit even if threads remain
-    public static void main(String[] configurations) {
-        int code = 0;
+    public static void main(String[] arguments) {
+        List<Path> configurations = Stream.of(arguments).skip(1).map(Path::of).toList();
         try {
-            run(Stream.of(configurations).map(Path::of).toList());
+            NativeLibraries.unpackInto(Path.of(arguments[0]));
+            run(configurations);
         } catch (Exception failure) {
             System.err.println("training run: " + failure);
-            code = 1;
+            System.exit(1);
         }
-        System.exit(code);
+        for (Path file : configurations.subList(1, configurations.size())) {
+            DaemonThreads.startOrRun("restarted-node", () -> restart(file));
+        }
+        restart(configurations.get(0));
+    }
+
+    private static void restart(Path configuration) {
+        NodeMain.main(new String[] {"-c", configuration.toString()});
     }
 
     /**
@@ -115,6 +126,7 @@ final class CdsTrainingRun {
                         new TreeMap<>(Map.of("topic", BROKER.topic(0).value()))));
         changeWhileLeadersChange(nodes, connections);
         sendToAll(connections, BROKER.unregistration());
+        sendToAll(connections, BROKER.registration()); // so that the restart loads routes
         for (NodeConfig config : configurations) {
             for (String page : List.of("readyz", "metrics")) {
                 read(URI.create("http://" + config.bindAddress() + ":" + config.httpPort() + "/" + page));

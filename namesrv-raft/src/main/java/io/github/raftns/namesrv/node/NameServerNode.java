@@ -143,10 +143,12 @@ public final class NameServerNode implements AutoCloseable {
         NameServerNode node = new NameServerNode(config, options, fatal);
         boolean started = false;
         try {
+            // The lifecycle's thread reads the directory and loads the state while this one opens the ports.
+            node.lifecycle.inspectAhead();
+            node.raftPort.open();
             node.startHttp();
             node.healthTime.every(IDLE_HEALTH_INTERVAL, node::reportIdleHealth);
             node.securityTime.every(NodeSecurity.RELOAD_INTERVAL, node::reloadSecurityFiles);
-            node.raftPort.open();
             started = true;
             return node;
         } finally {

@@ -15,7 +15,7 @@ import java.time.Duration;
  * @param stores opens the store of the replicated state
  * @param supportedLevel the newest feature level that the node can run
  * @param listenBeforeFounding see {@link LifecycleSettings#LISTEN_BEFORE_FOUNDING}
- * @param warmUp whether the node runs its {@link WarmUp} before it serves
+ * @param warmUp whether the node runs its {@link WarmUp} when it begins to serve
  */
 record NodeOptions(
         LinkFilter links, StoreOpener stores, int supportedLevel, Duration listenBeforeFounding, boolean warmUp) {

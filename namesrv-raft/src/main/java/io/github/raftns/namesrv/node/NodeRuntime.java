@@ -88,7 +88,7 @@ final class NodeRuntime implements RaftRuntime {
                         parts.members::joined),
                 parts.metrics::lookupCount,
                 parts.metrics::registrationCount);
-        NodeGauges.register(parts, this::readiness);
+        parts.registry.beforeFirstScrape(() -> NodeGauges.register(parts, this::readiness));
     }
 
     /**

@@ -73,6 +73,9 @@ final class RemotingPort {
             return;
         }
         opened.complete(null);
+        if (parts.context.options().warmUp()) {
+            WarmUp.start(parts);
+        }
     }
 
     /** Returns false when the port is already open or has been closed. */

@@ -3,20 +3,21 @@ package io.github.raftns.namesrv.node;
 import io.github.raftns.rpc.model.BrokerName;
 import io.github.raftns.store.KeyValueStore;
 import java.io.IOException;
-import java.io.OutputStream;
 import java.net.URI;
+import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.security.DigestOutputStream;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Objects;
+import java.util.zip.ZipFile;
 
 /**
  * Identifies the program that this node runs. Many commits carry one version, and a patched checkout has no commit, so
- * the build is a hash of the server's own jars. Equal sources and an equal JDK give equal jars.
+ * the build is derived from the checksums that the server's own jars store for their entries. Equal sources and an equal
+ * JDK give equal jars.
  */
 final class RunningBuild {
     /** The version and the build of classes that are not packed into jars. */
@@ -40,11 +41,20 @@ final class RunningBuild {
         try {
             MessageDigest digest = MessageDigest.getInstance("SHA-256");
             for (Path jar : jars) {
-                Files.copy(jar, new DigestOutputStream(OutputStream.nullOutputStream(), digest));
+                digest.update(checksumsOfEntries(jar));
             }
             return HexFormat.of().formatHex(digest.digest(), 0, ID_BYTES);
         } catch (IOException | NoSuchAlgorithmException failure) {
             throw new IllegalStateException("cannot read the jars " + jars + "; install raftns again", failure);
+        }
+    }
+
+    /** The JVM has read the jar's directory already, and the entries themselves are not read. */
+    private static byte[] checksumsOfEntries(Path jar) throws IOException {
+        try (ZipFile zip = new ZipFile(jar.toFile())) {
+            ByteBuffer checksums = ByteBuffer.allocate(zip.size() * Integer.BYTES);
+            zip.stream().forEach(entry -> checksums.putInt((int) entry.getCrc()));
+            return checksums.array();
         }
     }
 

@@ -1,21 +1,13 @@
 package io.github.raftns.namesrv.node;
 
-import io.github.raftns.namesrv.metrics.NodeMetrics;
 import io.github.raftns.namesrv.replication.leadership.Leadership;
 import io.github.raftns.namesrv.replication.lifecycle.LifecycleStatus;
-import io.github.raftns.rpc.model.HostPort;
 import io.github.raftns.rpc.model.Printable;
-import io.github.raftns.rpc.server.RpcServer;
 import io.github.raftns.rpc.time.Timers;
-import java.io.IOException;
-import java.net.InetAddress;
-import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
-import java.util.concurrent.ExecutionException;
 import java.util.concurrent.atomic.AtomicReference;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -27,13 +19,12 @@ import org.slf4j.LoggerFactory;
  * topic" for an existing topic may create that topic on other brokers. It opens at the first of two events:
  *
  * <ul>
- *   <li>The node is an active member, has applied everything up to the leader's read index, and the {@link WarmUp}
- *       has ended.
+ *   <li>The node is an active member, and has applied everything up to the leader's read index.
  *   <li>No leader has answered for {@code raft.maxStaleness}, and the last leader contact recorded on disk is younger
  *       than {@code raft.serveStaleFor}. The node then serves the state it has; see {@link StaleStart}.
  * </ul>
  *
- * <p>Thread-safe. The warm-up runs on a worker, and the check for a stale start on the timer thread.
+ * <p>Thread-safe. The check for a stale start runs on the timer thread.
  */
 final class StartupGate {
     private static final Logger LOG = LoggerFactory.getLogger(NameServerNode.class); // where operators find the events
@@ -68,6 +59,7 @@ final class StartupGate {
     }
 
     /** Begins to wait for either event, and returns the timer to cancel at the stop. Replication must be running. */
+    @SuppressWarnings("FutureReturnValueIgnored") // cancelling a timer cannot fail
     Timers.Timer start() {
         StaleStart staleStart = new StaleStart(
                 parts.leaderContactFile.read(),
@@ -76,11 +68,7 @@ final class StartupGate {
                 parts.time,
                 parts.time);
         Timers.Timer staleCheck = parts.time.every(STALE_CHECK_INTERVAL, () -> checkStaleStart(staleStart));
-        CompletableFuture<Void> warm = CompletableFuture.runAsync(this::warmUp, parts.workers)
-                .exceptionally(failure -> {
-                    LOG.info("event=not-warm reason={}", Printable.quoted(failure.toString()));
-                    return null; // a node that is slow at first is better than none
-                });
+        port.opened().whenComplete((open, closed) -> staleCheck.cancel());
         Optional<StockKvFile> stockItems = parts.config.stockKvFile().map(StockKvFile::new);
         CompletionStage<Void> upToDate = parts.memberState
                 .firstActive()
@@ -88,13 +76,13 @@ final class StartupGate {
                 .thenRun(() -> {
                     parts.memberState.markCaughtUp();
                     stockItems.ifPresent(this::warnUnlessImported);
-                    waitingFor.set("warming up");
+                    waitingFor.set("recording the contact with the leader");
                 })
                 // A node that has served must be able to serve its state again after a restart without a leader.
                 .thenRunAsync(
                         () -> parts.leaderContactFile.write(parts.time.millis()),
                         task -> parts.diskTime.after(Duration.ZERO, task));
-        port.openAfter(upToDate.runAfterBoth(warm, () -> {}), "caught up with the leader");
+        port.openAfter(upToDate, "caught up with the leader");
         return staleCheck;
     }
 
@@ -126,24 +114,5 @@ final class StartupGate {
                 waitingFor.set(decision.why());
             }
         });
-    }
-
-    /** Runs the warm-up against a temporary server on loopback, whose requests do not count in the node's metrics. */
-    private void warmUp() {
-        if (!parts.context.options().warmUp()) {
-            return;
-        }
-        long begun = parts.time.nanoTime();
-        InetSocketAddress anyPort = new InetSocketAddress(InetAddress.getLoopbackAddress(), 0);
-        try (RpcServer server =
-                parts.bindServer(anyPort, NodeMetrics.discarding(), parts.security.access.forWarmUp())) {
-            HostPort address = new HostPort(anyPort.getAddress().getHostAddress(), server.port());
-            int answered = new WarmUp(parts.memberClient, address, parts.time, WarmUp.TIME_MAX).run(parts.views.view());
-            LOG.info("event=warm requests={} millis={}", answered, (parts.time.nanoTime() - begun) / 1_000_000);
-        } catch (InterruptedException closing) {
-            Thread.currentThread().interrupt();
-        } catch (IOException | ExecutionException failure) {
-            throw new CompletionException(failure);
-        }
     }
 }

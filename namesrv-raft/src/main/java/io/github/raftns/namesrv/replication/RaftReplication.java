@@ -82,7 +82,7 @@ public final class RaftReplication implements AutoCloseable {
     private static final int CATCH_UP_TIMEOUTS = 30;
 
     /** About what a leader needs from its election to its first commit. */
-    private static final Duration SUCCESSOR_POLL = Duration.ofMillis(20);
+    private static final Duration CATCH_UP_POLL = Duration.ofMillis(20);
 
     private final ReplicationConfig config;
     private final FeatureGate gate;
@@ -418,12 +418,8 @@ public final class RaftReplication implements AutoCloseable {
      * Tries until then; fails only when the node is closed.
      */
     public CompletionStage<Void> caughtUp() {
-        return caughtUp(config.timing().electionTimeout().dividedBy(4));
-    }
-
-    private CompletionStage<Void> caughtUp(Duration retry) {
         CompletableFuture<Void> caught = new CompletableFuture<>();
-        pollCaughtUp(caught, retry);
+        pollCaughtUp(caught);
         return caught;
     }
 
@@ -449,7 +445,7 @@ public final class RaftReplication implements AutoCloseable {
                 });
     }
 
-    private void pollCaughtUp(CompletableFuture<Void> caught, Duration retry) {
+    private void pollCaughtUp(CompletableFuture<Void> caught) {
         Duration electionTimeout = config.timing().electionTimeout();
         long asked = contact.now();
         // a node that lags further than it can make up in one wait would run after each new index for ever
@@ -461,7 +457,7 @@ public final class RaftReplication implements AutoCloseable {
                     } else if (closing) {
                         caught.completeExceptionally(notYet);
                     } else {
-                        timers.after(retry, () -> pollCaughtUp(caught, retry));
+                        timers.after(CATCH_UP_POLL, () -> pollCaughtUp(caught));
                     }
                 });
     }
@@ -514,7 +510,7 @@ public final class RaftReplication implements AutoCloseable {
         CountDownLatch successor = new CountDownLatch(1);
         watch.onChange(changed -> {
             if (changed.leader().isPresent() && !changed.isLeader()) {
-                caughtUp(SUCCESSOR_POLL).thenRun(successor::countDown);
+                caughtUp().thenRun(successor::countDown);
             }
         });
         if (!group.transferLeadership().isOk()) {

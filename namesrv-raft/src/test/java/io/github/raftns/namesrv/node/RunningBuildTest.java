@@ -3,10 +3,13 @@ package io.github.raftns.namesrv.node;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.zip.ZipEntry;
+import java.util.zip.ZipOutputStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -15,8 +18,8 @@ class RunningBuildTest {
     Path directory;
 
     @Test
-    void theBuildIsTheStartOfTheSha256OfAllJars() throws IOException {
-        assertThat(buildOf("a", "b", "c")).isEqualTo("ba7816bf8f01");
+    void jarsWithEqualEntriesAreTheSameBuild() throws IOException {
+        assertThat(buildOf("a", "b", "c")).matches("[0-9a-f]{12}").isEqualTo(buildOf("a", "b", "c"));
     }
 
     @Test
@@ -33,7 +36,12 @@ class RunningBuildTest {
     private String buildOf(String... contents) throws IOException {
         List<Path> jars = new ArrayList<>();
         for (String content : contents) {
-            jars.add(Files.writeString(Files.createTempFile(directory, "raftns", ".jar"), content));
+            Path jar = Files.createTempFile(directory, "raftns", ".jar");
+            try (ZipOutputStream zip = new ZipOutputStream(Files.newOutputStream(jar))) {
+                zip.putNextEntry(new ZipEntry("Node.class"));
+                zip.write(content.getBytes(StandardCharsets.UTF_8));
+            }
+            jars.add(jar);
         }
         return RunningBuild.idOf(jars);
     }

@@ -50,7 +50,7 @@ class WarmUpIT {
             asked.computeIfAbsent(call.header().code(), code -> new LongAdder()).increment();
             call.reply(Response.ok());
         })) {
-            int answered = warmUp(node, Duration.ofMinutes(1)).run(log.views().view());
+            int answered = warmUp(node, Duration.ofMinutes(1)).run(log.views().view(), () -> 0);
 
             assertThat(answered).isPositive().isEqualTo((int)
                     asked.values().stream().mapToLong(LongAdder::sum).sum());
@@ -66,10 +66,28 @@ class WarmUpIT {
     }
 
     @Test
+    void itEndsOnceClientsHaveSentMoreLookupsThanItself() throws Exception {
+        LongAdder received = new LongAdder();
+        try (RpcServer node = node(call -> {
+            received.increment();
+            call.reply(Response.ok());
+        })) {
+            WarmUp warmUp = warmUp(node, Duration.ofMinutes(1));
+            int alone = warmUp.run(log.views().view(), () -> 0);
+
+            received.reset();
+            assertThat(warmUp.run(log.views().view(), () -> received.sum() / 2)).isEqualTo(alone);
+            received.reset();
+            assertThat(warmUp.run(log.views().view(), () -> received.sum() * 10))
+                    .isBetween(1, alone / 10);
+        }
+    }
+
+    @Test
     void aNodeThatDoesNotAnswerHoldsNobodyUp() throws Exception {
         try (RpcServer node = node(call -> {})) {
             assertThatThrownBy(
-                            () -> warmUp(node, WarmUp.TIME_MAX).run(log.views().view()))
+                            () -> warmUp(node, WarmUp.TIME_MAX).run(log.views().view(), () -> 0))
                     .isInstanceOf(ExecutionException.class);
         }
     }

@@ -9,6 +9,7 @@ import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.rocksdb.NativeLibraryLoader;
 import org.rocksdb.RocksDB;
+import org.rocksdb.util.Environment;
 
 /** Loads RocksDB's native library before anything else of it is touched, and says what to do when that fails. */
 public final class RocksLibrary {
@@ -16,6 +17,11 @@ public final class RocksLibrary {
     private static final AtomicBoolean LOADED = new AtomicBoolean();
 
     private RocksLibrary() {}
+
+    /** Returns the name of this platform's library in RocksDB's jar. */
+    public static String resourceName() {
+        return Environment.getJniLibraryFileName("rocksdb");
+    }
 
     /** Any thread; does its work once. */
     public static void load() {

@@ -20,12 +20,14 @@ final class Overrides {
     static final String DEFAULT_DATA_DIR = PREFIX + "DEFAULT_DATA_DIR";
 
     /** The variables of the scripts in {@code bin/}, without the prefix. A test compares them with the scripts. */
-    private static final Set<String> OF_SCRIPTS =
-            Set.of("BUILD", "HEAP", "HOME", "JAVA_OPTS", "NODE_CLASSPATH", "NODE_MAIN", "NS_CLASSPATH");
+    private static final Set<String> OF_SCRIPTS = Set.of(
+            "BUILD", "HEAP", "HOME", "JAVA_OPTS", "NODE_CLASSPATH", "NODE_MAIN", "NS_CLASSPATH", "RECORD_CLASSES");
 
     /** Matches {@code NAME=value} for what Kubernetes sets for a Service named {@code raftns} or {@code raftns-*}. */
     private static final Pattern OF_KUBERNETES = Pattern.compile(
             "\\w*_(SERVICE_HOST=|SERVICE_PORT\\w*=|PORT_\\d+_(TCP|UDP|SCTP)\\w*=|PORT=(tcp|udp|sctp)://).*");
+
+    private static final Pattern WORD_BOUNDARY = Pattern.compile("([a-z0-9])([A-Z])");
 
     private final Set<String> keys;
     private final List<Assignment> assignments = new ArrayList<>();
@@ -48,7 +50,11 @@ final class Overrides {
     /** Returns the variable that sets a key: {@code raft.dataDir} has {@code RAFTNS_RAFT_DATA_DIR}. */
     static String variable(String key) {
         return PREFIX
-                + key.replaceAll("([a-z0-9])([A-Z])", "$1_$2").replace('.', '_').toUpperCase(Locale.ROOT);
+                + WORD_BOUNDARY
+                        .matcher(key)
+                        .replaceAll("$1_$2")
+                        .replace('.', '_')
+                        .toUpperCase(Locale.ROOT);
     }
 
     /** Returns the assignments to known keys, the strongest source first. */

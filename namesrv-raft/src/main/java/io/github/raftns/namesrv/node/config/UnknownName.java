@@ -1,7 +1,6 @@
 package io.github.raftns.namesrv.node.config;
 
 import io.github.raftns.rpc.model.Printable;
-import java.util.Arrays;
 import java.util.Collection;
 import java.util.Locale;
 import java.util.Optional;
@@ -38,6 +37,9 @@ record UnknownName(String message, Optional<String> meant) {
             .map(Setting::key)
             .collect(Collectors.toUnmodifiableSet());
 
+    private static final Set<String> LETTERS_OF_CRITICAL_KEYS =
+            CRITICAL_KEYS.stream().map(UnknownName::letters).collect(Collectors.toUnmodifiableSet());
+
     /** @param keys those that its source may set */
     static UnknownName ofKey(Assignment assignment, Collection<String> keys) {
         String typed = assignment.key();
@@ -52,15 +54,16 @@ record UnknownName(String message, Optional<String> meant) {
 
     /** Finds {@code tsl.server.mode} among the JVM's properties. An edit distance would also find {@code https.protocols}. */
     static boolean hasLettersOfCriticalKey(String name) {
-        return CRITICAL_KEYS.stream().anyMatch(key -> Arrays.equals(letters(key), letters(name)));
+        return LETTERS_OF_CRITICAL_KEYS.contains(letters(name));
     }
 
-    private static int[] letters(String name) {
-        return name.toLowerCase(Locale.ROOT)
+    private static String letters(String name) {
+        int[] letters = name.toLowerCase(Locale.ROOT)
                 .chars()
                 .filter(Character::isLetter)
                 .sorted()
                 .toArray();
+        return new String(letters, 0, letters.length);
     }
 
     boolean isCritical() {

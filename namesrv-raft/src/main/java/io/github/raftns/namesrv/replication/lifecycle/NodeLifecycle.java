@@ -78,6 +78,7 @@ public final class NodeLifecycle implements PeerCallHandler, AutoCloseable {
     private volatile LifecycleStatus status = LifecycleStatus.busy("checking the data directory");
     private volatile boolean closed;
     private Optional<LostFiles> lostFiles = Optional.empty(); // present while such a runtime runs
+    private boolean inspected;
     private long digestIndex; // the applied index of the round before, which the others have most likely reached
 
     private record Running(RaftRuntime runtime, MembershipReconciler reconciler, DigestCheck digests) {}
@@ -97,13 +98,20 @@ public final class NodeLifecycle implements PeerCallHandler, AutoCloseable {
                 new AdminCommands(settings, ports.calls(), ports.ids(), () -> lostFiles.flatMap(LostFiles::save));
     }
 
+    /** Begins the first inspection of the directory before {@link #start}, which then does not repeat it. */
+    public void inspectAhead() {
+        ports.timers().after(Duration.ZERO, () -> guarded(this::inspect));
+    }
+
     /** Returns at once; the directory is inspected on the lifecycle's thread. */
     public void start() {
         ports.timers()
                 .after(
                         Duration.ZERO,
                         () -> guarded(() -> {
-                            inspect();
+                            if (!inspected) {
+                                inspect();
+                            }
                             beginRound(true);
                         }));
     }
@@ -405,6 +413,7 @@ public final class NodeLifecycle implements PeerCallHandler, AutoCloseable {
 
     private void inspect() {
         ports.storage().inspect();
+        inspected = true;
         DiskState disk = ports.storage().state();
         if (disk.condition() == DiskState.Condition.DAMAGED) {
             logDamage(disk.damage());

@@ -1,0 +1,171 @@
+# Records the archives that class-archive.sh finds, and unpacks the native libraries beside the node's. Sourced by
+# launch.sh. Every function needs find_java first.
+#
+# shellcheck shell=bash
+
+RECORDING_SECONDS_MAX=300
+RECORDING_MIB=512
+# A node has caught up by then, and the brokers have registered with it.
+RECORDING_DELAY_SECONDS=30
+
+# recording_place CLASSPATH: prints the directory for the archive, and fails if this user can write none.
+recording_place() {
+  local place places
+  archive_places "$1"
+  for place in "${places[@]}"; do
+    if may_write "$place"; then
+      printf '%s' "$place"
+      return 0
+    fi
+  done
+  return 1
+}
+
+# write_class_path CLASSPATH FILE: writes the jars as one argument for "java @FILE".
+write_class_path() {
+  local libraries=${1#*:} joined=${1%%:*} jar
+  for jar in "${libraries%\*}"*.jar; do
+    [[ $jar == "${1%%:*}" ]] || joined+=:$jar
+  done
+  joined=${joined//\\/\\\\}
+  printf '"%s"\n' "${joined//\"/\\\"}" > "$2"
+}
+
+# write_training_configurations DIRECTORY PORT: writes 1.properties and 2.properties for a cluster on loopback.
+write_training_configurations() {
+  local node
+  for node in 1 2; do
+    cat > "$1/$node.properties" << END || return
+listenPort=$(($2 + 3 * node - 3))
+bindAddress=127.0.0.1
+raft.clusterId=00000000-0000-0000-0000-000000000001
+raft.nodeId=$node
+raft.peers=1=127.0.0.1:$2:$(($2 + 1)),2=127.0.0.1:$(($2 + 3)):$(($2 + 4))
+raft.profile=fast
+raft.dataDir=$(as_property "$1/data-$node")
+raft.httpPort=$(($2 + 3 * node - 1))
+END
+  done
+}
+
+# start_recording_jvm LOG ARGUMENT...: starts a JVM in the background.
+start_recording_jvm() {
+  timeout -k 10 "$RECORDING_SECONDS_MAX" "$JAVA" -XX:+UseG1GC -Xmx256m -XX:TieredStopAtLevel=1 "${@:2}" > "$1" 2>&1 &
+}
+
+# fail_recording EXIT_CODE LOG
+fail_recording() {
+  local why
+  case $1 in
+    124) why="it took more than $RECORDING_SECONDS_MAX s" ;;
+    137) why='it was killed, for lack of memory or time' ;;
+    *) why=$(tail -n 1 "$2") ;;
+  esac
+  die "no class archive was recorded, so nodes start more slowly: $why"
+}
+
+# run_recording_jvm LOG ARGUMENT...: waits for the JVM in a way that a signal can interrupt.
+run_recording_jvm() {
+  start_recording_jvm "$@"
+  wait $! || fail_recording $? "$1"
+}
+
+# list_classes DIRECTORY: lists in node.list the classes of a training run, which ends with a restart of its two nodes,
+# and in ns.list those of "ns status" on these nodes. The run also unpacks the native libraries into "native".
+list_classes() {
+  local port=$((30000 + RANDOM % 2700)) training # below the ports of outgoing connections, above those of clusters
+  write_training_configurations "$1" "$port" && : > "$1/log" || exit
+  start_recording_jvm "$1/log" "${NODE_FLAGS[@]}" "-XX:DumpLoadedClassList=$1/node.list" -cp "@$1/node.path" \
+    io.github.raftns.namesrv.node.CdsTrainingRun "$1/native" "$1"/{1,2}.properties
+  training=$!
+  until (($(grep -c 'boot success' "$1/log") == 2)); do
+    kill -0 "$training" 2> /dev/null || wait "$training" || fail_recording $? "$1/log"
+    sleep 0.2
+  done
+  run_recording_jvm "$1/ns.log" "${LIBRARY_FLAGS[@]}" "-XX:DumpLoadedClassList=$1/ns.list" -cp "@$1/ns.path" \
+    "$NS_MAIN" brokers --address "127.0.0.1:$port" --timeout 40s
+  kill "$training"
+  wait "$training" || (($? == 143)) || fail_recording 1 "$1/log"
+}
+
+# dump_classes PREFIX JVM_FLAG...: makes PREFIX.jsa from PREFIX.list and PREFIX.path. Java 17 crashes on a lambda for one
+# of picocli's Java 5 interfaces (JDK-8274944). Other releases crash on other lambdas (JDK-8356324), and get none.
+dump_classes() {
+  local -a dump=("$1.log" "${@:2}" -Xshare:dump "-XX:SharedClassListFile=$1.kept" "-XX:SharedArchiveFile=$1.jsa"
+    "-XX:ErrorFile=$1.crash" -XX:-CreateCoredumpOnCrash -cp "@$1.path")
+  grep -v '^@lambda-proxy .*)Lpicocli/' "$1.list" > "$1.kept" || exit
+  start_recording_jvm "${dump[@]}"
+  if ! wait $!; then
+    printf 'the JVM could not archive the lambdas; trying without them ...\n' >&2
+    grep -v '^@lambda-proxy ' "$1.list" > "$1.kept" || exit
+    run_recording_jvm "${dump[@]}"
+  fi
+}
+
+# install_archive PREFIX ARCHIVE INPUTS: a JVM crashes on a partial archive, so none is found before it is on the disk.
+install_archive() {
+  rm -f "$2.of" && sync "$1.jsa" "$1.path" && mv -f "$1.jsa" "$2" && mv -f "$1.path" "$2.path" &&
+    printf '%s\n' "$3" > "$2.of"
+}
+
+# record_class_archives: records the archives unless they exist, and prints the path of the node's. It sets the shell's
+# EXIT trap, and holds a lock until then.
+record_class_archives() {
+  local classpath node_jars node_place node_inputs ns_place ns_inputs lock
+  node_jars
+  node_jars=$classpath
+  ns_jars
+  if ! node_place=$(recording_place "$node_jars") || ! ns_place=$(recording_place "$classpath"); then
+    die "$RAFTNS_HOME cannot be written, so no class archive was recorded; run bin/record-classes as its owner"
+  fi
+  mkdir -p "$node_place" "$ns_place" && exec {lock}< "$node_place" && flock "$lock" || exit
+  node_inputs=$(archive_inputs "$node_jars") ns_inputs=$(archive_inputs "$classpath")
+  if ! was_recorded "$node_place/$NODE_ARCHIVE" "$node_inputs" || ! was_recorded "$ns_place/$NS_ARCHIVE" "$ns_inputs"; then
+    printf 'recording the class archive that speeds up node starts ...\n' >&2
+    home=$node_place/recording
+    # shellcheck disable=SC2046 # one word a process
+    trap '{ kill $(jobs -p) || true; wait; } 2> /dev/null; rm -rf "$home"' EXIT
+    # These configure the caller's node, and name its data, its peers, its log and its supervisor.
+    unset "${!RAFTNS_@}" NOTIFY_SOCKET JAVA_TOOL_OPTIONS JDK_JAVA_OPTIONS
+    rm -rf "$home" && mkdir "$home" || exit
+    write_class_path "$node_jars" "$home/node.path" && write_class_path "$classpath" "$home/ns.path" || exit
+    list_classes "$home"
+    dump_classes "$home/node" "${NODE_FLAGS[@]}"
+    dump_classes "$home/ns" "${LIBRARY_FLAGS[@]}"
+    rm -rf "$node_place/$NODE_ARCHIVE".{of,native} && sync "$home"/native/* &&
+      mv "$home/native" "$node_place/$NODE_ARCHIVE.native" &&
+      install_archive "$home/node" "$node_place/$NODE_ARCHIVE" "$node_inputs" &&
+      install_archive "$home/ns" "$ns_place/$NS_ARCHIVE" "$ns_inputs" || exit
+  fi
+  printf '%s\n' "$node_place/$NODE_ARCHIVE"
+}
+
+# has_memory_for_recording HEAP LIMIT_MIB...: whether a recording fits under each limit beside a node with a full heap.
+has_memory_for_recording() {
+  local limit
+  for limit in "${@:2}"; do
+    ((limit >= $(mebibytes "$1") + OUTSIDE_HEAP_MIB + RECORDING_MIB)) || return 1
+  done
+}
+
+# record_beside_node PROCESS: if the node of node_command lacks an archive, records one in the background for its next
+# start, at the lowest priority. The recording ends with that process.
+record_beside_node() {
+  local -a limits
+  [[ -n $lacks_archive && ${RAFTNS_RECORD_CLASSES:-} != never ]] || return 0
+  (
+    local code=0 recording
+    timeout "$RECORDING_DELAY_SECONDS" tail --pid="$1" -s 0.1 -f /dev/null || code=$?
+    ((code == 124)) || exit 0
+    mapfile -t limits <<< "$(memory_limits /proc/self/cgroup /sys/fs/cgroup)"
+    if ! has_memory_for_recording "${heap_size:-1g}" ${limits[0]:+"${limits[@]}"}; then
+      die 'the memory limit leaves no room to record a class archive; run bin/record-classes for quicker starts'
+    fi
+    RAFTNS_BUILD=never nice -n 19 bash "$RAFTNS_HOME/bin/record-classes" > /dev/null &
+    recording=$!
+    while kill -0 "$recording" && kill -0 "$1"; do
+      sleep 0.2
+    done 2> /dev/null
+    kill "$recording" 2> /dev/null || true
+  ) < /dev/null > /dev/null &
+}
