@@ -8,15 +8,22 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.StringJoiner;
+import java.util.stream.Stream;
 
 /**
  * Says how the benchmarks run a server: where, as which user, and with which jars and flags for a node.
  *
  * @param directory takes the servers' files, and belongs to their user
  * @param wrapper the command that runs a JVM as that user; empty for the user of this JVM
- * @param nodeFlags the JVM flags of a node, without the size of its heap
+ * @param nodeFlags the JVM flags of a node, without the largest size of its heap
+ * @param nodeEnvironment what the start script exports for a node, each as {@code NAME=VALUE}
  */
-public record Installation(Path directory, List<String> wrapper, String nodeClassPath, List<String> nodeFlags) {
+public record Installation(
+        Path directory,
+        List<String> wrapper,
+        String nodeClassPath,
+        List<String> nodeFlags,
+        List<String> nodeEnvironment) {
     /** Reads what {@code bin/bench} has prepared in this directory. Its files have one word on each line. */
     public static Installation read(Path directory) throws IOException {
         List<String> command = Files.readAllLines(directory.resolve("node-command"));
@@ -26,8 +33,9 @@ public record Installation(Path directory, List<String> wrapper, String nodeClas
                 Files.readAllLines(directory.resolve("wrapper")),
                 command.get(classPathOption + 1),
                 command.subList(1, classPathOption).stream()
-                        .filter(flag -> !flag.startsWith("-Xms") && !flag.startsWith("-Xmx"))
-                        .toList());
+                        .filter(flag -> !flag.startsWith("-Xmx"))
+                        .toList(),
+                Files.readAllLines(directory.resolve("node-environment")));
     }
 
     /** Runs nodes from the class path of this JVM, where the logging rules of the tests may hide those of the node. */
@@ -36,7 +44,15 @@ public record Installation(Path directory, List<String> wrapper, String nodeClas
                 TestJvm.buildDirectory(),
                 List.of(),
                 TestJvm.classPath(),
-                List.of("-XX:+UseG1GC", "-Dlogback.configurationFile=logback.xml"));
+                List.of("-XX:+UseG1GC", "-Dlogback.configurationFile=logback.xml"),
+                List.of());
+    }
+
+    /** Returns the command that runs a node's JVM. Stock servers must not get its environment. */
+    List<String> nodeWrapper() {
+        return Stream.of(wrapper, List.of("env"), nodeEnvironment)
+                .flatMap(List::stream)
+                .toList();
     }
 
     /** Returns a class path with these jars that the servers' user can read, unlike root's Maven repository. */

@@ -41,16 +41,33 @@ public record Launcher(Installation installation, RocketmqVersion stockVersion, 
         return new Launcher(installation, stockVersion, size, true);
     }
 
+    public Launcher withSize(int other) {
+        return new Launcher(installation, stockVersion, other, withSecurity);
+    }
+
     public Server stock(String name, String heap) throws InterruptedException {
         return stock(name, heap, false);
     }
 
     /** @param withControllers whether each server embeds a controller */
     public Server stock(String name, String heap, boolean withControllers) throws InterruptedException {
+        return stock(name, heap, withControllers, List.of());
+    }
+
+    /** Starts servers that also accept TLS, which is stock's default. Each then makes a certificate at its start. */
+    public Server stockWithTls(String name, String heap) throws InterruptedException {
+        return stock(name + "-tls", heap, false, List.of("-Dtls.server.mode=permissive"));
+    }
+
+    private Server stock(String name, String heap, boolean withControllers, List<String> moreFlags)
+            throws InterruptedException {
         NameServerSpec spec = NameServerSpec.stock(stockVersion)
                 .withControllers(withControllers)
                 .from(installation.readable(stockVersion.classPath()));
-        return start(name + "-stock", spec, size, flags(heap, STOCK_FLAGS));
+        List<String> flags = new ArrayList<>(flags(heap, STOCK_FLAGS));
+        flags.add("-Xms" + heap); // stock's script starts with the whole heap
+        flags.addAll(moreFlags);
+        return start(name + "-stock", spec, size, installation.wrapper(), flags);
     }
 
     public Server raftns(String name, String heap) throws InterruptedException {
@@ -84,7 +101,7 @@ public record Launcher(Installation installation, RocketmqVersion stockVersion, 
             flags.addAll(secured.flags());
             spec.with(secured.settings());
         }
-        return start(name, spec.from(installation.nodeClassPath()), nodes, flags);
+        return start(name, spec.from(installation.nodeClassPath()), nodes, installation.nodeWrapper(), flags);
     }
 
     /** The first four restore the JVM's defaults, which the lab changes for its small test processes. */
@@ -94,14 +111,14 @@ public record Launcher(Installation installation, RocketmqVersion stockVersion, 
                 "-XX:+BytecodeVerificationRemote",
                 "-XX:-UseSerialGC",
                 "-XX:MaxDirectMemorySize=" + heap,
-                "-Xms" + heap,
                 "-Xmx" + heap);
         return Stream.concat(common, shipped.stream()).toList();
     }
 
     /** Closes the lab if the start fails. Otherwise the server closes it. */
-    private Server start(String name, NameServerSpec spec, int count, List<String> flags) throws InterruptedException {
-        NodePlace place = NodePlace.LOOPBACK.within(installation.wrapper().toArray(String[]::new));
+    private Server start(String name, NameServerSpec spec, int count, List<String> wrapper, List<String> flags)
+            throws InterruptedException {
+        NodePlace place = NodePlace.LOOPBACK.within(wrapper.toArray(String[]::new));
         spec.at(Collections.nCopies(count, place)).withFlags(flags);
         boolean recording = flags.stream().anyMatch(flag -> flag.startsWith("-XX:StartFlightRecording"));
         Lab lab = Lab.openIn(installation.directory(), name, LIFETIME_MAX);
