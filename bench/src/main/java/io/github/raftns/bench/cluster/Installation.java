@@ -31,11 +31,20 @@ public record Installation(
         return new Installation(
                 directory,
                 Files.readAllLines(directory.resolve("wrapper")),
-                command.get(classPathOption + 1),
+                classPath(command.get(classPathOption + 1)),
                 command.subList(1, classPathOption).stream()
                         .filter(flag -> !flag.startsWith("-Xmx"))
                         .toList(),
                 Files.readAllLines(directory.resolve("node-environment")));
+    }
+
+    /** With a class archive, the script names a file that holds the class path in quotes. */
+    private static String classPath(String argument) throws IOException {
+        if (!argument.startsWith("@")) {
+            return argument;
+        }
+        String quoted = Files.readString(Path.of(argument.substring(1))).strip();
+        return quoted.substring(1, quoted.length() - 1).replaceAll("\\\\(.)", "$1");
     }
 
     /** Runs nodes from the class path of this JVM, where the logging rules of the tests may hide those of the node. */
