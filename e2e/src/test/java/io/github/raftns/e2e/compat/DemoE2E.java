@@ -35,7 +35,7 @@ final class DemoE2E {
     private Path scratch;
 
     @Test
-    void aRestartedNodeHasItsRoutesAndFewerSendsAreSlowOrFailWithTheAgent() throws Exception {
+    void restartedNodesHaveTheirRoutesAndFewerSendsAreSlowOrFailWithTheAgent() throws Exception {
         Path callersData = scratch.resolve("data");
         ProcessBuilder command = demo();
         command.environment().put("RAFTNS_RAFT_DATA_DIR", callersData.toString());
@@ -47,8 +47,14 @@ final class DemoE2E {
             LOG.info("The demo printed:\n{}", output);
             assertThat(output)
                     .containsSubsequence(
-                            "client 5.5.1", "broker-b hangs", "closed broker-b for sending", "performance.md");
+                            "All three nodes were killed",
+                            "All three stock servers were killed",
+                            "client 5.5.1",
+                            "broker-b hangs",
+                            "closed broker-b for sending",
+                            "performance.md");
             assertThat(output).containsPattern("No route info of this topic +\\d+ +0\n");
+            assertThat(output).containsPattern("failed in all +[1-9]\\d* +[1-9]\\d*\n");
             assertThat(slowOrFailed(output, 2)).as(output).isLessThan(slowOrFailed(output, 1));
             assertThat(callersData).doesNotExist();
         }

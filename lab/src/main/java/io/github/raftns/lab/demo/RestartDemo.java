@@ -10,9 +10,12 @@ import java.io.PrintStream;
 import java.time.Duration;
 import java.util.List;
 
-/** Restarts one of three stock NameServers and one of three nodes, while applications keep starting. */
+/**
+ * Restarts all three nodes, and then all three stock NameServers, while applications keep starting. The sides take
+ * turns, because six starting JVMs would overload two cores.
+ */
 final class RestartDemo {
-    private static final int STARTS_PER_SECOND = 3;
+    private static final int STARTS_PER_SECOND = 2;
     private static final Duration OBSERVED = Duration.ofSeconds(20);
 
     /** A broker registers this long after its start, and then once in each period. */
@@ -29,41 +32,47 @@ final class RestartDemo {
 
         out.printf("""
 
-                1. A NameServer restarts.
+                1. All NameServers restart.
                 On each side, %s producers start every second and send one message. They list all three servers,
-                and have no agent. Waiting until the brokers are halfway between two registrations.
-                """, STARTS_PER_SECOND);
-        List<StockApplication> sides = List.of(startProducers(stock), startProducers(raftns));
-        for (StockApplication side : sides) {
+                and have no agent. The sides take turns, and each is counted for %s s.
+                """, STARTS_PER_SECOND, OBSERVED.toSeconds());
+        StockApplication onStock = startProducers(stock);
+        StockApplication onNodes = startProducers(raftns);
+        for (StockApplication side : List.of(onStock, onNodes)) {
             side.awaitReady();
             side.awaitMoreSends(STARTS_PER_SECOND);
         }
-        DueTime.after(Duration.ofNanos(Math.floorMod(halfwayNanos - System.nanoTime(), PERIOD.toNanos())));
 
-        long restartMillis = System.currentTimeMillis();
-        for (RestartableProcess server :
-                List.of(stock.processes().get(0), raftns.processes().get(1))) {
-            server.kill();
-            server.restart();
-        }
-        out.printf(
-                ">>> One server of each side was killed and is starting again. Counting for %s s.%n",
-                OBSERVED.toSeconds());
-        DueTime.after(OBSERVED);
-        stock.awaitReady();
-        raftns.awaitReady();
-        for (StockApplication side : sides) {
+        long nodesMillis = restart(raftns, "nodes", out);
+        out.println("Waiting until the brokers are halfway between two registrations.");
+        DueTime.after(Duration.ofNanos(Math.floorMod(halfwayNanos - System.nanoTime(), PERIOD.toNanos())));
+        long stockMillis = restart(stock, "stock servers", out);
+        DueTime.after(OBSERVED.minusMillis(System.currentTimeMillis() - stockMillis));
+
+        for (StockApplication side : List.of(onStock, onNodes)) {
             Demo.requireAlive(side.child());
             side.child().kill();
         }
         out.print(SendTables.afterRestart(
-                restartMillis, sides.get(0).sends(), sides.get(1).sends()));
+                SendTables.endedWithin(stockMillis, OBSERVED, onStock.sends()),
+                SendTables.endedWithin(nodesMillis, OBSERVED, onNodes.sends())));
         out.print("""
 
-                A stock NameServer has no routes until the brokers register again. A node keeps them on disk.
-                On both sides, a first send also fails to connect if the client picks the server while it is down.
-                A node takes longer to start, so raftns usually has more of those failures.
+                On both sides, a first send fails to connect while the server that the client picks is down.
+                A stock NameServer then has no routes until the brokers register again. A node keeps them on disk.
                 """);
+    }
+
+    /** Waits until the servers are ready again, and returns the time at which they were killed. */
+    private static long restart(NameServers servers, String name, PrintStream out) throws InterruptedException {
+        long millis = System.currentTimeMillis();
+        for (RestartableProcess server : servers.processes()) {
+            server.kill();
+        }
+        servers.processes().forEach(RestartableProcess::restart);
+        out.println(">>> All three " + name + " were killed and are starting again.");
+        servers.awaitReady();
+        return millis;
     }
 
     private static StockApplication startProducers(NameServers servers) throws InterruptedException {

@@ -4,6 +4,7 @@ import static io.github.raftns.lab.comparison.BrokerPair.AFFECTED;
 import static io.github.raftns.lab.comparison.BrokerPair.HEALTHY;
 
 import io.github.raftns.lab.rocketmq.Send;
+import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
 import java.util.function.Function;
@@ -56,22 +57,27 @@ final class SendTables {
                 + line("the last failed or slow one began at", without, with, sends -> lastAffected(hangMillis, sends));
     }
 
-    static String afterRestart(long restartMillis, List<Send> withStock, List<Send> withNodes) {
-        List<Send> stock = endedSince(restartMillis, withStock);
-        List<Send> nodes = endedSince(restartMillis, withNodes);
+    static String afterRestart(List<Send> stock, List<Send> nodes) {
         Predicate<Send> noRoute = send -> send.failure().contains(NO_ROUTE);
-        return "\n" + SUMMARY_LINE.formatted("Since the restart", "stock", "raftns")
+        return "\n" + SUMMARY_LINE.formatted("After the restart", "stock", "raftns")
                 + line("sends", stock, nodes, List::size)
                 + line("failed: " + NO_ROUTE, stock, nodes, sends -> count(sends, noRoute))
                 + line(
                         "failed otherwise",
                         stock,
                         nodes,
-                        sends -> count(sends, noRoute.negate().and(Send::failed)));
+                        sends -> count(sends, noRoute.negate().and(Send::failed)))
+                + line("failed in all", stock, nodes, sends -> count(sends, Send::failed));
     }
 
     private static String line(String title, List<Send> left, List<Send> right, Function<List<Send>, Object> figure) {
         return SUMMARY_LINE.formatted("  " + title, figure.apply(left), figure.apply(right));
+    }
+
+    static List<Send> endedWithin(long fromMillis, Duration time, List<Send> sends) {
+        return endedSince(fromMillis, sends).stream()
+                .filter(send -> send.endMillis() < fromMillis + time.toMillis())
+                .toList();
     }
 
     private static List<Send> endedSince(long millis, List<Send> sends) {

@@ -3,6 +3,7 @@ package io.github.raftns.lab.demo;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.github.raftns.lab.rocketmq.Send;
+import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -27,6 +28,24 @@ final class SendTablesTest {
                         failed sends                          1                  0
                         slow sends                            1                  0
                         the last failed or slow one began at  12.5 s             -
+                        """);
+    }
+
+    @Test
+    void aRestartShowsEveryFailureOfBothSidesWithinItsOwnTime() {
+        Send noRoute = new Send("id", "orders", 6_000, 6_001, "", "No route info of this topic: orders");
+        List<Send> stock = List.of(failed(0, 3_000), failed(5_000, 5_001), noRoute, stored("broker-a", 7_000, 7_001));
+        List<Send> nodes = List.of(failed(0, 1), failed(1_000, 1_001), failed(6_000, 6_001));
+        Duration observed = Duration.ofSeconds(5);
+
+        assertThat(SendTables.afterRestart(
+                        SendTables.endedWithin(5_000, observed, stock), SendTables.endedWithin(0, observed, nodes)))
+                .isEqualToNormalizingWhitespace("""
+                        After the restart                    stock  raftns
+                        sends                                3      2
+                        failed: No route info of this topic  1      0
+                        failed otherwise                     1      2
+                        failed in all                        2      2
                         """);
     }
 
