@@ -19,6 +19,12 @@ import java.util.stream.Stream;
  * @param withSecurity whether nodes run as {@link SecuredNodes}
  */
 public record Launcher(Installation installation, RocketmqVersion stockVersion, int size, boolean withSecurity) {
+    /** The heap that RocketMQ's {@code runserver.sh} gives a NameServer. */
+    public static final String STOCK_HEAP = "4g";
+
+    /** The heap that a node's start script allows by default. */
+    public static final String NODE_HEAP = "1g";
+
     private static final Duration LIFETIME_MAX = Duration.ofHours(2);
 
     /** The flags of RocketMQ's {@code runserver.sh}, without the size of the heap and the log of the collector. */

@@ -7,6 +7,7 @@ import io.github.raftns.lab.process.Lab;
 import io.github.raftns.lab.process.RestartableProcess;
 import io.github.raftns.lab.traffic.FirstAnswer;
 import io.github.raftns.lab.traffic.RawClient;
+import io.github.raftns.lab.traffic.RawResponse;
 import io.github.raftns.rpc.message.RequestCode;
 import io.github.raftns.rpc.model.HostPort;
 import io.github.raftns.store.Disk;
@@ -18,6 +19,8 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
@@ -82,13 +85,32 @@ public final class Server implements AutoCloseable {
      * route. Of stock any answer counts, because it has forgotten its brokers.
      */
     public Duration restart(String topic) throws InterruptedException {
-        int last = addresses().size() - 1;
-        Optional<String> kept = servers.cluster().map(any -> route(addresses().get(last), topic));
-        saveRecording(last);
-        servers.processes().get(last).kill();
-        servers.processes().get(last).restart();
-        return FirstAnswer.of(
-                addresses().get(last), topic, answer -> kept.stream().allMatch(answer.body()::equals), READY_TIMEOUT);
+        return restartFrom(addresses().size() - 1, topic);
+    }
+
+    /** Does the same with all processes at once, and returns the time of the slowest. */
+    public Duration restartAll(String topic) throws InterruptedException {
+        return restartFrom(0, topic);
+    }
+
+    private Duration restartFrom(int first, String topic) throws InterruptedException {
+        int count = addresses().size();
+        Optional<String> kept = servers.cluster().map(any -> route(addresses().get(first), topic));
+        Predicate<RawResponse> wanted = answer -> kept.stream().allMatch(answer.body()::equals);
+        for (int position = first; position < count; position++) {
+            saveRecording(position);
+            servers.processes().get(position).kill();
+        }
+        long begun = System.nanoTime();
+        servers.processes().subList(first, count).forEach(RestartableProcess::restart);
+        // Each is asked on a thread of its own, because a first answer takes long and must not delay the others.
+        CompletableFuture.allOf(addresses().subList(first, count).stream()
+                        .map(address -> CompletableFuture.runAsync(
+                                () -> FirstAnswer.of(address, topic, wanted, READY_TIMEOUT),
+                                task -> new Thread(task, "first-answer").start()))
+                        .toArray(CompletableFuture<?>[]::new))
+                .join();
+        return Duration.ofNanos(System.nanoTime() - begun);
     }
 
     private void saveRecording(int position) throws InterruptedException {

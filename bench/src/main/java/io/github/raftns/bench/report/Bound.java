@@ -51,6 +51,7 @@ public record Bound(double limit, boolean ofStock, double margin) {
         if (limit == 1) {
             return margin == 0 ? "≤ stock" : "≤ stock + " + margin;
         }
-        return limit < 1 ? "≤ stock / " + Math.round(1 / limit) : "≤ stock x " + limit;
+        long divisor = Math.round(1 / limit);
+        return limit == 1.0 / divisor ? "≤ stock / " + divisor : "≤ stock x " + limit;
     }
 }

@@ -47,11 +47,18 @@ public final class LiveBrokers implements AutoCloseable {
 
     /** Registers each with every server, and waits for it. */
     static LiveBrokers register(List<HostPort> servers, List<BrokerTable> brokers) throws InterruptedException {
+        return register(servers, brokers, BrokerTable::versionQuery);
+    }
+
+    /** @param repeated what each broker sends every half minute */
+    static LiveBrokers register(
+            List<HostPort> servers, List<BrokerTable> brokers, Function<BrokerTable, OutgoingRequest> repeated)
+            throws InterruptedException {
         LiveBrokers live = new LiveBrokers(Load.connect(servers, brokers.size()), brokers, servers.size());
         boolean registered = false;
         try {
             live.say(BrokerTable::registration);
-            live.beat();
+            live.beat(repeated);
             registered = true;
             return live;
         } finally {
@@ -72,11 +79,11 @@ public final class LiveBrokers implements AutoCloseable {
         }
     }
 
-    private void beat() {
+    private void beat(Function<BrokerTable, OutgoingRequest> request) {
         beating = beats.scheduleWithFixedDelay(
                 () -> {
                     try {
-                        say(BrokerTable::versionQuery);
+                        say(request);
                     } catch (InterruptedException closing) {
                         Thread.currentThread().interrupt();
                     }

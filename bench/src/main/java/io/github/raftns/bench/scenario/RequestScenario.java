@@ -1,5 +1,6 @@
 package io.github.raftns.bench.scenario;
 
+import io.github.raftns.bench.cluster.Launcher;
 import io.github.raftns.bench.cluster.Server;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -11,7 +12,7 @@ import java.util.List;
  * so that both meet the same conditions on the machine.
  */
 abstract class RequestScenario implements Scenario {
-    static final String HEAP = "1g";
+    static final String HEAP = Launcher.NODE_HEAP;
 
     /** Sends requests to one side. */
     interface Trial {

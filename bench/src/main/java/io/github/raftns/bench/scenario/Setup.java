@@ -10,11 +10,11 @@ import java.util.Locale;
  * @param withStock whether stock is measured as well
  */
 public record Setup(Launcher launcher, Pace pace, boolean withStock, PrintStream progress) {
-    static final String STOCK = "stock";
-    static final String OURS = "raftns";
+    public static final String STOCK = "stock";
+    public static final String OURS = "raftns";
 
     /** Prints the figures of a round, and returns them. */
-    Figures show(String side, int round, Figures figures) {
+    public Figures show(String side, int round, Figures figures) {
         progress.printf(Locale.ROOT, "  %-6s round %d of %d: %s%n", side, round, pace.rounds(), figures);
         return figures;
     }

@@ -70,6 +70,12 @@ final class ReportTest {
     }
 
     @Test
+    void aBoundJustBelowStockIsNotRoundedToStock() {
+        assertThat(Bound.timesStock(0.9)).hasToString("≤ stock x 0.9");
+        assertThat(Bound.timesStock(1 / 15.0)).hasToString("≤ stock / 15");
+    }
+
+    @Test
     void aBoundRelativeToStockIsNotMetWithoutStock() {
         assertThat(row(Figure.CPU, List.of(), rounds(Figure.CPU, 1), FIFTH).cells())
                 .contains("≤ stock / 5: not measured");
