@@ -40,11 +40,13 @@ public final class BenchMain {
         Catalog catalog = new Catalog(options.pace());
         List<Scenario> scenarios;
         try {
-            scenarios = matching(
-                    catalog.selection(options.subcommand()).stream()
-                            .filter(options::canRun)
-                            .toList(),
-                    options.pattern());
+            scenarios = options.isChart()
+                    ? Catalog.CHART
+                    : matching(
+                            catalog.selection(options.subcommand()).stream()
+                                    .filter(options::canRun)
+                                    .toList(),
+                            options.pattern());
         } catch (IllegalArgumentException wrong) {
             progress.println("bench: " + wrong.getMessage());
             return WRONG_USAGE;
@@ -65,18 +67,22 @@ public final class BenchMain {
         for (Map.Entry<Options, List<String>> part : parts.entrySet()) {
             Optional<String> file = part.getKey().resultFile();
             if (file.isPresent()) {
-                run.only(part.getValue()::contains)
-                        .with(settings)
-                        .write(TestJvm.projectDirectory()
-                                .resolve("bench/results")
-                                .resolve(file.get()));
+                save(
+                        run.only(part.getValue()::contains).with(settings),
+                        TestJvm.projectDirectory().resolve("bench/results").resolve(file.get()),
+                        options.updates());
             }
         }
-        if (options.writesPage()) {
+        if (parts.keySet().stream().anyMatch(Options::writesPage)) {
             new Pages(TestJvm.projectDirectory()).write();
         }
         writeCharts(catalog.charts(run.results()), progress);
         return !run.failures().isEmpty() || (options.check() && report.missesAMust()) ? FAILED : 0;
+    }
+
+    private static void save(JsonResult result, Path file, boolean updates) throws IOException {
+        JsonResult saved = updates && Files.exists(file) ? JsonResult.read(file).updatedBy(result) : result;
+        saved.write(file);
     }
 
     private static void writeCharts(Map<String, String> charts, PrintStream progress) throws IOException {
@@ -119,7 +125,11 @@ public final class BenchMain {
                                 : "")
                         + ", as user "
                         + Files.getOwner(installation.directory()).getName());
-        settings.put("rounds", options.pace().rounds() + (options.quick() ? ", quick" : ""));
+        settings.put(
+                "rounds",
+                options.pace().rounds()
+                        + (options.isOutage() ? " of the chart's events" : "")
+                        + (options.quick() ? ", quick" : ""));
         if (options.isOutage()) {
             settings.put("brokers", "stock " + options.stock().number());
         }

@@ -5,6 +5,7 @@ import static io.github.raftns.bench.report.Bound.atMost;
 import static io.github.raftns.bench.report.Bound.timesStock;
 
 import io.github.raftns.bench.outage.Event;
+import io.github.raftns.bench.outage.FullRestart;
 import io.github.raftns.bench.outage.MasterLoss;
 import io.github.raftns.bench.outage.Outage;
 import io.github.raftns.bench.outage.ProxyEvent;
@@ -28,6 +29,7 @@ import io.github.raftns.bench.scenario.OuterPortCost;
 import io.github.raftns.bench.scenario.Pace;
 import io.github.raftns.bench.scenario.Polls;
 import io.github.raftns.bench.scenario.Registrations;
+import io.github.raftns.bench.scenario.Restarts;
 import io.github.raftns.bench.scenario.Rounds;
 import io.github.raftns.bench.scenario.Scenario;
 import io.github.raftns.bench.scenario.SecurityCost;
@@ -46,8 +48,13 @@ import java.util.stream.Stream;
 
 /** Lists the benchmarks, and the rows and bounds of the table that each one fills. */
 final class Catalog {
-    /** The outage whose chart the docs show. */
-    static final Outage PICTURED = new Outage(Event.BROKER_HANGS, false);
+    static final TableOutage PICTURED_RESTART = new TableOutage(TableEvent.ALL_RESTART);
+    static final TableOutage PICTURED_SPLIT = new TableOutage(TableEvent.SPLIT);
+    static final Outage PICTURED_HANG = new Outage(Event.BROKER_HANGS, false);
+
+    /** Lists the outages of the README's chart, and the one in which the race of the old client lasts longest. */
+    static final List<Scenario> CHART =
+            List.of(PICTURED_RESTART, PICTURED_SPLIT, PICTURED_HANG, new Outage(Event.HOST_HANGS, false));
 
     private static final Bound ZERO = atMost(0);
     private static final Bound STOCK = timesStock(1);
@@ -74,6 +81,7 @@ final class Catalog {
         shrink = pace.shrink();
         addFloods();
         addRequests();
+        addRestarts();
         addIdle();
         addFailovers("steady");
         addFailovers("fast");
@@ -81,6 +89,9 @@ final class Catalog {
         addMasterLoss(MasterLoss.KILLED, Bound.stockPlus(0.2), 2);
         addMasterLoss(MasterLoss.HANGS, STOCK, MasterLoss.HEARTBEAT_TIMEOUT_SECONDS + 2);
         addMasterLoss(MasterLoss.HANGS_WITH_LEADER, timesStock(1 / 2.0), MasterLoss.HEARTBEAT_TIMEOUT_SECONDS + 5);
+        FullRestart everything = add(new FullRestart(), "failover");
+        row(everything, Figure.SEND_AFTER_BOTH, NONE, NONE);
+        row(everything, Figure.SEND_AFTER_MASTER, NONE, NONE);
         selections.put("all", List.copyOf(scenarios));
         addSecurity();
         addOutages();
@@ -223,11 +234,20 @@ final class Catalog {
         row(add(new WriteVisibility(), "versus"), Figure.VISIBLE_P90, atMost(20), atMost(5));
     }
 
+    private void addRestarts() {
+        Restarts restarts = add(new Restarts(new Topics(4, 1_000 / shrink, true)), "cost");
+        row(restarts, Figure.ONE_ANSWERS, timesStock(0.9), NONE);
+        row(restarts, Figure.ONE_ANSWERS_WITH_TLS, timesStock(0.9), NONE);
+        row(restarts, Figure.ALL_ANSWER, STOCK, NONE);
+        row(restarts, Figure.ALL_ANSWER_WITH_TLS, STOCK, NONE);
+        row(restarts, Figure.FIRST_LOOKUPS_P99, STOCK, NONE);
+    }
+
     private void addIdle() {
-        Idle idle = add(new Idle(), "versus");
+        Idle idle = add(new Idle(new Topics(4, 100 / shrink, true)), "versus", "cost");
         row(idle, Figure.IDLE_CPU, timesStock(4), STOCK);
         row(idle, Figure.WAKE_UPS, atMost(200), NONE);
-        row(idle, Figure.RESIDENT_MEMORY, timesStock(2), STOCK);
+        row(idle, Figure.RESIDENT_MEMORY, timesStock(0.95), NONE);
     }
 
     private void addFailovers(String profile) {

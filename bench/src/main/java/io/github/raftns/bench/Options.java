@@ -1,5 +1,6 @@
 package io.github.raftns.bench;
 
+import io.github.raftns.bench.outage.FullRestart;
 import io.github.raftns.bench.outage.MasterLoss;
 import io.github.raftns.bench.outage.Outage;
 import io.github.raftns.bench.outage.ProxyOutage;
@@ -20,6 +21,7 @@ import java.util.stream.Stream;
  *
  * @param subcommand such as {@code all}
  * @param pattern selects benchmarks by name; empty for all of the subcommand
+ * @param save whether the selected benchmarks replace their own saved results
  * @param rounds empty for those of the pace
  * @param nodeFlags what the user has added to the shipped flags of the nodes
  * @param installation the directory that the script has prepared for the servers
@@ -29,6 +31,7 @@ record Options(
         String pattern,
         boolean quick,
         boolean check,
+        boolean save,
         OptionalInt rounds,
         boolean withStock,
         RocketmqVersion stock,
@@ -37,6 +40,7 @@ record Options(
         String commit,
         Path installation) {
     private static final int USUAL_NODES = 3;
+    private static final Set<String> PARTS_OF_ALL = Set.of("versus", "scale", "growth", "failover", "cost");
 
     /** @param arguments one {@code name=value} for each component */
     static Options parse(String... arguments) {
@@ -48,6 +52,7 @@ record Options(
                 given.get("pattern"),
                 Boolean.parseBoolean(given.get("quick")),
                 Boolean.parseBoolean(given.get("check")),
+                Boolean.parseBoolean(given.get("save")),
                 given.get("rounds").isEmpty()
                         ? OptionalInt.empty()
                         : OptionalInt.of(Integer.parseInt(given.get("rounds"))),
@@ -69,13 +74,16 @@ record Options(
 
     Pace pace() {
         Pace pace = quick ? Pace.QUICK : Pace.FULL;
-        return pace.withRounds(rounds.orElse(isOutage() ? 1 : pace.rounds()));
+        return pace.withRounds(rounds.orElse(pace.rounds()));
     }
 
     /** Stock has controllers only from 5.0 on, and the loss of their leader is measured with three. */
     boolean canRun(Scenario scenario) {
         if (scenario instanceof Outage outage && outage.event().needsRoot()) {
             return System.getProperty("user.name").equals("root");
+        }
+        if (scenario instanceof FullRestart) {
+            return stock == RocketmqVersion.V5_5_0;
         }
         return !(scenario instanceof MasterLoss) || (stock == RocketmqVersion.V5_5_0 && nodes == USUAL_NODES);
     }
@@ -89,14 +97,39 @@ record Options(
         return isPart() ? subcommand + " " + pattern : subcommand;
     }
 
-    /** Returns the options under which a benchmark's results are written, as if its part had been run alone. */
-    Options partOf(Scenario scenario) {
-        return pattern.isEmpty() ? scenario.part().map(this::withPattern).orElse(this) : this;
+    /** Tells whether the run replaces only its own benchmarks in the saved results, and keeps the others. */
+    boolean updates() {
+        return save || subcommand.equals("cost") || isChart();
     }
 
-    private Options withPattern(String other) {
+    boolean isChart() {
+        return isOutage() && pattern.equals("chart");
+    }
+
+    /** Returns the options under which a benchmark's results are written, as if its part had been run alone. */
+    Options partOf(Scenario scenario) {
+        if (!pattern.isEmpty() && !save && !isChart()) {
+            return this;
+        }
+        return selecting(
+                updates() && PARTS_OF_ALL.contains(subcommand) ? "all" : subcommand,
+                scenario.part().orElse(""));
+    }
+
+    private Options selecting(String otherSubcommand, String otherPattern) {
         return new Options(
-                subcommand, other, quick, check, rounds, withStock, stock, nodes, nodeFlags, commit, installation);
+                otherSubcommand,
+                otherPattern,
+                quick,
+                check,
+                save,
+                rounds,
+                withStock,
+                stock,
+                nodes,
+                nodeFlags,
+                commit,
+                installation);
     }
 
     private boolean isPart() {

@@ -64,12 +64,7 @@ final class OutageRows {
             fewFail.add(must(Side.RESENDING, Figure.FAILED_SENDS, 0));
         }
         List<OutageRow> rows = new ArrayList<>(List.of(
-                row(
-                        FAILED,
-                        title,
-                        side -> OutageRow.failures(
-                                value(side, Figure.FAILED_SENDS), value(side, Figure.SLOWEST_RECOVERY)),
-                        fewFail),
+                row(FAILED, title, OutageRow::failures, fewFail),
                 row(SLOW, title, side -> value(side, Figure.SLOW_SENDS).toString(), List.of()),
                 row(
                         DELAY,

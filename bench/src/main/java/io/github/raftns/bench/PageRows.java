@@ -1,5 +1,6 @@
 package io.github.raftns.bench;
 
+import io.github.raftns.bench.outage.FullRestart;
 import io.github.raftns.bench.outage.MasterLoss;
 import io.github.raftns.bench.report.Bound;
 import io.github.raftns.bench.report.RatioChart;
@@ -14,6 +15,7 @@ import java.util.stream.Stream;
 final class PageRows {
     private static final String REQUESTS = "CPU time for one request";
     private static final String FLOOD = "Flood: all brokers register at once";
+    private static final String START = "Restart with four brokers";
     private static final String IDLE = "Idle cost";
     private static final String FAILOVER = "Broker failover";
     private static final String RAFT = "Raft";
@@ -36,6 +38,9 @@ final class PageRows {
             new Choice(FLOOD, "flood-300x10000-shared", Figure.LOOKUP_P99, "lookups during that flood: p99"),
             new Choice(FLOOD, "flood-300x10000-shared", Figure.LIVE_HEAP, "a server after that flood: live heap"),
             new Choice(FLOOD, "flood-300x10000-shared", Figure.RESTART, "its restart: until it has all routes"),
+            new Choice(START, "restart", Figure.ONE_ANSWERS, "one server restarts: until it answers"),
+            new Choice(START, "restart", Figure.ONE_ANSWERS_WITH_TLS, "the same, if stock has its default TLS"),
+            new Choice(START, "restart", Figure.ALL_ANSWER, "all servers restart: until they answer"),
             new Choice(IDLE, "idle", Figure.IDLE_CPU, "an idle server: CPU"),
             new Choice(IDLE, "idle", Figure.WAKE_UPS, "an idle server: wake-ups"),
             new Choice(IDLE, "idle", Figure.RESIDENT_MEMORY, "an idle server: resident memory"),
@@ -55,6 +60,12 @@ final class PageRows {
                     MasterLoss.HANGS_WITH_LEADER.name(),
                     Figure.MASTER_ROUTED,
                     "the same, while the active controller hangs too"),
+            new Choice(
+                    FAILOVER,
+                    FullRestart.NAME,
+                    Figure.SEND_AFTER_BOTH,
+                    "server and brokers restart: until a send succeeds"),
+            new Choice(FAILOVER, FullRestart.NAME, Figure.SEND_AFTER_MASTER, "the same, if only the master returns"),
             new Choice(
                     RAFT, "failover-killed-steady", Figure.MEDIAN_WAIT, "the leader is killed: until the next write"),
             new Choice(RAFT, "write-visibility", Figure.VISIBLE_P90, "a write shows on every node: p90"));

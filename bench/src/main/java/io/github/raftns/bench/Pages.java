@@ -1,8 +1,6 @@
 package io.github.raftns.bench;
 
 import io.github.raftns.bench.outage.Outage;
-import io.github.raftns.bench.outage.TableEvent;
-import io.github.raftns.bench.outage.TableOutage;
 import io.github.raftns.bench.report.HeadlineChart;
 import io.github.raftns.bench.report.JsonResult;
 import io.github.raftns.bench.report.OutageRow;
@@ -12,17 +10,14 @@ import io.github.raftns.bench.scenario.Figure;
 import io.github.raftns.bench.scenario.Pace;
 import io.github.raftns.bench.scenario.Rounds;
 import io.github.raftns.bench.scenario.Scenario;
-import io.github.raftns.bench.scenario.Side;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.EnumMap;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Predicate;
-import java.util.stream.Stream;
 
 /**
  * Makes the published tables and charts from the files in {@code bench/results}. So each part of the benchmarks can be
@@ -89,36 +84,30 @@ final class Pages {
 
     private List<HeadlineChart.Panel> panels() {
         return List.of(
-                new HeadlineChart.Panel(
-                        "A NameServer restarts",
-                        "failed sends",
-                        sums(new TableOutage(TableEvent.ONE_RESTARTS), Figure.FAILED_SENDS)),
-                new HeadlineChart.Panel(
+                panel(
+                        "All NameServers restart",
+                        "failed sends and repeated messages",
+                        Catalog.PICTURED_RESTART,
+                        Figure.FAILED_SENDS,
+                        Figure.REPEATED),
+                panel(
                         "The network splits",
                         "messages repeated or late",
-                        sums(new TableOutage(TableEvent.SPLIT), Figure.REPEATED, Figure.UNCONSUMED)),
-                new HeadlineChart.Panel(
+                        Catalog.PICTURED_SPLIT,
+                        Figure.REPEATED,
+                        Figure.UNCONSUMED),
+                panel(
                         "A broker hangs",
                         "sends that failed or took over 1 s",
-                        sums(Catalog.PICTURED, Figure.FAILED_SENDS, Figure.SLOW_SENDS)));
+                        Catalog.PICTURED_HANG,
+                        Figure.FAILED_SENDS,
+                        Figure.SLOW_SENDS));
     }
 
-    /** Returns none for a benchmark that has failed. */
-    private Map<Side, Double> sums(Scenario scenario, Figure... added) {
-        Map<Side, Double> sums = new EnumMap<>(Side.class);
-        results.getOrDefault(scenario.name(), new Rounds(List.of(), List.of()))
-                .applications()
-                .forEach((kind, figures) -> {
-                    if (kind.client().equals(Outage.NEW_CLIENT)) {
-                        sums.put(
-                                kind.side(),
-                                Stream.of(added)
-                                        .mapToDouble(figure ->
-                                                figures.values().get(figure).amount())
-                                        .sum());
-                    }
-                });
-        return sums;
+    /** The panel of a benchmark that has failed has no bars. */
+    private HeadlineChart.Panel panel(String title, String unit, Scenario scenario, Figure... added) {
+        Rounds rounds = results.getOrDefault(scenario.name(), Rounds.ofOutage(List.of()));
+        return HeadlineChart.Panel.of(title, unit, rounds, Outage.NEW_CLIENT, added);
     }
 
     /** Replaces the text between the two markers of each command. */

@@ -30,7 +30,7 @@ final class BenchScriptIT {
                 "versus --stock 5.0.0   | --stock wants 5.5.0 or 4.9.7",
                 "versus --nodes 2       | --nodes wants 1, 3 or 5",
                 "micro --check          | --check does not go with micro",
-                "failover --nodes 5     | --nodes goes with all, versus, scale and growth",
+                "failover --nodes 5     | --nodes goes with all, versus, scale, growth and cost",
                 "outage --nodes 1       | --nodes does not go with outage",
                 "micro Lookup Header    | one pattern at a time; to select both, give 'Lookup|Header'",
                 "versus --fast          | unknown option --fast"

@@ -3,6 +3,7 @@ package io.github.raftns.bench;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
+import io.github.raftns.bench.outage.FullRestart;
 import io.github.raftns.bench.outage.MasterLoss;
 import io.github.raftns.bench.outage.ProxyEvent;
 import io.github.raftns.bench.outage.ProxyOutage;
@@ -23,6 +24,7 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Checks which benchmarks a command line selects, and what it writes. */
@@ -37,6 +39,7 @@ final class CatalogTest {
                                 "pattern=",
                                 "quick=false",
                                 "check=false",
+                                "save=false",
                                 "rounds=",
                                 "withStock=true",
                                 "stock=5.5.0",
@@ -55,7 +58,7 @@ final class CatalogTest {
 
     @Test
     void everySubcommandButCalmIsPartOfTheWholeRun() {
-        assertThat(Stream.of("versus", "scale", "growth", "failover")
+        assertThat(Stream.of("versus", "scale", "growth", "cost", "failover")
                         .flatMap(subcommand -> catalog.selection(subcommand).stream())
                         .distinct())
                 .containsExactlyInAnyOrderElementsOf(catalog.selection("all"));
@@ -100,12 +103,12 @@ final class CatalogTest {
     }
 
     @Test
-    void outagesAreARunOfTheirOwnWithOneRound() {
+    void outagesAreARunOfTheirOwn() {
         assertThat(catalog.selection("outage"))
                 .hasSize(22)
-                .contains(Catalog.PICTURED)
+                .containsAll(Catalog.CHART)
                 .doesNotContainAnyElementsOf(catalog.selection("all"));
-        assertThat(options("subcommand=outage").pace().rounds()).isOne();
+        assertThat(options("subcommand=outage").pace().rounds()).isEqualTo(3);
         assertThat(options("subcommand=outage").writesPage()).isTrue();
         assertThat(options("subcommand=outage", "quick=true").writesPage()).isFalse();
     }
@@ -115,12 +118,46 @@ final class CatalogTest {
         Options all = options("subcommand=outage");
         Options alone = options("subcommand=outage", "pattern=proxy");
 
-        assertThat(all.partOf(Catalog.PICTURED)).isEqualTo(all);
+        assertThat(all.partOf(Catalog.PICTURED_HANG)).isEqualTo(all);
         assertThat(all.partOf(new ProxyOutage(ProxyEvent.DRAIN))).isEqualTo(alone);
         assertThat(alone.resultFile()).contains("outage-proxy-5.5.0.json");
         assertThat(alone.writesPage()).isTrue();
         assertThat(options("subcommand=outage", "pattern=proxy-drain").writesPage())
                 .isFalse();
+    }
+
+    @Test
+    void theChartUpdatesTheResultsThatItsEventsBelongTo() {
+        Options chart = options("subcommand=outage", "pattern=chart");
+
+        assertThat(chart.updates()).isTrue();
+        assertThat(chart.partOf(Catalog.PICTURED_SPLIT).resultFile()).contains("outage-tables-5.5.0.json");
+        assertThat(chart.partOf(Catalog.PICTURED_HANG).resultFile()).contains("outage-5.5.0.json");
+        assertThat(options("subcommand=outage").updates()).isFalse();
+    }
+
+    @Test
+    void theCostUpdatesTheResultsOfTheWholeRun() {
+        Options cost = options("subcommand=cost");
+
+        assertThat(cost.updates()).isTrue();
+        assertThat(catalog.selection("cost"))
+                .extracting(scenario -> cost.partOf(scenario).resultFile().orElseThrow())
+                .containsExactly("all-5.5.0.json", "all-5.5.0.json");
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "save=true,  check=true,     true",
+        "save=false, check=true,     false",
+        "save=true,  quick=true,     false",
+        "save=true,  rounds=1,       false",
+        "save=true,  nodeFlags=-Dx=y, false"
+    })
+    void aPatternIsPublishedOnlyIfItIsSavedAndNothingIsAltered(String save, String other, boolean published) {
+        Options options = options("subcommand=failover", "pattern=everything", save, other);
+
+        assertThat(options.partOf(new FullRestart()).writesPage()).isEqualTo(published);
     }
 
     @Test
@@ -140,8 +177,8 @@ final class CatalogTest {
     }
 
     private Report outageReport(Figures withAgent) {
-        Rounds rounds = new Rounds(
-                List.of(), List.of(), Map.of(new ApplicationKind(Side.RAFTNS_AND_AGENT, "4.7.1"), withAgent));
+        Rounds rounds =
+                Rounds.ofOutage(List.of(Map.of(new ApplicationKind(Side.RAFTNS_AND_AGENT, "4.7.1"), withAgent)));
         return new Report(
                 List.of(),
                 catalog.outageRows(Map.of("outage-broker-hangs", rounds)),

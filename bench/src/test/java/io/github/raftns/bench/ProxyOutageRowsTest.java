@@ -70,7 +70,7 @@ final class ProxyOutageRowsTest {
                 new ApplicationKind(Side.STOCK, "grpc"), STOCK,
                 new ApplicationKind(Side.RAFTNS, "grpc"), withoutAgent,
                 new ApplicationKind(Side.RAFTNS_AND_AGENT, "grpc"), withAgent);
-        List<OutageRow> rows = ProxyOutageRows.of(new ProxyOutage(event), new Rounds(List.of(), List.of(), sides));
+        List<OutageRow> rows = ProxyOutageRows.of(new ProxyOutage(event), Rounds.ofOutage(List.of(sides)));
         return new Report(List.of(), rows, List.of(), List.of(), new TreeMap<>()).missesAMust();
     }
 }

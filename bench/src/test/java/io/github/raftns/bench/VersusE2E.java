@@ -34,6 +34,8 @@ final class VersusE2E {
         "all,  lookup-outer-port,         1",
         "polls, poll-2s,                  1",
         "all,  in-turn,                   1",
+        "cost, ^restart,                  3",
+        "all,  everything-restarts,       1",
         "all,  idle,                      1",
         "all,  write-visibility,          3",
         "all,  failover-paused-steady,    3",

@@ -7,7 +7,6 @@ import static org.awaitility.Awaitility.await;
 import io.github.raftns.bench.scenario.ApplicationKind;
 import io.github.raftns.bench.scenario.Figure;
 import io.github.raftns.bench.scenario.Figures;
-import io.github.raftns.bench.scenario.Side;
 import io.github.raftns.bench.scenario.Value;
 import io.github.raftns.lab.comparison.NameServers;
 import io.github.raftns.lab.rocketmq.ApplicationSpec;
@@ -47,7 +46,7 @@ final class Deployment implements AutoCloseable {
     private final int applicationsPerSide;
 
     /** Selects one application's reports from those of its process. */
-    private record Application(StockApplication process, String topic) {
+    private record Application(StockApplication process, String topic, boolean consumes) {
         List<Send> sends() {
             return process.sends().stream()
                     .filter(send -> send.topic().equals(topic))
@@ -98,13 +97,13 @@ final class Deployment implements AutoCloseable {
                         .toList());
     }
 
-    Phases phases(Side side) {
-        return Phases.of(side, event, applicationsPerSide);
+    Phases phases(ApplicationKind kind) {
+        return Phases.of(kind, event, applicationsPerSide);
     }
 
     /** Returns one for each application. In a fault each reads only its own messages, which keeps the load low. */
     private List<String> topicsOf(ApplicationKind kind) {
-        return IntStream.range(0, phases(kind.side()).applications())
+        return IntStream.range(0, phases(kind).applications())
                 .mapToObj(number -> "orders-" + number + (event.isFault() ? "-" + kind.name() : ""))
                 .toList();
     }
@@ -122,17 +121,29 @@ final class Deployment implements AutoCloseable {
         ApplicationSpec spec =
                 kind.side().applyTo(ApplicationSpec.of(kind.client(), ControlledGroup.joined(brokers.nameServers())));
         for (String topic : topicsOf(kind)) {
-            spec = spec.nextApplication(phases(kind.side()).step(), firstServer());
+            spec = spec.nextApplication(phases(kind).step(), firstServer());
             if (!event.isAddition()) {
                 spec = spec.sending(SendMode.SYNC, topic, SENDS_PER_SECOND);
             }
-            if (event != Event.DRAIN) {
+            if (consumes(kind, topic)) {
                 spec = spec.consuming(ConsumeMode.PUSH, topic, kind.name() + "-" + topic);
             }
         }
         StockApplication process = StockApplication.start(servers.lab(), spec, brokers.applicationWrapper());
-        topicsOf(kind).forEach(topic -> applications.get(kind).add(new Application(process, topic)));
+        for (String topic : topicsOf(kind)) {
+            applications.get(kind).add(new Application(process, topic, consumes(kind, topic)));
+        }
         return process;
+    }
+
+    /** Where a race needs many producers, only the first consumes. Two cores would not carry more. */
+    private boolean consumes(ApplicationKind kind, String topic) {
+        return event != Event.DRAIN
+                && (!races(kind) || topic.equals(topicsOf(kind).get(0)));
+    }
+
+    boolean races(ApplicationKind kind) {
+        return Phases.races(kind, event);
     }
 
     /** Waits until every application uses every broker that has the topic. */
@@ -152,8 +163,10 @@ final class Deployment implements AutoCloseable {
     /** Counts only what the application has sent lately, since its own remedies may have shut a broker out. */
     private Set<String> brokersUsedBy(Application application) {
         long lately = System.currentTimeMillis() - Duration.ofSeconds(3).toMillis();
-        Stream<String> used = event == Event.DRAIN
-                ? application.sends().stream().map(Send::broker)
+        Stream<String> used = !application.consumes()
+                ? application.sends().stream()
+                        .filter(send -> event == Event.DRAIN || send.endMillis() >= lately)
+                        .map(Send::broker)
                 : application.receipts().stream()
                         .filter(receipt -> event.isAddition() || receipt.millis() >= lately)
                         .map(Receipt::broker);
@@ -206,11 +219,11 @@ final class Deployment implements AutoCloseable {
 
     Map<ApplicationKind, Figures> figures() {
         Map<ApplicationKind, Figures> figures = new LinkedHashMap<>();
-        applications.forEach((kind, own) -> figures.put(kind, figuresOf(own)));
+        applications.forEach((kind, own) -> figures.put(kind, figuresOf(kind, own)));
         return figures;
     }
 
-    private Figures figuresOf(List<Application> own) {
+    private Figures figuresOf(ApplicationKind kind, List<Application> own) {
         List<Send> sends = own.stream()
                 .flatMap(application -> application.sends().stream())
                 .toList();
@@ -219,7 +232,15 @@ final class Deployment implements AutoCloseable {
             List<Receipt> receipts = own.stream()
                     .flatMap(application -> application.receipts().stream())
                     .toList();
-            figures = figures.with(Figure.CONSUMER_DELAY, observation.longestDelay(sends, receipts, HEALTHY));
+            List<Send> toBeRead = own.stream()
+                    .filter(Application::consumes)
+                    .flatMap(application -> application.sends().stream())
+                    .toList();
+            figures = figures.with(Figure.CONSUMER_DELAY, observation.longestDelay(toBeRead, receipts, HEALTHY));
+        }
+        if (races(kind)) {
+            figures = observation.withRangeOfFailures(
+                    figures, own.stream().map(Application::sends).toList());
         }
         if (recoveredMillis.isPresent()) {
             figures = figures.with(

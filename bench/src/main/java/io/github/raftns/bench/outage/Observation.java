@@ -96,13 +96,28 @@ record Observation(long eventMillis, Duration limit) {
         if (sends.isEmpty()) {
             return figures;
         }
-        Traffic affected = new Traffic(sends, List.of())
-                .where(send -> send.endMillis() >= eventMillis && send.startMillis() < limitMillis());
+        Traffic affected = affected(sends);
         return figures.with(
                         Figure.FAILED_SENDS,
                         Math.ceil((double) affected.failed().size() / recoveries.size()))
                 .with(Figure.SLOW_SENDS, Math.ceil((double) affected.slow().size() / recoveries.size()))
                 .with(timeline(sends));
+    }
+
+    /** Adds the median, the least and the most failed sends of these producers. */
+    Figures withRangeOfFailures(Figures figures, List<List<Send>> producers) {
+        int[] failed = producers.stream()
+                .mapToInt(sends -> affected(sends).failed().size())
+                .sorted()
+                .toArray();
+        return figures.with(Figure.MEDIAN_FAILED, (failed[(failed.length - 1) / 2] + failed[failed.length / 2]) / 2.0)
+                .with(Figure.FEWEST_FAILED, failed[0])
+                .with(Figure.MOST_FAILED, failed[failed.length - 1]);
+    }
+
+    private Traffic affected(List<Send> sends) {
+        return new Traffic(sends, List.of())
+                .where(send -> send.endMillis() >= eventMillis && send.startMillis() < limitMillis());
     }
 
     /** Leaves out the last seconds, of which only the successful sends are known yet. */

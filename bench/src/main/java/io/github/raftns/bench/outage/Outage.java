@@ -18,6 +18,7 @@ import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
@@ -31,6 +32,7 @@ public record Outage(Event event, boolean earlyFence) implements Scenario {
     public static final String OLD_CLIENT = "4.7.1";
 
     public static final String NEW_CLIENT = "5.5.1";
+    private static final List<String> BOTH_CLIENTS = List.of(OLD_CLIENT, NEW_CLIENT);
     private static final String HEAP = "512m";
     private static final Map<String, String> EARLY_FENCE = Map.of("raft.fenceAfter", "5s", "raft.probeAfter", "1s");
 
@@ -52,25 +54,40 @@ public record Outage(Event event, boolean earlyFence) implements Scenario {
         return event.title() + (earlyFence ? ", fenceAfter=5s" : "");
     }
 
+    /** Repeats the hung broker of the README's chart. The further runs have only the chart's client, to save time. */
     @Override
     public Rounds run(Setup setup) throws InterruptedException {
-        return runTogether(List.of(this), setup).get(name());
+        int rounds = event == Event.BROKER_HANGS && !earlyFence ? setup.pace().rounds() : 1;
+        List<Map<ApplicationKind, Figures>> runs = new ArrayList<>(measure(List.of(this), BOTH_CLIENTS, setup));
+        while (runs.size() < rounds) {
+            runs.addAll(measure(List.of(this), List.of(NEW_CLIENT), setup));
+        }
+        return Rounds.ofOutage(runs);
+    }
+
+    /** Measures one run of each outage at the same time, and returns the results by the name of the benchmark. */
+    public static Map<String, Rounds> runTogether(List<Outage> outages, Setup setup) throws InterruptedException {
+        List<Map<ApplicationKind, Figures>> runs = measure(outages, BOTH_CLIENTS, setup);
+        Map<String, Rounds> results = new LinkedHashMap<>();
+        for (int i = 0; i < outages.size(); i++) {
+            results.put(outages.get(i).name(), Rounds.ofOutage(List.of(runs.get(i))));
+        }
+        return results;
     }
 
     /**
-     * Measures several outages at the same time, each on its own servers, brokers and applications. No event begins
-     * until all of those have started.
+     * Gives each outage its own servers, brokers and applications. No event begins until all of those have started.
      *
-     * @return the results by the name of the benchmark
+     * @return the figures of each outage, in their order
      */
-    public static Map<String, Rounds> runTogether(List<Outage> outages, Setup setup) throws InterruptedException {
+    private static List<Map<ApplicationKind, Figures>> measure(List<Outage> outages, List<String> clients, Setup setup)
+            throws InterruptedException {
         try (Resources resources = new Resources()) {
-            Map<Outage, List<Deployment>> deployments = new LinkedHashMap<>();
+            List<List<Deployment>> deployments = new ArrayList<>();
             for (Outage outage : outages) {
-                deployments.put(outage, outage.deploy(setup, resources));
+                deployments.add(outage.deploy(clients, setup, resources));
             }
-            List<Deployment> all =
-                    deployments.values().stream().flatMap(List::stream).toList();
+            List<Deployment> all = deployments.stream().flatMap(List::stream).toList();
             for (Deployment deployment : all) {
                 deployment.awaitBrokers();
             }
@@ -80,7 +97,7 @@ public record Outage(Event event, boolean earlyFence) implements Scenario {
                 deployment.awaitApplications();
             }
             DueTime.after(Timeline.LEAD_IN);
-            all.get(0).phases(Side.RAFTNS).awaitMomentOfEvent();
+            all.get(0).phases(new ApplicationKind(Side.RAFTNS, NEW_CLIENT)).awaitMomentOfEvent();
 
             setup.progress().println("  waiting for them to recover");
             for (Deployment deployment : all) {
@@ -89,9 +106,9 @@ public record Outage(Event event, boolean earlyFence) implements Scenario {
             while (!advance(all)) {
                 DueTime.after(CHECK_INTERVAL);
             }
-            Map<String, Rounds> results = new LinkedHashMap<>();
-            deployments.forEach((outage, own) -> results.put(outage.name(), outage.rounds(own, setup)));
-            return results;
+            return IntStream.range(0, outages.size())
+                    .mapToObj(i -> outages.get(i).figures(deployments.get(i), setup))
+                    .toList();
         }
     }
 
@@ -103,7 +120,8 @@ public record Outage(Event event, boolean earlyFence) implements Scenario {
         return finished;
     }
 
-    private List<Deployment> deploy(Setup setup, Resources resources) throws InterruptedException {
+    private List<Deployment> deploy(List<String> clients, Setup setup, Resources resources)
+            throws InterruptedException {
         Launcher launcher = setup.launcher();
         List<Deployment> deployments = new ArrayList<>();
         for (boolean stock : setup.withStock() && !earlyFence ? List.of(true, false) : List.of(false)) {
@@ -111,7 +129,8 @@ public record Outage(Event event, boolean earlyFence) implements Scenario {
                     ? launcher.stock(name(), HEAP)
                     : launcher.raftns(name(), HEAP, earlyFence ? EARLY_FENCE : Map.of());
             resources.add(servers, Server::close);
-            List<ApplicationKind> kinds = kinds().filter(kind -> kind.side().hasStockServers() == stock)
+            List<ApplicationKind> kinds = kinds(clients)
+                    .filter(kind -> kind.side().hasStockServers() == stock)
                     .toList();
             deployments.add(resources.add(
                     new Deployment(
@@ -127,7 +146,7 @@ public record Outage(Event event, boolean earlyFence) implements Scenario {
     }
 
     /** The client's release and resends make no difference to a change of routes or to the time of the fence. */
-    private Stream<ApplicationKind> kinds() {
+    private Stream<ApplicationKind> kinds(List<String> clients) {
         if (!event.isFault() || earlyFence) {
             return Stream.of(
                             Side.STOCK,
@@ -137,7 +156,7 @@ public record Outage(Event event, boolean earlyFence) implements Scenario {
                             Side.RAFTNS_AND_AGENT)
                     .map(side -> new ApplicationKind(side, OLD_CLIENT));
         }
-        return Stream.of(OLD_CLIENT, NEW_CLIENT)
+        return clients.stream()
                 .flatMap(client -> Stream.of(Side.values()).map(side -> new ApplicationKind(side, client)));
     }
 
@@ -149,16 +168,17 @@ public record Outage(Event event, boolean earlyFence) implements Scenario {
     }
 
     /**
-     * Starts the processes in turn, since a dozen starting JVMs would make lookups time out. Those whose applications
-     * start over a long cycle come last, and together.
+     * Starts the processes in turn, since a dozen starting JVMs would make lookups time out. Those with many producers
+     * would slow the others' starts, and so follow them. Those whose applications start over a long cycle come last,
+     * and together.
      */
     private static void startApplications(List<Deployment> deployments) throws InterruptedException {
-        for (boolean takesLong : List.of(false, true)) {
+        for (Turn turn : Turn.values()) {
             for (Deployment deployment : deployments) {
                 for (ApplicationKind kind : deployment.kinds()) {
-                    if (deployment.phases(kind.side()).takesLong() == takesLong) {
+                    if (Turn.of(deployment, kind) == turn) {
                         StockApplication process = deployment.start(kind);
-                        if (!takesLong) {
+                        if (turn != Turn.LONG_CYCLE) {
                             process.awaitReady();
                         }
                     }
@@ -167,11 +187,24 @@ public record Outage(Event event, boolean earlyFence) implements Scenario {
         }
     }
 
-    private Rounds rounds(List<Deployment> deployments, Setup setup) {
+    private enum Turn {
+        FEW_APPLICATIONS,
+        MANY_PRODUCERS,
+        LONG_CYCLE;
+
+        static Turn of(Deployment deployment, ApplicationKind kind) {
+            if (deployment.phases(kind).takesLong()) {
+                return LONG_CYCLE;
+            }
+            return deployment.races(kind) ? MANY_PRODUCERS : FEW_APPLICATIONS;
+        }
+    }
+
+    private Map<ApplicationKind, Figures> figures(List<Deployment> deployments, Setup setup) {
         Map<ApplicationKind, Figures> kinds = new LinkedHashMap<>();
         deployments.forEach(deployment -> kinds.putAll(deployment.figures()));
         kinds.forEach((kind, figures) -> setup.progress()
                 .println("  " + name() + ", " + kind.side().title() + ", " + kind.client() + ": " + figures));
-        return new Rounds(List.of(), List.of(), kinds);
+        return kinds;
     }
 }

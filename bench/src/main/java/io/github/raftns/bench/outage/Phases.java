@@ -1,5 +1,6 @@
 package io.github.raftns.bench.outage;
 
+import io.github.raftns.bench.scenario.ApplicationKind;
 import io.github.raftns.bench.scenario.Side;
 import io.github.raftns.lab.process.DueTime;
 import java.time.Duration;
@@ -15,13 +16,21 @@ record Phases(int applications, Duration cycle) {
     /** A new broker registers at another moment on each side, so its consumers need closer phases. */
     private static final int CONSUMERS_FACTOR = 4;
 
-    static Phases of(Side side, Event event, int applications) {
+    private static final int RACING_PRODUCERS = 10;
+
+    /** Tells whether a race in the client's avoidance of slow brokers decides how many sends of a producer fail. */
+    static boolean races(ApplicationKind kind, Event event) {
+        return event.isFault() && kind.side().isAtItsBest() && kind.client().equals(Outage.OLD_CLIENT);
+    }
+
+    static Phases of(ApplicationKind kind, Event event, int applications) {
+        Side side = kind.side();
         if (applications == 1 || side.hasAgent()) {
             return new Phases(1, Duration.ofMillis(1));
         }
         return event.isAddition()
                 ? new Phases(CONSUMERS_FACTOR * applications, CONSUMER_CYCLE)
-                : new Phases(applications, side.poll());
+                : new Phases(races(kind, event) ? RACING_PRODUCERS : applications, side.poll());
     }
 
     Duration step() {

@@ -60,7 +60,7 @@ public record ProxyOutage(ProxyEvent event) implements Scenario {
                 kinds.putAll(measure(SideServers.start(sides, name(), elects(), setup.launcher(), resources), setup));
             }
         }
-        return new Rounds(List.of(), List.of(), kinds);
+        return Rounds.ofOutage(List.of(kinds));
     }
 
     private boolean elects() {

@@ -13,9 +13,12 @@ import io.github.raftns.bench.scenario.Value;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
+import java.util.TreeMap;
 
 /**
  * Holds every round of every benchmark of a run, including the figures that the tables leave out.
@@ -25,10 +28,34 @@ import java.util.SortedMap;
 public record JsonResult(SortedMap<String, String> settings, Map<String, Rounds> benchmarks, List<String> failures) {
     static final String CUT_SHORT = "_AT_LEAST";
 
+    /** Stands between the name of a setting and that of the one benchmark to which it applies. */
+    static final String OF = " of ";
+
     public static JsonResult read(Path file) throws IOException {
         try (JsonParser json = new JsonFactory().createParser(file.toFile())) {
             return new JsonResultReader(json).result();
         }
+    }
+
+    /**
+     * Returns these results with the benchmarks that a later run has completed. Each setting in which that run differs
+     * is added under a name such as {@code commit of idle}.
+     */
+    public JsonResult updatedBy(JsonResult later) {
+        Map<String, Rounds> results = new LinkedHashMap<>(benchmarks);
+        results.putAll(later.benchmarks);
+        SortedMap<String, String> labels = new TreeMap<>(settings);
+        List<String> stillFailed = new ArrayList<>(failures);
+        for (String name : later.benchmarks.keySet()) {
+            labels.keySet().removeIf(label -> label.endsWith(OF + name));
+            later.settings.forEach((setting, value) -> {
+                if (!value.equals(settings.get(setting))) {
+                    labels.put(setting + OF + name, value);
+                }
+            });
+            stillFailed.removeIf(failure -> failure.startsWith(name + ":"));
+        }
+        return new JsonResult(labels, results, stillFailed);
     }
 
     public void write(Path file) throws IOException {
@@ -47,16 +74,16 @@ public record JsonResult(SortedMap<String, String> settings, Map<String, Rounds>
             for (Map.Entry<String, Rounds> result : benchmarks.entrySet()) {
                 json.writeObjectFieldStart(result.getKey());
                 Rounds rounds = result.getValue();
-                if (rounds.applications().isEmpty()) {
+                if (rounds.runs().isEmpty()) {
                     writeRounds(json, "stock", rounds.stock());
                     writeRounds(json, "raftns", rounds.ours());
                 }
-                for (Map.Entry<ApplicationKind, Figures> kind :
-                        rounds.applications().entrySet()) {
+                for (Map.Entry<ApplicationKind, List<Figures>> kind :
+                        rounds.runsByKind().entrySet()) {
                     writeRounds(
                             json,
                             kind.getKey().side().title() + ", " + kind.getKey().client(),
-                            List.of(kind.getValue()));
+                            kind.getValue());
                 }
                 json.writeEndObject();
             }

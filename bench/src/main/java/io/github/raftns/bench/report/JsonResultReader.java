@@ -46,16 +46,21 @@ record JsonResultReader(JsonParser json) {
         if (sides.containsKey("raftns")) {
             return new Rounds(sides.get("stock"), sides.get("raftns"));
         }
-        Map<ApplicationKind, Figures> kinds = new LinkedHashMap<>();
+        List<Map<ApplicationKind, Figures>> runs = new ArrayList<>();
         sides.forEach((name, rounds) -> {
             String[] parts = name.split(", ", 2);
             Side side = Stream.of(Side.values())
                     .filter(each -> each.title().equals(parts[0]))
                     .findFirst()
                     .orElseThrow();
-            kinds.put(new ApplicationKind(side, parts[1]), rounds.get(0));
+            for (int run = 0; run < rounds.size(); run++) {
+                if (run == runs.size()) {
+                    runs.add(new LinkedHashMap<>());
+                }
+                runs.get(run).put(new ApplicationKind(side, parts[1]), rounds.get(run));
+            }
         });
-        return new Rounds(List.of(), List.of(), kinds);
+        return Rounds.ofOutage(runs);
     }
 
     private Figures figures() throws IOException {

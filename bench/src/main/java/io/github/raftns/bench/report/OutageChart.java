@@ -126,9 +126,7 @@ public final class OutageChart {
                 "count",
                 left + plotWidth - 4,
                 baseline - PLOT_HEIGHT + 12,
-                count.amount() == 0
-                        ? "none"
-                        : OutageRow.failures(count, figures.values().get(Figure.SLOWEST_RECOVERY)));
+                count.amount() == 0 ? "none" : OutageRow.failures(figures));
     }
 
     private void axis(int left, int bottom) {

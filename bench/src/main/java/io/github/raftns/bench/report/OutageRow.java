@@ -1,5 +1,7 @@
 package io.github.raftns.bench.report;
 
+import io.github.raftns.bench.scenario.Figure;
+import io.github.raftns.bench.scenario.Figures;
 import io.github.raftns.bench.scenario.Side;
 import io.github.raftns.bench.scenario.Value;
 import java.util.EnumMap;
@@ -53,8 +55,18 @@ public record OutageRow(String table, String title, Map<Side, String> figures, L
         return time.cutShort() ? time.toString() : String.format(Locale.ROOT, "%.1f", time.amount());
     }
 
-    /** Writes how many sends failed, and until when. */
-    public static String failures(Value count, Value last) {
+    /** Writes how many sends failed, and until when. Where a race decides that, it writes the median and the range. */
+    public static String failures(Figures side) {
+        Map<Figure, Value> values = side.values();
+        if (values.containsKey(Figure.MEDIAN_FAILED)) {
+            return "%s (%s to %s)"
+                    .formatted(
+                            values.get(Figure.MEDIAN_FAILED),
+                            values.get(Figure.FEWEST_FAILED),
+                            values.get(Figure.MOST_FAILED));
+        }
+        Value count = values.get(Figure.FAILED_SENDS);
+        Value last = values.get(Figure.SLOWEST_RECOVERY);
         if (last.cutShort()) {
             return count + " in " + Value.text(last.amount()) + " s, no end";
         }

@@ -25,11 +25,12 @@ public record Report(
         List<CpuShareRow> cpuShares,
         List<String> failures,
         SortedMap<String, String> settings) {
+    private static final Set<String> PUBLISHED_SETTINGS = Set.of("commit", "cores", "JDK", "servers");
 
     /** Returns the report for a page, without bounds and with few settings. */
     public Report withoutBounds() {
         SortedMap<String, String> few = new TreeMap<>(settings);
-        few.keySet().retainAll(Set.of("commit", "cores", "JDK", "servers"));
+        few.keySet().removeIf(name -> !PUBLISHED_SETTINGS.contains(name.split(JsonResult.OF, 2)[0]));
         return new Report(
                 rows.stream()
                         .map(row -> new Row(row.title(), row.stock(), row.ours(), Bound.NONE, Bound.NONE))

@@ -1,15 +1,44 @@
 package io.github.raftns.bench.scenario;
 
+import io.github.raftns.bench.cluster.Launcher;
 import io.github.raftns.bench.cluster.Server;
 import io.github.raftns.bench.cluster.ThreadTimes;
+import io.github.raftns.bench.load.BrokerPorts;
+import io.github.raftns.bench.load.BrokerTable;
 import io.github.raftns.lab.process.DueTime;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
 
-/** Measures the CPU time, the wake-ups and the resident memory of one server that has no broker and no client. */
-public final class Idle extends RequestScenario {
-    /** At the full pace, the warm-ups of both sides then take two minutes, and a round spans many clock ticks. */
-    private static final int TIMES_LONGER = 3;
+/**
+ * Measures the CPU time, the wake-ups and the resident memory of a server that has a few brokers and no client. Each
+ * side has the heap of its own start script. They need so little CPU time that both are measured at once.
+ */
+public record Idle(Topics topics) implements Scenario {
+    /** So many rounds pass unmeasured, while the JIT compilers finish most of the code of the start. */
+    private static final int ROUNDS_TO_SETTLE = 3;
 
     private static final double MEBIBYTE = 1 << 20;
+
+    private record Side(String name, Server server, LiveBrokers brokers, List<Figures> rounds) {}
+
+    /** Holds the readings of one side at the start of a round. */
+    private record Start(Server server, CpuMeter.Measurement cpu, ThreadTimes threads, long nanos) {
+        Start(Server server) {
+            this(server, CpuMeter.of(server).start(), server.threadTimes(), System.nanoTime());
+        }
+
+        Figures finish() {
+            int servers = server.addresses().size();
+            CpuMeter.Usage usage = cpu.finish();
+            long wakeUps = server.threadTimes().wakeUpsSince(threads);
+            long elapsed = System.nanoTime() - nanos;
+            return usage.shares()
+                    .with(Figure.IDLE_CPU, 100.0 * usage.time().toNanos() / elapsed / servers)
+                    .with(Figure.WAKE_UPS, 1e9 * wakeUps / elapsed)
+                    .with(Figure.RESIDENT_MEMORY, server.residentBytes() / MEBIBYTE / servers);
+        }
+    }
 
     @Override
     public String name() {
@@ -22,20 +51,38 @@ public final class Idle extends RequestScenario {
     }
 
     @Override
-    Trial prepare(Server server, CpuMeter meter, Resources resources) {
-        int servers = server.addresses().size();
-        return time -> {
-            CpuMeter.Measurement cpu = meter.start();
-            ThreadTimes before = server.threadTimes();
-            long begun = System.nanoTime();
-            DueTime.after(time.multipliedBy(TIMES_LONGER));
-            CpuMeter.Usage usage = cpu.finish();
-            long wakeUps = server.threadTimes().wakeUpsSince(before);
-            long nanos = System.nanoTime() - begun;
-            return usage.shares()
-                    .with(Figure.IDLE_CPU, 100.0 * usage.time().toNanos() / nanos / servers)
-                    .with(Figure.WAKE_UPS, 1e9 * wakeUps / nanos)
-                    .with(Figure.RESIDENT_MEMORY, server.residentBytes() / MEBIBYTE / servers);
-        };
+    public Rounds run(Setup setup) throws InterruptedException {
+        List<Figures> stock = new ArrayList<>();
+        List<Figures> ours = new ArrayList<>();
+        try (Resources resources = new Resources()) {
+            List<Side> sides = new ArrayList<>();
+            if (setup.withStock()) {
+                sides.add(side(Setup.STOCK, setup.launcher().stock(name(), Launcher.STOCK_HEAP), stock, resources));
+            }
+            sides.add(side(Setup.OURS, setup.launcher().raftns(name(), Launcher.NODE_HEAP), ours, resources));
+            // At the full pace a round takes 30 s, and so has one registration of each broker.
+            Duration each = setup.pace().warmUp().multipliedBy(3).dividedBy(2);
+            DueTime.after(each.multipliedBy(ROUNDS_TO_SETTLE));
+            for (int round = 1; round <= setup.pace().rounds(); round++) {
+                List<Start> starts =
+                        sides.stream().map(side -> new Start(side.server())).toList();
+                DueTime.after(each);
+                for (int i = 0; i < sides.size(); i++) {
+                    Side side = sides.get(i);
+                    side.rounds()
+                            .add(setup.show(side.name(), round, starts.get(i).finish()));
+                    side.brokers().requireAlive();
+                }
+            }
+        }
+        return new Rounds(stock, ours);
+    }
+
+    private Side side(String name, Server server, List<Figures> rounds, Resources resources)
+            throws InterruptedException {
+        resources.add(server, Server::close);
+        List<BrokerTable> tables = topics.tables(resources.add(new BrokerPorts(), BrokerPorts::close));
+        LiveBrokers brokers = LiveBrokers.register(server.addresses(), tables, BrokerTable::registration);
+        return new Side(name, server, resources.add(brokers, LiveBrokers::close), rounds);
     }
 }

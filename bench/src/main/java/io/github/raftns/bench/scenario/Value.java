@@ -2,6 +2,8 @@ package io.github.raftns.bench.scenario;
 
 import java.math.BigDecimal;
 import java.math.MathContext;
+import java.util.Comparator;
+import java.util.List;
 import java.util.Locale;
 
 /**
@@ -12,6 +14,16 @@ import java.util.Locale;
 public record Value(double amount, boolean cutShort) {
     public static Value of(double amount) {
         return new Value(amount, false);
+    }
+
+    /** Returns the middle value, or the higher of two. One at or below it that was cut short could raise it. */
+    public static Value median(List<Value> values) {
+        List<Value> sorted = values.stream()
+                .sorted(Comparator.comparingDouble(Value::amount))
+                .toList();
+        int middle = sorted.size() / 2;
+        return new Value(
+                sorted.get(middle).amount(), sorted.stream().limit(middle + 1L).anyMatch(Value::cutShort));
     }
 
     /** Writes a number with about three digits, and a whole one without a fraction. */

@@ -3,6 +3,7 @@ package io.github.raftns.bench.outage;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.github.raftns.bench.scenario.Figure;
+import io.github.raftns.bench.scenario.Figures;
 import io.github.raftns.bench.scenario.Value;
 import io.github.raftns.lab.rocketmq.Receipt;
 import io.github.raftns.lab.rocketmq.Send;
@@ -36,6 +37,19 @@ final class ObservationTest {
 
     private Value lastFailure(int now, IntPredicate timesOut) {
         return observation.untilLast(sends(now, timesOut), Send::failed);
+    }
+
+    @Test
+    void oneProducerThatNeverRecoversShowsInTheRangeAndNotInTheMedian() {
+        List<List<Send>> producers = IntStream.of(50, 1, 5, 2)
+                .mapToObj(failures -> sends(60, second -> second == -9 || (second >= 0 && second < failures)))
+                .toList();
+
+        assertThat(observation.withRangeOfFailures(Figures.NONE, producers).values())
+                .isEqualTo(Map.of(
+                        Figure.MEDIAN_FAILED, Value.of(3.5),
+                        Figure.FEWEST_FAILED, Value.of(1),
+                        Figure.MOST_FAILED, Value.of(50)));
     }
 
     @Test

@@ -28,6 +28,8 @@ import org.xml.sax.InputSource;
 final class OutageReportTest {
     private static final Figures ENDLESS = side(new Value(180, true), 0, 0, 0, 50, 50);
     private static final Figures RECOVERED = side(Value.of(9.5), 0, 0, 0, 100, 0);
+    private static final ApplicationKind OLD = new ApplicationKind(Side.RAFTNS, "4.7.1");
+    private static final ApplicationKind NEW = new ApplicationKind(Side.RAFTNS, "5.5.1");
 
     private static Figures side(Value end, Integer... failedPercent) {
         return Figures.NONE
@@ -42,7 +44,7 @@ final class OutageReportTest {
         sides.put(new ApplicationKind(Side.STOCK, "4.7.1"), ENDLESS.with(Figure.FENCE_TIME, 117));
         sides.put(new ApplicationKind(Side.RAFTNS, "4.7.1"), ENDLESS.with(Figure.FENCE_TIME, 9));
         sides.put(new ApplicationKind(Side.RAFTNS_AND_AGENT, "4.7.1"), agent);
-        return new Rounds(List.of(), List.of(), sides);
+        return Rounds.ofOutage(List.of(sides));
     }
 
     private static Report report() {
@@ -85,6 +87,51 @@ final class OutageReportTest {
                         "[ 0, 0, 0, 100, 0 ]");
     }
 
+    /** Only the first run has the old client. The medians of the figures add up to 22, and that of the sums is 31. */
+    private static Rounds threeRuns() {
+        return Rounds.ofOutage(List.of(
+                Map.of(OLD, sends(500, 0), NEW, sends(1, 30)), Map.of(NEW, sends(2, 3)), Map.of(NEW, sends(90, 20))));
+    }
+
+    private static Figures sends(int failed, int slow) {
+        return Figures.NONE.with(Figure.FAILED_SENDS, failed).with(Figure.SLOW_SENDS, slow);
+    }
+
+    @Test
+    void aTableHasTheMedianOfTheRunsThatHadEachClient() {
+        assertThat(threeRuns().applications()).isEqualTo(Map.of(OLD, sends(500, 0), NEW, sends(2, 20)));
+    }
+
+    @Test
+    void theJsonKeepsEveryRun(@TempDir Path directory) throws IOException {
+        Path file = directory.resolve("outage.json");
+
+        new JsonResult(new TreeMap<>(), Map.of("outage", threeRuns()), List.of()).write(file);
+
+        assertThat(JsonResult.read(file).benchmarks()).containsEntry("outage", threeRuns());
+    }
+
+    @Test
+    void aPanelHasTheMedianOfTheSumsAndTheChartSaysSoOnlyIfAllPanelsDo() {
+        HeadlineChart.Panel panel =
+                HeadlineChart.Panel.of("hang", "sends", threeRuns(), "5.5.1", Figure.FAILED_SENDS, Figure.SLOW_SENDS);
+        HeadlineChart.Panel once = new HeadlineChart.Panel("split", "messages", Map.of(), 1);
+
+        assertThat(panel.counts()).isEqualTo(Map.of(Side.RAFTNS, 31.0));
+        assertThat(HeadlineChart.svg(List.of(panel))).contains("the median of 3 runs");
+        assertThat(HeadlineChart.svg(List.of(panel, once))).doesNotContain("median");
+    }
+
+    @Test
+    void aCountThatARaceDecidesIsShownAsMedianAndRange() {
+        Figures raced = RECOVERED
+                .with(Figure.MEDIAN_FAILED, 20.5)
+                .with(Figure.FEWEST_FAILED, 12)
+                .with(Figure.MOST_FAILED, 579);
+
+        assertThat(OutageRow.failures(raced)).isEqualTo("20.5 (12 to 579)");
+    }
+
     @Test
     void theChartSaysHowEachSideEnded() throws XPathExpressionException {
         assertThat(inChart(rounds(RECOVERED), "/*"))
@@ -109,7 +156,7 @@ final class OutageReportTest {
 
     @Test
     void theChartLeavesOutStockIfItWasNotMeasured() throws XPathExpressionException {
-        Rounds alone = new Rounds(List.of(), List.of(), Map.of(new ApplicationKind(Side.RAFTNS, "5.5.1"), ENDLESS));
+        Rounds alone = Rounds.ofOutage(List.of(Map.of(new ApplicationKind(Side.RAFTNS, "5.5.1"), ENDLESS)));
 
         assertThat(inChart(alone, "count(//*[@d])")).isEqualTo("1");
     }
