@@ -50,14 +50,19 @@ final class Demo {
                 HEALTHY, AFFECTED, RELEASE.number(), TOPIC);
         List<HostPort> all = NameServers.addressesOf(List.of(raftns, stock));
         BrokerPair brokers = BrokerPair.start(name -> {
-                    // The first check of transactions creates a topic, and the broker would then register out of turn.
-                    BrokerSpec spec = BrokerSpec.master(RELEASE, name, ControlledGroup.joined(all))
-                            .with("bindAddress", "127.0.0.1")
-                            .withFirstTransactionCheckAfter(Duration.ofHours(1));
-                    return StockBroker.startWithTopics(lab, spec, List.of(TOPIC));
-                })
-                .awaitRegistered(all);
-        RestartDemo.run(stock, raftns, out);
+            // The first check of transactions creates a topic, and the broker would then register out of turn.
+            BrokerSpec spec = BrokerSpec.master(RELEASE, name, ControlledGroup.joined(all))
+                    .with("bindAddress", "127.0.0.1")
+                    .withFirstTransactionCheckAfter(Duration.ofHours(1));
+            return StockBroker.startWithTopics(lab, spec, List.of(TOPIC));
+        });
+        for (StockBroker broker : brokers.both()) {
+            broker.awaitReady();
+        }
+        // A first registration can miss a server, and the wait below then lasts until the next one.
+        long startedNanos = System.nanoTime();
+        brokers.awaitRegistered(all);
+        RestartDemo.run(stock, raftns, startedNanos, out);
         new HangDemo(lab, cluster, brokers, out).run();
     }
 

@@ -25,10 +25,11 @@ final class RestartDemo {
 
     private RestartDemo() {}
 
-    /** The brokers must just have started. */
-    static void run(NameServers stock, NameServers raftns, PrintStream out) throws InterruptedException {
+    /** @param startedNanos when the brokers had started, by {@link System#nanoTime} */
+    static void run(NameServers stock, NameServers raftns, long startedNanos, PrintStream out)
+            throws InterruptedException {
         long halfwayNanos =
-                System.nanoTime() + FIRST_REGISTRATION.plus(PERIOD.dividedBy(2)).toNanos();
+                startedNanos + FIRST_REGISTRATION.plus(PERIOD.dividedBy(2)).toNanos();
 
         out.printf("""
 
