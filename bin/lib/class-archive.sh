@@ -56,4 +56,8 @@ use_class_archive() {
     # At a random address, the JVM would rewrite the whole archive, which takes time and 25 MiB of private memory.
     -XX:+UnlockDiagnosticVMOptions -XX:ArchiveRelocationMode=0
   )
+  if [[ -d $1.native ]]; then
+    # RocksDB and Netty look here first, and would otherwise unpack their libraries at each start.
+    archive_flags+=("-Djava.library.path=$1.native${LD_LIBRARY_PATH:+:$LD_LIBRARY_PATH}")
+  fi
 }

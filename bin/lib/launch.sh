@@ -82,8 +82,6 @@ node_command() {
     node_jars
     if archive=$(find_class_archive "$NODE_ARCHIVE" "$classpath"); then
       use_class_archive "$archive"
-      # RocksDB and Netty look here first, and would otherwise unpack their libraries at each start.
-      archive_flags+=("-Djava.library.path=$archive.native${LD_LIBRARY_PATH:+:$LD_LIBRARY_PATH}")
     else
       lacks_archive=yes
     fi

@@ -21,12 +21,19 @@ recording_place() {
   return 1
 }
 
-# write_class_path CLASSPATH FILE: writes the jars as one argument for "java @FILE".
-write_class_path() {
-  local libraries=${1#*:} joined=${1%%:*} jar
+# ordered_class_path CLASSPATH: prints the jars in the order of a recording.
+ordered_class_path() {
+  local libraries=${1#*:} joined=${1%%:*} jar LC_ALL=C
   for jar in "${libraries%\*}"*.jar; do
     [[ $jar == "${1%%:*}" ]] || joined+=:$jar
   done
+  printf '%s' "$joined"
+}
+
+# write_class_path CLASSPATH FILE: writes the jars as one argument for "java @FILE".
+write_class_path() {
+  local joined
+  joined=$(ordered_class_path "$1")
   joined=${joined//\\/\\\\}
   printf '"%s"\n' "${joined//\"/\\\"}" > "$2"
 }

@@ -1,6 +1,5 @@
 package io.github.raftns.e2e.compat;
 
-import java.nio.file.attribute.FileTime;
 import static io.github.raftns.e2e.Rounds.assertWithinPromise;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
@@ -25,6 +24,7 @@ import java.io.IOException;
 import java.net.Socket;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.FileTime;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;

@@ -35,10 +35,9 @@ final class Demo {
         ApplicationBuild.clientClassPath(CLIENT);
     }
 
-    static void run(Lab lab, String nodeClassPath, PrintStream out) throws IOException, InterruptedException {
+    static void run(Lab lab, NameServerSpec nodes, PrintStream out) throws IOException, InterruptedException {
         out.println("Starting three raftns nodes, and three of RocketMQ's own (stock) NameServers.");
-        NameServers raftns =
-                NameServerSpec.raftns().count(3).from(nodeClassPath).start(lab);
+        NameServers raftns = nodes.count(3).start(lab);
         NameServers stock = NameServerSpec.stock(RELEASE).count(3).start(lab).awaitReady();
         RaftnsCluster cluster = raftns.awaitReady().cluster().orElseThrow();
         out.printf(

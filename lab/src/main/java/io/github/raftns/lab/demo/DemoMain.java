@@ -1,7 +1,9 @@
 package io.github.raftns.lab.demo;
 
+import io.github.raftns.lab.comparison.NameServerSpec;
 import io.github.raftns.lab.process.Lab;
 import java.io.IOException;
+import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
@@ -16,21 +18,23 @@ public final class DemoMain {
 
     private DemoMain() {}
 
-    /** @param arguments the class path of a node */
+    /** @param arguments the class path of a node, and then flags for its JVM */
     public static void main(String[] arguments) {
         DemoMain main = new DemoMain();
         Runtime.getRuntime().addShutdownHook(new Thread(main::stop, "demo-stop"));
-        int code = main.run(arguments[0]);
+        int code = main.run(NameServerSpec.raftns()
+                .from(arguments[0])
+                .withFlags(List.of(arguments).subList(1, arguments.length)));
         if (!main.signalled) { // otherwise the JVM is already ending, with the signal's exit code
             System.exit(code);
         }
     }
 
     @SuppressWarnings("IllegalCatch") // every failure is reported as a message instead of a stack trace
-    private int run(String nodeClassPath) {
+    private int run(NameServerSpec nodes) {
         try {
             Demo.download(System.out);
-            runInLab(nodeClassPath);
+            runInLab(nodes);
             System.out.println("\nAll processes of the demo have stopped. Next: docs/quickstart.md");
             return 0;
         } catch (Exception | AssertionError failure) {
@@ -44,11 +48,11 @@ public final class DemoMain {
         }
     }
 
-    private static void runInLab(String nodeClassPath) throws IOException, InterruptedException {
+    private static void runInLab(NameServerSpec nodes) throws IOException, InterruptedException {
         try (Lab lab = Lab.open("demo")) {
             try {
                 System.out.println("The logs are in " + lab.directory("") + ".");
-                Demo.run(lab, nodeClassPath, System.out);
+                Demo.run(lab, nodes, System.out);
             } finally {
                 Thread.interrupted(); // clears the flag, so that the lab waits for its children and deletes their data
             }
