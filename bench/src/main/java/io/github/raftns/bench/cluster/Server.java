@@ -10,6 +10,7 @@ import io.github.raftns.lab.traffic.RawClient;
 import io.github.raftns.lab.traffic.RawResponse;
 import io.github.raftns.rpc.message.RequestCode;
 import io.github.raftns.rpc.model.HostPort;
+import io.github.raftns.rpc.time.DaemonThreads;
 import io.github.raftns.store.Disk;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -107,7 +108,9 @@ public final class Server implements AutoCloseable {
         CompletableFuture.allOf(addresses().subList(first, count).stream()
                         .map(address -> CompletableFuture.runAsync(
                                 () -> FirstAnswer.of(address, topic, wanted, READY_TIMEOUT),
-                                task -> new Thread(task, "first-answer").start()))
+                                task -> DaemonThreads.named("first-answer")
+                                        .newThread(task)
+                                        .start()))
                         .toArray(CompletableFuture<?>[]::new))
                 .join();
         return Duration.ofNanos(System.nanoTime() - begun);

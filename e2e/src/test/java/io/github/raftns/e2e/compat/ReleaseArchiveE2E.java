@@ -234,18 +234,19 @@ final class ReleaseArchiveE2E {
                 .contains(archive + "\n", archive + ".native/librocksdbjni", archive + ".native/libnetty")
                 .doesNotContain("raftns-rocksdb");
         assertThat(succeeds("record-classes")).isEqualTo(archive + "\n");
-        assertThat(release.run(Map.of("JDK_JAVA_OPTIONS", "-Xlog:class+load"), "ns", "--version")
-                        .out())
-                .contains("NsMain source: shared objects file");
     }
 
     @Test
-    void anArchiveOfOtherJarsIsNotUsed() throws Exception {
+    void theNewestJdkUsesBothArchivesUntilAJarChanges() throws Exception {
         release = UnpackedRelease.unpack(scratch, Jdks.newest());
         Scripts.Result recorded = release.run(Map.of("RAFTNS_RAFT_NODE_ID", "other"), "record-classes");
         assertThat(recorded.code()).as(recorded.err()).isZero();
         start(1, FreePorts.clusterBase(1));
         assertThat(mappedFiles()).contains(recorded.out());
+        // Java 17 would archive only its own classes, because the release's path has a space.
+        assertThat(release.run(Map.of("JDK_JAVA_OPTIONS", "-Xlog:class+load"), "ns", "--version")
+                        .out())
+                .contains("NsMain source: shared objects file");
 
         Files.setLastModifiedTime(
                 release.directory().resolve("lib/raftns-store-" + release.version() + ".jar"), FileTime.fromMillis(0));
