@@ -27,9 +27,15 @@ archive_places() {
   fi
 }
 
-# was_recorded ARCHIVE INPUTS: whether the archive was recorded from these inputs.
+# describe_archive ARCHIVE INPUTS: prints the content of ARCHIVE.of. The sizes reveal an interrupted copy.
+describe_archive() {
+  printf '%s\n' "$2"
+  stat -Lc %s "$1" "$1.path"
+}
+
+# was_recorded ARCHIVE INPUTS: whether the archive is whole, and was recorded from these inputs.
 was_recorded() {
-  [[ -r $1 && -r $1.path && -r $1.of && $(< "$1.of") == "$2" ]]
+  [[ -r $1 && -r $1.path && -r $1.of && $(< "$1.of") == "$(describe_archive "$1" "$2")" ]]
 }
 
 # find_class_archive NAME CLASSPATH: prints the archive that fits, and fails when there is none.

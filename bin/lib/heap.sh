@@ -51,9 +51,12 @@ fitted_heap() {
 # heap_flags DEFAULT USER_FLAG...: sets heap_size and heap_size_flags. They go behind the user's flags, whose initial size
 # may be left over from a larger heap.
 heap_flags() {
-  local heap='' source='' initial=0 by_share='' initial_by_user='' size name flag
+  local heap='' source='' initial=0 by_share='' initial_by_user='' pretouch='' size name flag
   local -a limits
   heap_size_flags=()
+  if [[ " ${JAVA_TOOL_OPTIONS:-} ${JDK_JAVA_OPTIONS:-}" =~ .*[[:space:]](-Xms[^[:space:]]*) ]]; then
+    set -- "$1" "${BASH_REMATCH[1]}" "${@:2}" # the JVM reads these variables before its command line
+  fi
   for name in MAX_HEAP_SIZE MAX_POSSIBLE_HEAP RAFTNS_HEAP; do # the first two are those of RocketMQ's images
     if [[ -n ${!name:-} ]]; then
       heap=${!name} source=$name
@@ -67,10 +70,11 @@ heap_flags() {
       -XX:MaxRAM*) by_share=yes ;;
     esac
     case $flag in
-      -Xm[ns]* | -XX:InitialRAM* | -XX:InitialHeapSize=* | -XX:MinHeapSize=*) initial_by_user=yes ;;
+      -Xm[ns]* | -XX:InitialRAM* | -XX:InitialHeapSize=* | -XX:MinHeapSize=* | -XX:NewSize=*) initial_by_user=yes ;;
+      -XX:+AlwaysPreTouch) pretouch=yes ;; # it touches only the initial heap
     esac
   done
-  if [[ -z $initial_by_user ]]; then
+  if [[ -z $initial_by_user$pretouch ]]; then
     heap_size_flags=("-Xms${INITIAL_HEAP_MIB}m")
   fi
   if [[ -z $heap ]]; then
@@ -90,7 +94,7 @@ heap_flags() {
   # shellcheck disable=SC2034 # for the caller
   heap_size=$heap
   heap_size_flags+=("-Xmx$heap")
-  if ((initial > size || INITIAL_HEAP_MIB > size)); then
+  if ((initial > size || INITIAL_HEAP_MIB > size)) || [[ -n $pretouch && -z $initial_by_user ]]; then
     heap_size_flags+=("-Xms$heap")
   fi
 }

@@ -81,12 +81,15 @@ run_recording_jvm() {
 # and in ns.list those of "ns status" on these nodes. The run also unpacks the native libraries into "native".
 list_classes() {
   local port=$((30000 + RANDOM % 2700)) training # below the ports of outgoing connections, above those of clusters
-  write_training_configurations "$1" "$port" && : > "$1/log" || exit
+  write_training_configurations "$1" "$port" && : > "$1/log" && : > "$1/tls.properties" || exit
   start_recording_jvm "$1/log" "${NODE_FLAGS[@]}" "-XX:DumpLoadedClassList=$1/node.list" -cp "@$1/node.path" \
-    io.github.raftns.namesrv.node.CdsTrainingRun "$1/native" "$1"/{1,2}.properties
+    "-Dtls.config.file=$1/tls.properties" io.github.raftns.namesrv.node.CdsTrainingRun "$1/native" "$1"/{1,2}.properties
   training=$!
   until (($(grep -c 'boot success' "$1/log") == 2)); do
-    kill -0 "$training" 2> /dev/null || wait "$training" || fail_recording $? "$1/log"
+    if ! kill -0 "$training" 2> /dev/null; then
+      wait "$training" || fail_recording $? "$1/log"
+      fail_recording 0 "$1/log"
+    fi
     sleep 0.2
   done
   run_recording_jvm "$1/ns.log" "${LIBRARY_FLAGS[@]}" "-XX:DumpLoadedClassList=$1/ns.list" -cp "@$1/ns.path" \
@@ -96,7 +99,8 @@ list_classes() {
 }
 
 # dump_classes PREFIX JVM_FLAG...: makes PREFIX.jsa from PREFIX.list and PREFIX.path. Java 17 crashes on a lambda for one
-# of picocli's Java 5 interfaces (JDK-8274944). Other releases crash on other lambdas (JDK-8356324), and get none.
+# of picocli's Java 5 interfaces (JDK-8274944). Other releases crash on other lambdas (JDK-8356324), so a dump that
+# fails is repeated without any lambdas.
 dump_classes() {
   local -a dump=("$1.log" "${@:2}" -Xshare:dump "-XX:SharedClassListFile=$1.kept" "-XX:SharedArchiveFile=$1.jsa"
     "-XX:ErrorFile=$1.crash" -XX:-CreateCoredumpOnCrash -cp "@$1.path")
@@ -109,10 +113,23 @@ dump_classes() {
   fi
 }
 
-# install_archive PREFIX ARCHIVE INPUTS: a JVM crashes on a partial archive, so none is found before it is on the disk.
+# install_archive PREFIX ARCHIVE INPUTS: ARCHIVE.of is written last, because a JVM crashes on a partial archive.
 install_archive() {
   rm -f "$2.of" && sync "$1.jsa" "$1.path" && mv -f "$1.jsa" "$2" && mv -f "$1.path" "$2.path" &&
-    printf '%s\n' "$3" > "$2.of"
+    describe_archive "$2" "$3" > "$2.of"
+}
+
+# remove_former_caches PLACE: if that is in the user's cache, links it to this installation, and removes the caches of
+# installations that are gone.
+remove_former_caches() {
+  local link
+  [[ $1 != "$RAFTNS_HOME"/lib && $1 != "$RAFTNS_HOME"/*/target ]] || return 0
+  ln -sfn "$RAFTNS_HOME" "$1/installation"
+  for link in "${1%/*}"/*/installation; do
+    if [[ -L $link && ! -e $link ]]; then
+      rm -rf "${link%/*}"
+    fi
+  done
 }
 
 # record_class_archives: records the archives unless they exist, and prints the path of the node's. It sets the shell's
@@ -132,8 +149,9 @@ record_class_archives() {
     home=$node_place/recording
     # shellcheck disable=SC2046 # one word a process
     trap '{ kill $(jobs -p) || true; wait; } 2> /dev/null; rm -rf "$home"' EXIT
-    # These configure the caller's node, and name its data, its peers, its log and its supervisor.
-    unset "${!RAFTNS_@}" NOTIFY_SOCKET JAVA_TOOL_OPTIONS JDK_JAVA_OPTIONS
+    remove_former_caches "$node_place"
+    # These configure the caller's node and ns, and name their data, peers, keys, log and supervisor.
+    unset "${!RAFTNS_@}" "${!NS_TLS@}" NS_CREDENTIALS NS_TOKEN_FILE NOTIFY_SOCKET JAVA_TOOL_OPTIONS JDK_JAVA_OPTIONS
     rm -rf "$home" && mkdir "$home" || exit
     write_class_path "$node_jars" "$home/node.path" && write_class_path "$classpath" "$home/ns.path" || exit
     list_classes "$home"
@@ -148,8 +166,10 @@ record_class_archives() {
 }
 
 # has_memory_for_recording HEAP LIMIT_MIB...: whether a recording fits under each limit beside a node with a full heap.
+# HEAP is empty if the JVM chooses it.
 has_memory_for_recording() {
   local limit
+  [[ -n $1 ]] || return 1
   for limit in "${@:2}"; do
     ((limit >= $(mebibytes "$1") + OUTSIDE_HEAP_MIB + RECORDING_MIB)) || return 1
   done
@@ -161,12 +181,13 @@ record_beside_node() {
   local -a limits
   [[ -n $lacks_archive && ${RAFTNS_RECORD_CLASSES:-} != never ]] || return 0
   (
-    local code=0 recording
+    local code=0 recording host_kib
     timeout "$RECORDING_DELAY_SECONDS" tail --pid="$1" -s 0.1 -f /dev/null || code=$?
     ((code == 124)) || exit 0
-    mapfile -t limits <<< "$(memory_limits /proc/self/cgroup /sys/fs/cgroup)"
-    if ! has_memory_for_recording "${heap_size:-1g}" ${limits[0]:+"${limits[@]}"}; then
-      die 'the memory limit leaves no room to record a class archive; run bin/record-classes for quicker starts'
+    read -r _ host_kib _ < /proc/meminfo
+    mapfile -t limits <<< "$(memory_limits /proc/self/cgroup /sys/fs/cgroup; echo $((host_kib / 1024)))"
+    if ! has_memory_for_recording "${heap_size:-}" "${limits[@]}"; then
+      die 'no class archive is recorded, because memory may be short; run bin/record-classes for quicker starts'
     fi
     RAFTNS_BUILD=never nice -n 19 bash "$RAFTNS_HOME/bin/record-classes" > /dev/null &
     recording=$!

@@ -23,6 +23,8 @@ class LaunchScriptIT {
         "RAFTNS_JAVA_OPTS=-XX:MaxRAMPercentage=50, -Xms32m",
         "RAFTNS_HEAP=2g RAFTNS_JAVA_OPTS=-Xms1g, -Xms1g -Xmx2g",
         "RAFTNS_HEAP=2g RAFTNS_JAVA_OPTS=-XX:InitialRAMPercentage=5, -Xmx2g",
+        "RAFTNS_HEAP=2g RAFTNS_JAVA_OPTS=-XX:+AlwaysPreTouch, -Xmx2g -Xms2g",
+        "RAFTNS_HEAP=2g JAVA_TOOL_OPTIONS=-Xms1g, -Xmx2g",
         "RAFTNS_HEAP=2g JAVA_OPT_EXT=-Xmn128m, -Xmn128m -Xmx2g"
     })
     void theHeapStartsSmallUnlessTheUserHasSizedIt(String variables, String flags) throws Exception {
@@ -32,12 +34,30 @@ class LaunchScriptIT {
     }
 
     @ParameterizedTest
-    @CsvSource({"1g, '', true", "1g, 2048, true", "512m, 1024, false", "1g, 8192 1536, false"})
+    @CsvSource({"1g, '', true", "1g, 2048, true", "512m, 1024, false", "1g, 8192 1536, false", "\"\", 8192, false"})
     void classesAreRecordedBesideANodeOnlyIfTheMemoryLimitLeavesRoom(String heap, String limits, boolean room)
             throws Exception {
         assertThat(run("source bin/lib/launch.sh; has_memory_for_recording " + heap + " " + limits
                         + " && echo true || echo false"))
                 .containsExactly(Boolean.toString(room));
+    }
+
+    @Test
+    void anArchiveThatWasCutShortIsNotUsed(@TempDir Path directory) throws Exception {
+        assertThat(run("source bin/lib/launch.sh; cd '" + directory + "'" + """
+                ; echo classes > new.jsa; echo jars > new.path; install_archive new classes.jsa inputs
+                was_recorded classes.jsa inputs && echo whole
+                was_recorded classes.jsa others || echo stale
+                echo cl > classes.jsa; was_recorded classes.jsa inputs || echo cut
+                """)).containsExactly("whole", "stale", "cut");
+    }
+
+    @Test
+    void aRecordingRemovesOnlyTheCachesOfInstallationsThatAreGone(@TempDir Path cache) throws Exception {
+        assertThat(run("source bin/lib/launch.sh; cd '" + cache + "'" + """
+                ; mkdir own gone kept other; ln -s /nonexistent gone/installation; ln -s / kept/installation
+                remove_former_caches "$PWD/own"; echo *
+                """)).containsExactly("kept other own");
     }
 
     @Test

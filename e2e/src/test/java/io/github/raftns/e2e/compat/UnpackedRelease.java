@@ -27,6 +27,7 @@ final class UnpackedRelease {
             "dirname",
             "flock",
             "grep",
+            "ln",
             "mkdir",
             "mktemp",
             "mv",
