@@ -21,7 +21,9 @@ import io.github.raftns.rpc.model.HostPort;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /**
@@ -36,7 +38,7 @@ public record FullRestart() implements Scenario {
     private static final String HEAP = "512m";
     private static final Duration LIMIT = Duration.ofMinutes(2);
 
-    private record Pair(String side, NameServers servers, ControlledGroup group, List<Figures> rounds) {}
+    private record Pair(String side, NameServers servers, ControlledGroup group) {}
 
     @Override
     public String name() {
@@ -50,42 +52,51 @@ public record FullRestart() implements Scenario {
 
     @Override
     public Rounds run(Setup setup) throws InterruptedException {
+        Map<String, List<Figures>> rounds = Map.of(Setup.STOCK, new ArrayList<>(), Setup.OURS, new ArrayList<>());
+        for (int round = 1; round <= setup.pace().rounds(); round++) {
+            Map<String, Double> withBoth = restartNewPairs(setup, true);
+            Map<String, Double> withMaster = restartNewPairs(setup, false);
+            for (String side : withBoth.keySet()) {
+                Figures figures = Figures.NONE
+                        .with(Figure.SEND_AFTER_BOTH, withBoth.get(side))
+                        .with(Figure.SEND_AFTER_MASTER, withMaster.get(side));
+                rounds.get(side).add(setup.show(side, round, figures));
+            }
+        }
+        return new Rounds(rounds.get(Setup.STOCK), rounds.get(Setup.OURS));
+    }
+
+    /**
+     * Returns the seconds of each side. A pair is restarted only once: if stock's controller leaves the master its epoch,
+     * the slave may find no point from which to copy the log, and never returns to the SyncStateSet.
+     */
+    private static Map<String, Double> restartNewPairs(Setup setup, boolean bothReturn) throws InterruptedException {
         Launcher launcher = setup.launcher().withSize(1);
-        List<Figures> stock = new ArrayList<>();
-        List<Figures> ours = new ArrayList<>();
         try (Resources resources = new Resources()) {
             List<Pair> pairs = new ArrayList<>();
             if (setup.withStock()) {
                 Server server = resources.add(launcher.stock(NAME, HEAP, true), Server::close);
-                pairs.add(deploy(Setup.STOCK, server.servers(), launcher, stock));
+                pairs.add(deploy(Setup.STOCK, server.servers(), launcher));
             }
             Server server = resources.add(launcher.raftns(NAME, HEAP, true), Server::close);
-            pairs.add(deploy(Setup.OURS, server.servers(), launcher, ours));
+            pairs.add(deploy(Setup.OURS, server.servers(), launcher));
             pairs.forEach(pair -> pair.group().awaitInSync());
-            for (int round = 1; round <= setup.pace().rounds(); round++) {
-                List<Figures> withBoth = new ArrayList<>();
-                for (Pair pair : pairs) {
-                    withBoth.add(Figures.NONE.with(Figure.SEND_AFTER_BOTH, restart(pair, true)));
-                }
-                for (int i = 0; i < pairs.size(); i++) {
-                    Pair pair = pairs.get(i);
-                    Figures figures = withBoth.get(i).with(Figure.SEND_AFTER_MASTER, restart(pair, false));
-                    pair.rounds().add(setup.show(pair.side(), round, figures));
-                }
+            Map<String, Double> seconds = new LinkedHashMap<>();
+            for (Pair pair : pairs) {
+                seconds.put(pair.side(), restart(pair, bothReturn));
             }
+            return seconds;
         }
-        return new Rounds(stock, ours);
     }
 
-    private static Pair deploy(String side, NameServers servers, Launcher launcher, List<Figures> rounds)
-            throws InterruptedException {
+    private static Pair deploy(String side, NameServers servers, Launcher launcher) throws InterruptedException {
         servers.awaitLeadingController();
         BrokerSpec spec =
                 BrokerSpec.master(launcher.stockVersion(), GROUP, ControlledGroup.joined(servers.addresses()));
-        return new Pair(side, servers, ControlledGroup.start(servers.lab(), spec, 2, servers.controllers()), rounds);
+        return new Pair(side, servers, ControlledGroup.start(servers.lab(), spec, 2, servers.controllers()));
     }
 
-    /** Returns the seconds from the start of the server until a message is acknowledged. Both brokers then run again. */
+    /** Returns the seconds from the start of the server until a message is acknowledged. */
     private static double restart(Pair pair, boolean bothReturn) throws InterruptedException {
         List<StockBroker> brokers = pair.group().brokers();
         StockBroker master = pair.group().masterIn(pair.group().awaitInSync());
@@ -104,13 +115,7 @@ public record FullRestart() implements Scenario {
             slave.process().restart();
         }
         awaitAcknowledgement(pair);
-        double seconds = (System.nanoTime() - begun) / 1e9;
-
-        if (!bothReturn) {
-            slave.process().restart();
-        }
-        slave.awaitReady();
-        return seconds;
+        return (System.nanoTime() - begun) / 1e9;
     }
 
     /** Reads the route before each attempt, so that no client's poll adds to the time. */
