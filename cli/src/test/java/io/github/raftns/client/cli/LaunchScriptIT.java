@@ -49,7 +49,8 @@ class LaunchScriptIT {
                 was_recorded classes.jsa inputs && echo whole
                 was_recorded classes.jsa others || echo stale
                 echo cl > classes.jsa; was_recorded classes.jsa inputs || echo cut
-                """)).containsExactly("whole", "stale", "cut");
+                """))
+                .containsExactly("whole", "stale", "cut");
     }
 
     @Test
