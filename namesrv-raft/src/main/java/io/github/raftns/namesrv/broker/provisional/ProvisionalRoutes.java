@@ -185,6 +185,7 @@ public final class ProvisionalRoutes {
                                 && committed.replicaByAddress(broker.name(), broker.address()) == null,
                         StockTiming.REPLY_TIMEOUT);
         if (nowWithoutLeader) {
+            withoutLeader = true; // before the copy shows; a registration that comes meanwhile waits for this thread
             countedUntilNanos = ports.clock().nanoTime();
             timeWithLeader = Duration.ZERO;
             compared = committed;

@@ -15,6 +15,7 @@ import io.github.raftns.rpc.model.Epoch;
 import io.github.raftns.rpc.model.TopicName;
 import io.github.raftns.rpc.testing.ManualTime;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -30,9 +31,10 @@ class ProvisionalRoutesTest {
     private final InMemoryLog log = new InMemoryLog();
     private final BrokerContacts contacts = new BrokerContacts(time, log.views()::view);
     private final ProvisionalRoutes routes = new ProvisionalRoutes(
-            new ProvisionalRoutes.Ports(log.views(), log::snapshot, () -> {}, contacts, time, time, time),
+            new ProvisionalRoutes.Ports(log.views(), log::snapshot, this::routesChanged, contacts, time, time, time),
             Duration.ofMinutes(2),
             Long.MAX_VALUE);
+    private final List<Boolean> tookBrokersAtEachChange = new ArrayList<>();
     private boolean withoutLeader = true;
     private boolean inContact;
     private long contactMillis = time.millis();
@@ -42,6 +44,15 @@ class ProvisionalRoutesTest {
         commit(OLD);
         routes.start(() -> withoutLeader, () -> inContact ? 0 : time.millis() - contactMillis);
         pass(1);
+    }
+
+    private void routesChanged() {
+        tookBrokersAtEachChange.add(routes.takesBrokers());
+    }
+
+    @Test
+    void noRegistrationWaitsForALeaderOnceTheCopyShows() {
+        assertThat(tookBrokersAtEachChange).containsExactly(true);
     }
 
     @Test
