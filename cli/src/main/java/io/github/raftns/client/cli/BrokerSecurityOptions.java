@@ -4,11 +4,16 @@ import io.github.raftns.client.node.BrokerConnector;
 import io.github.raftns.rpc.tls.TlsOptions;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Collections;
+import java.util.List;
 import java.util.Optional;
 import picocli.CommandLine.Option;
 
 /** Holds the options by which {@code ns} uses TLS and signs towards brokers. Those for the nodes never apply there. */
 final class BrokerSecurityOptions {
+    /** A broker that changes a topic first registers it, and waits 24 s for a NameServer that hangs. */
+    private static final Duration PATIENT_TIMEOUT_MIN = Duration.ofSeconds(30);
+
     @Option(
             names = "--broker-credentials",
             paramLabel = "FILE",
@@ -35,6 +40,11 @@ final class BrokerSecurityOptions {
     private boolean unverified;
 
     BrokerSecurityOptions() {}
+
+    /** Returns one for a command that changes a broker, or reads its whole tables. */
+    BrokerConnector patientConnector(Duration timeout) throws CliFailure {
+        return connector(Collections.max(List.of(timeout, PATIENT_TIMEOUT_MIN)));
+    }
 
     BrokerConnector connector(Duration timeout) throws CliFailure {
         if (certificate.isPresent() != key.isPresent()) {

@@ -10,8 +10,8 @@ import io.github.raftns.rpc.model.EncodedBody;
 import io.github.raftns.rpc.model.Printable;
 import java.io.IOException;
 import java.io.PrintWriter;
-import java.io.StringWriter;
 import java.io.UncheckedIOException;
+import java.io.Writer;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.regex.Pattern;
@@ -29,14 +29,38 @@ final class Json {
         void to(JsonGenerator json) throws IOException;
     }
 
+    /** Prints the document while it is being written, so it need not fit the heap. */
     static void print(PrintWriter out, Writing writing) {
-        StringWriter text = new StringWriter();
-        try (JsonGenerator json = FACTORY.createGenerator(text)) {
+        try (JsonGenerator json = FACTORY.createGenerator(new PrintableWriter(out))) {
             writing.to(json);
         } catch (IOException impossible) {
-            throw new UncheckedIOException("writing JSON to memory failed", impossible);
+            throw new UncheckedIOException("the JSON is malformed, since a PrintWriter never fails", impossible);
         }
-        out.println(printable(text.toString()));
+        out.println();
+    }
+
+    /** Escapes what would steer a terminal. It leaves the output open. */
+    private static final class PrintableWriter extends Writer {
+        private final PrintWriter out;
+
+        PrintableWriter(PrintWriter out) {
+            this.out = out;
+        }
+
+        @Override
+        public void write(char[] text, int from, int length) {
+            out.write(printable(new String(text, from, length)));
+        }
+
+        @Override
+        public void flush() {
+            out.flush();
+        }
+
+        @Override
+        public void close() {
+            flush();
+        }
     }
 
     /** Prints the reply to a native request, in the form that the HTTP port gives it. */

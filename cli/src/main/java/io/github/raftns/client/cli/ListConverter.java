@@ -1,5 +1,7 @@
 package io.github.raftns.client.cli;
 
+import io.github.raftns.client.topics.DeliverySetting;
+import io.github.raftns.client.topics.Remainder;
 import io.github.raftns.rpc.model.HostPort;
 import io.github.raftns.rpc.model.KvNamespace;
 import io.github.raftns.rpc.model.ListText;
@@ -46,6 +48,18 @@ abstract class ListConverter<T> implements ITypeConverter<List<T>> {
     static final class Namespaces extends ListConverter<KvNamespace> {
         Namespaces() {
             super(KvNamespace::new);
+        }
+    }
+
+    static final class DeliverySettings extends ListConverter<DeliverySetting> {
+        DeliverySettings() {
+            super(key -> Converters.oneOf(key, DeliverySetting.values()));
+        }
+    }
+
+    static final class RemainderKinds extends ListConverter<Remainder.Kind> {
+        RemainderKinds() {
+            super(name -> Converters.oneOf(name, Remainder.Kind.values()));
         }
     }
 

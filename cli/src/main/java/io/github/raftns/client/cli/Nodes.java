@@ -4,6 +4,8 @@ import io.github.raftns.client.node.CallFailed;
 import io.github.raftns.client.node.NodeConnection;
 import io.github.raftns.client.node.NodeConnector;
 import io.github.raftns.client.node.NodeHttp;
+import io.github.raftns.client.topics.NameServers;
+import io.github.raftns.client.topics.Progress;
 import io.github.raftns.rpc.model.HostPort;
 import io.github.raftns.rpc.time.Futures;
 import java.time.Duration;
@@ -54,8 +56,18 @@ final class Nodes implements AutoCloseable {
         }
     }
 
-    NodeConnector connector() {
-        return client;
+    /** Returns what reads routes from the first of these servers that answers. */
+    NameServers nameServers(List<HostPort> addresses) {
+        return new NameServers(
+                client,
+                addresses,
+                failures -> NodeFailure.describe(failures.entrySet().stream()
+                        .map(failure -> NodeFailure.of(new Answer<>(failure.getKey(), null, failure.getValue())))
+                        .toList()));
+    }
+
+    Progress progress(NsMain ns) {
+        return new Progress(this::nanoTime, this::pause, ns::note);
     }
 
     NodeHttp http() {

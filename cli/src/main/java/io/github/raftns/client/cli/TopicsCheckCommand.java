@@ -1,116 +1,115 @@
 package io.github.raftns.client.cli;
 
-import com.fasterxml.jackson.core.JsonGenerator;
+import io.github.raftns.client.node.BrokerConnector;
+import io.github.raftns.client.topics.NameServers;
 import io.github.raftns.client.topics.Placement;
+import io.github.raftns.client.topics.SettingsComparison;
 import io.github.raftns.client.topics.TopicSelection;
-import io.github.raftns.rpc.inspect.TopicSpread;
+import io.github.raftns.rpc.message.RouteGroup;
 import io.github.raftns.rpc.model.BrokerName;
-import java.io.IOException;
-import java.util.LinkedHashMap;
+import io.github.raftns.rpc.model.ClusterName;
+import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.stream.Collectors;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
 import picocli.CommandLine.ParentCommand;
 
 /** Implements {@code ns topics check}. */
 @Command(
         name = "check",
         description = {
-            "Lists the masters that lack topics of their cluster. It reads only routes, also those of stock NameServers.",
-            "Exits with 1 when one does."
+            "Lists the masters that lack topics of their cluster, also under stock NameServers.",
+            "If it can ask the masters, it also lists the settings that decide delivery and differ among them.",
+            "Exits with 1 when a master lacks a topic."
         },
-        footer = {"  ns topics check", "  ns topics check --exclude audit --json"})
+        footer = {
+            "  ns topics check",
+            "  ns topics check --broker broker-c --all",
+            "  ns topics check --exclude audit --json"
+        })
 final class TopicsCheckCommand implements Callable<Integer> {
     @ParentCommand
     private TopicsCommand parent;
 
+    @Option(names = "--cluster", paramLabel = "NAME", description = "Check only the masters of this cluster.")
+    private Optional<String> cluster = Optional.empty();
+
+    @Option(names = "--broker", paramLabel = "NAME", description = "Check only this master.")
+    private Optional<BrokerName> broker = Optional.empty();
+
+    @Option(names = "--all", description = "Print a row for each missing topic, and all commands.")
+    private boolean all;
+
     @Mixin
     private TopicsCommand.Selection options;
+
+    @Mixin
+    private BrokerSecurityOptions security;
 
     TopicsCheckCommand() {}
 
     @Override
     public Integer call() throws CliFailure {
         NsMain ns = parent.ns();
-        Placement placement;
-        try (Nodes nodes = ns.connect()) {
-            placement = Placement.read(parent.nameServers(nodes));
-        }
         TopicSelection selection = options.selection();
-        selection.requireKnown("the cluster", placement.topics(), Set.of());
-        List<Placement.Missing> missing = placement.missing(selection::contains);
-        List<String> commands = commands(missing, selection);
-        if (ns.json()) {
-            Json.print(ns.out(), json -> write(json, missing, commands));
-        } else if (missing.isEmpty()) {
-            ns.print(
-                    placement.masters().isEmpty()
-                            ? "No master is registered."
-                            : "Every master has the topics of its cluster.");
-        } else {
-            print(ns, missing, commands);
-        }
-        return missing.isEmpty() ? 0 : 1;
-    }
-
-    /** The commands keep to the selection. */
-    private static List<String> commands(List<Placement.Missing> missing, TopicSelection selection) {
-        String excluded = selection.excluded().stream()
-                .map(topic -> TopicSpread.option("exclude", topic.value()))
-                .collect(Collectors.joining());
-        Map<String, String> named = new LinkedHashMap<>();
-        for (Placement.Missing each : missing) {
-            each.source()
-                    .ifPresent(source -> named.merge(
-                            TopicSpread.command(source, each.broker()),
-                            selection.named().isEmpty()
-                                    ? ""
-                                    : TopicSpread.option("topic", each.topic().value()),
-                            String::concat));
-        }
-        return named.entrySet().stream()
-                .map(command -> command.getKey() + command.getValue() + excluded)
-                .toList();
-    }
-
-    private static void print(NsMain ns, List<Placement.Missing> missing, List<String> commands) {
-        Table table = new Table("CLUSTER", "BROKER", "TOPIC", "STATE");
-        missing.forEach(each -> table.row(
-                each.cluster(),
-                each.broker(),
-                each.topic(),
-                state(each) + (each.source().isEmpty() ? "; no master of its cluster has it now" : "")));
-        table.printTo(ns.out());
-        if (!commands.isEmpty()) {
-            ns.print(
-                    "Leave out with --exclude what is ordered or placed on purpose. To see what would be copied, run:");
-            commands.forEach(command -> ns.print("  " + command));
+        try (BrokerConnector brokers = security.connector(ns.timeout());
+                Nodes nodes = ns.connect()) {
+            NameServers servers = parent.nameServers(nodes);
+            Placement placement = Placement.read(servers, nodes.progress(ns));
+            selection.requireKnown("the cluster", placement.topics(), Set.of());
+            List<RouteGroup> chosen = choose(placement, servers);
+            List<RouteGroup> masters =
+                    chosen.stream().filter(RouteGroup::hasMaster).toList();
+            Set<ClusterName> clusters =
+                    masters.stream().map(RouteGroup::cluster).collect(Collectors.toSet());
+            SettingsComparison settings = SettingsComparison.read(
+                    brokers,
+                    placement.groups().stream()
+                            .filter(group -> group.hasMaster() && clusters.contains(group.cluster()))
+                            .toList(),
+                    options.ignoredSettings());
+            CheckPrinter printer = new CheckPrinter(ns, placement, selection, masters, settings);
+            printer.print(all, withoutMaster(chosen, servers));
+            return printer.hasMissingTopics() ? 1 : 0;
         }
     }
 
-    private static String state(Placement.Missing missing) {
-        return missing.unfinished() ? "unfinished" : "missing";
+    private List<RouteGroup> choose(Placement placement, NameServers servers) throws CliFailure {
+        List<RouteGroup> chosen = new ArrayList<>(placement.groups());
+        if (cluster.isPresent()) {
+            List<String> known = chosen.stream()
+                    .map(group -> group.cluster().value())
+                    .distinct()
+                    .toList();
+            if (!known.contains(cluster.get())) {
+                throw new CliFailure("no cluster '" + cluster.get() + "' is in the routes; correct --cluster"
+                        + Suggestions.question(cluster.get(), known));
+            }
+            chosen.removeIf(group -> !group.cluster().value().equals(cluster.get()));
+        }
+        if (broker.isPresent()) {
+            RouteGroup named = placement.master(broker.get(), servers);
+            if (!chosen.contains(named)) {
+                throw new CliFailure(named.name() + " is in the cluster " + named.cluster() + "; leave --cluster out");
+            }
+            return List.of(named);
+        }
+        return chosen;
     }
 
-    private static void write(JsonGenerator json, List<Placement.Missing> missing, List<String> commands)
-            throws IOException {
-        json.writeStartObject();
-        json.writeArrayFieldStart("missing");
-        for (Placement.Missing each : missing) {
-            json.writeStartObject();
-            json.writeStringField("cluster", each.cluster().value());
-            json.writeStringField("broker", each.broker().value());
-            json.writeStringField("topic", each.topic().value());
-            json.writeStringField("state", state(each));
-            json.writeStringField("source", each.source().map(BrokerName::value).orElse(null));
-            json.writeEndObject();
+    /** A failover group without a master may be in no route at all. */
+    private List<String> withoutMaster(List<RouteGroup> chosen, NameServers servers) {
+        List<String> lines = new ArrayList<>(broker.isPresent() ? List.of() : servers.failoverProblems());
+        for (RouteGroup group : chosen) {
+            if (!group.hasMaster() && lines.stream().noneMatch(line -> line.startsWith(group.name() + " "))) {
+                lines.add(group.name() + " has no master, so it is not checked");
+            }
         }
-        json.writeEndArray();
-        Json.texts(json, "commands", commands);
-        json.writeEndObject();
+        return lines;
     }
 }

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonToken;
 import io.github.raftns.client.node.NodeConnection;
+import io.github.raftns.client.topics.DeliverySetting;
 import io.github.raftns.client.topics.NameServers;
 import io.github.raftns.client.topics.TopicSelection;
 import io.github.raftns.rpc.model.EncodedBody;
@@ -32,13 +33,24 @@ final class TopicsCommand implements Callable<Integer> {
     @ParentCommand
     private NsMain ns;
 
-    /** Holds the options that choose topics. */
+    /** Holds the options that choose topics and settings. */
     static final class Selection {
         @Option(names = "--topic", paramLabel = "TOPIC", split = ",", description = "Take only these topics.")
         private List<TopicName> named = new ArrayList<>();
 
         @Option(names = "--exclude", paramLabel = "TOPIC", split = ",", description = "Leave these topics out.")
         private List<TopicName> excluded = new ArrayList<>();
+
+        @Option(
+                names = "--ignore-setting",
+                paramLabel = "KEY",
+                converter = ListConverter.DeliverySettings.class,
+                description = "Accept that the brokers differ in these settings.")
+        private List<DeliverySetting> ignoredSettings = new ArrayList<>();
+
+        Set<DeliverySetting> ignoredSettings() {
+            return Set.copyOf(ignoredSettings);
+        }
 
         TopicSelection selection() {
             return new TopicSelection(new TreeSet<>(named), new TreeSet<>(excluded));
@@ -61,12 +73,7 @@ final class TopicsCommand implements Callable<Integer> {
                         .toList());
         Set<HostPort> all = new LinkedHashSet<>(survey.present().isEmpty() ? List.of() : survey.leaderFirst());
         all.addAll(ns.addresses());
-        return new NameServers(
-                nodes.connector(),
-                List.copyOf(all),
-                failures -> NodeFailure.describe(failures.entrySet().stream()
-                        .map(failure -> NodeFailure.of(new Answer<>(failure.getKey(), null, failure.getValue())))
-                        .toList()));
+        return nodes.nameServers(List.copyOf(all));
     }
 
     @Override

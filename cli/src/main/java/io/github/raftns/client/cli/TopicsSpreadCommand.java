@@ -1,15 +1,17 @@
 package io.github.raftns.client.cli;
 
 import io.github.raftns.client.node.BrokerConnector;
-import io.github.raftns.client.topics.Progress;
+import io.github.raftns.client.topics.Phrases;
 import io.github.raftns.client.topics.Spread;
 import io.github.raftns.client.topics.SpreadPlan;
-import io.github.raftns.client.topics.TopicSelection;
+import io.github.raftns.client.topics.SpreadRequest;
+import io.github.raftns.client.topics.SpreadResult;
 import io.github.raftns.rpc.model.BrokerName;
-import io.github.raftns.rpc.model.TopicName;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -23,14 +25,14 @@ import picocli.CommandLine.Spec;
 @Command(
         name = "spread",
         description = {
-            "Copies the topics and groups of one master to another, so that no consumer skips a message.",
+            "Copies the topics and groups of one master to others, so that no consumer skips a message.",
             "It prints the plan, and with --apply carries it out. Run it again to finish an interrupted run.",
-            "--topic also copies a topic that is ordered, deleted, placed on purpose or forbidden to a group.",
-            "Exits with 1 when a step fails, a topic is changed meanwhile, or one of --topic cannot be copied."
+            "--topic also copies a topic that is ordered, closed, deleted, placed on purpose or forbidden to a group.",
+            "Exits with 1 when a target could not deliver, or anything is left; the last lines say what to do."
         },
         footer = {
             "  ns topics spread --from broker-a --to broker-c",
-            "  ns topics spread --from broker-a --to broker-c --exclude payments --apply"
+            "  ns topics spread --from broker-a --to broker-c,broker-d --exclude payments --apply"
         })
 final class TopicsSpreadCommand implements Callable<Integer> {
     /** By default, a consumer polls its routes every 30 s and rebalances every 20 s. */
@@ -49,8 +51,12 @@ final class TopicsSpreadCommand implements Callable<Integer> {
             description = "The broker name that has the topics.")
     private BrokerName from;
 
-    @Option(names = "--to", paramLabel = "NAME", required = true, description = "The broker name that gets them.")
-    private BrokerName to;
+    @Option(
+            names = "--to",
+            paramLabel = "NAME",
+            required = true,
+            description = "The broker names that get them, separated by commas.")
+    private List<BrokerName> to;
 
     @Option(names = "--apply", description = "Carry the plan out.")
     private boolean apply;
@@ -63,6 +69,16 @@ final class TopicsSpreadCommand implements Callable<Integer> {
             description = "How long consumers get to find the new queues. Default: ${DEFAULT-VALUE}")
     private Duration wait;
 
+    @Option(
+            names = "--exclude-group",
+            paramLabel = "GROUP",
+            converter = ListConverter.Words.class,
+            description = "Leave these groups out. They may then skip or never read the messages of the targets.")
+    private List<String> excludedGroups = new ArrayList<>();
+
+    @Option(names = "--ignore-outer-addresses", description = "Go on although a target has no outer address.")
+    private boolean ignoresOuterAddresses;
+
     @Mixin
     private TopicsCommand.Selection options;
 
@@ -73,31 +89,41 @@ final class TopicsSpreadCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws CliFailure {
-        if (from.equals(to)) {
+        if (to.contains(from)) {
             throw new ParameterException(spec.commandLine(), "--from and --to are both " + from);
         }
         NsMain ns = parent.ns();
-        TopicSelection selection = options.selection();
-        try (BrokerConnector brokers = security.connector(ns.timeout());
+        SpreadRequest request = new SpreadRequest(
+                from,
+                to,
+                options.selection(),
+                Set.copyOf(excludedGroups),
+                options.ignoredSettings(),
+                ignoresOuterAddresses);
+        try (BrokerConnector brokers = security.patientConnector(ns.timeout());
                 Nodes nodes = ns.connect()) {
-            Spread spread = new Spread(parent.nameServers(nodes), brokers, from, to, selection);
-            SpreadPlan plan = spread.plan();
-            SpreadPrinter printer = new SpreadPrinter(ns, from, to, plan);
-            printer.printPlan();
+            Spread spread = new Spread(parent.nameServers(nodes), brokers, request, nodes.progress(ns));
+            List<SpreadPlan> plans = spread.plans();
+            SpreadPrinter printer = new SpreadPrinter(ns, request, plans);
+            printer.printPlans();
             if (wait.compareTo(USUAL_CONSUMER_DELAY) <= 0
-                    && !plan.topicsToOpen().isEmpty()) {
+                    && plans.stream().anyMatch(plan -> !plan.topicsToOpen().isEmpty())) {
                 ns.note("warning: consumers with RocketMQ's default settings need a --wait of 60s");
             }
-            Map<TopicName, Spread.Outcome> outcomes =
-                    apply ? spread.apply(wait, new Progress(nodes::nanoTime, nodes::pause, ns::note)) : Map.of();
-            printer.printResult(apply, outcomes);
-            List<SpreadPlan.Entry> refused = plan.topics().stream()
-                    .filter(entry -> entry.action() == SpreadPlan.Action.SKIP
-                            && selection.named().contains(entry.topic()))
-                    .toList();
-            refused.forEach(entry -> ns.note(entry.topic() + " cannot be copied, because "
-                    + entry.reason().orElseThrow().text()));
-            return refused.isEmpty() && !outcomes.containsValue(Spread.Outcome.CHANGED) ? 0 : 1;
+            printer.printWarnings();
+            return printer.printResults(apply && !printer.hasObstacles() ? apply(ns, spread) : Map.of()) ? 0 : 1;
+        }
+    }
+
+    private Map<BrokerName, SpreadResult> apply(NsMain ns, Spread spread) {
+        InterruptNotice notice = new InterruptNotice(
+                ns,
+                "Unopened copies stay read-only on "
+                        + Phrases.some(
+                                spread.plans().stream().map(SpreadPlan::target).toList())
+                        + ", and get no messages; to finish, run this command again");
+        try (notice) {
+            return spread.apply(wait);
         }
     }
 }

@@ -16,8 +16,6 @@ import io.github.raftns.rpc.time.SystemTime;
 import io.github.raftns.rpc.tls.ClientTls;
 import io.github.raftns.rpc.transport.EventLoops;
 import java.time.Duration;
-import java.util.Collections;
-import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
@@ -29,9 +27,6 @@ import java.util.concurrent.CompletionException;
  * the other. Its futures fail only with {@link CallFailed}, whose message says what to do. Any thread.
  */
 public final class BrokerConnector implements AutoCloseable {
-    /** A broker that changes a topic first registers it, and waits 24 s for a NameServer that hangs. */
-    private static final Duration REQUEST_TIMEOUT_MIN = Duration.ofSeconds(30);
-
     /** A broker sends all its consumer offsets in one reply. */
     private static final int FRAME_BYTES_MAX = 64 << 20;
 
@@ -49,7 +44,7 @@ public final class BrokerConnector implements AutoCloseable {
     }
 
     public BrokerConnector(Duration timeout, Optional<ClientTls> tls, Optional<Credentials> credentials) {
-        this.timeout = Collections.max(List.of(timeout, REQUEST_TIMEOUT_MIN));
+        this.timeout = timeout;
         this.encrypted = tls.isPresent();
         this.credentials = credentials;
         RequestSigner signer = credentials.map(RequestSigner::stock).orElse(RequestSigner.NONE);
@@ -110,7 +105,7 @@ public final class BrokerConnector implements AutoCloseable {
                 .orElse("")
                 .strip();
         return new CallFailed(
-                CallFailed.Kind.REJECTED,
+                response.code() == ResponseCode.SYSTEM_BUSY ? CallFailed.Kind.UNAVAILABLE : CallFailed.Kind.REJECTED,
                 "it answers code " + response.code() + ", " + Printable.quoted(remark)
                         + "; its broker.log may say more",
                 null);

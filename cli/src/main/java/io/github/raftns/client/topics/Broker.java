@@ -3,7 +3,9 @@ package io.github.raftns.client.topics;
 import io.github.raftns.client.json.JsonObject;
 import io.github.raftns.client.node.BrokerConnector;
 import io.github.raftns.rpc.message.IncomingResponse;
+import io.github.raftns.rpc.message.RouteGroup;
 import io.github.raftns.rpc.model.BrokerAddress;
+import io.github.raftns.rpc.model.BrokerId;
 import io.github.raftns.rpc.model.BrokerName;
 import io.github.raftns.rpc.model.Names;
 import io.github.raftns.rpc.model.TopicName;
@@ -11,21 +13,17 @@ import java.nio.charset.StandardCharsets;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.Supplier;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
-import java.util.stream.IntStream;
 
 /** Reads and writes the topics, groups and offsets of one master or slave, of RocketMQ 4.7 to 5.5. */
 final class Broker {
-    private static final Pattern SYSTEM_GROUP = Pattern.compile(
-            "CID_RMQ_SYS_.*|CID_ONSAPI_(PERMISSION|OWNER|PULL)|CID_ONS-HTTP-PROXY|TOOLS_CONSUMER|FILTERSRV_CONSUMER|SELF_TEST_C_GROUP");
-
     /** A consumer's report is no JSON, since it has objects as keys. */
     private static final Pattern ORDERLY = Pattern.compile("\"PROP_CONSUMEORDERLY\"\\s*:\\s*\"?true");
 
@@ -39,8 +37,12 @@ final class Broker {
     /** Names one queue of a subscription. */
     record Queue(Subscription subscription, int id) {}
 
-    /** Describes one connected push consumer, and the topics of its group. */
-    record PushConsumer(String group, String clientId, Set<String> topics) {}
+    /** Describes the connected consumers of a group, and names one of them. */
+    record Members(String group, String clientId, boolean isPush, boolean isBroadcasting, Set<String> topics) {}
+
+    static Broker masterOf(BrokerConnector connector, RouteGroup group) {
+        return new Broker(connector, group.name(), group.addresses().get(BrokerId.MASTER));
+    }
 
     Broker(BrokerConnector connector, BrokerName name, BrokerAddress address) {
         this.name = name;
@@ -48,17 +50,25 @@ final class Broker {
         this.channel = new BrokerChannel(connector, name, address);
     }
 
-    /** Routes lag, so their address may lead to a former master or to another broker. */
-    void requireMaster() {
+    /** Returns what waits for its settings, so that many brokers can be asked at once. */
+    Supplier<BrokerSettings> askForSettings() {
+        Supplier<IncomingResponse> reply = channel.begin(BrokerRequest.GET_BROKER_CONFIG);
+        return () -> BrokerSettings.parse(text(reply.get()));
+    }
 
-        List<String> config = text(channel.ask(BrokerRequest.GET_BROKER_CONFIG, "", Map.of()))
-                .lines()
-                .map(String::strip)
-                .toList();
-        if (!config.contains("brokerName=" + name) || config.contains("brokerRole=SLAVE")) {
+    /** Returns its settings. Routes lag, so their address may lead to a former master or to another broker. */
+    BrokerSettings requireMaster() {
+        BrokerSettings settings = askForSettings().get();
+        if (!settings.get("brokerName").equals(Optional.of(name.value()))
+                || settings.get("brokerRole").equals(Optional.of("SLAVE"))) {
             throw new TopicsFailure("the broker at " + address + " is not the master of " + name
                     + "; wait until the routes show the right one");
         }
+        return settings;
+    }
+
+    MessageStore store() {
+        return new MessageStore(channel);
     }
 
     /** Fails if the process has ended. It also keeps the connection from being closed as idle. */
@@ -79,8 +89,8 @@ final class Broker {
         return topics;
     }
 
-    boolean has(TopicName topic) {
-        return channel.ask(BrokerRequest.GET_TOPIC_STATS_INFO, topic.value(), Map.of("topic", topic))
+    boolean has(String topic) {
+        return channel.ask(BrokerRequest.GET_TOPIC_STATS_INFO, topic, Map.of("topic", topic))
                 .isSuccess();
     }
 
@@ -109,18 +119,6 @@ final class Broker {
         channel.ask(BrokerRequest.DELETE_TOPIC_IN_BROKER, topic.value(), Map.of("topic", topic));
     }
 
-    /** Returns the offset of the queue's next message. */
-    long endOf(String topic, int queue) {
-        return Long.parseLong(channel.ask(BrokerRequest.GET_MAX_OFFSET, topic, Map.of("topic", topic, "queueId", queue))
-                .extFields()
-                .get("offset"));
-    }
-
-    boolean hasNeverHeldAMessage(TopicName topic, TopicSettings settings) {
-        return IntStream.range(0, Math.max(settings.readQueues(), settings.writeQueues()))
-                .allMatch(queue -> endOf(topic.value(), queue) <= 0);
-    }
-
     ConsumerState consumers() {
         SortedMap<String, JsonObject> groups = new TreeMap<>();
         Set<Subscription> forbidden = new HashSet<>();
@@ -134,24 +132,22 @@ final class Broker {
                             .filter(topic -> topics.number(topic) > 0)
                             .forEach(topic -> forbidden.add(new Subscription(topic, group))));
         }
-        groups.keySet().removeIf(SYSTEM_GROUP.asMatchPredicate());
-        // Brokers before 4.9.1 never answer a request that they do not know.
-        return new ConsumerState(
-                groups, forbidden, offsets(), isVersion5 ? Optional.of(requestModes()) : Optional.empty());
-    }
-
-    /** Leaves out the keys {@code topic@group@broadcast}, which only RocketMQ's proxy reads. */
-    private Map<Subscription, JsonObject> offsets() {
+        groups.keySet().removeIf(ConsumerState::isSystemGroup);
         Map<Subscription, JsonObject> offsets = new HashMap<>();
+        Set<Subscription> broadcasts = new HashSet<>();
         channel.json(channel.ask(BrokerRequest.GET_ALL_CONSUMER_OFFSET, "", Map.of()))
                 .table("offsetTable")
                 .forEach((key, queues) -> {
                     String[] parts = key.split("@", -1);
                     if (parts.length == 2) {
                         offsets.put(new Subscription(parts[0], parts[1]), queues);
+                    } else if (parts.length == 3 && parts[2].equals("broadcast")) {
+                        broadcasts.add(new Subscription(parts[0], parts[1]));
                     }
                 });
-        return offsets;
+        // Brokers before 4.9.1 never answer a request that they do not know.
+        return new ConsumerState(
+                groups, forbidden, offsets, broadcasts, isVersion5 ? Optional.of(requestModes()) : Optional.empty());
     }
 
     private Map<Subscription, JsonObject> requestModes() {
@@ -165,7 +161,7 @@ final class Broker {
         return modes;
     }
 
-    void createGroup(String group, JsonObject settings) {
+    void writeGroup(String group, JsonObject settings) {
         channel.ask(
                 BrokerRequest.UPDATE_AND_CREATE_SUBSCRIPTIONGROUP,
                 group,
@@ -185,10 +181,10 @@ final class Broker {
     }
 
     /** A broker can lose one of two first offsets of a subscription that it gets at once, so read them back. */
-    void storeOffsetZero(Collection<Queue> queues) {
+    void storeOffsets(Map<Queue, Long> offsets) {
         channel.askAll(
                 BrokerRequest.UPDATE_CONSUMER_OFFSET,
-                queues,
+                offsets.keySet(),
                 queue -> Map.of(
                         "consumerGroup",
                         queue.subscription().group(),
@@ -197,24 +193,56 @@ final class Broker {
                         "queueId",
                         queue.id(),
                         "commitOffset",
-                        0));
+                        offsets.get(queue)),
+                (queue, reply) -> {});
     }
 
-    Optional<PushConsumer> pushConsumerOf(String group) {
-        IncomingResponse reply =
-                channel.ask(BrokerRequest.GET_CONSUMER_CONNECTION_LIST, group, Map.of("consumerGroup", group));
-        JsonObject members = reply.isSuccess() ? channel.json(reply) : JsonObject.EMPTY;
-        return members.list("connectionSet").stream()
-                .findFirst()
-                .filter(member -> !members.text("consumeType").equals("CONSUME_ACTIVELY"))
-                .map(member -> new PushConsumer(
-                        group,
-                        member.text("clientId"),
-                        members.table("subscriptionTable").keySet()));
+    /** Returns those of the queues in which the group has an offset above 0 by now. */
+    Set<Queue> begunAmong(Collection<Queue> queues) {
+        Set<Queue> begun = new HashSet<>();
+        channel.askAll(
+                BrokerRequest.QUERY_CONSUMER_OFFSET,
+                queues,
+                queue -> Map.of(
+                        "consumerGroup",
+                        queue.subscription().group(),
+                        "topic",
+                        queue.subscription().topic(),
+                        "queueId",
+                        queue.id()),
+                (queue, reply) -> {
+                    if (reply.isSuccess() && Long.parseLong(reply.extFields().get("offset")) > 0) {
+                        begun.add(queue);
+                    }
+                });
+        return begun;
+    }
+
+    /** Returns the consumers of those of the groups that have a connected one. */
+    SortedMap<String, Members> membersOf(Collection<String> groups) {
+        SortedMap<String, Members> connected = new TreeMap<>();
+        channel.askAll(
+                BrokerRequest.GET_CONSUMER_CONNECTION_LIST,
+                groups,
+                group -> Map.of("consumerGroup", group),
+                (group, reply) -> {
+                    JsonObject members = reply.isSuccess() ? channel.json(reply) : JsonObject.EMPTY;
+                    members.list("connectionSet").stream()
+                            .findFirst()
+                            .ifPresent(member -> connected.put(
+                                    group,
+                                    new Members(
+                                            group,
+                                            member.text("clientId"),
+                                            !members.text("consumeType").equals("CONSUME_ACTIVELY"),
+                                            members.text("messageModel").equals("BROADCASTING"),
+                                            members.table("subscriptionTable").keySet())));
+                });
+        return connected;
     }
 
     /** Returns empty if the consumer does not answer. */
-    Optional<Boolean> consumesInOrder(PushConsumer consumer) {
+    Optional<Boolean> consumesInOrder(Members consumer) {
         return Optional.of(channel.ask(
                         BrokerRequest.GET_CONSUMER_RUNNING_INFO,
                         consumer.group(),

@@ -18,12 +18,14 @@ import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.BiConsumer;
 import java.util.function.Function;
+import java.util.function.Supplier;
 
 /** Sends requests to one process of a broker, and waits for the replies. A failure names the broker and the request. */
 final class BrokerChannel {
-    /** A broker starts again with its first page whenever its table changes. */
-    private static final int RESTARTS_MAX = 20;
+    /** A broker starts again with its first page whenever its table changes, as it does for each new consumer group. */
+    private static final int RESTARTS_MAX = 1;
 
     private final String broker;
     private final BrokerConnector.Connection connection;
@@ -47,24 +49,39 @@ final class BrokerChannel {
     }
 
     private IncomingResponse ask(BrokerRequest request, String subject, Map<String, ?> fields, EncodedBody body) {
+        return await(request, subject, send(request, fields, body));
+    }
+
+    /** Sends a request without fields, and returns what waits for the reply. */
+    Supplier<IncomingResponse> begin(BrokerRequest request) {
+        CompletableFuture<IncomingResponse> reply = send(request, Map.of(), EncodedBody.EMPTY);
+        return () -> await(request, "", reply);
+    }
+
+    private IncomingResponse await(BrokerRequest request, String subject, CompletableFuture<IncomingResponse> reply) {
         try {
-            return Replies.await(send(request, fields, body));
+            return Replies.await(reply);
         } catch (CallFailed failed) {
             throw failure(request, subject, failed);
         }
     }
 
     /** Sends cheap requests, several at a time. */
-    <T> void askAll(BrokerRequest request, Collection<T> items, Function<T, Map<String, ?>> fields) {
+    <T> void askAll(
+            BrokerRequest request,
+            Collection<T> items,
+            Function<T, Map<String, ?>> fields,
+            BiConsumer<T, IncomingResponse> sink) {
         try {
-            Replies.forEach(items, item -> send(request, fields.apply(item), EncodedBody.EMPTY), (item, reply) -> {});
+            Replies.forEach(items, item -> send(request, fields.apply(item), EncodedBody.EMPTY), sink);
         } catch (CallFailed failed) {
             throw failure(request, "", failed);
         }
     }
 
     /**
-     * Reads a table that brokers from 5.3.4 on may split into pages.
+     * Reads a table that brokers from 5.3.4 on may split into pages. If it keeps changing, this asks for it whole, which
+     * takes the broker more memory.
      *
      * @param item "Topic" or "Group", as in the names of the paging fields
      */
@@ -95,8 +112,7 @@ final class BrokerChannel {
                 return pages;
             }
         }
-        throw new TopicsFailure(
-                broker + " cannot " + request.purpose + ", because they keep changing; try again later");
+        return List.of(json(ask(request, "", Map.of())));
     }
 
     JsonObject json(IncomingResponse reply) {

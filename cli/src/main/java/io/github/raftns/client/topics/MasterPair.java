@@ -1,7 +1,6 @@
 package io.github.raftns.client.topics;
 
 import io.github.raftns.client.node.BrokerConnector;
-import io.github.raftns.client.node.CallFailed;
 import io.github.raftns.rpc.message.RouteGroup;
 import io.github.raftns.rpc.model.BrokerAddress;
 import io.github.raftns.rpc.model.BrokerId;
@@ -71,9 +70,10 @@ final class MasterPair {
                 refresh.run();
                 untilRefresh = progress.countDown(REFRESH_INTERVAL);
             }
-            progress.report(step, (i + 1) + " of " + all.size());
+            progress.count(step, i, all.size());
             action.accept(all.get(i));
         }
+        progress.count(step, all.size(), all.size());
     }
 
     void pause(String step, Duration time) {
@@ -117,7 +117,7 @@ final class MasterPair {
                     return Optional.of("the slave at " + address);
                 }
             } catch (TopicsFailure failed) {
-                if (failed.getCause() instanceof CallFailed call && call.kind() == CallFailed.Kind.NOT_PERMITTED) {
+                if (failed.isDenial()) {
                     throw failed;
                 }
                 slaves.remove(address);

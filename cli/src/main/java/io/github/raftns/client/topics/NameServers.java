@@ -8,6 +8,7 @@ import io.github.raftns.rpc.codec.ClusterInfoBody;
 import io.github.raftns.rpc.codec.KvTableBody;
 import io.github.raftns.rpc.codec.RouteBody;
 import io.github.raftns.rpc.codec.TopicListBody;
+import io.github.raftns.rpc.message.OuterAddresses;
 import io.github.raftns.rpc.message.RouteGroup;
 import io.github.raftns.rpc.message.RouteQueues;
 import io.github.raftns.rpc.message.TopicRoute;
@@ -15,6 +16,7 @@ import io.github.raftns.rpc.model.BrokerName;
 import io.github.raftns.rpc.model.EncodedBody;
 import io.github.raftns.rpc.model.HostPort;
 import io.github.raftns.rpc.model.KvNamespace;
+import io.github.raftns.rpc.model.OuterAddressMapping;
 import io.github.raftns.rpc.model.TopicName;
 import io.github.raftns.rpc.wire.Event;
 import io.github.raftns.rpc.wire.EventPage;
@@ -60,6 +62,11 @@ public final class NameServers {
         this.describeFailures = describeFailures;
     }
 
+    /** Returns one with the same servers, for another thread. */
+    NameServers copy() {
+        return new NameServers(connector, addresses, describeFailures);
+    }
+
     SortedMap<BrokerName, RouteGroup> brokers() {
         return first(server -> decode(server, ask(server, NodeConnection::clusterInfo), ClusterInfoBody::decode)
                 .groups());
@@ -75,9 +82,31 @@ public final class NameServers {
     }
 
     Set<String> topicsWithOrderItem() {
-        return first(server -> ask(server, node -> node.kvTable(KvNamespace.ORDER_TOPIC_CONFIG))
-                .map(body -> decode(server, body, KvTableBody::decode).keySet())
-                .orElse(Set.of()));
+        return items(KvNamespace.ORDER_TOPIC_CONFIG).keySet();
+    }
+
+    OuterAddresses outerAddresses() {
+        return new OuterAddresses(items(OuterAddressMapping.NAMESPACE));
+    }
+
+    private Map<String, String> items(KvNamespace namespace) {
+        return first(server -> ask(server, node -> node.kvTable(namespace))
+                .<Map<String, String>>map(body -> decode(server, body, KvTableBody::decode))
+                .orElse(Map.of()));
+    }
+
+    /** Returns whether a drain, a wipe or its {@code brokerPermission} closes the whole broker for sending. */
+    boolean isClosed(BrokerName broker) {
+        return routes(List.of(Broker.SELF_TEST_TOPIC), route -> queuesOf(route, broker)).values().stream()
+                .flatMap(Optional::stream)
+                .anyMatch(queues -> !queues.permission().isWritable());
+    }
+
+    /** Returns the leader's line about each failover group that has no master or is held. Routes may not show those. */
+    public List<String> failoverProblems() {
+        return first(server -> ask(server, NodeConnection::isNode)
+                ? ask(server, NodeConnection::statusWithGroups).getGroupProblemsList()
+                : List.of());
     }
 
     /** Returns the topics that were deleted from a broker name and not created again, or empty if no events are kept. */
@@ -148,7 +177,7 @@ public final class NameServers {
         return Optional.empty();
     }
 
-    static Optional<RouteQueues> queuesOf(TopicRoute route, BrokerName broker) {
+    private static Optional<RouteQueues> queuesOf(TopicRoute route, BrokerName broker) {
         return route.queues().stream()
                 .filter(queues -> queues.broker().equals(broker))
                 .findFirst();

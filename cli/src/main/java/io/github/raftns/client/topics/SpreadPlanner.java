@@ -1,49 +1,48 @@
 package io.github.raftns.client.topics;
 
-import io.github.raftns.client.json.JsonObject;
 import io.github.raftns.client.topics.SpreadPlan.Action;
 import io.github.raftns.client.topics.SpreadPlan.Cause;
 import io.github.raftns.client.topics.SpreadPlan.Reason;
 import io.github.raftns.rpc.inspect.SystemTopics;
+import io.github.raftns.rpc.model.BrokerName;
 import io.github.raftns.rpc.model.OrderMark;
-import io.github.raftns.rpc.model.ShellText;
 import io.github.raftns.rpc.model.TopicName;
-import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Decides which topics to copy and which to skip. It asks nobody. */
 final class SpreadPlanner {
-    /** Each topic makes two events, and the nodes keep 10,000. */
-    private static final int MANY_TOPICS = 1_000;
-
-    private static final int NAMES_SHOWN = 5;
-
     private final SpreadFacts facts;
     private final SpreadFacts.Master source;
     private final SpreadFacts.Master target;
+    private final SpreadRequest request;
+    private final Set<BrokerName> targets;
     private final TopicSelection selection;
     private final SystemTopics systemTopics;
     private final Map<String, List<String>> readers;
     private final Map<String, List<String>> orderlyReaders;
     private final Map<String, List<String>> forbiddenReaders;
 
-    SpreadPlanner(SpreadFacts facts, TopicSelection selection) {
+    /** @param targets all of this run, whose lack of a topic is no sign that it is placed on purpose */
+    SpreadPlanner(SpreadFacts facts, SpreadRequest request, Set<BrokerName> targets) {
         this.facts = facts;
         this.source = facts.source();
         this.target = facts.target();
-        this.selection = selection;
+        this.request = request;
+        this.targets = targets;
+        this.selection = request.topics();
         this.systemTopics = facts.placement().systemTopics();
         ConsumerState consumers = source.consumers();
-        this.readers = groupsByTopic(consumers.subscriptions());
+        this.readers = groupsByTopic(consumers.subscriptions().filter(each -> isIncluded(each.group())));
         this.orderlyReaders = groupsByTopic(Stream.concat(
-                facts.orderly().stream(),
+                facts.orderliness().orderly().stream(),
                 consumers
                         .subscriptions()
                         .filter(each -> consumers.groups().get(each.group()).flag("consumeMessageOrderly"))));
@@ -56,10 +55,47 @@ final class SpreadPlanner {
                         selection.named().isEmpty() || selection.named().contains(topic))
                 .map(this::entry)
                 .toList();
-        SpreadPlan plan = new SpreadPlan(entries, source.consumers().groupsMissingIn(target.consumers()), List.of());
-        return plan.topicsToOpen().isEmpty()
-                ? plan
-                : new SpreadPlan(entries, plan.groups(), warnings(plan.topicsToOpen()));
+        List<TopicName> opened = SpreadPlan.topicsToOpen(entries);
+        Map<Boolean, List<String>> groups = source.consumers().groupsToWriteIn(target.consumers()).stream()
+                .filter(this::isIncluded)
+                .collect(Collectors.partitioningBy(
+                        group -> target.consumers().groups().containsKey(group)));
+        return new SpreadPlan(
+                target.name(),
+                entries,
+                groups.get(false),
+                groups.get(true),
+                firstOffsets(Set.copyOf(opened)),
+                opened.isEmpty() ? List.of() : facts.delivery().obstacles(),
+                new SpreadWarnings(facts, request).of(entries));
+    }
+
+    private boolean isIncluded(String group) {
+        return !request.excludedGroups().contains(group);
+    }
+
+    /** An empty copy that this run opens is left out, since its entry names its groups. */
+    private List<SpreadPlan.FirstOffsets> firstOffsets(Set<TopicName> opened) {
+        return target.subscriptionsWithoutOffset(source, source.applicationTopics(selection, systemTopics))
+                .filter(each -> isIncluded(each.group()))
+                .sorted(Comparator.comparing(Subscription::topic).thenComparing(Subscription::group))
+                .map(this::firstOffsets)
+                .filter(offsets -> !opened.contains(offsets.topic()) || facts.hasHeldMessages(offsets.topic()))
+                .toList();
+    }
+
+    private SpreadPlan.FirstOffsets firstOffsets(Subscription subscription) {
+        TopicName topic = new TopicName(subscription.topic());
+        SortedMap<Integer, Long> byQueue = new TreeMap<>();
+        long messages = 0;
+        for (int queue = 0; queue < target.topics().get(topic).readQueues(); queue++) {
+            if (target.consumers().lacksOffset(subscription, queue)) {
+                QueueRange stored = facts.stored().get(topic.value()).get(queue);
+                byQueue.put(queue, stored.start());
+                messages += stored.countFrom(0);
+            }
+        }
+        return new SpreadPlan.FirstOffsets(topic, subscription.group(), byQueue, messages);
     }
 
     private SpreadPlan.Entry entry(TopicName topic) {
@@ -91,9 +127,7 @@ final class SpreadPlanner {
         if (original.isUnfinishedCopy()) {
             return reason(Cause.UNFINISHED_SOURCE, "its copy on " + source.name() + " is unfinished");
         }
-        if (present != null
-                && !present.isUnfinishedCopy()
-                && !facts.emptyReadOnly().contains(topic)) {
+        if (present != null && !present.isUnfinishedCopy() && facts.hasHeldMessages(topic)) {
             return reason(Cause.IN_USE, "it has had messages on " + target.name() + ", and was made read-only");
         }
         return Optional.empty();
@@ -102,6 +136,7 @@ final class SpreadPlanner {
     /** Has the first cause, but the texts of all, so that nobody overrules one without having seen it. */
     private Optional<Reason> whyOnlyIfNamed(TopicName topic) {
         return Stream.of(
+                        whyMaybeClosed(topic),
                         whyOrdered(topic).map(text -> new Reason(Cause.ORDERED, text)),
                         whyDeleted(topic),
                         whyPlaced(topic),
@@ -111,6 +146,16 @@ final class SpreadPlanner {
                 .reduce((first, next) -> new Reason(first.cause(), first.text() + ", and " + next.text()));
     }
 
+    /** A failover can leave such a copy. But {@code mqadmin updateTopicPerm} also copies the mark to other masters. */
+    private Optional<Reason> whyMaybeClosed(TopicName topic) {
+        if (target.topics().containsKey(topic) && facts.hasHeldMessages(topic)) {
+            return reason(
+                    Cause.HAS_MESSAGES,
+                    "it has had messages on " + target.name() + ", so it may have been closed on purpose");
+        }
+        return Optional.empty();
+    }
+
     private Optional<String> whyOrdered(TopicName topic) {
         TopicSettings original = source.topics().get(topic);
         if (facts.withOrderItem().contains(topic.value())) {
@@ -118,6 +163,9 @@ final class SpreadPlanner {
         }
         if (original.order()) {
             return Optional.of("it is ordered, by its order flag");
+        }
+        if (original.writeQueues() == 1 && facts.placement().isOnlyAt(topic, source.name())) {
+            return Optional.of("it is ordered, by having only one queue");
         }
         return OrderMark.among(original.attributes())
                 .map(mark -> "it is ordered, by " + mark.attribute() + "=" + mark)
@@ -139,68 +187,10 @@ final class SpreadPlanner {
             return reason(Cause.PLACED, "it is not writable on " + source.name());
         }
         return facts.placement()
-                .otherMasterWithout(topic, source.name(), target.name())
+                .otherMasterWithout(topic, source.name(), targets)
                 .filter(other -> !target.topics().containsKey(topic)
                         || !target.topics().get(topic).isUnfinishedCopy())
                 .map(other -> new Reason(Cause.PLACED, other + " lacks it too"));
-    }
-
-    private List<String> warnings(List<TopicName> copied) {
-        List<String> warnings = new ArrayList<>();
-        warnings.add("keys move to other queues, so producers that choose queues by key lose their order once;"
-                + " stop them and let consumers catch up first, or leave such topics out with --exclude");
-        warnings.add(
-                "a consumer that keeps its own offsets, as a broadcasting one does, can skip messages unless it runs during the wait");
-        addListed(warnings, "these groups did not say whether they consume in order", facts.silentGroups());
-        addListed(warnings, "these groups have other settings on " + target.name() + ", which stay", differingGroups());
-        addListed(
-                warnings,
-                "afterwards, check that the ORDER_TOPIC_CONFIG items of these topics name " + target.name(),
-                copied.stream()
-                        .map(TopicName::value)
-                        .filter(facts.withOrderItem()::contains)
-                        .toList());
-        if (facts.deleted().isEmpty()) {
-            warnings.add("these NameServers keep no events, so a deleted topic looks like a missing one");
-        } else if (copied.size() >= MANY_TOPICS) {
-            warnings.add("this makes " + 2 * copied.size()
-                    + " events, which displace older ones; later plans may then not know of deletions");
-        }
-        if (source.consumers().requestModes().isPresent()
-                && target.consumers().requestModes().isEmpty()) {
-            warnings.add(
-                    target.name()
-                            + " runs RocketMQ 4, so it has no attributes or forbidden groups, and serves no pop or gRPC consumer");
-        }
-        if (facts.targetClosed()) {
-            warnings.add(target.name()
-                    + " is closed for sending, and stays so; check its brokerPermission, or afterwards run: "
-                    + ShellText.command("ns undrain", target.name().value()));
-        }
-        return warnings;
-    }
-
-    /** A broker may have created them with its defaults. Only the settings that both releases know are compared. */
-    private List<String> differingGroups() {
-        return source.consumers().groups().entrySet().stream()
-                .filter(group -> {
-                    Map<String, Object> other = target.consumers()
-                            .groups()
-                            .getOrDefault(group.getKey(), JsonObject.EMPTY)
-                            .fields();
-                    return group.getValue().fields().entrySet().stream()
-                            .anyMatch(field -> other.containsKey(field.getKey())
-                                    && !Objects.equals(field.getValue(), other.get(field.getKey())));
-                })
-                .map(Map.Entry::getKey)
-                .toList();
-    }
-
-    private static void addListed(List<String> warnings, String text, List<String> names) {
-        if (!names.isEmpty()) {
-            warnings.add(text + ": " + names.stream().limit(NAMES_SHOWN).collect(Collectors.joining(", "))
-                    + (names.size() > NAMES_SHOWN ? " and " + (names.size() - NAMES_SHOWN) + " more" : ""));
-        }
     }
 
     private static Optional<Reason> reason(Cause cause, String text) {

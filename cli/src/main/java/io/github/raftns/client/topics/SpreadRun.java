@@ -1,36 +1,35 @@
 package io.github.raftns.client.topics;
 
-import io.github.raftns.client.topics.Spread.Outcome;
+import io.github.raftns.client.topics.SpreadResult.Outcome;
 import io.github.raftns.rpc.message.RouteQueues;
 import io.github.raftns.rpc.model.TopicName;
 import java.time.Duration;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
-import java.util.SortedMap;
 import java.util.SortedSet;
-import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.BiPredicate;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
-import java.util.stream.Stream;
 
 /**
  * Carries out a plan. A consumer that meets a new queue may start at its end, so the queues stay empty until that is
  * harmless: stopped groups have offset 0, and running consumers, some of which ignore the broker's offsets, have had
  * the time to take the queues.
  *
- * <p>It keeps no record of its own. Any failure ends it at once, and the next plan finds the unopened copies.
+ * <p>What the target refuses holds back only the topics that depend on it. Any other failure ends the run at once. It
+ * keeps no record of its own, and the next plan finds the unopened copies.
  */
 final class SpreadRun {
     /** A consumer stores its offsets every 5 s. */
     private static final Duration OFFSETS_RETURN_WITHIN = Duration.ofSeconds(10);
 
     private static final int OFFSET_ROUNDS_MAX = 6;
-    private static final int OFFSETS_PER_REPORT = 1_000;
 
     private final NameServers servers;
     private final MasterPair masters;
@@ -38,40 +37,75 @@ final class SpreadRun {
     private final Broker target;
     private final SpreadFacts planned;
     private final Progress progress;
+    private final SpreadPlan plan;
     private final SortedSet<TopicName> remaining;
-    private final SortedMap<TopicName, Outcome> outcomes = new TreeMap<>();
+    private final SpreadReport report;
+
+    /** The groups that the user has excluded, or the target has refused. */
+    private final Set<String> leftOutGroups;
 
     /** The remaining topics as the target has them, once they are created. */
     private final Map<TopicName, TopicSettings> copies = new HashMap<>();
 
-    SpreadRun(NameServers servers, MasterPair masters, SpreadFacts planned, List<TopicName> topics, Progress progress) {
+    SpreadRun(
+            NameServers servers,
+            MasterPair masters,
+            SpreadFacts planned,
+            SpreadPlan plan,
+            Set<String> excludedGroups,
+            Progress progress) {
         this.servers = servers;
         this.masters = masters;
         this.source = masters.source;
         this.target = masters.target;
         this.planned = planned;
-        this.remaining = new TreeSet<>(topics);
+        this.plan = plan;
+        this.remaining = new TreeSet<>(plan.topicsToOpen());
+        this.report = new SpreadReport(target.name);
+        this.leftOutGroups = new HashSet<>(excludedGroups);
         this.progress = progress;
     }
 
-    SortedMap<TopicName, Outcome> run(Duration wait) {
-        masters.requireUnchanged();
-        // Groups come first, or the broker would create them with its defaults for the first heartbeat.
-        consumerSetup().copySettings();
-        if (!remaining.isEmpty()) {
-            copyTopics(wait);
+    SpreadResult run(Duration wait) {
+        try {
+            masters.requireUnchanged();
+            // Groups come first, or the broker would create them with its defaults for the first heartbeat.
+            copyGroups();
+            if (!remaining.isEmpty()) {
+                createCopies(wait);
+            }
+            if (!remaining.isEmpty() || !plan.offsets().isEmpty()) {
+                awaitSlavesHaveCopies();
+                repeatUntilOffsetsHold();
+                openCopies();
+            }
+            // This covers the topics of an earlier run too, which may have ended here.
+            awaitSlaves(() -> {
+                Set<TopicName> opened = writableAt(target);
+                opened.retainAll(planned.source().topics().keySet());
+                opened.removeIf(planned.placement().systemTopics()::contains);
+                return slave -> writableAt(slave).containsAll(opened);
+            });
+            return report.result();
+        } catch (TopicsFailure failed) {
+            return report.endedBy(failed);
         }
-        // This covers the topics of an earlier run too, which may have ended here.
-        awaitSlaves(() -> {
-            Set<TopicName> opened = writableAt(target);
-            opened.retainAll(planned.source().topics().keySet());
-            opened.removeIf(planned.placement().systemTopics()::contains);
-            return slave -> writableAt(slave).containsAll(opened);
-        });
-        return outcomes;
     }
 
-    private void copyTopics(Duration wait) {
+    private void copyGroups() {
+        ConsumerSetup setup = consumerSetup();
+        setup.copyGroups().forEach((group, refusal) -> {
+            leftOutGroups.add(group);
+            Optional<Set<String>> read = setup.topicsOf(group);
+            List<TopicName> heldBack = remaining.stream()
+                    .filter(topic -> read.isEmpty() || read.get().contains(topic.value()))
+                    .toList();
+            heldBack.forEach(topic -> end(topic, Outcome.HELD_BACK));
+            report.groupRefused(group, refusal, heldBack, read.isPresent());
+        });
+    }
+
+    private void createCopies(Duration wait) {
         dropChangedAtTarget();
         masters.forEach(
                 "creating topics read-only", remaining, this::dropChangedAtTarget, ifRemaining(this::createReadOnly));
@@ -81,14 +115,17 @@ final class SpreadRun {
                 this::dropDeletedAndChanged,
                 (topic, queues) -> queues.permission().isReadable()
                         && queues.readQueues() == copies.get(topic).readQueues());
-        masters.pause("waiting for consumers to take the new queues", wait);
-        awaitSlavesHaveCopies();
-        repeatUntilOffsetsHold();
+        if (!remaining.isEmpty()) {
+            masters.pause("waiting for consumers to take the new queues", wait);
+        }
+    }
+
+    private void openCopies() {
         masters.requireUnchanged();
         target.requireMaster();
         Set<TopicName> writable = new TreeSet<>(remaining);
         masters.forEach("opening topics", remaining, this::dropDeletedAndChanged, ifRemaining(this::open));
-        boolean closed = SpreadFacts.isClosed(servers, target.name);
+        boolean closed = servers.isClosed(target.name);
         awaitRoutes(
                 writable,
                 () -> writable.retainAll(writableAt(target)),
@@ -117,48 +154,50 @@ final class SpreadRun {
     private void createReadOnly(TopicName topic) {
         TopicSettings copy = original(topic).asUnfinishedCopy();
         TopicSettings present = planned.target().topics().get(topic);
-        if (!source.has(topic)) {
+        if (!source.has(topic.value())) {
             withdraw(topic, present);
-        } else if (target.has(topic) != (present != null)) {
+        } else if (target.has(topic.value()) != (present != null)) {
             end(topic, present == null ? Outcome.CHANGED : Outcome.DELETED);
         } else if (!copy.equals(present)) {
-            target.write(topic, present == null ? copy : copy.asChangeOf(present));
+            write(topic, present == null ? copy : copy.asChangeOf(present));
         }
     }
 
-    /** Holds the queues that have just got offset 0. */
-    private record Stored(List<Broker.Queue> all, boolean anyWasBeyondTheEnd) {}
-
-    private Stored prepareConsumers() {
-        dropDeletedAndChanged();
-        ConsumerSetup setup = consumerSetup();
-        setup.copySettings();
-        List<Broker.Queue> beyond = setup.queuesWithOffsetBeyondTheEnd();
-        List<Broker.Queue> all = Stream.concat(beyond.stream(), setup.queuesWithoutOffset().stream())
-                .toList();
-        for (int done = 0; done < all.size(); done += OFFSETS_PER_REPORT) {
-            masters.requireUnchanged();
-            progress.report("storing offset 0", (done + 1) + " of " + all.size());
-            target.storeOffsetZero(all.subList(done, Math.min(all.size(), done + OFFSETS_PER_REPORT)));
+    /** Returns whether the target has taken it. */
+    private boolean write(TopicName topic, TopicSettings settings) {
+        try {
+            target.write(topic, settings);
+            return true;
+        } catch (TopicsFailure failed) {
+            if (!failed.isRefusal()) {
+                throw failed;
+            }
+            target.requireMaster(); // one that has become a slave refuses everything
+            end(topic, Outcome.REFUSED);
+            report.topicRefused(failed.getMessage());
+            return false;
         }
-        return new Stored(all, !beyond.isEmpty());
+    }
+
+    private ConsumerSetup.Stored prepareConsumers() {
+        dropDeletedAndChanged();
+        copyGroups();
+        return consumerSetup().storeOffsets(progress);
     }
 
     /** This also serves the groups that have come since the plan. */
     private void repeatUntilOffsetsHold() {
-        Stored stored = prepareConsumers();
-        for (int round = 0; !stored.all().isEmpty(); round++) {
-            if (round == OFFSET_ROUNDS_MAX) {
-                Subscription first = stored.all().get(0).subscription();
-                throw new TopicsFailure(
-                        "offset 0 of group " + first.group() + " in " + first.topic() + " does not last on " + target
-                                + "; stop that group's consumers during the run, or leave the topic out with --exclude");
-            }
+        ConsumerSetup.Stored stored = prepareConsumers();
+        for (int round = 0; round < OFFSET_ROUNDS_MAX && !stored.subscriptions().isEmpty(); round++) {
             if (stored.anyWasBeyondTheEnd()) {
                 masters.pause("waiting for consumers to forget their former offsets", OFFSETS_RETURN_WITHIN);
             }
             stored = prepareConsumers();
         }
+        for (Subscription subscription : stored.subscriptions()) {
+            ifRemaining(topic -> end(topic, Outcome.HELD_BACK)).accept(new TopicName(subscription.topic()));
+        }
+        report.offsetsDoNotLast(stored.subscriptions());
     }
 
     private void dropDeletedAndChanged() {
@@ -181,19 +220,20 @@ final class SpreadRun {
     }
 
     private void open(TopicName topic) {
-        if (!source.has(topic)) {
+        if (!source.has(topic.value())) {
             withdraw(topic, copies.get(topic));
-        } else if (!target.has(topic)) {
+        } else if (!target.has(topic.value())) {
             end(topic, Outcome.DELETED);
-        } else {
-            target.write(topic, original(topic).asChangeOf(copies.get(topic)));
+        } else if (write(topic, original(topic).asOpenedCopy().asChangeOf(copies.get(topic)))) {
             end(topic, Outcome.OPENED);
         }
     }
 
     /** Deletes the copy of a deleted topic, if there is one, since it would keep the topic in the routes. */
     private void withdraw(TopicName topic, TopicSettings copy) {
-        if (copy != null && copy.isUnfinishedCopy() && target.hasNeverHeldAMessage(topic, copy)) {
+        if (copy != null
+                && copy.isUnfinishedCopy()
+                && target.store().ranges(topic.value(), copy.queues()).stream().allMatch(queue -> queue.end() == 0)) {
             target.delete(topic);
         }
         end(topic, Outcome.DELETED);
@@ -202,7 +242,7 @@ final class SpreadRun {
     private void end(TopicName topic, Outcome outcome) {
         remaining.remove(topic);
         copies.remove(topic);
-        outcomes.put(topic, outcome);
+        report.ended(topic, outcome);
     }
 
     /** A slave that is elected without them would have messages of a topic that it does not know. */
@@ -239,7 +279,7 @@ final class SpreadRun {
     }
 
     private ConsumerSetup consumerSetup() {
-        return new ConsumerSetup(masters, copies);
+        return new ConsumerSetup(masters, copies, plan.offsets(), leftOutGroups);
     }
 
     private TopicSettings original(TopicName topic) {

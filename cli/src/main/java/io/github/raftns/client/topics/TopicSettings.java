@@ -35,20 +35,30 @@ record TopicSettings(
                 isStatic);
     }
 
+    /** Returns the number of queues that can hold messages. */
+    int queues() {
+        return Math.max(readQueues, writeQueues);
+    }
+
     boolean isUnfinishedCopy() {
         return TopicSpread.isUnfinished(permission, systemFlags);
     }
 
     TopicSettings asUnfinishedCopy() {
-        return new TopicSettings(
-                readQueues,
-                writeQueues,
-                READ_ONLY,
-                filterType,
-                systemFlags | TopicSpread.UNFINISHED_FLAG,
-                order,
-                attributes,
-                isStatic);
+        return with(READ_ONLY, systemFlags | TopicSpread.UNFINISHED_FLAG);
+    }
+
+    /** The source may have the mark too, because {@code mqadmin updateTopicPerm} copies it from an unfinished copy. */
+    TopicSettings asOpenedCopy() {
+        return with(permission, systemFlags & ~TopicSpread.UNFINISHED_FLAG);
+    }
+
+    TopicSettings withQueues(int count) {
+        return new TopicSettings(count, count, permission, filterType, systemFlags, order, attributes, isStatic);
+    }
+
+    private TopicSettings with(Permission other, int flags) {
+        return new TopicSettings(readQueues, writeQueues, other, filterType, flags, order, attributes, isStatic);
     }
 
     /**

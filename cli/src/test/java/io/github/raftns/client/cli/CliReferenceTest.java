@@ -8,6 +8,7 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.regex.Matcher;
@@ -21,10 +22,11 @@ import picocli.CommandLine.Model.PositionalParamSpec;
 /**
  * Compares the {@code ns} sections of {@code docs/reference/cli.md} with picocli's model. Each command has a heading,
  * and each option a list item that starts with its names and its value in backticks. Common options are listed once,
- * under {@code ns}, and so are those of {@link AdminOptions}, in a section of their own.
+ * under {@code ns}, and so are those of {@link AdminOptions} and {@link BrokerSecurityOptions}, in sections of their own.
  */
 class CliReferenceTest {
-    private static final String ADMIN_SECTION = "Commands that manage the cluster";
+    private static final Map<Class<?>, String> SHARED_SECTIONS = Map.of(
+            AdminOptions.class, "Commands that manage the cluster", BrokerSecurityOptions.class, "Options for brokers");
     private static final Pattern HEADING = Pattern.compile("`(ns(?: [^`]+)?)`");
     private static final Pattern OPTION_ITEM = Pattern.compile("- (`-[^`]+`(?:, `-[^`]+`)*):.*");
 
@@ -60,7 +62,7 @@ class CliReferenceTest {
             String owner = command.matches() ? command.group(1) : heading;
             if (command.matches()) {
                 entries.add(owner);
-            } else if (!heading.equals(ADMIN_SECTION)) {
+            } else if (!SHARED_SECTIONS.containsValue(heading)) {
                 return;
             }
             for (String line : lines) {
@@ -92,12 +94,16 @@ class CliReferenceTest {
 
     private static void collect(CommandSpec command, Set<String> entries) {
         entries.add(command.qualifiedName());
-        CommandSpec admin = command.mixins().get("admin");
         for (OptionSpec option : command.options()) {
             for (String name : option.names()) {
                 if (command.parent() == null || command.parent().findOption(name) == null) {
-                    boolean shared = admin != null && admin.findOption(name) != null;
-                    entries.add((shared ? ADMIN_SECTION : command.qualifiedName()) + ": " + name + value(option));
+                    String section = command.mixins().values().stream()
+                            .filter(mixin -> mixin.findOption(name) != null)
+                            .map(mixin -> SHARED_SECTIONS.get(mixin.userObject().getClass()))
+                            .filter(Objects::nonNull)
+                            .findFirst()
+                            .orElse(command.qualifiedName());
+                    entries.add(section + ": " + name + value(option));
                 }
             }
         }

@@ -14,6 +14,8 @@ import io.github.raftns.rpc.model.TopicName;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -40,7 +42,11 @@ class SpreadPlannerTest {
     private String group = "{retryMaxTimes:3}";
     private final SortedMap<TopicName, TopicSettings> atTarget = new TreeMap<>();
     private final SortedMap<String, JsonObject> groupsAtTarget = new TreeMap<>();
-    private final Set<TopicName> emptyReadOnly = new HashSet<>();
+    private final Map<Subscription, JsonObject> offsetsAtTarget = new HashMap<>();
+    private List<QueueRange> storedAtTarget = List.of(new QueueRange(0, 0), new QueueRange(0, 0));
+    private final List<String> obstacles = new ArrayList<>();
+    private final Set<String> excludedGroups = new HashSet<>();
+    private Set<BrokerName> targets = Set.of(C);
     private final Set<String> withOrderItem = new HashSet<>();
     private final Set<String> deleted = new HashSet<>();
     private final Set<Subscription> orderly = new HashSet<>();
@@ -152,30 +158,88 @@ class SpreadPlannerTest {
     }
 
     @Test
-    void aReadOnlyCopyIsFinishedOnlyIfItIsMarkedOrHasNeverHeldAMessage() {
-        atTarget.put(topic, original.asUnfinishedCopy());
-        assertThat(entry().action()).isEqualTo(Action.FINISH);
-
-        atTarget.put(topic, settings("{perm:4}"));
-        assertSkipped(Cause.IN_USE, "has had messages on c", Action.SKIP);
-
-        emptyReadOnly.add(topic);
-        assertThat(entry().action()).isEqualTo(Action.FINISH);
+    void aMasterThatIsATargetTooIsNoSignOfPlacement() {
+        holders = Set.of(A);
+        targets = Set.of(B, C);
+        assertThat(entry().action()).isEqualTo(Action.COPY);
     }
 
     @Test
-    void whatTheTargetHasStaysHoweverItDiffers() {
-        groupsAtTarget.put("billing", json("{retryMaxTimes:16}"));
-        assertThat(plan().warnings()).contains("these groups have other settings on c, which stay: billing");
+    void aTopicWithOneQueueInAllMustBeNamed() {
+        original = settings("{perm:6,readQueueNums:1,writeQueueNums:1}");
+        assertThat(entry().action()).isEqualTo(Action.COPY);
 
-        atTarget.put(topic, settings("{perm:2}"));
+        holders = Set.of(A);
+        assertSkipped(Cause.ORDERED, "only one queue", Action.COPY);
+    }
+
+    @Test
+    void aReadOnlyCopyThatHasNeverHeldAMessageIsFinished() {
+        for (TopicSettings copy : List.of(original.asUnfinishedCopy(), settings("{perm:4}"))) {
+            atTarget.put(topic, copy);
+            assertThat(entry().action()).isEqualTo(Action.FINISH);
+        }
+    }
+
+    @Test
+    void aReadOnlyCopyWithMessagesIsOpenedOnlyIfItIsMarkedAndNamed() {
+        storedAtTarget = List.of(new QueueRange(3, 3));
+        atTarget.put(topic, original.asUnfinishedCopy());
+        assertSkipped(Cause.HAS_MESSAGES, "closed on purpose", Action.FINISH);
+
+        atTarget.put(topic, settings("{perm:4}"));
+        assertSkipped(Cause.IN_USE, "has had messages on c", Action.SKIP);
+    }
+
+    @Test
+    void aGroupStartsAtTheOldestMessageOfEachQueueInWhichItHasNoOffset() {
+        atTarget.put(topic, settings("{perm:6,readQueueNums:3}"));
+        storedAtTarget = List.of(new QueueRange(5, 25), new QueueRange(0, 100), new QueueRange(0, 3));
+        offsetsAtTarget.put(BILLING, json("{1:90}"));
+
+        assertThat(plan().offsets())
+                .containsExactly(
+                        new SpreadPlan.FirstOffsets(topic, "billing", new TreeMap<>(Map.of(0, 5L, 2, 0L)), 23));
+
+        excludedGroups.add("billing");
         assertThat(plan().changesNothing()).isTrue();
     }
 
     @Test
+    void aGroupIsOverwrittenOnlyIfTheTargetHasItWithDefaultsAndNoOffsets() {
+        atTarget.put(topic, settings("{perm:6}"));
+        groupsAtTarget.put("billing", json("{retryMaxTimes:16,groupRetryPolicy:{type:'CUSTOMIZED'},attributes:{}}"));
+        offsetsAtTarget.put(new Subscription("%RETRY%billing", "billing"), json("{0:0}"));
+        assertThat(plan().overwrittenGroups()).containsExactly("billing");
+        assertThat(plan().warnings()).isEmpty();
+
+        offsetsAtTarget.put(BILLING, json("{0:0}"));
+        assertThat(plan().changesNothing()).isTrue();
+        assertThat(plan().warnings()).singleElement().asString().contains("retryMaxTimes is 16 there and 3 on a");
+
+        offsetsAtTarget.clear();
+        groupsAtTarget.put("billing", json("{retryMaxTimes:16,consumeEnable:false}"));
+        assertThat(plan().changesNothing()).isTrue();
+    }
+
+    @Test
+    void anObstacleStopsOnlyAPlanThatOpensATopicAndItsWarningsEndWithTheUsualOnes() {
+        obstacles.add("enableLmq differs");
+        excludedGroups.add("billing");
+        assertThat(plan().obstacles()).containsExactly("enableLmq differs");
+        assertThat(plan().warnings()).hasSize(3).first().asString().contains("left out", "billing");
+
+        selection.excluded().add(topic);
+        assertThat(plan().obstacles()).isEmpty();
+        assertThat(plan().warnings()).containsExactly("enableLmq differs");
+    }
+
+    @Test
     void aMasterOfAnotherClusterLacksNothing() {
-        assertThat(placement().missing(topic::equals))
-                .extracting(Placement.Missing::broker)
+        assertThat(placement().groups())
+                .filteredOn(
+                        master -> !placement().missingAt(master, topic::equals).isEmpty())
+                .extracting(RouteGroup::name)
                 .containsExactly(C, D);
     }
 
@@ -196,10 +260,16 @@ class SpreadPlannerTest {
                 new TreeMap<>(Map.of("billing", json(group))),
                 forbidden,
                 Map.of(BILLING, json("{0:7}")),
+                Set.of(),
                 Optional.empty());
-        SpreadFacts.Master source = new SpreadFacts.Master(A, new TreeMap<>(Map.of(topic, original)), consumers);
+        BrokerSettings settings = new BrokerSettings(Map.of());
+        SpreadFacts.Master source =
+                new SpreadFacts.Master(A, settings, new TreeMap<>(Map.of(topic, original)), consumers);
         SpreadFacts.Master target = new SpreadFacts.Master(
-                C, atTarget, new ConsumerState(groupsAtTarget, Set.of(), Map.of(), Optional.empty()));
+                C,
+                settings,
+                atTarget,
+                new ConsumerState(groupsAtTarget, Set.of(), offsetsAtTarget, Set.of(), Optional.empty()));
         return new SpreadPlanner(
                         new SpreadFacts(
                                 source,
@@ -207,11 +277,12 @@ class SpreadPlannerTest {
                                 placement(),
                                 withOrderItem,
                                 Optional.of(deleted),
-                                orderly,
-                                List.of(),
-                                emptyReadOnly,
+                                new SpreadFacts.Orderliness(orderly, List.of()),
+                                Map.of(topic.value(), storedAtTarget),
+                                new SpreadFacts.Delivery(obstacles, List.of()),
                                 false),
-                        selection)
+                        new SpreadRequest(A, List.copyOf(targets), selection, excludedGroups, Set.of(), false),
+                        targets)
                 .plan();
     }
 
@@ -233,16 +304,16 @@ class SpreadPlannerTest {
                 brokers,
                 new TreeMap<>(Map.of(
                         topic,
-                        new Placement.Holders(holders, Set.of(), false),
+                        new Placement.Holders(holders, Set.of(), holders, false),
                         new TopicName("other"),
-                        new Placement.Holders(Set.of(A, B, foreign), Set.of(), false))));
+                        new Placement.Holders(Set.of(A, B, foreign), Set.of(), Set.of(), false))));
     }
 
     private static TopicSettings settings(String config) {
         return TopicSettings.of(json(config), false);
     }
 
-    private static JsonObject json(String text) {
+    static JsonObject json(String text) {
         try {
             return JsonObject.parse(text.getBytes(StandardCharsets.UTF_8));
         } catch (IOException malformed) {

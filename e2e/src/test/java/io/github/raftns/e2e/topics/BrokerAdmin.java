@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.github.raftns.client.json.JsonObject;
 import io.github.raftns.it.AgentScenario;
+import io.github.raftns.lab.rocketmq.SendRequest;
 import io.github.raftns.lab.rocketmq.StockBroker;
 import io.github.raftns.lab.rocketmq.UpdateTopicRequest;
 import io.github.raftns.lab.traffic.RawClient;
@@ -44,6 +45,59 @@ record BrokerAdmin(StockBroker broker, RequestSigner signer) {
                 15,
                 Map.of("topic", topic, "consumerGroup", group, "queueId", "0", "commitOffset", Long.toString(offset)),
                 "");
+    }
+
+    /** Stores messages in the topic's first queue. */
+    void send(String topic, int count) throws IOException {
+        for (int i = 0; i < count; i++) {
+            ask(SendRequest.CODE, SendRequest.fields(topic), "body");
+        }
+    }
+
+    /** @param properties names and values in turn */
+    void sendWith(String topic, int systemFlags, String... properties) throws IOException {
+        StringBuilder encoded = new StringBuilder();
+        for (int i = 0; i < properties.length; i += 2) {
+            encoded.append(properties[i])
+                    .append((char) 1)
+                    .append(properties[i + 1])
+                    .append((char) 2);
+        }
+        Map<String, String> fields = new TreeMap<>(SendRequest.fields(topic));
+        fields.put("sysFlag", Integer.toString(systemFlags));
+        fields.put("properties", encoded.toString());
+        ask(SendRequest.CODE, fields, "body");
+    }
+
+    /** Pops the next messages of the first queue for an hour, and acknowledges none. */
+    void pop(String topic, String group) throws IOException {
+        ask(
+                200_050,
+                Map.of(
+                        "topic", topic,
+                        "consumerGroup", group,
+                        "queueId", "0",
+                        "maxMsgNums", "32",
+                        "invisibleTime", "3600000",
+                        "pollTime", "0",
+                        "bornTime", Long.toString(System.currentTimeMillis()),
+                        "initMode", "0"),
+                "");
+    }
+
+    /** Sends one heartbeat of a broadcasting consumer, and disconnects. */
+    void visitAsBroadcasting(String topic, String group) throws IOException {
+        ask(
+                34,
+                Map.of(),
+                ("{'clientID':'visitor','producerDataSet':[],'consumerDataSet':[{'groupName':'%s','messageModel':'BROADCASTING',"
+                                + "'consumeType':'CONSUME_PASSIVELY','consumeFromWhere':'CONSUME_FROM_LAST_OFFSET',"
+                                + "'subscriptionDataSet':[{'topic':'%s','subString':'*','subVersion':1}]}]}")
+                        .formatted(group, topic));
+    }
+
+    void configure(String key, String value) throws IOException {
+        ask(25, Map.of(), key + "=" + value);
     }
 
     void putPopMode(String topic, String group) throws IOException {

@@ -67,7 +67,7 @@ final class SpreadInterruptionsE2E {
     @Test
     void afterAKillAtEachStepAnotherRunFinishesAndAFurtherOneChangesNothing() throws Exception {
         BrokerAdmin b = startTarget();
-        for (String step : List.of("copying groups", "creating topics", "storing offset 0", SpreadLab.WAITING)) {
+        for (String step : List.of("copying groups", "creating topics", "storing offsets", SpreadLab.WAITING)) {
             servers.beginUntil(step, "--wait 600s").kill();
             assertThat(permissions(b)).doesNotContain(6L);
         }
@@ -108,7 +108,7 @@ final class SpreadInterruptionsE2E {
     }
 
     @Test
-    void nothingIsOpenedWhileAnOffsetBeyondTheEndKeepsComingBack() throws Exception {
+    void onlyItsTopicIsHeldBackWhileAnOffsetBeyondTheEndKeepsComingBack() throws Exception {
         BrokerAdmin b = startTarget();
         ChildProcess run = servers.beginUntil(SpreadLab.WAITING, "--wait 10s");
         await().atMost(SpreadLab.TIMEOUT).until(() -> {
@@ -116,8 +116,8 @@ final class SpreadInterruptionsE2E {
             return !run.isAlive();
         });
 
-        assertThat(SpreadLab.finish(run, 1)).contains("offset 0 of group t7 in t7 does not last");
-        assertThat(permissions(b)).containsOnly(4L);
+        assertThat(SpreadLab.finish(run, 1)).contains("offset of group t7 in t7 does not last", "Copied 49 topics");
+        assertThat(b.permission("t7")).isEqualTo(4);
 
         servers.ns(0, "drain broker-b");
         assertThat(servers.spread(0, NOW)).contains("ns undrain broker-b");
@@ -169,6 +169,7 @@ final class SpreadInterruptionsE2E {
         run.awaitExit(SpreadLab.TIMEOUT);
         BrokerAdmin third = new BrokerAdmin(awaitMaster(replicas));
 
+        servers.spread(0, NOW + " --topic t0"); // if it has messages, only its name opens it
         servers.spread(0, NOW);
         assertFinished(third);
         assertThat(servers.spread(0, NOW)).contains("There is nothing to copy");

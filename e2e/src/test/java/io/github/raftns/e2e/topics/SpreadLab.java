@@ -73,7 +73,11 @@ record SpreadLab(Lab lab, HostPort nameServer) {
     }
 
     String ns(int exitCode, String command) throws InterruptedException {
-        return finish(Ns.start(lab, nameServer.toString(), command.split(" ")), exitCode);
+        return finish(start(command), exitCode);
+    }
+
+    ChildProcess start(String command) {
+        return Ns.start(lab, nameServer.toString(), command.split(" "));
     }
 
     static String finish(ChildProcess command, int exitCode) throws InterruptedException {

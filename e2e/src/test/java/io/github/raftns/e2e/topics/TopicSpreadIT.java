@@ -17,14 +17,14 @@ import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/** Checks that a new broker's queues stay empty until a consumer has them, and that a killed run can be finished. */
+/** Checks that a new broker's queues stay empty until a consumer has them, that an interrupted run can be finished, and that a drain shows what is unread. */
 @Timeout(600)
 final class TopicSpreadIT {
     @AutoClose
     private final Lab lab = Lab.open("topic-spread");
 
     @Test
-    void aBroadcastingConsumerSkipsNothingAndAStoppedGroupGetsOffsetZero() throws Exception {
+    void noConsumerLosesAMessageOfABrokerThatIsAddedAndThenDrained() throws Exception {
         SpreadLab servers = SpreadLab.withNode(lab);
         BrokerAdmin a = new BrokerAdmin(StockBroker.startWithTopics(
                 lab, servers.master(RocketmqVersion.V5_5_0, "broker-a"), List.of("orders")));
@@ -41,7 +41,7 @@ final class TopicSpreadIT {
                         .consuming(ConsumeMode.BROADCASTING, "orders", "running")
                         .sending(SendMode.SYNC, "orders", 20));
         assertThat(servers.ns(1, "topics check"))
-                .containsPattern("broker-b +orders +missing")
+                .containsPattern("broker-b +1 +0 +orders")
                 .endsWith("ns topics spread --from broker-a --to broker-b");
 
         ChildProcess first = servers.beginUntil(SpreadLab.WAITING, "--wait 600s");
@@ -50,8 +50,11 @@ final class TopicSpreadIT {
                 "the new queues",
                 () -> application.assignedBrokers("running").contains("broker-b"));
         awaitSendsTo(application, "orders", "broker-a");
-        first.kill();
-        assertThat(servers.ns(1, "topics check")).containsPattern("broker-b +orders +unfinished");
+        first.terminate();
+        first.awaitLine(
+                "what it leaves", line -> line.contains("copies stay read-only on broker-b"), SpreadLab.TIMEOUT);
+        first.awaitExit(SpreadLab.TIMEOUT);
+        assertThat(servers.ns(1, "topics check --all")).containsPattern("broker-b +orders +unfinished");
         assertThat(b.offsets("orders", "stopped")).containsExactly(0, 0, 0, 0);
 
         assertThat(servers.spread(0, "--apply --wait 0s")).contains("finish 4 queues", "Copied 1 topic");
@@ -62,5 +65,11 @@ final class TopicSpreadIT {
                 () -> SpreadLab.unread(application, "orders", application) == 0);
         assertThat(b.topics().get("orders")).isEqualTo(a.topics().get("orders"));
         servers.ns(0, "topics check");
+
+        assertThat(servers.ns(1, "drain broker-b --wait-max 0s")).containsPattern("unread +\\d+ +orders +stopped");
+        assertThat(servers.ns(4, "drain broker-b --quiet-time 1s --exclude-group stopped"))
+                .containsPattern("broadcasting +unknown +orders +running");
+        assertThat(servers.ns(0, "drain broker-b --quiet-time 0s --exclude-group stopped --ignore broadcasting"))
+                .contains("broker-b may stop");
     }
 }

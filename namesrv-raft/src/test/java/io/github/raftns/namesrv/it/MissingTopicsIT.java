@@ -44,22 +44,42 @@ class MissingTopicsIT {
     @Test
     void theCheckListsEveryMasterAndItsCommandsKeepToTheSelection() {
         assertThat(operator.fail("topics", "check"))
+                .containsPattern("empty +2 +0 +audit, orders")
+                .contains("on 2 of 3 masters", "headless has no master", "are not compared")
+                .doesNotContain("RETRY");
+        assertThat(operator.fail("topics", "check", "--all", "--cluster", "LabCluster"))
                 .containsPattern("partial +audit +missing")
-                .containsPattern("empty +orders +missing")
-                .doesNotContain("headless", "RETRY");
+                .containsPattern("empty +orders +missing");
+        assertThat(operator.fail("topics", "check", "--broker", "partial", "--topic", "audit"))
+                .contains("ns topics spread --from full --to partial --topic audit")
+                .doesNotContain("--to empty");
+        assertThat(operator.fail("topics", "check", "--topic", "audit"))
+                .contains("ns topics spread --from full --to empty --to partial --topic audit");
         assertThat(operator.fail("topics", "check", "--exclude", "audit", "--json")
                         .replace('"', '\'')
                         .strip())
-                .isEqualTo(
+                .startsWith(
                         "{'missing':[{'cluster':'LabCluster','broker':'empty','topic':'orders','state':'missing','source':'full'}],"
-                                + "'commands':['ns topics spread --from full --to empty --exclude audit']}");
+                                + "'commands':['ns topics spread --from full --to empty --exclude audit'],'settings':[],");
         assertThat(operator.run("topics", "check", "--exclude", "audit,orders")).contains("Every master has");
         assertThat(operator.run("explain", "audit")).contains("but not empty, partial");
+    }
+
+    @Test
+    void aDryRunNamesTheTopicsThatWouldLoseTheirLastWritableBrokerAndDrainsNothing() {
+        assertThat(operator.fail("drain", "full", "--dry-run"))
+                .contains("audit")
+                .doesNotContain("orders");
+        assertThat(operator.run("drain", "partial", "--dry-run")).contains("has another writable broker");
+        assertThat(operator.run("brokers")).doesNotContain("drained");
     }
 
     @ParameterizedTest
     @CsvSource({
         "check --exclude oders, did you mean 'orders'",
+        "check --cluster LabCluste, did you mean 'LabCluster'",
+        "check --broker emty, did you mean 'empty'",
+        "spread --from full --to empty;full, full is the source",
         "spread --from full --to emty, did you mean 'empty'",
         "spread --from full --to headless, headless has no master",
         "spread --from full --to empty, connection refused; check that it runs"

@@ -1,0 +1,40 @@
+package io.github.raftns.client.cli;
+
+import io.github.raftns.client.topics.Phrases;
+import io.github.raftns.rpc.model.BrokerName;
+import io.github.raftns.rpc.wire.DrainReply;
+import java.util.concurrent.Callable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Parameters;
+import picocli.CommandLine.ParentCommand;
+
+/** Implements {@code ns undrain}. */
+@Command(
+        name = "undrain",
+        description = "Gives the write permission of a broker name back, after a drain or a wipe.",
+        footer = "  ns undrain broker-a")
+final class UndrainCommand implements Callable<Integer> {
+    @ParentCommand
+    private NsMain ns;
+
+    @Parameters(paramLabel = "NAME", description = "The broker name.")
+    private BrokerName broker;
+
+    UndrainCommand() {}
+
+    @Override
+    public Integer call() throws CliFailure {
+        DrainReply reply;
+        try (Nodes nodes = ns.connect()) {
+            reply = DrainCommand.send(
+                    ns, nodes, Survey.take(nodes, ns.addresses()).leaderFirst(), broker, false);
+        }
+        if (ns.json()) {
+            Json.print(ns.out(), reply);
+        } else {
+            ns.print(broker + (reply.getChanged() ? " has its write permission back" : " was neither drained nor wiped")
+                    + " (" + Phrases.count(reply.getTopics(), "topic") + ")");
+        }
+        return 0;
+    }
+}

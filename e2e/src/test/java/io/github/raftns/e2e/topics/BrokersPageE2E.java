@@ -1,0 +1,253 @@
+package io.github.raftns.e2e.topics;
+
+import static io.github.raftns.it.AgentScenario.awaitNothingLost;
+import static io.github.raftns.it.AgentScenario.awaitSendsTo;
+import static io.github.raftns.it.AgentScenario.startReady;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import io.github.raftns.e2e.Figures;
+import io.github.raftns.lab.comparison.Counts;
+import io.github.raftns.lab.comparison.Traffic;
+import io.github.raftns.lab.network.TcpRelay;
+import io.github.raftns.lab.node.RaftnsNode;
+import io.github.raftns.lab.process.ChildProcess;
+import io.github.raftns.lab.process.Lab;
+import io.github.raftns.lab.process.TestJvm;
+import io.github.raftns.lab.rocketmq.ApplicationSpec;
+import io.github.raftns.lab.rocketmq.BrokerSpec;
+import io.github.raftns.lab.rocketmq.ConsumeMode;
+import io.github.raftns.lab.rocketmq.ControlledGroup;
+import io.github.raftns.lab.rocketmq.MqAdmin;
+import io.github.raftns.lab.rocketmq.OtherRelease;
+import io.github.raftns.lab.rocketmq.RocketmqVersion;
+import io.github.raftns.lab.rocketmq.SendMode;
+import io.github.raftns.lab.rocketmq.StockApplication;
+import io.github.raftns.lab.rocketmq.StockBroker;
+import io.github.raftns.lab.rocketmq.StockRelease;
+import io.github.raftns.lab.traffic.RawClient;
+import io.github.raftns.testkit.Group;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Queue;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/**
+ * Adds, replaces and retires a pair of brokers with the commands of docs/operations/brokers.md, in their order. The
+ * clients have RocketMQ's default timers. With outer addresses, they reach the brokers only through relays.
+ */
+@Tag(Group.COMPAT)
+@Timeout(1_800)
+final class BrokersPageE2E {
+    private static final Figures FIGURES = new Figures("brokers-page");
+
+    @AutoClose
+    private final Lab lab = Lab.open("brokers-page", Duration.ofMinutes(30));
+
+    private final Queue<String> commands = new ArrayDeque<>();
+    private final List<TcpRelay> relays = new ArrayList<>();
+    private SetUp setUp;
+    private RaftnsNode node;
+    private SpreadLab servers;
+
+    record SetUp(StockRelease release, boolean failover, boolean outer) {}
+
+    static Stream<SetUp> setUps() {
+        return Stream.of(
+                new SetUp(RocketmqVersion.V4_9_7, false, true),
+                new SetUp(OtherRelease.V5_5_1, false, false),
+                new SetUp(OtherRelease.V5_5_1, true, true));
+    }
+
+    @AfterEach
+    void closeRelays() throws IOException {
+        for (TcpRelay relay : relays) {
+            relay.close();
+        }
+    }
+
+    @ParameterizedTest
+    @MethodSource("setUps")
+    void eachRecipeWorksWordForWordAndLosesNoMessage(SetUp chosen) throws Exception {
+        setUp = chosen;
+        Files.readAllLines(TestJvm.projectDirectory().resolve("docs/operations/brokers.md")).stream()
+                .map(String::strip)
+                .filter(line -> line.startsWith("$ "))
+                .forEach(line -> commands.add(line.substring(2)));
+        Map<String, String> settings = new HashMap<>(RaftnsNode.WITH_OUTER_PORT);
+        settings.putAll(setUp.failover() ? RaftnsNode.WITH_CONTROLLER : Map.of());
+        node = SpreadLab.startNode(lab, settings);
+        servers = new SpreadLab(lab, node.address());
+        List<StockBroker> a = startPair("broker-a", List.of("orders", "payments"));
+        map("ns address set broker-a REGISTERED OUTER", a);
+        BrokerAdmin source = new BrokerAdmin(a.get(0));
+        source.putGroup("shipping", "");
+        source.putGroup("nightly", "");
+        source.putOffset("orders", "nightly", 0);
+        source.putGroup("billing", ",'consumeMessageOrderly':true");
+        source.putOffset("payments", "billing", 0);
+        StockApplication consumer = startReady(
+                lab,
+                client().consuming(ConsumeMode.PUSH, "orders", "shipping")
+                        .consuming(ConsumeMode.ORDERLY, "payments", "billing"));
+        await().atMost(SpreadLab.TIMEOUT)
+                .until(() -> consumer.assignedBrokers("shipping").contains("broker-a")
+                        && consumer.assignedBrokers("billing").contains("broker-a"));
+
+        List<StockBroker> b = add(consumer);
+        StockApplication producer = replace(b, consumer);
+        retire(a, producer, consumer);
+
+        assertThat(commands).isEmpty();
+    }
+
+    private List<StockBroker> add(StockApplication consumer) throws Exception {
+        StockApplication producer = startProducer();
+        long begunMillis = System.currentTimeMillis();
+        List<StockBroker> b = startPair("broker-b", List.of());
+        map(commands.remove(), b);
+        assertThat(run(0))
+                .containsPattern("orders +copy 4 queues, with offset 0 for 2 groups")
+                .containsPattern("payments +skip: group billing consumes it in order");
+        run(0);
+        run(0);
+        awaitSendsTo(producer, "orders", "broker-a", "broker-b");
+        producer.child().kill();
+        count("add", begunMillis, producer, consumer);
+        return b;
+    }
+
+    /** The producer starts after the lost brokers have left the routes, which stands for the page's minute. */
+    private StockApplication replace(List<StockBroker> lost, StockApplication consumer) throws Exception {
+        for (StockBroker broker : lost) {
+            broker.process().kill();
+            broker.wipeStore();
+        }
+        await().atMost(SpreadLab.TIMEOUT)
+                .until(() -> !RawClient.clusterInfo(node.address(), SpreadLab.TIMEOUT)
+                        .body()
+                        .contains("broker-b"));
+        StockApplication producer = startProducer();
+        long begunMillis = System.currentTimeMillis();
+        if (setUp.failover()) {
+            assertThat(servers.spread(1, "")).contains("broker-b has no live master", "failover.md");
+            assertThat(servers.ns(0, "topics check")).contains("broker-b has no live master");
+        }
+        cleanMetadata();
+        lost.forEach(broker -> broker.process().restart());
+        awaitPair("broker-b", lost);
+        run(0);
+        awaitSendsTo(producer, "orders", "broker-a", "broker-b");
+        count("replace", begunMillis, producer, consumer);
+        return producer;
+    }
+
+    private void retire(List<StockBroker> a, StockApplication producer, StockApplication consumer) throws Exception {
+        long begunMillis = System.currentTimeMillis();
+        assertThat(run(1)).startsWith("payments\n");
+        run(0);
+        ChildProcess drain = servers.start(commands.remove().substring("ns ".length()));
+        drain.awaitLine("the stopped group", line -> line.matches("unread +\\d+ +orders +nightly"), SpreadLab.TIMEOUT);
+        StockApplication nightly = startReady(lab, client().consuming(ConsumeMode.PUSH, "orders", "nightly"));
+        SpreadLab.finish(drain, 0);
+        a.get(1).process().terminate(SpreadLab.TIMEOUT);
+        a.get(0).process().terminate(SpreadLab.TIMEOUT);
+        run(0);
+        map(commands.remove(), a);
+        cleanMetadata();
+
+        awaitSendsTo(producer, "orders", "broker-b");
+        count("retire", begunMillis, producer, consumer);
+        awaitNothingLost(producer, nightly);
+        assertThat(servers.ns(0, "status")).doesNotContain("broker-a");
+    }
+
+    private void count(String recipe, long begunMillis, StockApplication producer, StockApplication consumer) {
+        awaitNothingLost(producer, consumer);
+        Counts counts = Traffic.of(producer, consumer)
+                .begunBetween(begunMillis, System.currentTimeMillis())
+                .countSince(begunMillis, send -> 0);
+        FIGURES.round(recipe + ", " + setUp, 1, counts.acknowledged() + " acknowledged, none failed or lost");
+        assertThat(counts.acknowledged()).isPositive();
+        assertThat(counts.of(Counts.Kind.FAILED)).as(recipe).isZero();
+    }
+
+    /** Runs the page's next command. */
+    private String run(int exitCode) throws InterruptedException {
+        String command = commands.remove();
+        assertThat(command).startsWith("ns ");
+        return servers.ns(exitCode, command.substring("ns ".length()));
+    }
+
+    private void map(String command, List<StockBroker> pair) throws IOException, InterruptedException {
+        assertThat(command).startsWith("ns address ");
+        for (StockBroker broker : setUp.outer() ? pair : List.<StockBroker>of()) {
+            TcpRelay relay = new TcpRelay(lab.freeBrokerPort(), broker.address());
+            relays.add(relay);
+            servers.ns(
+                    0,
+                    command.substring("ns ".length())
+                            .replace("REGISTERED", broker.registeredAddress())
+                            .replace("OUTER", relay.address()));
+        }
+    }
+
+    private void cleanMetadata() throws InterruptedException {
+        String command = commands.remove();
+        assertThat(command).startsWith("mqadmin cleanBrokerMetadata ");
+        if (setUp.failover()) {
+            String[] words = command.substring("mqadmin ".length())
+                    .replace("node1:9878", node.controllerAddress().toString())
+                    .replace("DefaultCluster", "LabCluster")
+                    .split(" ");
+            assertThat(new MqAdmin(lab, setUp.release()).run(words).output()).contains("success");
+        }
+    }
+
+    private List<StockBroker> startPair(String name, List<String> topics) throws InterruptedException {
+        BrokerSpec master = servers.master(setUp.release(), name);
+        return awaitPair(
+                name,
+                setUp.failover()
+                        ? ControlledGroup.start(lab, master, 2, List.of(node.controllerAddress()), topics)
+                                .brokers()
+                        : List.of(
+                                StockBroker.startWithTopics(lab, master, topics),
+                                StockBroker.start(lab, master.asSlave(1))));
+    }
+
+    /** Returns the master first. */
+    private List<StockBroker> awaitPair(String name, List<StockBroker> pair) throws InterruptedException {
+        servers.awaitRegistered(pair.toArray(StockBroker[]::new));
+        if (!setUp.failover()) {
+            return pair;
+        }
+        ControlledGroup group = new ControlledGroup(name, pair, List.of(node.controllerAddress()));
+        StockBroker master = group.masterIn(group.awaitInSync());
+        return List.of(master, pair.get(1 - pair.indexOf(master)));
+    }
+
+    private StockApplication startProducer() throws InterruptedException {
+        StockApplication producer = startReady(lab, client().sending(SendMode.SYNC, "orders", 5));
+        producer.awaitMoreSends(5);
+        return producer;
+    }
+
+    private ApplicationSpec client() {
+        return ApplicationSpec.of(
+                        setUp.release().number(), (setUp.outer() ? node.outerAddress() : node.address()).toString())
+                .startingAtTheEnd();
+    }
+}

@@ -1,0 +1,175 @@
+package io.github.raftns.e2e.topics;
+
+import static io.github.raftns.it.AgentScenario.awaitSendsTo;
+import static io.github.raftns.it.AgentScenario.startReady;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import io.github.raftns.lab.comparison.Traffic;
+import io.github.raftns.lab.node.RaftnsNode;
+import io.github.raftns.lab.process.ChildProcess;
+import io.github.raftns.lab.process.Lab;
+import io.github.raftns.lab.rocketmq.BrokerSpec;
+import io.github.raftns.lab.rocketmq.ConsumeMode;
+import io.github.raftns.lab.rocketmq.ControlledGroup;
+import io.github.raftns.lab.rocketmq.OtherRelease;
+import io.github.raftns.lab.rocketmq.RocketmqVersion;
+import io.github.raftns.lab.rocketmq.SendMode;
+import io.github.raftns.lab.rocketmq.StockApplication;
+import io.github.raftns.lab.rocketmq.StockBroker;
+import io.github.raftns.lab.rocketmq.StockRelease;
+import io.github.raftns.testkit.Group;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/** Leaves each kind of message on a real broker, and asks {@code ns drain --wait} whether that may stop. */
+@Tag(Group.COMPAT)
+@Timeout(900)
+final class DrainWaitE2E {
+    private static final int PREPARED_TRANSACTION = 4;
+
+    @AutoClose
+    private final Lab lab = Lab.open("drain-wait", Duration.ofMinutes(15));
+
+    static Stream<StockRelease> releases() {
+        return Stream.of(OtherRelease.V4_7_1, RocketmqVersion.V4_9_7, OtherRelease.V5_5_1);
+    }
+
+    @ParameterizedTest
+    @MethodSource("releases")
+    void eachKindIsCountedAndCanBeWaived(StockRelease release) throws Exception {
+        boolean isVersion5 = release == OtherRelease.V5_5_1;
+        SpreadLab servers = SpreadLab.withNode(lab);
+        BrokerAdmin a = new BrokerAdmin(StockBroker.startWithTopics(
+                lab,
+                servers.master(release, "broker-a").with("timerWheelEnable", "true"),
+                List.of("orders", "audit", "popped", "%RETRY%billing", "%DLQ%billing")));
+        servers.awaitRegistered(a.broker());
+        for (String group : List.of("billing", "popping", "cache")) {
+            a.putGroup(group, "");
+        }
+        a.send("orders", 20);
+        a.putOffset("orders", "billing", 3);
+        a.send("audit", 5);
+        a.send("%RETRY%billing", 2);
+        a.send("%DLQ%billing", 3);
+        a.sendWith("orders", 0, "DELAY", "18");
+        a.sendWith("orders", PREPARED_TRANSACTION, "TRAN_MSG", "true", "PGROUP", "lab", "UNIQ_KEY", "open");
+        a.visitAsBroadcasting("orders", "cache");
+        if (isVersion5) {
+            a.sendWith("orders", 0, "TIMER_DELAY_SEC", "3600");
+            a.send("popped", 1);
+            await().ignoreExceptionsInstanceOf(AssertionError.class).until(() -> {
+                a.pop("popped", "popping");
+                return true;
+            });
+        }
+
+        assertThat(servers.ns(1, "drain broker-a --wait-max 0s"))
+                .contains("a drain fails the sends to audit, orders, popped", "may not stop yet");
+        await().atMost(SpreadLab.TIMEOUT).untilAsserted(() -> {
+            String left = servers.ns(1, "drain broker-a --wait-max 0s");
+            assertThat(left)
+                    .containsPattern("unread +17 +orders +billing")
+                    .containsPattern("retries +2 +%RETRY%billing +billing")
+                    .containsPattern("no-offset +5 +audit")
+                    .containsPattern("delayed +1 ")
+                    .containsPattern("dead-letters +3 +%DLQ%billing")
+                    .containsPattern("transactions +1 ")
+                    .containsPattern("broadcasting +unknown +- +cache");
+            if (isVersion5) {
+                assertThat(left).containsPattern("pops +1 ").containsPattern("timed +1 ");
+            }
+        });
+
+        String others =
+                "drain broker-a --quiet-time 1s --ignore no-offset,delayed,timed,pops,dead-letters,transactions";
+        assertThat(servers.ns(1, others + " --absent-for 1h --wait-max 5s")).contains("messages are left");
+        assertThat(servers.ns(4, others + " --absent-for 1s")).contains("--ignore broadcasting", "17 unread");
+        assertThat(servers.ns(0, others + " --exclude-group billing,cache --json"))
+                .contains("\"mayStop\":true,\"left\":[]", "{\"kind\":\"unread\",\"messages\":17,");
+    }
+
+    static Stream<StockRelease> newestOfEachMajorRelease() {
+        return releases().skip(1);
+    }
+
+    /** The producer polls its routes every 30 s, so it goes on sending after the drain. */
+    @ParameterizedTest
+    @MethodSource("newestOfEachMajorRelease")
+    void aBrokerThatIsKilledAtOnceLosesNoTransactionOrPoppedMessage(StockRelease release) throws Exception {
+        SpreadLab servers = SpreadLab.withNode(lab);
+        BrokerAdmin a = startCheckingOften(servers, release, "broker-a");
+        BrokerAdmin b = startCheckingOften(servers, release, "broker-b");
+        servers.awaitRegistered(a.broker(), b.broker());
+        a.putGroup("billing", "");
+        b.putGroup("billing", "");
+        StockApplication application = startReady(
+                lab,
+                servers.application(release.number())
+                        .consuming(
+                                release == OtherRelease.V5_5_1 ? ConsumeMode.POP : ConsumeMode.PUSH,
+                                "orders",
+                                "billing")
+                        .sending(SendMode.TRANSACTIONAL, "orders", 10));
+        awaitSendsTo(application, "orders", "broker-a", "broker-b");
+        long begunMillis = System.currentTimeMillis();
+
+        assertThat(servers.ns(0, "drain broker-a --wait")).contains("broker-a may stop");
+        a.broker().process().kill();
+
+        application.awaitMoreSends(20);
+        Traffic traffic = Traffic.of(application, application);
+        assertThat(traffic.where(send -> send.broker().equals("broker-a")).lost())
+                .isEmpty();
+        assertThat(traffic.begunBetween(begunMillis, Long.MAX_VALUE).failed()).isEmpty();
+    }
+
+    private BrokerAdmin startCheckingOften(SpreadLab servers, StockRelease release, String name)
+            throws InterruptedException {
+        BrokerSpec spec =
+                servers.master(release, name).forPopConsumers().withFirstTransactionCheckAfter(Duration.ofSeconds(5));
+        return new BrokerAdmin(StockBroker.startWithTopics(lab, spec, List.of("orders")));
+    }
+
+    @Test
+    void theWaitFollowsAFailoverAndEndsAtOnceForATopicThatStaysOpen() throws Exception {
+        RaftnsNode node =
+                SpreadLab.startNode(lab, Map.of("enableControllerInNamesrv", "true", "orderMessageEnable", "true"));
+        SpreadLab servers = new SpreadLab(lab, node.address());
+        ControlledGroup pair = ControlledGroup.start(
+                lab,
+                servers.master(OtherRelease.V5_5_1, "broker-a"),
+                2,
+                List.of(node.controllerAddress()),
+                List.of("orders"));
+        servers.awaitRegistered(pair.brokers().toArray(StockBroker[]::new));
+        StockBroker first = pair.masterIn(pair.awaitInSync());
+        new BrokerAdmin(first).send("orders", 4);
+        servers.ns(0, "kv put ORDER_TOPIC_CONFIG orders broker-a:4");
+        assertThat(servers.ns(4, "drain broker-a --wait")).containsPattern("order-configuration +unknown +orders");
+        servers.ns(0, "kv delete ORDER_TOPIC_CONFIG orders");
+
+        ChildProcess drain = servers.start("drain broker-a --quiet-time 1s");
+        drain.awaitLine("a count", line -> line.contains("left on broker-a: 4 no-offset"), SpreadLab.TIMEOUT);
+        first.process().kill();
+        BrokerAdmin second =
+                new BrokerAdmin(pair.brokers().get(1 - pair.brokers().indexOf(first)));
+        await().atMost(SpreadLab.TIMEOUT)
+                .ignoreExceptionsInstanceOf(AssertionError.class)
+                .untilAsserted(() -> second.putTopic("written-by-the-new-master", 1, 6, ""));
+        assertThat(drain.isAlive()).isTrue();
+        second.putGroup("billing", "");
+        second.putOffset("orders", "billing", 4);
+
+        assertThat(SpreadLab.finish(drain, 0)).contains("broker-a may stop");
+    }
+}
