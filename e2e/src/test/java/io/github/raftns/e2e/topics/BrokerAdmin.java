@@ -50,7 +50,7 @@ record BrokerAdmin(StockBroker broker, RequestSigner signer) {
     /** Stores messages in the topic's first queue. */
     void send(String topic, int count) throws IOException {
         for (int i = 0; i < count; i++) {
-            ask(SendRequest.CODE, SendRequest.fields(topic), "body");
+            sendWith(topic, 0);
         }
     }
 
@@ -65,6 +65,7 @@ record BrokerAdmin(StockBroker broker, RequestSigner signer) {
         }
         Map<String, String> fields = new TreeMap<>(SendRequest.fields(topic));
         fields.put("sysFlag", Integer.toString(systemFlags));
+        fields.put("maxReconsumeTimes", "16"); // 4.7.1 needs it for a retry topic
         fields.put("properties", encoded.toString());
         ask(SendRequest.CODE, fields, "body");
     }
