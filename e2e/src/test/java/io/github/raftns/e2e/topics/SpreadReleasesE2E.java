@@ -97,6 +97,14 @@ final class SpreadReleasesE2E {
         assertEqualTopics("batch", "fifo", "salaries");
         assertThat(b.popModes()).isEqualTo(a.popModes());
         assertThat(b.forbidden()).isEqualTo(a.forbidden());
+
+        b.send("orders", 2);
+        a.putGroup("late", "");
+        a.putOffset("orders", "late", 7);
+        assertThat(servers.spread(0, "--apply" + signingWith(ADMIN))).contains("it will read 2 stored messages");
+        assertThat(servers.ns(1, "drain broker-b --wait")).contains("its ACL needs a key", "Do not stop broker-b");
+        assertThat(servers.ns(0, "drain broker-b --quiet-time 1s --absent-for 0s" + signingWith(ADMIN)))
+                .contains("2 unread (orders, group late)");
     }
 
     @Test
