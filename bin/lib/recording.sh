@@ -68,6 +68,7 @@ fail_recording() {
     137) why='it was killed, for lack of memory or time' ;;
     *) why=$(tail -n 1 "$2") ;;
   esac
+  [[ $why != *TimeoutException ]] || why='the machine was too busy; run bin/record-classes when it is idle'
   die "no class archive was recorded, so nodes start more slowly: $why"
 }
 

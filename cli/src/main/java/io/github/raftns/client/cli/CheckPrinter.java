@@ -88,6 +88,7 @@ final class CheckPrinter {
         if (table.hasNewRows()) {
             table.printTo(ns.out());
             ns.print("These settings decide delivery. Make them equal, or leave one out with --ignore-setting.");
+            ns.print("");
         }
     }
 
@@ -126,8 +127,8 @@ final class CheckPrinter {
     }
 
     private void printCommands(boolean all) {
-        ns.print("Topics are missing on " + incompleteMasters + " of " + Phrases.count(masters.size(), "master")
-                + (all ? "." : "; --all lists each."));
+        ns.print("Topics are missing or unfinished on " + incompleteMasters + " of "
+                + Phrases.count(masters.size(), "master") + (all ? "." : "; --all lists each."));
         List<String> commands = commands();
         if (!commands.isEmpty()) {
             ns.print(

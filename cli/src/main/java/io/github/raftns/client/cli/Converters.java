@@ -7,6 +7,8 @@ import java.util.Locale;
 
 /** Parses numbers, switches and choices. Picocli's own messages for them name Java's types and constants. */
 final class Converters {
+    private static final int CHOICES_SHOWN_MAX = 6;
+
     private Converters() {}
 
     static int toInt(String text) {
@@ -30,10 +32,19 @@ final class Converters {
             if (choice.toString().equalsIgnoreCase(text)) {
                 return choice;
             }
-            names.add(choice.toString().toLowerCase(Locale.ROOT));
+            names.add(shown(choice.toString()));
+        }
+        String question = Suggestions.question(text, names);
+        if (names.size() > CHOICES_SHOWN_MAX && !question.isEmpty()) {
+            throw new IllegalArgumentException("'" + text + "' is unknown" + question);
         }
         String last = names.remove(names.size() - 1);
         throw new IllegalArgumentException("'" + text + "' is not " + String.join(", ", names) + " or " + last);
+    }
+
+    /** A constant's name is typed in lower case, and a key as its file has it. */
+    private static String shown(String name) {
+        return name.equals(name.toUpperCase(Locale.ROOT)) ? name.toLowerCase(Locale.ROOT) : name;
     }
 
     private static long wholeNumber(String text, long max) {

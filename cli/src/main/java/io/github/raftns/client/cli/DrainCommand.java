@@ -32,7 +32,7 @@ import picocli.CommandLine.Spec;
         description = {
             "Takes the write permission of a broker name, so that producers stop sending to it.",
             "Consumers go on reading. Unlike a wipe, a drain lasts over restarts and unregistrations of the broker.",
-            "With --wait, it also tells when the broker may stop. The options that limit the wait imply it."
+            "With --wait, it also tells when the broker may stop. Each of --wait-max, --quiet-time, --ignore, --exclude-group and --absent-for implies it."
         },
         exitCodeList = {
             "0:it is drained; with --wait, it may stop",
@@ -118,7 +118,7 @@ final class DrainCommand implements Callable<Integer> {
     }
 
     private String copyCommand() {
-        return "ns topics spread" + TopicSpread.option("from", broker.value()) + " --to BROKER --topic TOPIC";
+        return "ns topics spread" + TopicSpread.option("from", broker.value()) + " --to BROKER --topic TOPIC --apply";
     }
 
     private record Drained(DrainReply reply, List<String> lastWritableTopics) {}
@@ -163,7 +163,7 @@ final class DrainCommand implements Callable<Integer> {
             printJson(drained, Optional.of(last));
             return printer.printEnd(last);
         } catch (TopicsFailure failed) {
-            throw new CliFailure(failed.getMessage() + ". Do not stop " + broker + " yet");
+            throw new CliFailure(failed.getMessage() + ". It is unknown whether messages are left");
         }
     }
 

@@ -15,7 +15,10 @@ final class DrainWaitOptions {
     /** A producer polls its routes every 30 s by default. */
     private static final Duration DEFAULT_QUIET_TIME = Duration.ofSeconds(60);
 
-    @Option(names = "--wait", description = "Ask the broker what is left on it, and wait until it may stop.")
+    @Option(
+            names = "--wait",
+            description =
+                    "Ask the broker what is left on it, and wait until it may stop. It takes no time; see --wait-max.")
     private boolean wait;
 
     @Option(
@@ -51,7 +54,7 @@ final class DrainWaitOptions {
             paramLabel = "age",
             converter = Age.class,
             description =
-                    "Do so for each group that is not connected, and has left a message unread this long, such as 2d.")
+                    "Accept the loss of what a group has not read, if it is not running and a message has waited this long for it, such as 2d.")
     private Optional<Duration> absentFor = Optional.empty();
 
     static final class Age implements ITypeConverter<Duration> {

@@ -25,7 +25,7 @@ final class SecurityOptions {
     @Option(
             names = "--tls",
             scope = ScopeType.INHERIT,
-            description = "Use TLS, and trust the JDK's authorities. Every option below implies it.")
+            description = "Use TLS, and trust the JDK's authorities. Every option --tls-... implies it.")
     private boolean tls;
 
     @Option(

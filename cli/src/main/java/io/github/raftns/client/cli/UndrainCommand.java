@@ -32,8 +32,9 @@ final class UndrainCommand implements Callable<Integer> {
         if (ns.json()) {
             Json.print(ns.out(), reply);
         } else {
-            ns.print(broker + (reply.getChanged() ? " has its write permission back" : " was neither drained nor wiped")
-                    + " (" + Phrases.count(reply.getTopics(), "topic") + ")");
+            ns.print(broker
+                    + (reply.getChanged() ? " has its write permission back" : " was neither drained nor wiped")
+                    + (reply.getTopics() == 0 ? "" : " (" + Phrases.count(reply.getTopics(), "topic") + ")"));
         }
         return 0;
     }

@@ -138,7 +138,8 @@ public final class DrainWait {
         Map<BrokerName, RouteGroup> routed = servers.brokers();
         RouteGroup group = routed.get(name);
         if (group == null || !group.hasMaster()) {
-            throw new TopicsFailure(name + " has no master in the routes that could be asked; start it");
+            throw new TopicsFailure(name
+                    + " has no master in the routes; start it, or if it is retired, end the drain with ns undrain");
         }
         if (master.filter(known -> known.address.equals(group.addresses().get(BrokerId.MASTER)))
                 .isEmpty()) {
@@ -161,6 +162,7 @@ public final class DrainWait {
             untilQuiet = progress.countDown(options.quietTime());
         }
         List<Remainder> all = new ArrayList<>(Backlog.of(facts, elsewhere));
+        warnOfUnknownGroups(facts, all);
         all.addAll(openTopics);
         Set<Remainder> absent = absentGroups
                 .map(finder -> finder.among(all, facts, broker.store()::longestWait))
@@ -170,6 +172,16 @@ public final class DrainWait {
                         || absent.contains(each)
                         || (each.belongsToItsGroup() && options.excludedGroups().contains(each.group()))));
         return new Count(byWaiver.get(false), byWaiver.get(true), wasQuiet && isUnchanged);
+    }
+
+    /** A mistyped name leaves its group in the count, so it is safe, but the wait would not end. */
+    private void warnOfUnknownGroups(BacklogFacts facts, List<Remainder> all) {
+        Set<String> known = new HashSet<>(facts.consumers().groups().keySet());
+        all.forEach(each -> known.add(each.group()));
+        options.excludedGroups().stream()
+                .filter(group -> !known.contains(group))
+                .forEach(group -> progress.warn(name + " has no group '" + group + "'; correct --exclude-group"
+                        + TopicSelection.suggestion(group, known.stream())));
     }
 
     /** A group that was created while this broker was down has offsets only at the others. */

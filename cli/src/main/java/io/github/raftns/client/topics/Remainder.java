@@ -27,7 +27,7 @@ public record Remainder(Kind kind, long messages, String topic, String group) {
         POPS(Effect.COUNTED, "a pop counts until its invisible time is over, even if it was acknowledged"),
         NO_OFFSET(
                 Effect.COUNTED,
-                "no group, or not the named one, has an offset in that topic here; 'ns topics spread' to this broker gives one to the groups of its source"),
+                "the group has no offset in that topic here, or no group has; let one read it from its first message"),
         DELAYED(Effect.COUNTED, "these have a delay level or wait for a retry, and come when their time is over"),
         TIMED(Effect.COUNTED, "these come when their time is over, which may be days"),
         DEAD_LETTERS(Effect.COUNTED, "these stay until a group reads that topic; export them, and then ignore them"),

@@ -31,7 +31,7 @@ enum KnownDifference {
     /** An election needs a commit, and so does each registration, which stock keeps in memory. */
     SLOW_COMMITS(Kind.FAILED, 15 * Side.SENDS_PER_SECOND, (schedule, step) -> step instanceof Step.WithSlowSyncs),
 
-    /** Nodes start more slowly, and then wait for a replica that may have more messages. */
+    /** After their start, nodes wait for a replica that may have more messages. */
     RESTART_OF_THE_SERVERS(
             Kind.FAILED,
             25 * Side.SENDS_PER_SECOND,

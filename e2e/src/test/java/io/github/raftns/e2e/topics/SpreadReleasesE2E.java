@@ -102,7 +102,8 @@ final class SpreadReleasesE2E {
         a.putGroup("late", "");
         a.putOffset("orders", "late", 7);
         assertThat(servers.spread(0, "--apply" + signingWith(ADMIN))).contains("it will read 2 stored messages");
-        assertThat(servers.ns(1, "drain broker-b --wait")).contains("its ACL needs a key", "Do not stop broker-b");
+        assertThat(servers.ns(1, "drain broker-b --wait"))
+                .contains("its ACL needs a key", "unknown whether messages are left");
         assertThat(servers.ns(0, "drain broker-b --quiet-time 1s --absent-for 0s" + signingWith(ADMIN)))
                 .contains("2 unread (orders, group late)");
     }

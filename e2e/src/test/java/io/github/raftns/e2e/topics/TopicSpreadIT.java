@@ -66,7 +66,9 @@ final class TopicSpreadIT {
         assertThat(b.topics().get("orders")).isEqualTo(a.topics().get("orders"));
         servers.ns(0, "topics check");
 
-        assertThat(servers.ns(1, "drain broker-b --wait-max 0s")).containsPattern("unread +\\d+ +orders +stopped");
+        assertThat(servers.ns(1, "drain broker-b --wait-max 0s --exclude-group stoped"))
+                .contains("did you mean 'stopped'?")
+                .containsPattern("unread +\\d+ +orders +stopped");
         assertThat(servers.ns(4, "drain broker-b --quiet-time 1s --exclude-group stopped"))
                 .containsPattern("broadcasting +unknown +orders +running");
         assertThat(servers.ns(0, "drain broker-b --quiet-time 0s --exclude-group stopped --ignore broadcasting"))
