@@ -32,7 +32,7 @@ import picocli.CommandLine.Spec;
         },
         footer = {
             "  ns topics spread --from broker-a --to broker-c",
-            "  ns topics spread --from broker-a --to broker-c,broker-d --exclude payments --apply"
+            "  ns topics spread --from broker-a --to broker-c,broker-d --apply"
         })
 final class TopicsSpreadCommand implements Callable<Integer> {
     /** By default, a consumer polls its routes every 30 s and rebalances every 20 s. */
