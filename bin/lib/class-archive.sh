@@ -41,7 +41,7 @@ was_recorded() {
 # find_class_archive NAME CLASSPATH: prints the archive that fits, and fails when there is none.
 find_class_archive() {
   local inputs place places
-  inputs=$(archive_inputs "$2")
+  inputs=$(archive_inputs "$2" 2> /dev/null) || return 1 # no archive fits if a jar is missing, which the JVM reports
   archive_places "$2"
   for place in "${places[@]}"; do
     if was_recorded "$place/$1" "$inputs"; then
