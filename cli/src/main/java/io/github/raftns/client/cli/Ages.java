@@ -9,6 +9,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import picocli.CommandLine.ITypeConverter;
 
 /** Formats ages and times for people, and parses the ages that they type. */
 final class Ages {
@@ -21,6 +22,14 @@ final class Ages {
     private static final DateTimeFormatter TIME = DateTimeFormatter.ofPattern("uuuu-MM-dd HH:mm:ssxxx", Locale.ROOT);
 
     private Ages() {}
+
+    /** Reads an option that takes an age. Other options of the type {@code Duration} are timeouts, with other units. */
+    static final class Converter implements ITypeConverter<Duration> {
+        @Override
+        public Duration convert(String text) {
+            return NsMain.converted(text, Ages::parse);
+        }
+    }
 
     /** @throws IllegalArgumentException when the text is not a number followed by s, m, h or d */
     static Duration parse(String text) {

@@ -7,7 +7,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.Option;
 
 /** Holds the options of {@code ns drain --wait}. */
@@ -24,14 +23,14 @@ final class DrainWaitOptions {
     @Option(
             names = "--wait-max",
             paramLabel = "age",
-            converter = Age.class,
+            converter = Ages.Converter.class,
             description = "Give up after this long, such as 2h. With 0s, show once what is left.")
     private Optional<Duration> waitMax = Optional.empty();
 
     @Option(
             names = "--quiet-time",
             paramLabel = "age",
-            converter = Age.class,
+            converter = Ages.Converter.class,
             description = "For how long no message may have arrived. Default: 60s")
     private Optional<Duration> quietTime = Optional.empty();
 
@@ -52,17 +51,10 @@ final class DrainWaitOptions {
     @Option(
             names = "--absent-for",
             paramLabel = "age",
-            converter = Age.class,
+            converter = Ages.Converter.class,
             description =
                     "Accept the loss of what a group has not read, if it is not running and a message has waited this long for it, such as 2d.")
     private Optional<Duration> absentFor = Optional.empty();
-
-    static final class Age implements ITypeConverter<Duration> {
-        @Override
-        public Duration convert(String text) {
-            return NsMain.converted(text, Ages::parse);
-        }
-    }
 
     DrainWaitOptions() {}
 

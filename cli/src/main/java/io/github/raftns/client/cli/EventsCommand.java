@@ -8,7 +8,6 @@ import io.github.raftns.rpc.wire.EventQuery;
 import java.time.Duration;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
@@ -39,7 +38,7 @@ final class EventsCommand implements Callable<Integer> {
     @Option(
             names = "--since",
             paramLabel = "age",
-            converter = AgeConverter.class,
+            converter = Ages.Converter.class,
             description = "Only events that are no older than this, such as 30s, 10m, 1h or 7d.")
     private Duration since;
 
@@ -111,13 +110,5 @@ final class EventsCommand implements Callable<Integer> {
                 address, node -> node.events(EventQuery.newBuilder().setLimit(1).build()));
         return oldest.given()
                 && oldest.value().getEventsList().stream().anyMatch(event -> event.getTimeMillis() < timeMillis);
-    }
-
-    /** Other options of the type {@code Duration} are timeouts, which have other units. */
-    static final class AgeConverter implements ITypeConverter<Duration> {
-        @Override
-        public Duration convert(String text) {
-            return NsMain.converted(text, Ages::parse);
-        }
     }
 }

@@ -6,7 +6,6 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -25,21 +24,20 @@ final class Backlog {
 
     private final BacklogFacts facts;
     private final Map<String, Set<String>> readers = new HashMap<>();
-    private final Set<Subscription> broadcasts = new HashSet<>();
+    private final Map<String, Set<String>> broadcasters = new HashMap<>();
     private final List<Remainder> found = new ArrayList<>();
 
     private Backlog(BacklogFacts facts) {
         this.facts = facts;
-        facts.consumers().subscriptionsOfAnyGroup().forEach(this::addReader);
-        broadcasts.addAll(facts.consumers().broadcasts());
+        facts.consumers().subscriptionsOfAnyGroup().forEach(each -> add(readers, each.topic(), each.group()));
+        facts.consumers().broadcasts().forEach(each -> add(broadcasters, each.topic(), each.group()));
         facts.connected()
-                .forEach((group, members) -> members.topics().stream()
-                        .map(topic -> new Subscription(topic, group))
-                        .forEach(members.isBroadcasting() ? broadcasts::add : this::addReader));
+                .forEach((group, members) -> members.topics()
+                        .forEach(topic -> add(members.isBroadcasting() ? broadcasters : readers, topic, group)));
     }
 
-    private void addReader(Subscription subscription) {
-        readers.computeIfAbsent(subscription.topic(), first -> new TreeSet<>()).add(subscription.group());
+    private static void add(Map<String, Set<String>> groupsByTopic, String topic, String group) {
+        groupsByTopic.computeIfAbsent(topic, first -> new TreeSet<>()).add(group);
     }
 
     /**
@@ -66,25 +64,29 @@ final class Backlog {
     }
 
     private void addTopics() {
-        Map<String, Set<String>> broadcasters = broadcasts.stream()
-                .collect(Collectors.groupingBy(
-                        Subscription::topic,
-                        Collectors.mapping(Subscription::group, Collectors.toCollection(TreeSet::new))));
         facts.topics().forEach((name, settings) -> {
             String topic = name.value();
             if (settings.isStatic()) {
                 found.add(new Remainder(Kind.STATIC_TOPIC, 0, topic, ""));
             } else if (stored(topic) > 0) {
-                addTopic(topic, readers.getOrDefault(topic, Set.of()), broadcasters.getOrDefault(topic, Set.of()));
+                addTopic(topic);
             }
         });
     }
 
-    private void addTopic(String topic, Set<String> groups, Set<String> broadcasters) {
+    private boolean hasNoGroup(String topic) {
+        return !readers.containsKey(topic) && !broadcasters.containsKey(topic);
+    }
+
+    private void addTopic(String topic) {
         Kind kind = kindOf(topic);
-        groups.forEach(group -> found.add(new Remainder(kind, unread(new Subscription(topic, group)), topic, group)));
-        broadcasters.forEach(group -> found.add(new Remainder(Kind.BROADCASTING, 0, topic, group)));
-        if (groups.isEmpty() && broadcasters.isEmpty()) {
+        for (String group : readers.getOrDefault(topic, Set.of())) {
+            found.add(new Remainder(kind, unread(new Subscription(topic, group)), topic, group));
+        }
+        for (String group : broadcasters.getOrDefault(topic, Set.of())) {
+            found.add(new Remainder(Kind.BROADCASTING, 0, topic, group));
+        }
+        if (hasNoGroup(topic)) {
             found.add(new Remainder(
                     kind == Kind.UNREAD ? Kind.NO_OFFSET : kind,
                     stored(topic),
@@ -96,9 +98,7 @@ final class Backlog {
     /** Such a group was created while this broker was down. If no group has an offset, the topic is listed already. */
     private void addIfWithoutOffset(Subscription each) {
         Set<String> groups = readers.getOrDefault(each.topic(), Set.of());
-        boolean isListed = groups.isEmpty()
-                && broadcasts.stream().noneMatch(other -> other.topic().equals(each.topic()));
-        if (kindOf(each.topic()) == Kind.UNREAD && !groups.contains(each.group()) && !isListed) {
+        if (kindOf(each.topic()) == Kind.UNREAD && !groups.contains(each.group()) && !hasNoGroup(each.topic())) {
             found.add(new Remainder(Kind.NO_OFFSET, stored(each.topic()), each.topic(), each.group()));
         }
     }
@@ -132,9 +132,8 @@ final class Backlog {
     private void addStoppedBroadcasts() {
         Set<String> topics =
                 facts.topics().keySet().stream().map(TopicName::value).collect(Collectors.toSet());
-        Set<String> known = Stream.concat(
-                        readers.values().stream().flatMap(Set::stream),
-                        broadcasts.stream().map(Subscription::group))
+        Set<String> known = Stream.concat(readers.values().stream(), broadcasters.values().stream())
+                .flatMap(Set::stream)
                 .collect(Collectors.toSet());
         if (topics.stream().anyMatch(topic -> kindOf(topic) == Kind.UNREAD && stored(topic) > 0)) {
             facts.consumers().groups().keySet().stream()

@@ -35,7 +35,7 @@ record BacklogFacts(
     static final Subscription TRANSACTION_CHECK = new Subscription("RMQ_SYS_TRANS_HALF_TOPIC", "CID_RMQ_SYS_TRANS");
 
     /** A transaction ends here if its producer has answered none of the checks. */
-    private static final String GIVEN_UP_TOPIC = "TRANS_CHECK_MAX_TIME_TOPIC";
+    private static final String DISCARDED_TRANSACTIONS_TOPIC = "TRANS_CHECK_MAX_TIME_TOPIC";
 
     private static final int DEFAULT_DELAY_LEVELS = 18;
 
@@ -86,7 +86,7 @@ record BacklogFacts(
     }
 
     static boolean isOfDeadLetters(String topic) {
-        return topic.startsWith(DEAD_LETTER_PREFIX) || topic.equals(GIVEN_UP_TOPIC);
+        return topic.startsWith(DEAD_LETTER_PREFIX) || topic.equals(DISCARDED_TRANSACTIONS_TOPIC);
     }
 
     /** Returns how many entries the timer has, or has yet to take from its topic. */

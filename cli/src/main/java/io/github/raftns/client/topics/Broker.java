@@ -35,7 +35,13 @@ final class Broker {
     private final BrokerChannel channel;
 
     /** Names one queue of a subscription. */
-    record Queue(Subscription subscription, int id) {}
+    record Queue(Subscription subscription, int id) {
+        /** Returns the fields by which a request about an offset names it. */
+        Map<String, Object> fields() {
+            return new HashMap<>(
+                    Map.of("consumerGroup", subscription.group(), "topic", subscription.topic(), "queueId", id));
+        }
+    }
 
     /** Describes the connected consumers of a group, and names one of them. */
     record Members(String group, String clientId, boolean isPush, boolean isBroadcasting, Set<String> topics) {}
@@ -185,36 +191,22 @@ final class Broker {
         channel.askAll(
                 BrokerRequest.UPDATE_CONSUMER_OFFSET,
                 offsets.keySet(),
-                queue -> Map.of(
-                        "consumerGroup",
-                        queue.subscription().group(),
-                        "topic",
-                        queue.subscription().topic(),
-                        "queueId",
-                        queue.id(),
-                        "commitOffset",
-                        offsets.get(queue)),
+                queue -> {
+                    Map<String, Object> fields = queue.fields();
+                    fields.put("commitOffset", offsets.get(queue));
+                    return fields;
+                },
                 (queue, reply) -> {});
     }
 
     /** Returns those of the queues in which the group has an offset above 0 by now. */
-    Set<Queue> begunAmong(Collection<Queue> queues) {
+    Set<Queue> withOffsetAboveZero(Collection<Queue> queues) {
         Set<Queue> begun = new HashSet<>();
-        channel.askAll(
-                BrokerRequest.QUERY_CONSUMER_OFFSET,
-                queues,
-                queue -> Map.of(
-                        "consumerGroup",
-                        queue.subscription().group(),
-                        "topic",
-                        queue.subscription().topic(),
-                        "queueId",
-                        queue.id()),
-                (queue, reply) -> {
-                    if (reply.isSuccess() && Long.parseLong(reply.extFields().get("offset")) > 0) {
-                        begun.add(queue);
-                    }
-                });
+        channel.askAll(BrokerRequest.QUERY_CONSUMER_OFFSET, queues, Queue::fields, (queue, reply) -> {
+            if (reply.isSuccess() && Long.parseLong(reply.extFields().get("offset")) > 0) {
+                begun.add(queue);
+            }
+        });
         return begun;
     }
 

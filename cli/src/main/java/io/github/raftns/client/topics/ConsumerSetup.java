@@ -166,7 +166,7 @@ final class ConsumerSetup {
                                 : 0L));
         // These queues are in use, so a consumer may have stored an offset since the table was read.
         offsets.keySet()
-                .removeAll(target.begunAmong(offsets.keySet().stream()
+                .removeAll(target.withOffsetAboveZero(offsets.keySet().stream()
                         .filter(queue -> plannedOffsets.containsKey(queue.subscription()))
                         .toList()));
         return offsets;

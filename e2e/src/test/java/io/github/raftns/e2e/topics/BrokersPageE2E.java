@@ -179,9 +179,9 @@ final class BrokersPageE2E {
         Counts counts = Traffic.of(producer, consumer)
                 .begunBetween(begunMillis, System.currentTimeMillis())
                 .countSince(begunMillis, send -> 0);
-        FIGURES.round(recipe + ", " + setUp, 1, counts.acknowledged() + " acknowledged, none failed or lost");
         assertThat(counts.acknowledged()).isPositive();
         assertThat(counts.of(Counts.Kind.FAILED)).as(recipe).isZero();
+        FIGURES.round(recipe + ", " + setUp, 1, counts.acknowledged() + " acknowledged, none failed or lost");
     }
 
     /** Runs the page's next command. */
