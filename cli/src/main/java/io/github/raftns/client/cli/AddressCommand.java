@@ -1,13 +1,8 @@
 package io.github.raftns.client.cli;
 
-import com.fasterxml.jackson.core.JsonGenerator;
-import io.github.raftns.client.NameServer;
-import io.github.raftns.client.NameServerClient;
-import io.github.raftns.client.api.Freshness;
 import io.github.raftns.rpc.model.BrokerAddress;
 import io.github.raftns.rpc.model.BrokerName;
 import io.github.raftns.rpc.model.OuterAddressMapping;
-import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.Callable;
@@ -20,7 +15,7 @@ import picocli.CommandLine.Parameters;
 import picocli.CommandLine.ParentCommand;
 import picocli.CommandLine.Spec;
 
-/** Implements the commands under {@code ns address} that change the outer addresses of brokers. */
+/** Defines the commands under {@code ns address} that change the outer addresses of brokers. */
 @Command(
         name = "address",
         description = "Manages the addresses that clients outside the brokers' network get.",
@@ -50,11 +45,21 @@ final class AddressCommand {
         private BrokerAddress registered;
     }
 
+    /** Holds the option that frees each outer port minus 2. */
+    static final class VipChannel {
+        @Option(
+                names = "--no-vip-channel",
+                description = "No outer client uses the VIP channel, so ports may be 2 apart. Sets "
+                        + OuterAddressMapping.WITHOUT_VIP_CHANNEL + " for the cluster.")
+        private boolean isUnused;
+    }
+
     @Command(
             name = "set",
             description = {
                 "Gives one master or slave its outer address, or another one.",
-                "Exits with 1 when the address or its port minus 2 is taken, or the broker is unknown."
+                "Exits with 1 when the address or its port minus 2 is taken, or the broker is unknown.",
+                "With --replace, exits with 4 while a broker of this name is live at the former address."
             },
             footer = "  ns address set broker-a 10.0.0.5:10911 mq.example.com:30911")
     static final class SetMapping implements Callable<Integer> {
@@ -76,10 +81,27 @@ final class AddressCommand {
         @Option(names = "--force", description = "Accept a broker that is yet to come.")
         private boolean force;
 
+        @Option(
+                names = "--replace",
+                description = "Move OUTER here from a former address of this broker name, in one write.")
+        private boolean replace;
+
+        @Mixin
+        private VipChannel vipChannel;
+
         @Override
         public Integer call() throws CliFailure {
-            List<AddressPlan.Wanted> wanted = List.of(new AddressPlan.Wanted(mapping(), ""));
-            parent.change(false, present -> AddressPlan.toSet(present, wanted, force, false));
+            OuterAddressMapping mapping = mapping();
+            if (replace) {
+                return new AddressChanges(parent.ns).replace(mapping, vipChannel.isUnused);
+            }
+            List<AddressPlan.Wanted> wanted = List.of(new AddressPlan.Wanted(mapping, ""));
+            new AddressChanges(parent.ns)
+                    .set(
+                            false,
+                            vipChannel.isUnused,
+                            List.of(),
+                            present -> AddressPlan.toSet(present, wanted, force, false));
             return 0;
         }
 
@@ -108,7 +130,7 @@ final class AddressCommand {
 
         @Override
         public Integer call() throws CliFailure {
-            parent.change(false, present -> AddressPlan.toRemove(present, broker.name, broker.registered));
+            new AddressChanges(parent.ns).remove(broker.name, broker.registered);
             return 0;
         }
     }
@@ -116,7 +138,7 @@ final class AddressCommand {
     @Command(
             name = "import",
             description = {
-                "Sets the mappings of a file, whose lines have the three arguments of 'ns address set'.",
+                "Sets the mappings of a file, whose lines have the three arguments of 'ns address set'. It also reads what 'ns address list' prints.",
                 "The whole file is checked before the first write. Equal mappings are skipped, so the command can be run again."
             },
             footer = "  ns address import addresses.txt --prune --dry-run")
@@ -124,7 +146,9 @@ final class AddressCommand {
         @ParentCommand
         private AddressCommand parent;
 
-        @Parameters(paramLabel = "FILE", description = "The file, in UTF-8. A # starts a comment.")
+        @Parameters(
+                paramLabel = "FILE",
+                description = "The file, in UTF-8, or - for the standard input. A # starts a comment.")
         private Path file;
 
         @Option(names = "--force", description = "Accept brokers that are yet to come.")
@@ -136,57 +160,21 @@ final class AddressCommand {
         @Option(names = "--dry-run", description = "Show what would be done, and write nothing.")
         private boolean dryRun;
 
+        @Mixin
+        private VipChannel vipChannel;
+
         @Override
         public Integer call() throws CliFailure {
-            List<AddressPlan.Wanted> wanted = AddressFile.read(file);
-            parent.change(dryRun, present -> AddressPlan.toSet(present, wanted, force, prune));
+            AddressFile input = AddressFile.read(file);
+            // With a line that cannot be read, pruning would report its mapping as lost.
+            boolean prunes = prune && input.problems().isEmpty();
+            new AddressChanges(parent.ns)
+                    .set(
+                            dryRun,
+                            vipChannel.isUnused,
+                            input.problems(),
+                            present -> AddressPlan.toSet(present, input.wanted(), force, prunes));
             return 0;
         }
-    }
-
-    private interface Planner {
-        AddressPlan plan(AddressTable present) throws CliFailure;
-    }
-
-    private void change(boolean dryRun, Planner planner) throws CliFailure {
-        try (NameServerClient client = NameServerClient.start(ns.clientOptions())) {
-            NameServer cluster = client.with(Freshness.linearizable());
-            AddressPlan plan = planner.plan(AddressTable.read(cluster));
-            if (!dryRun) {
-                plan.write(cluster);
-            }
-            if (ns.json()) {
-                Json.print(ns.out(), json -> write(json, plan.changes(), dryRun));
-            } else if (plan.changes().isEmpty()) {
-                ns.print("nothing changes: the cluster has these addresses already");
-            } else {
-                plan.changes().forEach(change -> ns.print(describe(change, dryRun)));
-            }
-            if (plan.changes().stream().anyMatch(change -> change.outer().isPresent())) {
-                OuterPorts.warnUnlessOnEverywhere(ns);
-            }
-        }
-    }
-
-    private static String describe(AddressPlan.Change change, boolean dryRun) {
-        String action = change.outer()
-                .map(outer -> (dryRun ? "would set " : "set ") + change.key() + " to " + outer)
-                .orElse((dryRun ? "would remove " : "removed ") + change.key());
-        return action + change.former().map(former -> " (was " + former + ")").orElse("");
-    }
-
-    private static void write(JsonGenerator json, List<AddressPlan.Change> changes, boolean dryRun) throws IOException {
-        json.writeStartObject();
-        json.writeBooleanField("dryRun", dryRun);
-        json.writeArrayFieldStart("changes");
-        for (AddressPlan.Change change : changes) {
-            json.writeStartObject();
-            json.writeStringField("key", change.key());
-            json.writeStringField("former", change.former().orElse(null));
-            json.writeStringField("outer", change.outer().orElse(null));
-            json.writeEndObject();
-        }
-        json.writeEndArray();
-        json.writeEndObject();
     }
 }

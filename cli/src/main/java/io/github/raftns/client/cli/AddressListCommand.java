@@ -28,6 +28,11 @@ import picocli.CommandLine.ParentCommand;
         },
         footer = "  ns address list")
 final class AddressListCommand implements Callable<Integer> {
+    // The import reads the table too.
+    static final List<String> COLUMNS = List.of("BROKER", "ID", "REGISTERED", "OUTER");
+    static final String ABSENT = "absent";
+    static final String NONE = "none:";
+
     @ParentCommand
     private AddressCommand parent;
 
@@ -44,9 +49,9 @@ final class AddressListCommand implements Callable<Integer> {
         NsMain ns = parent.ns();
         AddressTable table;
         try (NameServerClient client = NameServerClient.start(ns.clientOptions())) {
-            table = AddressTable.read(reading.of(client));
+            table = AddressTable.read(ns, reading.of(client));
         }
-        OuterAddresses addresses = new OuterAddresses(table.stored());
+        OuterAddresses addresses = table.addresses();
         List<Row> rows = rows(table, addresses);
         List<String> warnings = new ArrayList<>();
         addresses.ignored().forEach((key, reason) -> warnings.add(OuterAddressText.ignored(key, reason)));
@@ -59,7 +64,7 @@ final class AddressListCommand implements Callable<Integer> {
             print(ns, rows);
         }
         warnings.forEach(warning -> ns.note("warning: " + warning));
-        OuterPorts.warnUnlessOnEverywhere(ns);
+        OuterPorts.warnUnlessOnEverywhere(ns, table.nodes());
         return 0;
     }
 
@@ -83,13 +88,13 @@ final class AddressListCommand implements Callable<Integer> {
     }
 
     private static void print(NsMain ns, List<Row> rows) {
-        Table table = new Table("BROKER", "ID", "REGISTERED", "OUTER");
+        Table table = new Table(COLUMNS.toArray(String[]::new));
         for (Row row : rows) {
             table.row(
                     row.broker(),
-                    row.id().map(id -> Long.toString(id.value())).orElse("absent"),
+                    row.id().map(id -> Long.toString(id.value())).orElse(ABSENT),
                     row.registered(),
-                    row.outer().map(HostPort::toString).orElse("none: outer clients get " + row.registered()));
+                    row.outer().map(HostPort::toString).orElse(NONE + " outer clients get " + row.registered()));
         }
         table.printTo(ns.out());
     }

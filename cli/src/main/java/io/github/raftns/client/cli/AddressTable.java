@@ -1,6 +1,7 @@
 package io.github.raftns.client.cli;
 
 import io.github.raftns.client.NameServer;
+import io.github.raftns.rpc.message.OuterAddresses;
 import io.github.raftns.rpc.message.RouteGroup;
 import io.github.raftns.rpc.model.BrokerAddress;
 import io.github.raftns.rpc.model.BrokerIdentity;
@@ -11,20 +12,33 @@ import java.util.List;
 import java.util.SortedMap;
 
 /**
- * Holds the stored outer addresses of a cluster, and the brokers in its routes.
+ * Holds the stored outer addresses of a cluster, the brokers in its routes, and its nodes.
  *
  * @param stored the keys and values of {@link OuterAddressMapping#NAMESPACE}
+ * @param vipChannel whether outer clients may use the VIP channel
  */
-record AddressTable(SortedMap<String, String> stored, List<BrokerIdentity> brokers) {
-    static AddressTable read(NameServer cluster) {
+record AddressTable(SortedMap<String, String> stored, List<BrokerIdentity> brokers, Survey nodes, boolean vipChannel) {
+    static AddressTable read(NsMain ns, NameServer cluster) throws CliFailure {
         List<BrokerIdentity> brokers = new ArrayList<>();
         for (RouteGroup group : cluster.clusterInfo().value().groups().values()) {
             group.addresses()
                     .forEach((id, address) ->
                             brokers.add(new BrokerIdentity(group.cluster(), group.name(), id, address)));
         }
-        return new AddressTable(
-                cluster.kv(OuterAddressMapping.NAMESPACE.value()).value(), brokers);
+        SortedMap<String, String> stored =
+                cluster.kv(OuterAddressMapping.NAMESPACE.value()).value();
+        try (Nodes nodes = ns.connect()) {
+            Survey survey = Survey.take(nodes, ns.addresses());
+            return new AddressTable(stored, brokers, survey, OuterPorts.haveVipChannel(survey));
+        }
+    }
+
+    AddressTable withoutVipChannel() {
+        return new AddressTable(stored, brokers, nodes, false);
+    }
+
+    OuterAddresses addresses() {
+        return new OuterAddresses(stored, vipChannel);
     }
 
     List<BrokerAddress> addressesOf(BrokerName name) {
@@ -35,6 +49,8 @@ record AddressTable(SortedMap<String, String> stored, List<BrokerIdentity> broke
     }
 
     boolean hasBrokerOf(OuterAddressMapping mapping) {
-        return addressesOf(mapping.broker()).contains(mapping.registered());
+        return brokers.stream()
+                .anyMatch(broker -> broker.name().equals(mapping.broker())
+                        && broker.address().equals(mapping.registered()));
     }
 }

@@ -186,6 +186,9 @@ public final class NsMain {
                     return CommandLine.ExitCode.USAGE;
                 })
                 .setExecutionExceptionHandler((fault, command, parsed) -> {
+                    if (fault instanceof CliFailure failure) {
+                        failure.details().forEach(line -> err.println("ns: " + Printable.of(line)));
+                    }
                     if (fault instanceof CliFailure
                             || fault instanceof TopicsFailure
                             || fault instanceof NameServerException) {

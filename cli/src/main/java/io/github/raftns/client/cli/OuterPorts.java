@@ -1,20 +1,65 @@
 package io.github.raftns.client.cli;
 
+import io.github.raftns.rpc.model.HostPort;
+import io.github.raftns.rpc.model.OuterAddressMapping;
+import io.github.raftns.rpc.wire.NodeStatus;
+import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
-/** Tells which of the nodes that answered have an outer port. */
+/** Tells what the nodes that answered say of their outer ports. */
 final class OuterPorts {
+    private static final String GIVE_BROKER = "; give the address at which outer clients reach the broker itself";
+
     private OuterPorts() {}
 
     static boolean isOnAnywhere(Survey survey) {
         return survey.present().stream().anyMatch(node -> node.status().getOuterPort() != 0);
     }
 
-    static void warnUnlessOnEverywhere(NsMain ns) throws CliFailure {
-        Survey survey;
-        try (Nodes nodes = ns.connect()) {
-            survey = Survey.take(nodes, ns.addresses());
-        }
+    /** Returns whether outer clients may use the VIP channel, by the newest state of any node. */
+    static boolean haveVipChannel(Survey survey) throws CliFailure {
+        survey.requireAnswer();
+        return !survey.present().stream()
+                .map(Survey.Present::status)
+                .max(Comparator.comparingLong(NodeStatus::getAppliedIndex))
+                .orElseThrow()
+                .getOuterWithoutVipChannel();
+    }
+
+    /** Says so if a mapping would send outer clients to a port of a node. */
+    static Optional<String> whyAtNode(Survey survey, OuterAddressMapping mapping) {
+        return survey.present().stream()
+                .filter(node -> portsOf(node).anyMatch(mapping::leadsTo))
+                .findFirst()
+                .map(node -> mapping.outer() + " is a port of node " + node.id() + GIVE_BROKER);
+    }
+
+    /** No name is resolved, so under a node's public name only the number shows its outer port. */
+    static Optional<String> whyLikeNode(Survey survey, OuterAddressMapping mapping) {
+        return survey.present().stream()
+                .filter(node -> node.status().getOuterPort() == mapping.outer().port())
+                .findFirst()
+                .map(node -> mapping.outer() + " has the raft.outerPort of node " + node.id() + GIVE_BROKER);
+    }
+
+    private static Stream<HostPort> portsOf(Survey.Present node) {
+        NodeStatus status = node.status();
+        HostPort remoting = HostPort.parse(status.getRemotingAddress());
+        int[] ports = {
+            remoting.port(),
+            HostPort.parse(status.getRaftAddress()).port(),
+            status.getOuterPort(),
+            status.getControllerPort()
+        };
+        return Stream.of(remoting.host(), node.address().host())
+                .flatMap(host ->
+                        IntStream.of(ports).filter(port -> port != 0).mapToObj(port -> new HostPort(host, port)));
+    }
+
+    static void warnUnlessOnEverywhere(NsMain ns, Survey survey) {
         List<String> off = survey.present().stream()
                 .filter(node -> node.status().getOuterPort() == 0)
                 .map(Survey.Present::id)

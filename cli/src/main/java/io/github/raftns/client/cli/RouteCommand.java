@@ -64,7 +64,9 @@ final class RouteCommand implements Callable<Integer> {
             throw new CliFailure("the topic's name is blank");
         }
         if (outer) {
-            OuterPorts.warnUnlessOnEverywhere(ns);
+            try (Nodes nodes = ns.connect()) {
+                OuterPorts.warnUnlessOnEverywhere(ns, Survey.take(nodes, ns.addresses()));
+            }
         }
         return all ? askAll() : askOne();
     }

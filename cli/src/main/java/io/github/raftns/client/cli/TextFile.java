@@ -20,6 +20,15 @@ final class TextFile {
      */
     static String read(Path file, String kind, int bytesMax, String advice) throws CliFailure {
         try (InputStream in = Files.newInputStream(file)) {
+            return read(in, file.toString(), kind, bytesMax, advice);
+        } catch (IOException unreadable) {
+            throw unreadable(file.toString(), kind, unreadable);
+        }
+    }
+
+    /** Does the same for a stream, which messages call {@code file}. */
+    static String read(InputStream in, String file, String kind, int bytesMax, String advice) throws CliFailure {
+        try {
             byte[] content = in.readNBytes(bytesMax + 1);
             if (content.length > bytesMax) {
                 throw new CliFailure(file + " is too large for the " + kind + "; " + advice);
@@ -35,11 +44,15 @@ final class TextFile {
         } catch (CharacterCodingException otherEncoding) {
             throw notUtf8(file);
         } catch (IOException unreadable) {
-            throw new CliFailure("cannot read the " + kind + " " + file + ": " + FileProblems.text(unreadable));
+            throw unreadable(file, kind, unreadable);
         }
     }
 
-    private static CliFailure notUtf8(Path file) {
+    private static CliFailure unreadable(String file, String kind, IOException cause) {
+        return new CliFailure("cannot read the " + kind + " " + file + ": " + FileProblems.text(cause));
+    }
+
+    private static CliFailure notUtf8(String file) {
         return new CliFailure(file + " is not UTF-8 text; save it as UTF-8");
     }
 }

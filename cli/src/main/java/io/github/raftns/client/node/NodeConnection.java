@@ -7,11 +7,13 @@ import io.github.raftns.rpc.client.RpcConnection;
 import io.github.raftns.rpc.codec.BodyDialect;
 import io.github.raftns.rpc.codec.BodyException;
 import io.github.raftns.rpc.codec.KvTableBody;
+import io.github.raftns.rpc.codec.PropertiesBody;
 import io.github.raftns.rpc.codec.RouteBody;
 import io.github.raftns.rpc.message.ExtensionFields;
 import io.github.raftns.rpc.message.IncomingResponse;
 import io.github.raftns.rpc.message.OuterAddresses;
 import io.github.raftns.rpc.message.OutgoingRequest;
+import io.github.raftns.rpc.message.ReadFreshness;
 import io.github.raftns.rpc.message.RequestCode;
 import io.github.raftns.rpc.message.RequestText;
 import io.github.raftns.rpc.message.ResponseCode;
@@ -42,9 +44,12 @@ import io.github.raftns.rpc.wire.MarkReply;
 import io.github.raftns.rpc.wire.NodeStatus;
 import io.github.raftns.rpc.wire.RecountReply;
 import io.github.raftns.rpc.wire.RecountRequest;
+import io.github.raftns.rpc.wire.ReplaceAddressReply;
+import io.github.raftns.rpc.wire.ReplaceAddressRequest;
 import io.github.raftns.rpc.wire.StatusRequest;
 import io.github.raftns.rpc.wire.TopicExplanation;
 import java.time.Duration;
+import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -134,6 +139,13 @@ public final class NodeConnection implements AutoCloseable {
         return ask(RequestCode.DRAIN_BROKER, body(request), timeout, DrainReply.parser());
     }
 
+    /** Moves an outer address, judging by the latest state. It may be repeated at any node. */
+    public CompletableFuture<ReplaceAddressReply> replaceAddress(ReplaceAddressRequest request) {
+        SortedMap<String, String> fields = new TreeMap<>();
+        ReadFreshness.linearizable(ReadFreshness.DEFAULT_TIMEOUT).addTo(fields);
+        return ask(RequestCode.REPLACE_OUTER_ADDRESS, fields, body(request), timeout, ReplaceAddressReply.parser());
+    }
+
     /** Lists failover groups or changes one. The reply's own code says whether the cluster agreed. */
     public CompletableFuture<FailoverReply> failover(FailoverRequest request) {
         boolean administers =
@@ -206,21 +218,40 @@ public final class NodeConnection implements AutoCloseable {
     public CompletableFuture<Optional<MarkedRoute>> outerRoute(String topic) {
         return markedRoute(topic)
                 .thenCombine(
-                        kvTable(OuterAddressMapping.NAMESPACE),
-                        (found, items) ->
-                                items.isEmpty() ? found : found.map(route -> withOuterAddresses(route, items.get())));
+                        outerAddresses(),
+                        (found, addresses) ->
+                                addresses.isEmpty() ? found : found.map(route -> withOuterAddresses(route, addresses)));
     }
 
-    private static MarkedRoute withOuterAddresses(MarkedRoute route, EncodedBody items) {
+    /** Returns the outer addresses as the node applies them. A server without mappings is not asked for its status. */
+    public CompletableFuture<OuterAddresses> outerAddresses() {
+        return kvTable(OuterAddressMapping.NAMESPACE)
+                .thenCompose(items -> items.isEmpty()
+                        ? CompletableFuture.completedFuture(OuterAddresses.NONE)
+                        : status().thenApply(status -> outerAddresses(items.get(), status)));
+    }
+
+    private static OuterAddresses outerAddresses(EncodedBody items, NodeStatus status) {
         try {
-            OuterAddresses addresses = new OuterAddresses(KvTableBody.decode(items));
+            return new OuterAddresses(KvTableBody.decode(items), !status.getOuterWithoutVipChannel());
+        } catch (BodyException unreadable) {
+            throw failure(unreadable);
+        }
+    }
+
+    private static MarkedRoute withOuterAddresses(MarkedRoute route, OuterAddresses addresses) {
+        try {
             return new MarkedRoute(
                     RouteBody.encode(addresses.applyTo(RouteBody.decode(route.body())), BodyDialect.STANDARD),
                     route.orderMark());
         } catch (BodyException unreadable) {
-            throw new CompletionException(
-                    new CallFailed("its answer cannot be read: " + unreadable.getMessage(), unreadable));
+            throw failure(unreadable);
         }
+    }
+
+    private static CompletionException failure(BodyException unreadable) {
+        return new CompletionException(
+                new CallFailed("its answer cannot be read: " + unreadable.getMessage(), unreadable));
     }
 
     /** The names of all topics, as the JSON that the node sent. */
@@ -238,6 +269,17 @@ public final class NodeConnection implements AutoCloseable {
         SortedMap<String, String> fields = fields(item);
         fields.put("value", value.text());
         return send(RequestCode.PUT_KV, fields, EncodedBody.EMPTY, timeout, NodeConnection::done);
+    }
+
+    /** Deletes one item, without a session. */
+    public CompletableFuture<Void> deleteKv(KvKey item) {
+        return send(RequestCode.DELETE_KV, fields(item), EncodedBody.EMPTY, timeout, NodeConnection::done);
+    }
+
+    /** Changes one setting for the whole cluster. */
+    public CompletableFuture<Void> changeSetting(String key, String value) {
+        EncodedBody properties = PropertiesBody.encode(new TreeMap<>(Map.of(key, value)));
+        return send(RequestCode.UPDATE_CONFIG, new TreeMap<>(), properties, timeout, NodeConnection::done);
     }
 
     /** One item of the key-value configuration; empty when there is none. */
@@ -313,7 +355,12 @@ public final class NodeConnection implements AutoCloseable {
 
     private <T extends MessageLite> CompletableFuture<T> ask(
             int code, EncodedBody body, Duration within, Parser<T> parser) {
-        return send(code, new TreeMap<>(), body, within, response -> {
+        return ask(code, new TreeMap<>(), body, within, parser);
+    }
+
+    private <T extends MessageLite> CompletableFuture<T> ask(
+            int code, SortedMap<String, String> fields, EncodedBody body, Duration within, Parser<T> parser) {
+        return send(code, fields, body, within, response -> {
             if (!response.isSuccess()) {
                 return CompletableFuture.failedFuture(CallFailed.of(response));
             }

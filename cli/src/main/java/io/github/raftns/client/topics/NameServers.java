@@ -16,7 +16,6 @@ import io.github.raftns.rpc.model.BrokerName;
 import io.github.raftns.rpc.model.EncodedBody;
 import io.github.raftns.rpc.model.HostPort;
 import io.github.raftns.rpc.model.KvNamespace;
-import io.github.raftns.rpc.model.OuterAddressMapping;
 import io.github.raftns.rpc.model.TopicName;
 import io.github.raftns.rpc.wire.Event;
 import io.github.raftns.rpc.wire.EventPage;
@@ -86,7 +85,7 @@ public final class NameServers {
     }
 
     OuterAddresses outerAddresses() {
-        return new OuterAddresses(items(OuterAddressMapping.NAMESPACE));
+        return first(server -> ask(server, NodeConnection::outerAddresses));
     }
 
     private Map<String, String> items(KvNamespace namespace) {

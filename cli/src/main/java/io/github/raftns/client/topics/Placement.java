@@ -78,7 +78,7 @@ public final class Placement {
         Map<Holders, Holders> shared = new HashMap<>(); // most topics have the same holders
         AtomicInteger done = new AtomicInteger();
         return new Placement(brokers, servers.routes(topics, route -> {
-            progress.countReads("reading routes", Math.min(done.incrementAndGet(), topics.size()), topics.size());
+            progress.countIfMany("reading routes", Math.min(done.incrementAndGet(), topics.size()), topics.size());
             return shared.computeIfAbsent(Holders.of(route), same -> same);
         }));
     }

@@ -12,8 +12,8 @@ import java.util.function.Supplier;
 public final class Progress {
     private static final Duration INTERVAL = Duration.ofSeconds(10);
 
-    /** Fewer reads than these take about a second. */
-    private static final int MANY_READS = 200;
+    /** Fewer requests than these take about a second. */
+    private static final int MANY_REQUESTS = 200;
 
     private final MonotonicClock clock;
     private final Consumer<Duration> sleeper;
@@ -55,9 +55,9 @@ public final class Progress {
         }
     }
 
-    /** Does the same for a step that only reads, unless that is short. */
-    void countReads(String presentStep, int done, int total) {
-        if (total >= MANY_READS) {
+    /** Does the same, unless the step is short. */
+    public void countIfMany(String presentStep, int done, int total) {
+        if (total >= MANY_REQUESTS) {
             count(presentStep, done, total);
         }
     }

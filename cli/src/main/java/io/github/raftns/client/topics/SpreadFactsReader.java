@@ -93,7 +93,7 @@ final class SpreadFactsReader {
             } else if (inOrder.get()) {
                 members.topics().forEach(topic -> said.orderly().add(new Subscription(topic, members.group())));
             }
-            progress.countReads("asking consumers", i + 1, readers.size());
+            progress.countIfMany("asking consumers", i + 1, readers.size());
         }
         return said;
     }
@@ -108,7 +108,7 @@ final class SpreadFactsReader {
             stored.put(
                     topic.value(),
                     to.store().ranges(topic.value(), target.topics().get(topic).queues()));
-            progress.countReads("counting the messages of " + to.name, stored.size(), topics.size());
+            progress.countIfMany("counting the messages of " + to.name, stored.size(), topics.size());
         }
         return stored;
     }

@@ -4,13 +4,17 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.github.raftns.rpc.model.OuterAddressMapping;
+import java.io.ByteArrayInputStream;
 import java.io.IOException;
+import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class AddressFileTest {
     @TempDir
@@ -18,7 +22,8 @@ class AddressFileTest {
 
     @Test
     void commentsBlankLinesAndWhatEditorsAddAreSkipped() throws Exception {
-        assertThat(AddressFile.read(write("\ufeff# brokers\r\n\r\n a#1\tin:1\u00a0 mq:1 # first\r\nb [::1]:2 [::2]:2")))
+        assertThat(AddressFile.read(write("\ufeff# brokers\r\n\r\n a#1\tin:1\u00a0 mq:1 # first\r\nb [::1]:2 [::2]:2"))
+                        .wanted())
                 .map(AddressPlan.Wanted::mapping)
                 .containsExactly(
                         OuterAddressMapping.parse("a#1", "in:1", "mq:1"),
@@ -30,15 +35,50 @@ class AddressFileTest {
             delimiter = '|',
             value = {
                 "b in:2 | expected NAME REGISTERED OUTER",
-                "b 0 in:2 mq:2 | expected NAME REGISTERED OUTER",
+                "b x in:2 mq:2 | expected NAME REGISTERED OUTER",
                 "b in mq:2 | the registered address 'in' is not",
                 "b in:2 mq | the outer address 'mq' is malformed",
                 "a in:1 mq:2 | a at in:1 is also on line 1"
             })
-    void aWrongLineIsNamed(String line, String problem) throws IOException {
+    void aWrongLineIsNamed(String line, String problem) throws Exception {
         Path file = write("a in:1 mq:1\n" + line);
 
-        assertThatThrownBy(() -> AddressFile.read(file)).hasMessageStartingWith(file + ":2: " + problem);
+        assertThat(AddressFile.read(file).problems()).singleElement().asString().startsWith(file + ":2: " + problem);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"""
+                BROKER  ID      REGISTERED  OUTER
+                a       0       in:1        mq:1
+                b       1       in:2        none: outer clients get in:2
+                c       absent  in:3        mq:9
+                """, """
+                {"brokers":[{"name":"a","id":0,"registered":"in:1","outer":"mq:1"},
+                {"name":"b","id":1,"registered":"in:2","outer":null},
+                {"name":"c","id":null,"registered":"in:3","outer":"mq:9"}],"warnings":[]}
+                """})
+    void bothOutputsOfTheListCanBePipedIn(String listed) throws Exception {
+        InputStream terminal = System.in;
+        System.setIn(new ByteArrayInputStream(listed.getBytes(StandardCharsets.UTF_8)));
+        try {
+            AddressFile piped = AddressFile.read(Path.of("-"));
+
+            assertThat(piped.problems()).isEmpty();
+            assertThat(piped.wanted())
+                    .map(AddressPlan.Wanted::mapping)
+                    .containsExactly(
+                            OuterAddressMapping.parse("a", "in:1", "mq:1"),
+                            OuterAddressMapping.parse("c", "in:3", "mq:9"));
+        } finally {
+            System.setIn(terminal);
+        }
+    }
+
+    @Test
+    void aJsonEntryWithAMisspeltFieldIsNotTakenForABrokerWithoutAMapping() {
+        assertThatThrownBy(
+                        () -> AddressFile.read(write("{'brokers':[{'name':'a','registered':'in:1','outter':'mq:1'}]}")))
+                .hasMessageContaining("entry 1: the outer address '' is malformed");
     }
 
     @Test

@@ -98,6 +98,7 @@ public final class OutcomeReply {
             case OVERTAKEN ->
                 "the registration may be older than an unregistration or a restart of its broker, so send it again";
             case FEATURE_LEVEL_TOO_LOW -> "the upgrade of the cluster is not finalized";
+            case SETTING_IN_USE -> "the setting is in use";
             case TABLE_FULL -> "the table is full";
             case SESSION_EXPIRED ->
                 "the session or the write's place in it is gone, and whether it was applied before"

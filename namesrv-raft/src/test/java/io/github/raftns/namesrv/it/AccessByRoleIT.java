@@ -17,6 +17,7 @@ import io.github.raftns.rpc.message.ResponseCode;
 import io.github.raftns.rpc.model.EncodedBody;
 import io.github.raftns.rpc.wire.AdminReply;
 import io.github.raftns.rpc.wire.AdminResult;
+import io.github.raftns.rpc.wire.ReplaceAddressRequest;
 import java.io.IOException;
 import java.lang.reflect.Field;
 import java.nio.charset.StandardCharsets;
@@ -58,9 +59,10 @@ class AccessByRoleIT {
                         + " LOOKUP_TOPICS WATCH END_WATCH",
                 Role.READER,
                 Role.BROKER,
+                Role.MAPPER,
                 Role.OPERATOR);
         // Only nodes send these, and a node that gets one answers that it is not supported.
-        allow("MIN_BROKER_ID_CHANGED PROBE ROUTES_CHANGED", Role.READER, Role.BROKER, Role.OPERATOR);
+        allow("MIN_BROKER_ID_CHANGED PROBE ROUTES_CHANGED", Role.READER, Role.BROKER, Role.MAPPER, Role.OPERATOR);
         allow("REGISTER_BROKER UNREGISTER_BROKER QUERY_DATA_VERSION HEARTBEAT", Role.BROKER);
         allow("REGISTER_TOPIC", Role.BROKER, Role.OPERATOR);
         allow(
@@ -68,6 +70,7 @@ class AccessByRoleIT {
                         + " BROKER_TABLE MARK_STATE RECOUNT RECOUNT_BUCKET OPEN_SESSION CLOSE_SESSION EXPLAIN_TOPIC"
                         + " LIST_EVENTS LIST_CLIENTS DRAIN_BROKER OPERATE_FAILOVER",
                 Role.OPERATOR);
+        allow("REPLACE_OUTER_ADDRESS", Role.MAPPER, Role.OPERATOR);
         allow("UPDATE_CONFIG ADMINISTER_CLUSTER ADMINISTER_FAILOVER");
     }
 
@@ -128,7 +131,7 @@ class AccessByRoleIT {
     }
 
     @ParameterizedTest
-    @EnumSource(Role.class)
+    @EnumSource(value = Role.class, mode = EnumSource.Mode.EXCLUDE, names = "MAPPER")
     void anAnonymousCallerMaySendTheSameButNeverAClusterCommand(Role role) throws Exception {
         usePolicy("enforce", role);
 
@@ -261,6 +264,16 @@ class AccessByRoleIT {
                     : RequestSigner.stock(SecurityFiles.key(role));
         }
 
+        /** A mapper may name only its own brokers. */
+        EncodedBody body() {
+            return code == RequestCode.REPLACE_OUTER_ADDRESS
+                    ? EncodedBody.owning(ReplaceAddressRequest.newBuilder()
+                            .setBroker("a")
+                            .build()
+                            .toByteArray())
+                    : EncodedBody.EMPTY;
+        }
+
         boolean isClusterCommand() {
             return code == RequestCode.ADMINISTER_CLUSTER;
         }
@@ -310,7 +323,7 @@ class AccessByRoleIT {
     private static Optional<IncomingResponse> send(Case request, RequestSigner signer)
             throws IOException, FrameException {
         OutgoingRequest unsigned =
-                new OutgoingRequest(request.code(), new TreeMap<>(FIELDS), EncodedBody.EMPTY, request.oneway());
+                new OutgoingRequest(request.code(), new TreeMap<>(FIELDS), request.body(), request.oneway());
         OutgoingRequest answered =
                 RequestSigner.stock(SecurityFiles.key(Role.READER)).sign(OutgoingRequest.probe());
         try (RawConnection connection =

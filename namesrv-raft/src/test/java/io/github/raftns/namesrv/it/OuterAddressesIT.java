@@ -2,6 +2,8 @@ package io.github.raftns.namesrv.it;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.github.raftns.namesrv.request.access.Role;
+import io.github.raftns.namesrv.state.cluster.Membership;
 import io.github.raftns.namesrv.state.view.Configuration;
 import io.github.raftns.rpc.message.IncomingResponse;
 import io.github.raftns.rpc.message.RequestCode;
@@ -15,6 +17,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.UnaryOperator;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -37,12 +40,18 @@ class OuterAddressesIT {
     private Broker brokerA;
 
     private void start(int nodes) throws IOException {
-        cluster = Cluster.prepare(
-                directory, nodes, Map.of("raft.withoutQuorum", "follow-brokers", "raft.maxStaleness", "2s"));
+        start(
+                nodes,
+                Membership.NEWEST_FEATURE_LEVEL,
+                Map.of("raft.withoutQuorum", "follow-brokers", "raft.maxStaleness", "2s"));
+    }
+
+    private void start(int nodes, int featureLevel, Map<String, String> settings) throws IOException {
+        cluster = Cluster.prepare(directory, nodes, settings);
         outerPorts = FreePorts.take(nodes);
         for (int node : cluster.numbers()) {
             cluster.configure(node, "raft.outerPort", outerPorts.get(node - 1).toString());
-            cluster.start(node);
+            cluster.start(node, featureLevel);
         }
         cluster.stabilise();
         operator = new Operator(cluster);
@@ -148,8 +157,161 @@ class OuterAddressesIT {
         operator.run("address", "import", file, "--prune");
         awaitOuterReplies(List.of(1), inner -> inner.replace(A, "mq.example:1").replace(B, "mq.example:2"));
         brokerA.unregister(1);
-        assertThat(operator.run("address", "import", file, "--prune", "--json").strip())
-                .isEqualTo("{\"dryRun\":false,\"changes\":[]}");
+        assertThat(operator.run("address", "import", file, "--prune", "--json"))
+                .contains(
+                        "{\"dryRun\":false,\"changes\":[],\"warnings\":[\"" + file + ":1: there is no broker name 'a'");
+    }
+
+    @Test
+    void anImportNamesEveryBadLineAndWithForceStillNamesWhatMatchesNoBroker() throws IOException {
+        start(1);
+        operator.run("address", "set", "a", A, "mq.example:1");
+        Path file = directory.resolve("addresses.txt");
+        String misspelt = "'a' " + A + " mq.example:5\n";
+
+        Files.writeString(file, misspelt + "b " + B + "\nb " + B + " " + outer(1) + "\n");
+        assertThat(operator.fail("address", "import", file.toString(), "--prune"))
+                .contains(
+                        ":1: there is no broker name ''a''",
+                        ":2: expected NAME",
+                        ":3: " + outer(1) + " is a port of node 1",
+                        "these 3 problems");
+
+        Files.writeString(file, misspelt);
+        assertThat(operator.run("address", "import", file.toString(), "--prune", "--force"))
+                .contains(
+                        "warning: " + file + ":1: there is no broker name ''a''; did you mean 'a'?",
+                        "warning: a is live at " + A + " and loses its outer address");
+    }
+
+    @Test
+    void aLargeImportShowsProgressAndItsListCanBeImportedAgain() throws IOException {
+        start(1);
+        Path file = Files.write(
+                directory.resolve("addresses.txt"),
+                IntStream.range(0, 300)
+                        .mapToObj(i -> "n" + i + " in.example:1 mq" + i + ".example:1")
+                        .toList());
+
+        assertThat(operator.run("address", "import", file.toString(), "--force"))
+                .contains("writing mappings: 300 of 300");
+
+        Files.write(
+                file,
+                operator.run("address", "list")
+                        .lines()
+                        .filter(line -> !line.startsWith("ns: "))
+                        .toList());
+        assertThat(operator.run("address", "import", file.toString(), "--prune"))
+                .contains("nothing changes");
+    }
+
+    @Test
+    void aPortOfANodeIsNoOuterAddress() throws IOException {
+        start(1);
+        for (HostPort port : List.of(
+                outer(1), cluster.member(1).remoting(), cluster.member(1).raft())) {
+            assertThat(operator.fail("address", "set", "a", A, port.toString(), "--force"))
+                    .contains("is a port of node 1");
+            assertThat(operator.fail("address", "set", "a", A, port.toString(), "--replace"))
+                    .contains("is a port of node 1");
+        }
+        String underItsPublicName = "mq.example:" + outer(1).port();
+        assertThat(operator.fail("address", "set", "a", A, underItsPublicName))
+                .contains("raft.outerPort of node 1", "--force");
+        operator.run("address", "set", "a", A, underItsPublicName, "--force");
+    }
+
+    @Test
+    void anOuterAddressMovesInOneEntryOnceItsFormerBrokerIsGone() throws IOException {
+        start(3);
+        String moved = "a2.example:10911";
+        String[] replace = {"address", "set", "--replace", "a", moved, "MQ.example:30911"};
+        operator.run("address", "set", "--replace", "a", A, "mq.example:30911");
+        assertThat(operator.fail("address", "set", "a", moved, "mq.example:30911", "--force"))
+                .contains("ns address set --replace a " + moved);
+        assertThat(operator.fail("address", "set", "--replace", "b", B, "mq.example:30911"))
+                .contains("is also the outer address of a");
+        assertThat(operator.fail("address", "set", "--replace", "a", moved, B)).contains("would dial " + B + " for b");
+        assertThat(CommandLine.nsInThisJvm(operator.arguments(replace)))
+                .matches(result -> result.code() == 4 && result.output().contains("a is still live at " + A));
+
+        brokerA.unregister(1);
+        long before = cluster.status(cluster.leader()).getAppliedIndex();
+        assertThat(operator.run(replace)).contains("removed a@" + A, "set a@" + moved, "no live broker at " + moved);
+        assertThat(operator.run(replace)).contains("nothing changes");
+        assertThat(cluster.status(cluster.leader()).getAppliedIndex()).isEqualTo(before + 1);
+
+        register("a", moved);
+        for (int node : cluster.numbers()) {
+            Cluster.await(Cluster.PATIENCE).until(() -> replies(outer(node)).contains("MQ.example:30911"));
+        }
+        assertThat(operator.run("address", "list")).doesNotContain(A);
+        assertThat(operator.run("events")).containsPattern("kv-deleted.*a@" + A).containsPattern("kv-put.*a@" + moved);
+        assertThat(cluster.page(1, "/api/brokers?search=mq.example"))
+                .contains("\"outerAddress\":\"MQ.example:30911\"", "\"matches\":1");
+    }
+
+    @Test
+    void movingAnAddressAndExcludingTheVipChannelWaitForLevelFive() throws IOException {
+        start(1, Membership.FOURTH_FEATURE_LEVEL, Map.of());
+
+        for (String option : List.of("--replace", "--no-vip-channel")) {
+            assertThat(operator.fail("address", "set", "a", A, "mq.example:1", option))
+                    .contains("needs feature level 5");
+        }
+        operator.run("address", "set", "a", A, "mq.example:1");
+    }
+
+    @Test
+    void aMapperChangesOnlyTheMappingsOfItsBrokerNames() throws Exception {
+        SecurityFiles files = new SecurityFiles(directory.resolve("security"));
+        start(
+                1,
+                Membership.NEWEST_FEATURE_LEVEL,
+                files.policy("mode=enforce\nanonymous=broker\n" + SecurityFiles.IDENTITIES));
+        String mapper = "--credentials=" + files.credentials(Role.MAPPER);
+        operator.run("address", "set", "b", B, "mq.example:9", "--credentials=" + files.credentials(Role.OPERATOR));
+
+        operator.run("address", "set", "--replace", "a", A, "mq.example:1", mapper);
+        assertThat(operator.fail("address", "set", "--replace", "b", B, "mq.example:5", mapper))
+                .contains("limited to the outer addresses of a");
+        assertThat(operator.fail("address", "remove", "b", B, mapper)).contains("limited to the outer addresses of a");
+        assertThat(operator.fail("address", "set", "--replace", "a", A, "mq.example:9", mapper))
+                .contains("is also the outer address of b");
+        assertThat(operator.fail("kv", "put", "raftns-outer-addresses", "a@" + A, "mq.example:9", mapper))
+                .contains("the role operator is needed");
+        awaitOuterReplies(List.of(1), inner -> inner.replace(A, "mq.example:1").replace(B, "mq.example:9"));
+
+        operator.run("address", "remove", "a", A, mapper);
+        awaitOuterReplies(List.of(1), inner -> inner.replace(B, "mq.example:9"));
+    }
+
+    @Test
+    void portsMayBeTwoApartWhileTheClusterSaysThatNoOuterClientUsesTheVipChannel() throws IOException {
+        start(1);
+        operator.run("address", "set", "a", A, "mq.example:10911");
+        assertThat(operator.fail("address", "set", "b", B, "mq.example:10913"))
+                .contains("would skip messages", "--no-vip-channel", "raft.outerWithoutVipChannel");
+        operator.run("address", "set", "b", B, "mq.example:10913", "--no-vip-channel");
+
+        awaitOuterReplies(
+                List.of(1), inner -> inner.replace(A, "mq.example:10911").replace(B, "mq.example:10913"));
+        assertThat(operator.run("address", "list") + operator.run("route", "orders", "--outer"))
+                .doesNotContain("warning")
+                .containsPattern("(?s)mq.example:10913.*mq.example:10913");
+        assertThat(allowVipChannel().remark()).contains("2 outer addresses, such as that of a@" + A);
+
+        operator.run("address", "set", "b", B, "mq.example:10912");
+        assertThat(allowVipChannel().isSuccess()).isTrue();
+        operator.fail("address", "set", "b", B, "mq.example:10913");
+    }
+
+    private IncomingResponse allowVipChannel() throws IOException {
+        try (StockConnection connection = new StockConnection(cluster.member(1).remoting())) {
+            byte[] properties = "raft.outerWithoutVipChannel=false".getBytes(StandardCharsets.UTF_8);
+            return connection.ask(RequestCode.UPDATE_CONFIG, Release.V5_3.version(), new TreeMap<>(), properties);
+        }
     }
 
     @Test

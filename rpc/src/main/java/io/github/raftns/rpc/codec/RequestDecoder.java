@@ -154,6 +154,7 @@ public final class RequestDecoder {
                     RequestCode.EXPLAIN_TOPIC,
                     RequestCode.LIST_EVENTS,
                     RequestCode.DRAIN_BROKER,
+                    RequestCode.REPLACE_OUTER_ADDRESS,
                     RequestCode.OPERATE_FAILOVER,
                     RequestCode.ADMINISTER_FAILOVER,
                     RequestCode.LIST_CLIENTS,

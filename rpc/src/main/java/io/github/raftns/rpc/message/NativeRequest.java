@@ -28,6 +28,7 @@ public record NativeRequest(int code, EncodedBody body) implements Request {
             case RequestCode.EXPLAIN_TOPIC,
                     RequestCode.LIST_EVENTS,
                     RequestCode.DRAIN_BROKER,
+                    RequestCode.REPLACE_OUTER_ADDRESS,
                     RequestCode.OPERATE_FAILOVER,
                     RequestCode.ADMINISTER_FAILOVER,
                     RequestCode.LIST_CLIENTS -> NAMES_BYTES_MAX;

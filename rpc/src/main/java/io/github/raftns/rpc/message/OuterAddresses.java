@@ -5,14 +5,15 @@ import io.github.raftns.rpc.model.BrokerId;
 import io.github.raftns.rpc.model.BrokerName;
 import io.github.raftns.rpc.model.HostPort;
 import io.github.raftns.rpc.model.OuterAddressMapping;
-import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.Function;
 import java.util.stream.Stream;
 
 /**
@@ -25,27 +26,77 @@ import java.util.stream.Stream;
 public final class OuterAddresses {
     public static final OuterAddresses NONE = new OuterAddresses(Map.of());
 
-    private final SortedMap<String, OuterAddressMapping> wellFormed = new TreeMap<>();
-    private final Map<String, List<OuterAddressMapping>> byTakenAddress = new HashMap<>();
-    private final SortedMap<String, String> ignored = new TreeMap<>();
+    private final boolean vipChannel;
+    private final SortedMap<String, OuterAddressMapping> wellFormed;
+    private final Map<String, List<OuterAddressMapping>> byTakenAddress; // each list is sorted by key
+    private final SortedMap<String, String> ignored;
 
     /** @param stored the keys and values of {@link OuterAddressMapping#NAMESPACE} */
     public OuterAddresses(Map<String, String> stored) {
-        stored.forEach((key, value) -> {
+        this(stored, true);
+    }
+
+    /** @param vipChannel whether outer clients may use the VIP channel, so that each mapping also takes its port minus 2 */
+    public OuterAddresses(Map<String, String> stored, boolean vipChannel) {
+        this.vipChannel = vipChannel;
+        wellFormed = new TreeMap<>();
+        byTakenAddress = new HashMap<>();
+        ignored = new TreeMap<>();
+        apply(stored, Set.of());
+    }
+
+    private OuterAddresses(OuterAddresses before, Map<String, String> put, Set<String> removed) {
+        vipChannel = before.vipChannel;
+        wellFormed = new TreeMap<>(before.wellFormed);
+        byTakenAddress = new HashMap<>(before.byTakenAddress);
+        ignored = new TreeMap<>(before.ignored);
+        apply(put, removed);
+    }
+
+    /** Returns the addresses after some items are removed, and then some put. Only those are parsed. */
+    public OuterAddresses with(Map<String, String> put, Set<String> removed) {
+        return new OuterAddresses(this, put, removed);
+    }
+
+    private void apply(Map<String, String> put, Set<String> removed) {
+        Map<String, SortedMap<String, OuterAddressMapping>> changedHolders = new HashMap<>();
+        Function<String, SortedMap<String, OuterAddressMapping>> holders =
+                address -> changedHolders.computeIfAbsent(address, this::copyOfHolders);
+        Stream.concat(removed.stream(), put.keySet().stream()).forEach(key -> {
+            ignored.remove(key);
+            OuterAddressMapping former = wellFormed.remove(key);
+            if (former != null) {
+                taken(former.takenAddresses()).map(holders).forEach(byKey -> byKey.remove(key));
+            }
+        });
+        put.forEach((key, value) -> {
             try {
-                wellFormed.put(key, OuterAddressMapping.parseStored(key, value));
+                OuterAddressMapping mapping = OuterAddressMapping.parseStored(key, value);
+                wellFormed.put(key, mapping);
+                taken(mapping.takenAddresses()).map(holders).forEach(byKey -> byKey.put(key, mapping));
             } catch (IllegalArgumentException malformed) {
                 ignored.put(key, malformed.getMessage());
             }
         });
-        for (OuterAddressMapping mapping : wellFormed.values()) {
-            mapping.takenAddresses()
-                    .forEach(taken -> byTakenAddress
-                            .computeIfAbsent(taken, any -> new ArrayList<>())
-                            .add(mapping));
-        }
-        wellFormed.forEach((key, mapping) ->
-                clashesOf(mapping).findFirst().ifPresent(other -> ignored.put(key, mapping.describeClash(other))));
+        changedHolders.forEach((address, byKey) -> byTakenAddress.compute(
+                address, (same, former) -> byKey.isEmpty() ? null : List.copyOf(byKey.values())));
+        changedHolders.values().forEach(byKey -> byKey.forEach(this::ignoreIfItClashes));
+    }
+
+    private SortedMap<String, OuterAddressMapping> copyOfHolders(String address) {
+        SortedMap<String, OuterAddressMapping> byKey = new TreeMap<>();
+        byTakenAddress.getOrDefault(address, List.of()).forEach(holder -> byKey.put(holder.key(), holder));
+        return byKey;
+    }
+
+    private void ignoreIfItClashes(String key, OuterAddressMapping mapping) {
+        clashesOf(mapping)
+                .findFirst()
+                .ifPresentOrElse(other -> ignored.put(key, mapping.describeClash(other)), () -> ignored.remove(key));
+    }
+
+    private Stream<String> taken(List<String> withVipChannel) {
+        return vipChannel ? withVipChannel.stream() : withVipChannel.stream().limit(1);
     }
 
     /** Returns whether no mapping is stored, not even one that is ignored. */
@@ -92,7 +143,7 @@ public final class OuterAddresses {
     }
 
     private Stream<OuterAddressMapping> holdersOf(List<String> addresses) {
-        return addresses.stream().flatMap(taken -> byTakenAddress.getOrDefault(taken, List.of()).stream());
+        return taken(addresses).flatMap(address -> byTakenAddress.getOrDefault(address, List.of()).stream());
     }
 
     public TopicRoute applyTo(TopicRoute route) {

@@ -95,7 +95,7 @@ public final class RequestCode {
     /** Membership, backup, recovery and upgrade commands; the bodies are in {@code admin.proto}. */
     public static final int ADMINISTER_CLUSTER = 29040;
 
-    /** Native: why a topic has the route that it has. The bodies of these four are in {@code inspection.proto}. */
+    /** Native: why a topic has the route that it has. The bodies of these five are in {@code inspection.proto}. */
     public static final int EXPLAIN_TOPIC = 29050;
     /** Native: a page of the history of changes. */
     public static final int LIST_EVENTS = 29051;
@@ -103,6 +103,9 @@ public final class RequestCode {
     public static final int DRAIN_BROKER = 29052;
     /** Native: who is connected to this node. */
     public static final int LIST_CLIENTS = 29053;
+
+    /** Native: move an outer address to another registered address of its broker name. */
+    public static final int REPLACE_OUTER_ADDRESS = 29054;
 
     public static final int OPERATE_FAILOVER = 29060;
     public static final int ADMINISTER_FAILOVER = 29061;

@@ -18,6 +18,9 @@ import java.util.regex.Pattern;
 public record OuterAddressMapping(BrokerName broker, BrokerAddress registered, HostPort outer) {
     public static final KvNamespace NAMESPACE = new KvNamespace("raftns-outer-addresses");
 
+    /** The cluster setting which says that no outer client uses the VIP channel. */
+    public static final String WITHOUT_VIP_CHANNEL = "raft.outerWithoutVipChannel";
+
     /** A client with the VIP channel dials the port of a route minus this. */
     private static final int VIP_PORT_OFFSET = 2;
 
@@ -78,7 +81,7 @@ public record OuterAddressMapping(BrokerName broker, BrokerAddress registered, H
         return key(broker, registered);
     }
 
-    /** Returns the outer address and that of its VIP channel. Other spellings of them give equal texts. */
+    /** Returns the outer address, and then that of its VIP channel. Other spellings of them give equal texts. */
     public List<String> takenAddresses() {
         return takenAddresses(outer);
     }
@@ -90,6 +93,11 @@ public record OuterAddressMapping(BrokerName broker, BrokerAddress registered, H
         } catch (IllegalArgumentException cannotBeDialled) {
             return List.of();
         }
+    }
+
+    /** Returns whether its outer address is this one, however each is spelt. */
+    public boolean leadsTo(HostPort address) {
+        return takenAddresses().equals(takenAddresses(address));
     }
 
     /** Says how its outer address clashes with that of another mapping. */

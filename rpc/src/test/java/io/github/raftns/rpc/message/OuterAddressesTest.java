@@ -5,7 +5,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.github.raftns.rpc.model.BrokerAddress;
 import io.github.raftns.rpc.model.BrokerName;
 import io.github.raftns.rpc.model.HostPort;
+import java.util.HashMap;
 import java.util.Map;
+import java.util.Random;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -88,6 +91,47 @@ class OuterAddressesTest {
         assertThat(addresses.ignored()).containsOnlyKeys("a@in:1", "b@in:2");
         assertThat(addresses.ignored().get("a@in:1")).contains("b at in:2");
         assertThat(addresses.find(A, INNER)).isEmpty();
+    }
+
+    @Test
+    void withoutTheVipChannelOnlyEqualAddressesClash() {
+        OuterAddresses addresses = new OuterAddresses(
+                Map.of("a@in:1", "mq:11", "b@in:2", "mq:13", "c@in:3", "mq:9", "d@in:4", "MQ:9"), false);
+
+        assertThat(addresses.ignored()).containsOnlyKeys("c@in:3", "d@in:4");
+        assertThat(addresses.takerOf(new BrokerName("e"), new BrokerAddress("mq:15")))
+                .isEmpty();
+    }
+
+    /** The port 0 is malformed, and the others often clash. */
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void changesOneAfterAnotherGiveTheSameAsReadingAllItems(boolean vipChannel) {
+        Random random = new Random(1);
+        Map<String, String> stored = new HashMap<>();
+        OuterAddresses stepwise = new OuterAddresses(stored, vipChannel);
+        for (int step = 0; step < 2_000; step++) {
+            Set<String> removed = Set.of("b" + random.nextInt(6) + "@in:1");
+            Map<String, String> put = Map.of("b" + random.nextInt(6) + "@in:1", "mq:" + random.nextInt(8));
+            OuterAddresses before = stepwise;
+            OuterAddresses sameAsBefore = new OuterAddresses(stored, vipChannel);
+            stored.keySet().removeAll(removed);
+            stored.putAll(put);
+
+            stepwise = before.with(put, removed);
+
+            assertSame(new OuterAddresses(stored, vipChannel), stepwise);
+            assertSame(sameAsBefore, before);
+        }
+    }
+
+    private static void assertSame(OuterAddresses expected, OuterAddresses actual) {
+        assertThat(actual.mappings()).isEqualTo(expected.mappings());
+        assertThat(actual.ignored()).isEqualTo(expected.ignored());
+        expected.mappings()
+                .values()
+                .forEach(mapping -> assertThat(actual.clashesOf(mapping).toList())
+                        .isEqualTo(expected.clashesOf(mapping).toList()));
     }
 
     @Test

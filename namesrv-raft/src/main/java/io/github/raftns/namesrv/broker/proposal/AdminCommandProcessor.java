@@ -2,11 +2,15 @@ package io.github.raftns.namesrv.broker.proposal;
 
 import io.github.raftns.namesrv.replication.leadership.ReadPolicy;
 import io.github.raftns.namesrv.state.command.ChangePermission;
+import io.github.raftns.namesrv.state.command.ChangeSettings;
+import io.github.raftns.namesrv.state.command.ClusterSetting;
 import io.github.raftns.namesrv.state.command.Command;
 import io.github.raftns.namesrv.state.command.LeaderRequest;
 import io.github.raftns.namesrv.state.command.Outcome;
+import io.github.raftns.namesrv.state.command.Refusal;
 import io.github.raftns.namesrv.state.command.SequencedWrite;
 import io.github.raftns.namesrv.state.view.RouteView;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -38,11 +42,28 @@ final class AdminCommandProcessor {
 
     CompletionStage<Outcome> handle(LeaderRequest.Direct request) {
         RouteView view = ports.views().view();
-        Optional<Outcome> known = FinalOutcomes.find(view, request.command());
+        Optional<Outcome> known =
+                FinalOutcomes.find(view, request.command()).or(() -> settingInUse(view, request.command()));
         if (known.isPresent()) {
             return CompletableFuture.completedStage(known.get());
         }
         return NoOpDetector.isNoOp(view, request.command()) ? confirmNoOp(request) : propose(request);
+    }
+
+    /** With the VIP channel, mappings that are 2 ports apart would be ignored, and outer clients would lose their brokers. */
+    private static Optional<Outcome> settingInUse(RouteView view, Command command) {
+        ClusterSetting setting = ClusterSetting.OUTER_WITHOUT_VIP_CHANNEL;
+        if (!(command instanceof ChangeSettings change) || change.values().getOrDefault(setting, true)) {
+            return Optional.empty();
+        }
+        List<String> mappings = view.configuration().mappingsThatExcludeVipChannel();
+        return mappings.stream()
+                .findFirst()
+                .map(first -> new Outcome.Refused(
+                        Refusal.SETTING_IN_USE,
+                        mappings.size() + " outer addresses, such as that of " + first
+                                + ", are 2 ports from another and need " + setting.key()
+                                + "=true; first give them other ports"));
     }
 
     private CompletionStage<Outcome> confirmNoOp(LeaderRequest.Direct request) {

@@ -8,6 +8,7 @@ import io.github.raftns.namesrv.state.command.DeleteKv;
 import io.github.raftns.namesrv.state.command.DeleteTopic;
 import io.github.raftns.namesrv.state.command.PutKv;
 import io.github.raftns.namesrv.state.command.PutTopic;
+import io.github.raftns.namesrv.state.command.ReplaceKv;
 import io.github.raftns.namesrv.state.view.GroupView;
 import io.github.raftns.namesrv.state.view.RouteView;
 import io.github.raftns.rpc.model.TopicSet;
@@ -23,6 +24,9 @@ final class NoOpDetector {
     static boolean isNoOp(RouteView view, Command command) {
         if (command instanceof PutKv put) {
             return put.value().equals(view.configuration().value(put.item()));
+        }
+        if (command instanceof ReplaceKv replace) {
+            return replace.replaced().isEmpty() && isNoOp(view, replace.put());
         }
         if (command instanceof DeleteKv delete) {
             return view.configuration().value(delete.item()) == null;

@@ -6,6 +6,7 @@ import io.github.raftns.namesrv.state.command.GroupRecord;
 import io.github.raftns.namesrv.state.command.PutKv;
 import io.github.raftns.namesrv.state.command.PutTopic;
 import io.github.raftns.namesrv.state.command.RegisterBroker;
+import io.github.raftns.namesrv.state.command.ReplaceKv;
 import io.github.raftns.namesrv.state.command.ReplicaRecord;
 import io.github.raftns.namesrv.state.command.SequencedWrite;
 import io.github.raftns.namesrv.state.view.GroupView;
@@ -53,6 +54,9 @@ final class StorageGrowth {
         }
         if (command instanceof PutKv put) {
             return ofPutKv(put);
+        }
+        if (command instanceof ReplaceKv replace) {
+            return replace.replaced().isEmpty() ? ofPutKv(replace.put()) : 0; // a full table must not stop a move
         }
         return command instanceof DeleteTopic delete ? ofDeleteTopic(delete) : 0;
     }

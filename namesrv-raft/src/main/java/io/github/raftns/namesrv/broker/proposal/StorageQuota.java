@@ -10,6 +10,7 @@ import io.github.raftns.namesrv.state.command.PutKv;
 import io.github.raftns.namesrv.state.command.PutTopic;
 import io.github.raftns.namesrv.state.command.Refusal;
 import io.github.raftns.namesrv.state.command.RegisterBroker;
+import io.github.raftns.namesrv.state.command.ReplaceKv;
 import io.github.raftns.namesrv.state.command.SequencedWrite;
 import io.github.raftns.namesrv.state.view.GroupView;
 import io.github.raftns.namesrv.state.view.RouteView;
@@ -135,6 +136,9 @@ final class StorageQuota implements Proposer {
         }
         if (command instanceof DeleteTopic deletion) {
             return "the deletion of topic " + deletion.topic();
+        }
+        if (command instanceof ReplaceKv replace) {
+            return subject(replace.put());
         }
         return command instanceof PutKv put
                 ? "item " + put.item().key() + " of namespace " + put.item().namespace()

@@ -35,8 +35,10 @@ public final class AccessPolicyFile {
     private static final String REQUIRE_TLS = "requireTls";
     private static final String CLUSTERS = "clusters";
     private static final String PREFIXES = "brokerPrefixes";
-    private static final List<String> OF_KEY = List.of(ROLE, SECRET, SECOND_SECRET, REQUIRE_TLS, CLUSTERS, PREFIXES);
-    private static final List<String> OF_CERTIFICATE = List.of(ROLE, CLUSTERS, PREFIXES);
+    private static final String NAMES = "brokerNames";
+    private static final List<String> OF_KEY =
+            List.of(ROLE, SECRET, SECOND_SECRET, REQUIRE_TLS, CLUSTERS, PREFIXES, NAMES);
+    private static final List<String> OF_CERTIFICATE = List.of(ROLE, CLUSTERS, PREFIXES, NAMES);
 
     private static final String KEY_NAME = "[A-Za-z0-9_.@-]{1,128}";
     private static final Pattern KEY_LINE = Pattern.compile("key\\.(" + KEY_NAME + ")\\.(\\w+)");
@@ -101,6 +103,9 @@ public final class AccessPolicyFile {
                         () -> new ConfigFault(
                                 path
                                         + ": anonymous is missing; give callers without a key or certificate a role, as in anonymous=reader"));
+        if (anonymous == Role.MAPPER) {
+            throw general.fault(ANONYMOUS, "cannot be mapper, which needs " + NAMES + "; give that role to a key");
+        }
         SortedMap<String, Identity> keys = new TreeMap<>();
         for (Map.Entry<String, PolicyLines> key : keyLines.entrySet()) {
             keys.put(key.getKey(), key(key.getKey(), key.getValue()));
@@ -137,7 +142,16 @@ public final class AccessPolicyFile {
                 throw lines.fault(limit, "can limit only the role broker; remove the line, or change the role");
             }
         }
-        return new BrokerScope(lines.list(CLUSTERS), lines.list(PREFIXES));
+        if (role != Role.MAPPER && lines.has(NAMES)) {
+            throw lines.fault(NAMES, "can limit only the role mapper; remove the line, or change the role");
+        }
+        if (role == Role.MAPPER && lines.list(NAMES).isEmpty()) {
+            throw lines.fault(
+                    ROLE,
+                    "is mapper, so it needs a line " + NAMES
+                            + "; list the broker names whose outer addresses it may change");
+        }
+        return new BrokerScope(lines.list(CLUSTERS), lines.list(PREFIXES), lines.list(NAMES));
     }
 
     private static Optional<String> strongSecret(PolicyLines lines, String attribute) throws ConfigFault {

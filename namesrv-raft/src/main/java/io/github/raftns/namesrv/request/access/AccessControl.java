@@ -4,12 +4,14 @@ import io.github.raftns.namesrv.state.cluster.NodeId;
 import io.github.raftns.rpc.auth.Credentials;
 import io.github.raftns.rpc.auth.RequestSigner;
 import io.github.raftns.rpc.auth.SignedRequest;
+import io.github.raftns.rpc.message.DeleteKvRequest;
 import io.github.raftns.rpc.message.NativeRequest;
 import io.github.raftns.rpc.message.Request;
 import io.github.raftns.rpc.message.RequestCode;
 import io.github.raftns.rpc.message.RequestText;
 import io.github.raftns.rpc.message.SequencedRequest;
 import io.github.raftns.rpc.message.UnsupportedRequest;
+import io.github.raftns.rpc.model.OuterAddressMapping;
 import io.github.raftns.rpc.server.Call;
 import io.github.raftns.rpc.server.Peer;
 import io.github.raftns.rpc.time.WallClock;
@@ -131,6 +133,10 @@ public final class AccessControl {
     private static Privilege neededFor(Call call) {
         if (call.request() instanceof UnsupportedRequest) {
             return Privilege.READ; // it is only ever told that it is unknown
+        }
+        if (call.request() instanceof DeleteKvRequest delete
+                && delete.item().namespace().equals(OuterAddressMapping.NAMESPACE)) {
+            return Privilege.MAP_ADDRESS;
         }
         // Sessions have no owner, so whoever writes in one could use up the sequence numbers of an operator.
         return call.request() instanceof SequencedRequest

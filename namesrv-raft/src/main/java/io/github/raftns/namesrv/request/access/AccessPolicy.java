@@ -39,7 +39,8 @@ public record AccessPolicy(
     public boolean hasLimitsThatAnonymousCallersLack() {
         return Privilege.REGISTER.isGrantedTo(anonymous)
                 && Stream.concat(keys.values().stream(), certificates.values().stream())
-                        .anyMatch(identity -> !identity.scope().equals(BrokerScope.ALL));
+                        .anyMatch(identity -> identity.role() == Role.BROKER
+                                && !identity.scope().equals(BrokerScope.ALL));
     }
 
     /**

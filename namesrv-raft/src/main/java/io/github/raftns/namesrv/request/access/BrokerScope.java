@@ -1,24 +1,31 @@
 package io.github.raftns.namesrv.request.access;
 
+import com.google.protobuf.InvalidProtocolBufferException;
+import io.github.raftns.rpc.message.DeleteKvRequest;
 import io.github.raftns.rpc.message.HeartbeatRequest;
+import io.github.raftns.rpc.message.NativeRequest;
 import io.github.raftns.rpc.message.QueryDataVersionRequest;
 import io.github.raftns.rpc.message.RegisterBrokerRequest;
 import io.github.raftns.rpc.message.RegisterTopicRequest;
 import io.github.raftns.rpc.message.Request;
+import io.github.raftns.rpc.message.RequestCode;
 import io.github.raftns.rpc.message.SequencedRequest;
 import io.github.raftns.rpc.message.UnregisterBrokerRequest;
 import io.github.raftns.rpc.model.BrokerName;
 import io.github.raftns.rpc.model.ClusterName;
+import io.github.raftns.rpc.model.OuterAddressMapping;
 import io.github.raftns.rpc.model.Printable;
+import io.github.raftns.rpc.wire.ReplaceAddressRequest;
 import java.util.List;
 import java.util.Optional;
 
 /**
- * Limits the brokers for which an identity may speak. An empty list sets no limit, and both lists must be met.
+ * Limits the brokers for which an identity may speak. An empty list sets no limit, and all lists must be met.
  *
  * @param prefixes a broker's name must begin with one of them
+ * @param mappedNames the broker names whose outer addresses it may change
  */
-public record BrokerScope(List<String> clusters, List<String> prefixes) {
+public record BrokerScope(List<String> clusters, List<String> prefixes, List<String> mappedNames) {
     public static final BrokerScope ALL = new BrokerScope(List.of(), List.of());
 
     /** Tells under which cluster a broker name is registered now. */
@@ -30,6 +37,18 @@ public record BrokerScope(List<String> clusters, List<String> prefixes) {
     public BrokerScope {
         clusters = List.copyOf(clusters);
         prefixes = List.copyOf(prefixes);
+        mappedNames = List.copyOf(mappedNames);
+    }
+
+    public BrokerScope(List<String> clusters, List<String> prefixes) {
+        this(clusters, prefixes, List.of());
+    }
+
+    /** The digest of a policy is made of this text, so without mapped names it is that of release 0.5.0. */
+    @Override
+    public String toString() {
+        return "BrokerScope[clusters=" + clusters + ", prefixes=" + prefixes
+                + (mappedNames.isEmpty() ? "" : ", mappedNames=" + mappedNames) + "]";
     }
 
     /** Returns how a request goes beyond the scope, as the end of a sentence about its sender, if it does. */
@@ -48,8 +67,25 @@ public record BrokerScope(List<String> clusters, List<String> prefixes) {
             return topic.queues().stream()
                     .flatMap(queues -> excess(queues.broker(), registered).stream())
                     .findFirst();
+        } else if (request instanceof DeleteKvRequest delete) {
+            return excessOfMapping(
+                    OuterAddressMapping.Key.split(delete.item().key()).broker());
+        } else if (request instanceof NativeRequest move && move.code() == RequestCode.REPLACE_OUTER_ADDRESS) {
+            try {
+                return excessOfMapping(
+                        ReplaceAddressRequest.parseFrom(move.body().buffer()).getBroker());
+            } catch (InvalidProtocolBufferException unreadable) {
+                return excessOfMapping(""); // without a limit, the handler reports it
+            }
         }
         return Optional.empty();
+    }
+
+    private Optional<String> excessOfMapping(String broker) {
+        return mappedNames.isEmpty() || mappedNames.contains(broker)
+                ? Optional.empty()
+                : Optional.of("is limited to the outer addresses of " + String.join(", ", mappedNames) + ", and '"
+                        + Printable.excerpt(broker) + "' is not among them");
     }
 
     /** The same for a request to the controller port, which may lack either name. */

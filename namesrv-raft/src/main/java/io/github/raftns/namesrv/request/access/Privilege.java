@@ -7,10 +7,12 @@ import java.util.Set;
 
 /** Groups the requests by the roles that may send them. */
 public enum Privilege {
-    READ("reader", Role.READER, Role.BROKER, Role.OPERATOR),
+    READ("reader", Role.READER, Role.BROKER, Role.MAPPER, Role.OPERATOR),
     REGISTER("broker", Role.BROKER),
     /** Both brokers and {@code mqadmin} announce single topics. */
     REGISTER_TOPIC("broker or operator", Role.BROKER, Role.OPERATOR),
+    /** Moves or removes an outer address. */
+    MAP_ADDRESS("mapper or operator", Role.MAPPER, Role.OPERATOR),
     OPERATE("operator", Role.OPERATOR),
     ADMINISTER("admin");
 
@@ -60,6 +62,7 @@ public enum Privilege {
                     RequestCode.QUERY_DATA_VERSION,
                     RequestCode.HEARTBEAT -> REGISTER;
             case RequestCode.REGISTER_TOPIC -> REGISTER_TOPIC;
+            case RequestCode.REPLACE_OUTER_ADDRESS -> MAP_ADDRESS;
             case RequestCode.PUT_KV,
                     RequestCode.DELETE_KV,
                     RequestCode.WIPE_WRITE_PERMISSION,

@@ -7,6 +7,7 @@ public enum Role {
     NONE,
     READER,
     BROKER,
+    MAPPER,
     OPERATOR,
     ADMIN;
 

@@ -158,7 +158,12 @@ final class BrokerList {
 
     private boolean matches(Row row) {
         Stream<String> texts = row.broker()
-                .map(broker -> Stream.of(broker.getName(), broker.getCluster(), broker.getAddress(), broker.getZone()))
+                .map(broker -> Stream.of(
+                        broker.getName(),
+                        broker.getCluster(),
+                        broker.getAddress(),
+                        broker.getOuterAddress(),
+                        broker.getZone()))
                 .or(() -> row.replica()
                         .map(each -> Stream.of(
                                 row.name(),

@@ -208,6 +208,7 @@ public final class HandlerWiring {
                         node.provisional(),
                         workerReplies),
                 new DrainHandler(adminWrites),
+                new OuterAddressHandler(adminWrites),
                 node.failover());
     }
 

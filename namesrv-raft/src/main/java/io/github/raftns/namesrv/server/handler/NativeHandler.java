@@ -55,6 +55,7 @@ final class NativeHandler {
     private final WatchHandler watches;
     private final InspectionHandler inspection;
     private final DrainHandler drains;
+    private final OuterAddressHandler outerAddresses;
     private final FailoverRequests failover;
 
     /** @param sessionIdle how long a session may stay unused before it can be evicted */
@@ -70,6 +71,7 @@ final class NativeHandler {
             WatchHandler watches,
             InspectionHandler inspection,
             DrainHandler drains,
+            OuterAddressHandler outerAddresses,
             FailoverRequests failover) {
         this.admin = admin;
         this.leadership = leadership;
@@ -82,6 +84,7 @@ final class NativeHandler {
         this.watches = watches;
         this.inspection = inspection;
         this.drains = drains;
+        this.outerAddresses = outerAddresses;
         this.failover = failover;
     }
 
@@ -165,6 +168,10 @@ final class NativeHandler {
             case RequestCode.DRAIN_BROKER -> {
                 permit.close(); // the write takes one of its own
                 drains.handle(context, request);
+            }
+            case RequestCode.REPLACE_OUTER_ADDRESS -> {
+                permit.close(); // likewise
+                outerAddresses.handle(context, request);
             }
             case RequestCode.ADMINISTER_CLUSTER -> administer(context, permit, request);
             case RequestCode.OPERATE_FAILOVER, RequestCode.ADMINISTER_FAILOVER -> failover(context, permit, request);

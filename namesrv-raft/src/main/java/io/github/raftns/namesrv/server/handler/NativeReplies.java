@@ -14,15 +14,19 @@ import io.github.raftns.namesrv.state.cluster.ClusterMember;
 import io.github.raftns.namesrv.state.cluster.Member;
 import io.github.raftns.namesrv.state.cluster.MemberRole;
 import io.github.raftns.namesrv.state.cluster.Membership;
+import io.github.raftns.namesrv.state.command.ClusterSetting;
 import io.github.raftns.namesrv.state.command.EventHistory;
 import io.github.raftns.namesrv.state.command.GroupRecord;
 import io.github.raftns.namesrv.state.command.ReplicaRecord;
 import io.github.raftns.namesrv.state.inspect.FenceReasons;
 import io.github.raftns.namesrv.state.inspect.GroupReport;
 import io.github.raftns.namesrv.state.inspect.OuterAddressReport;
+import io.github.raftns.namesrv.state.view.AddressView;
 import io.github.raftns.namesrv.state.view.GroupView;
 import io.github.raftns.namesrv.state.view.RouteView;
+import io.github.raftns.rpc.message.OuterAddresses;
 import io.github.raftns.rpc.model.ActingMaster;
+import io.github.raftns.rpc.model.HostPort;
 import io.github.raftns.rpc.wire.BrokerRow;
 import io.github.raftns.rpc.wire.BrokerTable;
 import io.github.raftns.rpc.wire.BucketReply;
@@ -108,7 +112,9 @@ final class NativeReplies {
                 .setAccessPolicyDigest(health.security().accessPolicyDigest())
                 .setRaftTlsMode(health.security().raftTlsMode())
                 .setControllerPort(controllerPort)
-                .setOuterPort(nodeInfo.outerPort());
+                .setOuterPort(nodeInfo.outerPort())
+                .setOuterWithoutVipChannel(
+                        view.configuration().settings().isOn(ClusterSetting.OUTER_WITHOUT_VIP_CHANNEL));
         if (withGroups && raft.isLeader()) { // a follower may not hear every broker
             GroupReport groups = new GroupReport(failoverGroups.get(), view);
             status.addAllGroupProblems(groups.problems()).addAllGroupWarnings(groups.warnings());
@@ -154,11 +160,12 @@ final class NativeReplies {
 
     BrokerTable brokers(RouteView view) {
         FenceReasons reasons = new FenceReasons(view, events);
+        OuterAddresses outer = view.configuration().addresses(AddressView.OUTER);
         BrokerTable.Builder table =
                 BrokerTable.newBuilder().setIndex(view.at().index().value());
         for (GroupView group : view.groups()) {
             for (ReplicaRecord replica : group.replicas().values()) {
-                table.addBrokers(broker(group, replica, reasons));
+                table.addBrokers(broker(group, replica, reasons, outer));
             }
             if (group.isMasked()) {
                 table.addMasks(WriteMask.newBuilder()
@@ -204,7 +211,7 @@ final class NativeReplies {
                 .build();
     }
 
-    private BrokerRow broker(GroupView group, ReplicaRecord replica, FenceReasons reasons) {
+    private BrokerRow broker(GroupView group, ReplicaRecord replica, FenceReasons reasons, OuterAddresses outer) {
         BrokerLiveness lease = liveness.describe(replica.key(), replica.epoch());
         GroupRecord.Mask mask = group.row().mask();
         ReplicaRecord.Fence fence = replica.fence();
@@ -213,6 +220,9 @@ final class NativeReplies {
                 .setName(replica.key().name().value())
                 .setId(replica.key().id().value())
                 .setAddress(replica.address().value())
+                .setOuterAddress(outer.find(group.name(), replica.address())
+                        .map(HostPort::toString)
+                        .orElse(""))
                 .setEpoch(replica.epoch().index())
                 .setDataStateVersion(replica.dataVersion().stateVersion())
                 .setDataTimestamp(replica.dataVersion().timestamp())

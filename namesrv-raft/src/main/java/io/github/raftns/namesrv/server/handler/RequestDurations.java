@@ -49,6 +49,7 @@ final class RequestDurations implements RequestTimer {
                     RequestCode.WIPE_WRITE_PERMISSION,
                     RequestCode.ADD_WRITE_PERMISSION,
                     RequestCode.DRAIN_BROKER,
+                    RequestCode.REPLACE_OUTER_ADDRESS,
                     RequestCode.UPDATE_CONFIG -> RequestKind.ADMIN_WRITE;
             default -> RequestKind.OTHER;
         };

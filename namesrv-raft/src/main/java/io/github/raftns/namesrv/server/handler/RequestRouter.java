@@ -287,6 +287,7 @@ public final class RequestRouter implements RequestHandler {
                         RequestCode.RECOUNT_BUCKET,
                         RequestCode.EXPLAIN_TOPIC,
                         RequestCode.LIST_EVENTS,
+                        RequestCode.REPLACE_OUTER_ADDRESS,
                         RequestCode.KV_NAMESPACES ->
                     reads.whenFresh(context, () -> handlers.nativeCodes().handle(context, request));
                 // The rest never waits. A node's status, for one, is requested to learn how up to date the node is.

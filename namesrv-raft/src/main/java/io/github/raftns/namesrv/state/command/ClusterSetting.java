@@ -1,6 +1,7 @@
 package io.github.raftns.namesrv.state.command;
 
 import io.github.raftns.namesrv.state.cluster.Membership;
+import io.github.raftns.rpc.model.OuterAddressMapping;
 import java.util.Optional;
 
 /**
@@ -34,7 +35,9 @@ public enum ClusterSetting {
      * Ours: routes list their queues in stock's order, and not by broker name. A new cluster stores it as on. Any other
      * keeps its order, because a running Go producer ignores a change of the order alone and would disagree with new ones.
      */
-    STOCK_QUEUE_ORDER(11, "raft.stockQueueOrder", false, Membership.FOURTH_FEATURE_LEVEL);
+    STOCK_QUEUE_ORDER(11, "raft.stockQueueOrder", false, Membership.FOURTH_FEATURE_LEVEL),
+    /** Ours: no client of the outer port uses the VIP channel, so outer addresses may be 2 ports apart. */
+    OUTER_WITHOUT_VIP_CHANNEL(12, OuterAddressMapping.WITHOUT_VIP_CHANNEL, false, Membership.FIFTH_FEATURE_LEVEL);
 
     private final int number;
     private final String key;

@@ -14,6 +14,7 @@ public sealed interface Command extends FeatureGated
                 UnfenceBroker,
                 Write,
                 SequencedWrite,
+                ReplaceKv,
                 MarkState,
                 DropTopics,
                 ChangeSettings,

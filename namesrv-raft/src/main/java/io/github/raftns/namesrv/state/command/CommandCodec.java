@@ -81,6 +81,7 @@ public final class CommandCodec {
             case MARK_STATE -> fromWire(envelope.getMarkState());
             case PUT_KV -> fromWire(envelope.getPutKv());
             case DELETE_KV -> fromWire(envelope.getDeleteKv());
+            case REPLACE_KV -> fromWire(envelope.getReplaceKv());
             case PUT_TOPIC -> fromWire(envelope.getPutTopic());
             case DROP_TOPICS -> fromWire(envelope.getDropTopics());
             case CHANGE_SETTINGS -> fromWire(envelope.getChangeSettings());
@@ -227,6 +228,19 @@ public final class CommandCodec {
         StrictWire.present(wire.hasNamespace(), "DeleteKv.namespace");
         StrictWire.present(wire.hasKey(), "DeleteKv.key");
         return new DeleteKv(new KvKey(new KvNamespace(wire.getNamespace()), wire.getKey()));
+    }
+
+    private static ReplaceKv fromWire(CommandWire.ReplaceKv wire) {
+        StrictWire.known(wire);
+        StrictWire.present(wire.hasPut(), "ReplaceKv.put");
+        TreeMap<String, KvValue> replaced = new TreeMap<>();
+        for (CommandWire.ReplacedItem item : wire.getReplacedList()) {
+            StrictWire.known(item);
+            StrictWire.present(item.hasKey(), "ReplacedItem.key");
+            StrictWire.present(item.hasValue(), "ReplacedItem.value");
+            putAscending(replaced, item.getKey(), new KvValue(item.getValue()), "ReplaceKv.replaced");
+        }
+        return new ReplaceKv(fromWire(wire.getPut()), replaced);
     }
 
     private static PutTopic fromWire(CommandWire.PutTopic wire) {
@@ -482,6 +496,17 @@ public final class CommandCodec {
                                     StrictWire.text(command.item().namespace().value()))
                             .setKey(StrictWire.text(command.item().key())))
                     .build();
+        }
+
+        @Override
+        public CommandWire.CommandEnvelope on(ReplaceKv command) {
+            CommandWire.ReplaceKv.Builder wire =
+                    CommandWire.ReplaceKv.newBuilder().setPut(on(command.put()).getPutKv());
+            command.replaced()
+                    .forEach((key, value) -> wire.addReplaced(CommandWire.ReplacedItem.newBuilder()
+                            .setKey(StrictWire.text(key))
+                            .setValue(StrictWire.text(value.text()))));
+            return envelope().setReplaceKv(wire).build();
         }
 
         @Override

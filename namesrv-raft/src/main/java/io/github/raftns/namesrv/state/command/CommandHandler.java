@@ -22,6 +22,8 @@ public interface CommandHandler<R> {
 
     R on(DeleteKv command);
 
+    R on(ReplaceKv command);
+
     R on(PutTopic command);
 
     R on(DropTopics command);

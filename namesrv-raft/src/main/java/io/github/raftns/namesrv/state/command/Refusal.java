@@ -36,7 +36,9 @@ public enum Refusal {
     /** An unregistration or a new epoch may have overtaken the registration. A running broker's is sent again. */
     OVERTAKEN(11, 1),
     /** The request needs a higher feature level than the cluster has. It was neither forwarded nor proposed. */
-    FEATURE_LEVEL_TOO_LOW(12, 2);
+    FEATURE_LEVEL_TOO_LOW(12, 2),
+    /** The leader has not proposed the change of a cluster setting, because stored data relies on its present value. */
+    SETTING_IN_USE(13, 5);
 
     private final int number;
     private final int level;

@@ -23,13 +23,16 @@ public final class OuterAddressReport {
         this.addresses = view.configuration().addresses(AddressView.OUTER);
     }
 
-    /** Returns none while no mapping exists. */
-    public Stream<BrokerIdentity> brokersWithoutMapping() {
+    public Stream<BrokerIdentity> liveBrokers() {
         return view.groups().stream()
                 .flatMap(group -> group.replicas().values().stream())
                 .filter(replica -> !replica.isFenced())
-                .map(ReplicaRecord::identity)
-                .filter(broker -> addresses.lacks(broker.name(), broker.address()));
+                .map(ReplicaRecord::identity);
+    }
+
+    /** Returns none while no mapping exists. */
+    public Stream<BrokerIdentity> brokersWithoutMapping() {
+        return liveBrokers().filter(broker -> addresses.lacks(broker.name(), broker.address()));
     }
 
     public Set<String> ignoredKeys() {

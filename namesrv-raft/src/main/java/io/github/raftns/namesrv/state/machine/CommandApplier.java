@@ -19,6 +19,7 @@ import io.github.raftns.namesrv.state.command.PurgeRows;
 import io.github.raftns.namesrv.state.command.PutKv;
 import io.github.raftns.namesrv.state.command.PutTopic;
 import io.github.raftns.namesrv.state.command.RegisterBroker;
+import io.github.raftns.namesrv.state.command.ReplaceKv;
 import io.github.raftns.namesrv.state.command.SequencedWrite;
 import io.github.raftns.namesrv.state.command.UnfenceBroker;
 import io.github.raftns.namesrv.state.command.UnregisterBroker;
@@ -85,6 +86,11 @@ final class CommandApplier implements CommandHandler<Outcome> {
     @Override
     public Outcome on(DeleteKv command) {
         return KvRows.delete(entry, command);
+    }
+
+    @Override
+    public Outcome on(ReplaceKv command) {
+        return KvRows.replace(entry, command);
     }
 
     @Override

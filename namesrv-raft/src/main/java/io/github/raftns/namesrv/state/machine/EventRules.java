@@ -11,6 +11,7 @@ import io.github.raftns.namesrv.state.command.ExpireBroker;
 import io.github.raftns.namesrv.state.command.GroupRecord;
 import io.github.raftns.namesrv.state.command.PutTopic;
 import io.github.raftns.namesrv.state.command.RegisterBroker;
+import io.github.raftns.namesrv.state.command.ReplaceKv;
 import io.github.raftns.namesrv.state.command.ReplicaRecord;
 import io.github.raftns.namesrv.state.command.RouteChange;
 import io.github.raftns.namesrv.state.command.SequencedWrite;
@@ -50,6 +51,11 @@ final class EventRules {
         }
         if (command instanceof PutTopic put) {
             return ofTopic(EventKind.TOPICS_CHANGED, put.topic(), groups, GroupChange::topicsPut);
+        }
+        if (command instanceof ReplaceKv) {
+            return rows.stream()
+                    .flatMap(row -> ofConfiguration(List.of(row)).stream())
+                    .toList();
         }
         if (groups.isEmpty()) {
             return ofConfiguration(rows);

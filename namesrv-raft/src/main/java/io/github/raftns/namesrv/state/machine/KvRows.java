@@ -4,8 +4,12 @@ import io.github.raftns.namesrv.state.command.DeleteKv;
 import io.github.raftns.namesrv.state.command.Outcome;
 import io.github.raftns.namesrv.state.command.PutKv;
 import io.github.raftns.namesrv.state.command.Refusal;
+import io.github.raftns.namesrv.state.command.ReplaceKv;
 import io.github.raftns.namesrv.state.command.RouteChange;
+import io.github.raftns.rpc.model.KvKey;
 import io.github.raftns.store.Reads;
+import java.util.Arrays;
+import java.util.List;
 
 /**
  * Applies the commands that put and delete items of the key-value configuration. Called by {@link CommandApplier};
@@ -23,9 +27,32 @@ final class KvRows {
 
     /** Puts an item. The outcome counts 1 if its value changed. */
     static Outcome put(Entry entry, PutKv command) {
+        return put(entry, command, List.of());
+    }
+
+    /** Puts an item, and removes those that it replaces. The outcome counts the items that changed. */
+    static Outcome replace(Entry entry, ReplaceKv command) {
+        List<RouteChange.KvPut> replaced = command.replaced().entrySet().stream()
+                .map(item -> new RouteChange.KvPut(
+                        new KvKey(command.put().item().namespace(), item.getKey()), item.getValue()))
+                .toList();
+        for (RouteChange.KvPut expected : replaced) {
+            RowChange.Row row = RowChange.row(expected);
+            if (!Arrays.equals(entry.rows().get(row.key()), row.value())) {
+                return Entry.refused(Refusal.BASE_MOVED, expected.item() + " has changed meanwhile, so try again");
+            }
+        }
+        return put(entry, command.put(), replaced);
+    }
+
+    private static Outcome put(Entry entry, PutKv command, List<RouteChange.KvPut> replaced) {
         RouteChange namespace = new RouteChange.NamespacePut(command.item().namespace());
         RouteChange item = new RouteChange.KvPut(command.item(), command.value());
-        long growth = growth(entry.rows(), namespace) + growth(entry.rows(), item);
+        long freed = replaced.stream()
+                .map(RowChange::row)
+                .mapToLong(row -> bytes(row.key(), row.value()))
+                .sum();
+        long growth = growth(entry.rows(), namespace) + growth(entry.rows(), item) - freed;
         long after = entry.rows().totals().kvBytes() + growth;
         if (growth > 0 && after > BYTES_MAX) {
             return Entry.refused(
@@ -34,7 +61,8 @@ final class KvRows {
                             + BYTES_MAX + " are kept");
         }
         entry.write(namespace);
-        return entry.applied(entry.write(item) ? 1 : 0);
+        replaced.forEach(former -> entry.write(new RouteChange.KvRemoved(former.item())));
+        return entry.applied(replaced.size() + (entry.write(item) ? 1 : 0));
     }
 
     /** Counts 1 when there was such an item. */

@@ -87,6 +87,8 @@ import java.util.Objects;
  *                    otherwise                                    namespace is known, item = value
  * DeleteKv           item                                         item goes, namespace stays known
  *                    no item                                      nothing
+ * ReplaceKv          a replaced item lacks its given value        refused BASE_MOVED
+ *                    otherwise                                    as PutKv, and the replaced items go
  * ChangeSettings     initial, and the switch was ever set         nothing
  *                    otherwise                                    switch = value
  * ChangeMembership   the same membership                          nothing

@@ -12,8 +12,10 @@ import io.github.raftns.rpc.model.KvValue;
 import io.github.raftns.rpc.model.OuterAddressMapping;
 import io.github.raftns.rpc.model.TopicName;
 import java.util.Collections;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
@@ -119,23 +121,51 @@ public final class Configuration {
      * The same with other items, switches and members.
      *
      * @param changed all items of the namespaces that change; its maps are taken over
+     * @param changedMappings the keys of the outer addresses that were put or removed
      */
     Configuration with(
             Map<KvNamespace, SortedMap<String, KvValue>> changed,
+            Set<String> changedMappings,
             ClusterSettings switches,
             Membership members,
             long weightChange) {
         SortedMap<KvNamespace, KvItems> more = new TreeMap<>(namespaces);
         changed.forEach((namespace, items) -> more.put(namespace, new KvItems(items)));
-        SortedMap<String, KvValue> outerItems = changed.get(OuterAddressMapping.NAMESPACE);
-        OuterAddresses outer = outerItems == null ? outerAddresses : parse(outerItems);
+        OuterAddresses outer = outerAddresses;
+        if (hasVipChannel(switches) != hasVipChannel(settings)) {
+            outer = new OuterAddresses(texts(more.get(OuterAddressMapping.NAMESPACE)), hasVipChannel(switches));
+        } else if (!changedMappings.isEmpty()) {
+            outer = withChanges(changed.get(OuterAddressMapping.NAMESPACE), changedMappings);
+        }
         return new Configuration(more, outer, switches, members, weightBytes + weightChange);
     }
 
-    private static OuterAddresses parse(SortedMap<String, KvValue> items) {
-        return new OuterAddresses(items.entrySet().stream()
-                .collect(Collectors.toMap(
-                        Map.Entry::getKey, item -> item.getValue().text())));
+    private OuterAddresses withChanges(Map<String, KvValue> items, Set<String> changedKeys) {
+        Map<String, String> put = changedKeys.stream()
+                .filter(items::containsKey)
+                .collect(Collectors.toMap(key -> key, key -> items.get(key).text()));
+        return outerAddresses.with(put, changedKeys);
+    }
+
+    /** Returns the keys of the outer addresses that are in force only because no outer client uses the VIP channel. */
+    public List<String> mappingsThatExcludeVipChannel() {
+        return new OuterAddresses(texts(namespaces.get(OuterAddressMapping.NAMESPACE)), true)
+                .ignored().keySet().stream()
+                        .filter(key -> !outerAddresses.ignored().containsKey(key))
+                        .toList();
+    }
+
+    private static boolean hasVipChannel(ClusterSettings settings) {
+        return !settings.isOn(ClusterSetting.OUTER_WITHOUT_VIP_CHANNEL);
+    }
+
+    /** @param items null if the namespace never had one */
+    private static Map<String, String> texts(KvItems items) {
+        return items == null
+                ? Map.of()
+                : items.byKey().entrySet().stream()
+                        .collect(Collectors.toMap(
+                                Map.Entry::getKey, item -> item.getValue().text()));
     }
 
     void forEachRow(Consumer<RouteChange> sink) {

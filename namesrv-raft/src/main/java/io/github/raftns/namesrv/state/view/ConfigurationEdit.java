@@ -6,8 +6,11 @@ import io.github.raftns.namesrv.state.command.ClusterSettings;
 import io.github.raftns.rpc.model.KvKey;
 import io.github.raftns.rpc.model.KvNamespace;
 import io.github.raftns.rpc.model.KvValue;
+import io.github.raftns.rpc.model.OuterAddressMapping;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.Map;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
@@ -18,6 +21,7 @@ import java.util.TreeMap;
 final class ConfigurationEdit {
     private final Configuration before;
     private final Map<KvNamespace, SortedMap<String, KvValue>> touched = new HashMap<>();
+    private final Set<String> changedMappings = new HashSet<>();
     private ClusterSettings settings;
     private Membership membership;
     private long weightChange;
@@ -29,7 +33,7 @@ final class ConfigurationEdit {
     }
 
     void put(KvKey item, KvValue value) {
-        KvValue replaced = touch(item.namespace()).put(item.key(), value);
+        KvValue replaced = touch(item).put(item.key(), value);
         weightChange += RowWeight.of(item, value) - (replaced == null ? 0 : RowWeight.of(item, replaced));
     }
 
@@ -37,7 +41,7 @@ final class ConfigurationEdit {
     void remove(KvKey item) {
         SortedMap<String, KvValue> items = touched.getOrDefault(item.namespace(), before.items(item.namespace()));
         if (items != null && items.containsKey(item.key())) {
-            KvValue removed = touch(item.namespace()).remove(item.key());
+            KvValue removed = touch(item).remove(item.key());
             weightChange -= RowWeight.of(item, removed);
         }
     }
@@ -60,7 +64,14 @@ final class ConfigurationEdit {
     Configuration freeze() {
         boolean unchanged =
                 touched.isEmpty() && settings.equals(before.settings()) && membership.equals(before.membership());
-        return unchanged ? before : before.with(touched, settings, membership, weightChange);
+        return unchanged ? before : before.with(touched, changedMappings, settings, membership, weightChange);
+    }
+
+    private SortedMap<String, KvValue> touch(KvKey item) {
+        if (item.namespace().equals(OuterAddressMapping.NAMESPACE)) {
+            changedMappings.add(item.key());
+        }
+        return touch(item.namespace());
     }
 
     private SortedMap<String, KvValue> touch(KvNamespace namespace) {

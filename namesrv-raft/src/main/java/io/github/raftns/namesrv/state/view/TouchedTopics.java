@@ -190,7 +190,8 @@ public final class TouchedTopics implements RouteChange.Visitor {
                     groups.add(name);
                 }
             });
-        } else if (change.setting() == ClusterSetting.STOCK_QUEUE_ORDER) {
+        } else if (change.setting() == ClusterSetting.STOCK_QUEUE_ORDER
+                || change.setting() == ClusterSetting.OUTER_WITHOUT_VIP_CHANNEL) {
             groups.addAll(before.groupMap().keySet());
         }
     }

@@ -223,7 +223,11 @@ function registration(broker, version) {
     detail(phrase("Skipped {0}: {1}", name(topic.name), inEnglish(topic.reason))),
   );
   return [
-    [name(broker.address), version !== undefined && detail(t("Version {0}", version))],
+    [
+      name(broker.address),
+      broker.outerAddress !== "" && detail(phrase("Outer address {0}", name(broker.outerAddress))),
+      version !== undefined && detail(t("Version {0}", version)),
+    ],
     [name(broker.cluster), broker.zone !== "" && detail(phrase("zone {0}", name(broker.zone)))],
     [number(broker.topics), skipped],
     lease(broker),

@@ -95,6 +95,7 @@ export const TEXTS = {
   "ordered ({0})": "顺序 Topic（{0}）",
   "Fenced {0}: ": "{0}被隔离：",
   "Skipped {0}: {1}": "已跳过 {0}：{1}",
+  "Outer address {0}": "外部地址 {0}",
   "zone {0}": "可用区 {0}",
   "by node {0}": "由节点 {0} 收到",
   "Cannot be fenced early: {0}": "无法提前隔离：{0}",

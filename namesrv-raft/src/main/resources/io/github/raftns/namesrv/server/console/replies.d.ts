@@ -55,6 +55,7 @@ export interface Broker {
   cluster: string;
   id: number;
   address: string;
+  outerAddress: string;
   zone: string;
   topics: number;
   heartbeatTimeoutMillis: number;

@@ -102,6 +102,7 @@ class ConfigFileTest {
                         cluster: notifyBrokerRoleChanged=true
                         cluster: notifyMinBrokerIdChanged=false
                         cluster: orderMessageEnable=false
+                        cluster: raft.outerWithoutVipChannel=false
                         cluster: raft.stockQueueOrder=true
                         cluster: raft.strictBrokerNames=false
                         cluster: returnOrderTopicConfigToBroker=true

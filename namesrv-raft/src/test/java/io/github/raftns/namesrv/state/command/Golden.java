@@ -26,6 +26,7 @@ import io.github.raftns.rpc.model.TopicName;
 import io.github.raftns.rpc.model.TopicTable;
 import io.github.raftns.rpc.model.WriteNumber;
 import java.util.List;
+import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
@@ -162,6 +163,11 @@ final class Golden {
                 "command-3-purge-failover-group", new PurgeRows(new BrokerName("a"), PurgeRows.Kind.FAILOVER_GROUP, 7));
         commands.put("command-1-mark-state", new MarkState());
         commands.put("command-1-put-kv", new PutKv(ORDER, new KvValue("broker-a:8;broker-b:8")));
+        commands.put(
+                "command-5-replace-kv",
+                new ReplaceKv(
+                        new PutKv(new KvKey(new KvNamespace("n"), "b"), new KvValue("v")),
+                        new TreeMap<>(Map.of("a", new KvValue("w")))));
         commands.put("command-1-delete-kv", new DeleteKv(ORDER));
         commands.put("command-1-put-topic", new PutTopic(TOPIC, queues()));
         commands.put(

@@ -30,6 +30,7 @@ import io.github.raftns.namesrv.state.command.PutKv;
 import io.github.raftns.namesrv.state.command.PutTopic;
 import io.github.raftns.namesrv.state.command.Refusal;
 import io.github.raftns.namesrv.state.command.RegisterBroker;
+import io.github.raftns.namesrv.state.command.ReplaceKv;
 import io.github.raftns.namesrv.state.command.ReplicaRecord;
 import io.github.raftns.namesrv.state.command.RouteChange;
 import io.github.raftns.namesrv.state.command.UnregisterBroker;
@@ -58,6 +59,7 @@ import io.github.raftns.testkit.Group;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Tag;
@@ -675,6 +677,23 @@ class StateMachineTest {
 
         assertApplied(node.append(new DeleteKv(ITEM)), 0);
         assertThat(node.lastChanges()).isEmpty();
+    }
+
+    @Test
+    void anItemReplacesAnotherOnlyWhileThatHasTheExpectedValue() {
+        KvKey next = new KvKey(ITEM.namespace(), "next");
+        ReplaceKv move = new ReplaceKv(new PutKv(next, new KvValue("v")), new TreeMap<>(Map.of("k", new KvValue("v"))));
+        put("n", "k", "other");
+
+        assertRefused(node.append(move), Refusal.BASE_MOVED);
+        assertThat(node.item(next)).isEmpty();
+
+        put("n", "k", "v");
+        assertApplied(node.append(move), 2);
+        assertThat(node.item(ITEM)).isEmpty();
+        assertThat(node.item(next)).contains(new KvValue("v"));
+
+        assertRefused(node.append(move), Refusal.BASE_MOVED);
     }
 
     @Test

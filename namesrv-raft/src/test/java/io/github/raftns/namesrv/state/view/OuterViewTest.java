@@ -2,6 +2,7 @@ package io.github.raftns.namesrv.state.view;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.github.raftns.namesrv.state.command.ClusterSetting;
 import io.github.raftns.namesrv.state.command.ReplicaRecord;
 import io.github.raftns.namesrv.state.command.RouteChange;
 import io.github.raftns.rpc.model.BrokerAddress;
@@ -18,7 +19,10 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Random;
 import java.util.Set;
+import java.util.function.Function;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
+import net.jqwik.api.Example;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 
@@ -59,6 +63,9 @@ class OuterViewTest {
                 // The last broker never gets a mapping, and the port 0 is malformed.
                 RouteChange.KvPut put = put(brokers(before).get(random.nextInt(3)), "mq:" + random.nextInt(5));
                 RouteChange change = random.nextInt(3) == 0 ? new RouteChange.KvRemoved(put.item()) : put;
+                if (random.nextInt(8) == 0) {
+                    change = Rows.setting(ClusterSetting.OUTER_WITHOUT_VIP_CHANNEL, random.nextBoolean());
+                }
                 changes.add(change);
                 views.publish(Rows.at(1), List.of(change));
                 names.stream()
@@ -67,10 +74,30 @@ class OuterViewTest {
                                 .equals(views.view().routeTag(topic, AddressView.OUTER)))
                         .forEach(changed::add);
             }
-            assertThat(TouchedTopics.between(before, changes, views.view()))
-                    .containsAll(changed)
-                    .doesNotContain(new TopicName("d"));
+            Set<TopicName> touched = TouchedTopics.between(before, changes, views.view());
+            assertThat(touched).containsAll(changed);
+            if (changes.stream().noneMatch(RouteChange.SettingPut.class::isInstance)) {
+                assertThat(touched).doesNotContain(new TopicName("d"));
+            }
         }
+    }
+
+    @Example
+    void aWriteParsesOnlyItsOwnMapping() {
+        RouteViewHolder views = new RouteViewHolder();
+        Function<String, RouteChange> put = name -> new RouteChange.KvPut(
+                new KvKey(OuterAddressMapping.NAMESPACE, name + "@in:1"), new KvValue(name + ".example:1"));
+        Supplier<OuterAddressMapping> first = () -> views.view()
+                .configuration()
+                .addresses(AddressView.OUTER)
+                .mappings()
+                .get("a@in:1");
+        views.publish(Rows.at(1), List.of(put.apply("a")));
+        OuterAddressMapping parsed = first.get();
+
+        views.publish(Rows.at(2), List.of(put.apply("b")));
+
+        assertThat(first.get()).isNotNull().isSameAs(parsed);
     }
 
     private static void assertDifferOnlyIn(Set<BrokerAddress> mapped, RouteView view) {
