@@ -121,17 +121,18 @@ final class DrainCommand implements Callable<Integer> {
         return "ns topics spread" + TopicSpread.option("from", broker.value()) + " --to BROKER --topic TOPIC --apply";
     }
 
-    private record Drained(DrainReply reply, List<String> lastWritableTopics) {}
+    private record Drained(DrainReply reply, List<String> lastWritableTopics, Optional<Placement> placement) {}
 
     /** An operator may be draining a sick broker, so a failure to read the routes does not stop that. */
     private Drained drain(Nodes nodes, List<HostPort> leaderFirst, NameServers servers) throws CliFailure {
-        List<String> topics = List.of();
+        Optional<Placement> placement = Optional.empty();
         Optional<String> unread = Optional.empty();
         try {
-            topics = lastWritable(Placement.read(servers, nodes.progress(ns)));
+            placement = Optional.of(Placement.read(servers, nodes.progress(ns)));
         } catch (TopicsFailure failed) {
             unread = Optional.of(failed.getMessage());
         }
+        List<String> topics = placement.map(this::lastWritable).orElse(List.of());
         if (!topics.isEmpty()) {
             ns.note("warning: a drain fails the sends to " + String.join(", ", topics) + ", because " + broker
                     + " is their last writable broker; to copy each, run: " + copyCommand());
@@ -149,7 +150,7 @@ final class DrainCommand implements Callable<Integer> {
                     + ", because its order configuration names it; to stop them, run this without that name: "
                     + ShellText.command("ns kv put ORDER_TOPIC_CONFIG", topic) + " 'BROKER:QUEUES;...'");
         }
-        return new Drained(reply, topics);
+        return new Drained(reply, topics, placement);
     }
 
     private int await(Drained drained, DrainWait wait) throws CliFailure {
@@ -159,7 +160,7 @@ final class DrainCommand implements Callable<Integer> {
                 broker + " stays drained, and may not stop yet; run this command again, or: "
                         + Masks.undrainCommand(broker.value()));
         try (notice) {
-            DrainWait.Count last = wait.await(printer::printNews);
+            DrainWait.Count last = wait.await(drained.placement(), printer::printNews);
             printJson(drained, Optional.of(last));
             return printer.printEnd(last);
         } catch (TopicsFailure failed) {

@@ -2,6 +2,7 @@ package io.github.raftns.client.cli;
 
 import static io.github.raftns.client.topics.Phrases.count;
 
+import java.time.Duration;
 import com.fasterxml.jackson.core.JsonGenerator;
 import io.github.raftns.client.topics.Phrases;
 import io.github.raftns.client.topics.SpreadPlan;
@@ -21,7 +22,10 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /** Prints the plans and the results of {@code ns topics spread}. With {@code --json}, each target is one document. */
-record SpreadPrinter(NsMain ns, SpreadRequest request, List<SpreadPlan> plans) {
+record SpreadPrinter(NsMain ns, SpreadRequest request, List<SpreadPlan> plans, Duration consumerWait) {
+    /** By default, a consumer polls its routes every 30 s and rebalances every 20 s. */
+    private static final Duration USUAL_CONSUMER_DELAY = Duration.ofSeconds(50);
+
     boolean hasObstacles() {
         return plans.stream().anyMatch(plan -> !plan.obstacles().isEmpty());
     }
@@ -52,11 +56,19 @@ record SpreadPrinter(NsMain ns, SpreadRequest request, List<SpreadPlan> plans) {
     /** A warning that several plans have is printed at its last place, so the usual ones stay at the end. */
     void printWarnings() {
         Set<String> warnings = new LinkedHashSet<>();
-        plans.stream().flatMap(plan -> plan.warnings().stream()).forEach(warning -> {
+        plans.stream().flatMap(plan -> warningsOf(plan).stream()).forEach(warning -> {
             warnings.remove(warning);
             warnings.add(warning);
         });
         warnings.forEach(warning -> ns.note("warning: " + warning));
+    }
+
+    private List<String> warningsOf(SpreadPlan plan) {
+        List<String> warnings = new ArrayList<>(plan.warnings());
+        if (consumerWait.compareTo(USUAL_CONSUMER_DELAY) <= 0 && !plan.topicsToOpen().isEmpty()) {
+            warnings.add(0, "consumers with RocketMQ's default settings need a --wait of 60s");
+        }
+        return warnings;
     }
 
     private void printTopics(SpreadPlan plan) {
@@ -226,7 +238,7 @@ record SpreadPrinter(NsMain ns, SpreadRequest request, List<SpreadPlan> plans) {
             json.writeEndObject();
         }
         json.writeEndArray();
-        Json.texts(json, "warnings", plan.warnings());
+        Json.texts(json, "warnings", warningsOf(plan));
         Json.texts(json, "problems", left);
         json.writeEndObject();
     }

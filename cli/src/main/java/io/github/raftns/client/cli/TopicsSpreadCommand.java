@@ -35,9 +35,6 @@ import picocli.CommandLine.Spec;
             "  ns topics spread --from broker-a --to broker-c,broker-d --apply"
         })
 final class TopicsSpreadCommand implements Callable<Integer> {
-    /** By default, a consumer polls its routes every 30 s and rebalances every 20 s. */
-    private static final Duration USUAL_CONSUMER_DELAY = Duration.ofSeconds(50);
-
     @ParentCommand
     private TopicsCommand parent;
 
@@ -104,12 +101,8 @@ final class TopicsSpreadCommand implements Callable<Integer> {
                 Nodes nodes = ns.connect()) {
             Spread spread = new Spread(parent.nameServers(nodes), brokers, request, nodes.progress(ns));
             List<SpreadPlan> plans = spread.plans();
-            SpreadPrinter printer = new SpreadPrinter(ns, request, plans);
+            SpreadPrinter printer = new SpreadPrinter(ns, request, plans, wait);
             printer.printPlans();
-            if (wait.compareTo(USUAL_CONSUMER_DELAY) <= 0
-                    && plans.stream().anyMatch(plan -> !plan.topicsToOpen().isEmpty())) {
-                ns.note("warning: consumers with RocketMQ's default settings need a --wait of 60s");
-            }
             printer.printWarnings();
             return printer.printResults(apply && !printer.hasObstacles() ? apply(ns, spread) : Map.of()) ? 0 : 1;
         }

@@ -102,13 +102,14 @@ public final class DrainWait {
     /**
      * Returns the last count, once that is final or the time is over.
      *
+     * @param placement the routes, if they have been read already
      * @param observer gets each count before the last
      */
-    public Count await(Consumer<Count> observer) {
+    public Count await(Optional<Placement> placement, Consumer<Count> observer) {
         Optional<Supplier<Duration>> timeLeft = options.waitMax().map(progress::countDown);
         Supplier<Boolean> isOver = () -> timeLeft.filter(left -> left.get().compareTo(Duration.ZERO) <= 0)
                 .isPresent();
-        readOtherMasters();
+        readOtherMasters(placement.orElseGet(() -> Placement.read(servers, progress)));
         Count count = count();
         while (!count.isFinal() && !isOver.get()) {
             observer.accept(count);
@@ -185,8 +186,8 @@ public final class DrainWait {
     }
 
     /** A group that was created while this broker was down has offsets only at the others. */
-    private void readOtherMasters() {
-        for (RouteGroup other : Placement.read(servers, progress).sharingTopicsWith(name)) {
+    private void readOtherMasters(Placement placement) {
+        for (RouteGroup other : placement.sharingTopicsWith(name)) {
             try {
                 Broker.masterOf(connector, other).consumers().subscriptions().forEach(elsewhere::add);
             } catch (TopicsFailure failed) {
