@@ -90,6 +90,7 @@ class ArchitectureTest {
             new Library("io.micrometer..", "the client's metrics", in("client.observe")),
             new Library("io.prometheus..", "the node's metrics", in("namesrv.metrics")),
             new Library("ch.qos.logback..", "the log of a process", in("namesrv.node", "rpc.log")),
+            new Library("org.yaml.snakeyaml..", "key files", in("client.cli")),
             new Library("picocli..", "command lines", in("namesrv.node", "client.cli")));
 
     @Test

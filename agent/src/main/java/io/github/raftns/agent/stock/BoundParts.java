@@ -5,7 +5,7 @@ import io.github.raftns.agent.client.Part;
 import java.util.EnumMap;
 import java.util.Map;
 import java.util.Set;
-import java.util.function.Consumer;
+import java.util.function.Function;
 
 /** Finds out for which parts a copy of RocketMQ has all members. Without those that all parts share, it is unsupported. */
 public final class BoundParts {
@@ -15,10 +15,10 @@ public final class BoundParts {
     /** @param loader the class loader that defined the client */
     public BoundParts(ClassLoader loader, String rootPackage) {
         members = new ClientMembers(loader, rootPackage);
-        check(Part.NAMESERVERS, StockNameServers.Members::new);
-        check(Part.ROUTES, RouteMembers::new);
-        check(Part.SENDS, SendMembers::new);
-        check(Part.CONSUMERS, ConsumerMembers::new);
+        check(Part.NAMESERVERS, StockNameServers.Members.class, StockNameServers.Members::new);
+        check(Part.ROUTES, RouteMembers.class, RouteMembers::new);
+        check(Part.SENDS, SendMembers.class, SendMembers::new);
+        check(Part.CONSUMERS, ConsumerMembers.class, ConsumerMembers::new);
     }
 
     public static BoundParts ofProxy(ClassLoader loader) {
@@ -27,10 +27,10 @@ public final class BoundParts {
             throw new UnsupportedClientException(
                     "RocketMQ proxy " + parts.members.version + " is not supported; use a proxy from 5.1.4 on");
         }
-        parts.check(Part.NAMESERVERS, ProxyInstance.Members::new);
-        parts.check(Part.ROUTES, ProxyRoutes.Members::new);
-        parts.check(Part.ROUTES, ProxyHeartbeatSender.Members::new);
-        parts.check(Part.SENDS, ProxySends.Members::new);
+        parts.check(Part.NAMESERVERS, ProxyInstance.Members.class, ProxyInstance.Members::new);
+        parts.check(Part.ROUTES, ProxyRoutes.Members.class, ProxyRoutes.Members::new);
+        parts.check(Part.ROUTES, ProxyHeartbeatSender.Members.class, ProxyHeartbeatSender.Members::new);
+        parts.check(Part.SENDS, ProxySends.Members.class, ProxySends.Members::new);
         return parts;
     }
 
@@ -43,9 +43,9 @@ public final class BoundParts {
         return missing;
     }
 
-    private void check(Part part, Consumer<Binding> binding) {
+    private <T> void check(Part part, Class<T> type, Function<ClientMembers, T> binding) {
         try {
-            binding.accept(members);
+            members.part(type, binding);
         } catch (UnsupportedClientException differs) {
             missing.put(part, differs.getMessage());
         }

@@ -32,7 +32,7 @@ final class ClientConsumers implements Consumers {
     ClientConsumers(ClientInstance client, Executor guard) {
         this.client = client;
         this.routes = new ClientRoutes(client);
-        this.members = new ConsumerMembers(client.members);
+        this.members = client.members.part(ConsumerMembers.class, ConsumerMembers::new);
         this.offsets = new BroadcastOffsets(members, guard);
     }
 

@@ -1,5 +1,8 @@
 package io.github.raftns.agent.stock;
 
+import java.util.Map;
+import java.util.HashMap;
+import java.util.function.Function;
 import java.lang.reflect.Constructor;
 import java.lang.reflect.Field;
 import java.lang.reflect.Method;
@@ -57,7 +60,14 @@ final class ClientMembers extends Binding {
     final Constructor<?> newResponseFuture = constructor(future, channel, int.class, long.class, callback, permit);
     final Method waitResponse = method(future, "waitResponse", long.class);
 
+    private final Map<Class<?>, Object> parts = new HashMap<>(); // guarded by this
+
     ClientMembers(ClassLoader loader, String rootPackage) {
         super(loader, rootPackage);
+    }
+
+    /** Returns the members of one part. They are bound at the first call, and all client instances share them. */
+    synchronized <T> T part(Class<T> type, Function<ClientMembers, T> binding) {
+        return type.cast(parts.computeIfAbsent(type, first -> binding.apply(this)));
     }
 }

@@ -29,7 +29,7 @@ final class ClientRoutes implements Routes, HeartbeatSender {
 
     ClientRoutes(ClientInstance client) {
         this.client = client;
-        this.members = new RouteMembers(client.members);
+        this.members = client.members.part(RouteMembers.class, RouteMembers::new);
         this.remoting = client.newRemotingClient();
     }
 

@@ -40,7 +40,7 @@ abstract class RemotingSends implements Sends {
 
     RemotingSends(ClientMembers members, List<RemotingClient> senders, LongSupplier nanoClock, Executor guard) {
         this.members = members;
-        this.sends = new SendMembers(members);
+        this.sends = members.part(SendMembers.class, SendMembers::new);
         this.senders = senders;
         this.nanoClock = nanoClock;
         this.guard = guard;

@@ -35,7 +35,7 @@ final class StockNameServers extends RemotingClient implements NameServers {
         }
     }
 
-    private final Members own = new Members(members);
+    private final Members own = members.part(Members.class, Members::new);
     private final AtomicReference<List<String>> listed = get(own.namesrvAddrList, client);
     private final AtomicReference<String> chosen = get(own.namesrvAddrChoosed, client);
 

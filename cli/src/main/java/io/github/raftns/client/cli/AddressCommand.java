@@ -148,7 +148,7 @@ final class AddressCommand {
 
         @Parameters(
                 paramLabel = "FILE",
-                description = "The file, in UTF-8, or - for the standard input. A # starts a comment.")
+                description = "The file, or - for the standard input. A # starts a comment.")
         private Path file;
 
         @Option(names = "--force", description = "Accept brokers that are yet to come.")

@@ -1,5 +1,7 @@
 package io.github.raftns.client.cli;
 
+import java.nio.file.Files;
+import io.github.raftns.rpc.model.FileText;
 import io.github.raftns.client.json.JsonObject;
 import io.github.raftns.rpc.model.OuterAddressMapping;
 import java.io.IOException;
@@ -30,26 +32,29 @@ final class AddressFile {
     private static final Pattern LISTED_ID = Pattern.compile("-?\\d+|" + AddressListCommand.ABSENT);
 
     private final String name;
+    private final FileText text;
     private final List<AddressPlan.Wanted> wanted = new ArrayList<>();
     private final List<String> problems = new ArrayList<>();
     private final Map<String, Integer> numberOfKey = new HashMap<>();
 
-    private AddressFile(String name) {
+    private AddressFile(String name, FileText text) {
         this.name = name;
+        this.text = text;
     }
 
     /** @param file {@code -} stands for the standard input */
     static AddressFile read(Path file) throws CliFailure {
         boolean isPiped = file.toString().equals("-");
-        AddressFile content = new AddressFile(isPiped ? "the standard input" : file.toString());
+        String name = isPiped ? "the standard input" : file.toString();
         String advice = "give one with lines of " + FORM;
-        String text = isPiped
-                ? TextFile.read(System.in, content.name, KIND, BYTES_MAX, advice)
+        FileText decoded = isPiped
+                ? TextFile.read(System.in, name, KIND, BYTES_MAX, advice)
                 : TextFile.read(file, KIND, BYTES_MAX, advice);
-        if (text.stripLeading().startsWith("{")) {
-            content.addJson(text);
+        AddressFile content = new AddressFile(name, decoded);
+        if (decoded.text().stripLeading().startsWith("{")) {
+            content.addJson();
         } else {
-            content.addLines(text.lines().toList());
+            content.addLines(decoded.text().lines().toList());
         }
         if (content.wanted.isEmpty()) {
             CliFailure.requireNone(content.problems);
@@ -88,10 +93,10 @@ final class AddressFile {
         }
     }
 
-    private void addJson(String text) throws CliFailure {
+    private void addJson() throws CliFailure {
         List<JsonObject> brokers;
         try {
-            brokers = JsonObject.parse(text.getBytes(StandardCharsets.UTF_8)).list("brokers");
+            brokers = JsonObject.parse(text.text().getBytes(StandardCharsets.UTF_8)).list("brokers");
         } catch (IOException malformed) {
             throw new CliFailure(name + " is not the JSON of 'ns address list': " + Json.problem(malformed));
         }
@@ -106,6 +111,10 @@ final class AddressFile {
     }
 
     private void add(List<String> words, String place, String beforeNumber, int number) {
+        if (!words.stream().allMatch(text::isCertain)) {
+            problems.add(place + "the mapping " + TextFile.NOT_UNICODE);
+            return;
+        }
         try {
             OuterAddressMapping mapping = OuterAddressMapping.parse(words.get(0), words.get(1), words.get(2));
             Integer earlier = numberOfKey.putIfAbsent(mapping.key(), number);

@@ -1,5 +1,10 @@
 package io.github.raftns.client.cli;
 
+import io.github.raftns.rpc.model.BrokerIdentity;
+import java.util.stream.Collectors;
+import java.util.Set;
+import java.util.function.Predicate;
+import picocli.CommandLine;
 import com.fasterxml.jackson.core.JsonGenerator;
 import io.github.raftns.client.NameServerClient;
 import io.github.raftns.rpc.inspect.OuterAddressText;
@@ -39,6 +44,12 @@ final class AddressListCommand implements Callable<Integer> {
     @Mixin
     private KvCommand.Reading reading;
 
+    @Mixin
+    private ClusterFilter cluster;
+
+    @Mixin
+    private BrokerFilter broker;
+
     /** @param id empty if the broker is not in the routes */
     private record Row(BrokerName broker, Optional<BrokerId> id, BrokerAddress registered, Optional<HostPort> outer) {}
 
@@ -52,7 +63,7 @@ final class AddressListCommand implements Callable<Integer> {
             table = AddressTable.read(ns, reading.of(client));
         }
         OuterAddresses addresses = table.addresses();
-        List<Row> rows = rows(table, addresses);
+        List<Row> rows = chosen(table, rows(table, addresses));
         List<String> warnings = new ArrayList<>();
         addresses.ignored().forEach((key, reason) -> warnings.add(OuterAddressText.ignored(key, reason)));
         rows.stream()
@@ -66,6 +77,18 @@ final class AddressListCommand implements Callable<Integer> {
         warnings.forEach(warning -> ns.note("warning: " + warning));
         OuterPorts.warnUnlessOnEverywhere(ns, table.nodes());
         return 0;
+    }
+
+    /** The mapping of an absent broker counts for the cluster of its name, if that has any broker. */
+    private List<Row> chosen(AddressTable table, List<Row> all) throws CliFailure {
+        Predicate<String> isCluster = cluster.among(table.brokers().stream().map(each -> each.cluster().value()));
+        Set<BrokerName> names = table.brokers().stream()
+                .filter(each -> isCluster.test(each.cluster().value()))
+                .map(BrokerIdentity::name)
+                .collect(Collectors.toSet());
+        List<Row> ofCluster = all.stream().filter(row -> cluster.name().isEmpty() || names.contains(row.broker())).toList();
+        Predicate<String> isBroker = broker.among(ofCluster.stream().map(row -> row.broker().value()));
+        return ofCluster.stream().filter(row -> isBroker.test(row.broker().value())).toList();
     }
 
     private static List<Row> rows(AddressTable table, OuterAddresses addresses) {

@@ -56,16 +56,10 @@ final class AdminOptions {
         if (tokenFile == null || tokenFile.toString().isEmpty()) {
             return "";
         }
-        byte[] content;
-        try (InputStream in = Files.newInputStream(tokenFile)) {
-            content = in.readNBytes(TOKEN_BYTES_MAX + 1);
-        } catch (IOException unreadable) {
-            throw new CliFailure("cannot read the token file " + tokenFile + ": " + FileProblems.text(unreadable));
-        }
-        String token = new String(content, StandardCharsets.UTF_8).strip();
-        if (token.isEmpty() || content.length > TOKEN_BYTES_MAX || token.lines().count() > 1) {
-            throw new CliFailure(
-                    tokenFile + " does not hold a token; give a copy of admin-token from a node's data directory");
+        String advice = "give a copy of admin-token from a node's data directory";
+        String token = TextFile.read(tokenFile, "token file", TOKEN_BYTES_MAX, advice).text().strip();
+        if (token.isEmpty() || token.lines().count() > 1) {
+            throw new CliFailure(tokenFile + " does not hold a token; " + advice);
         }
         return token;
     }

@@ -1,5 +1,8 @@
 package io.github.raftns.client.cli;
 
+import io.github.raftns.rpc.inspect.BrokerTables;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine;
 import io.github.raftns.client.node.NodeConnection;
 import io.github.raftns.rpc.model.BrokerName;
 import io.github.raftns.rpc.model.HostPort;
@@ -24,25 +27,32 @@ import picocli.CommandLine.ParentCommand;
                     + " failover groups that are not registered.",
             "With a name, shows that broker name with its latest events, and exits with 1 when there is none."
         },
-        footer = {"  ns brokers", "  ns brokers broker-a"})
+        footer = {"  ns brokers", "  ns brokers broker-a", "  ns brokers -c DefaultCluster"})
 final class BrokersCommand implements Callable<Integer> {
     @ParentCommand
     private NsMain ns;
 
-    @Parameters(paramLabel = "NAME", arity = "0..1", description = "The broker name to show in detail.")
+    @Mixin
+    private BrokerArgument argument;
+
+    @Mixin
+    private ClusterFilter cluster;
+
+    /** Null if all are listed. */
     private BrokerName name;
 
     BrokersCommand() {}
 
     @Override
     public Integer call() throws CliFailure {
+        name = argument.ifGiven().orElse(null);
         try (Nodes nodes = ns.connect()) {
             Survey survey = Survey.take(nodes, ns.addresses());
             Answer<BrokerTable> answer = FirstAnswer.of(ns, nodes, survey.leaderFirst(), NodeConnection::brokers);
             List<HostPort> others = new ArrayList<>(survey.addresses());
             others.remove(answer.address());
             BrokerTable brokers =
-                    BrokerSkippedTopics.merge(answer.value(), nodes.askAll(others, NodeConnection::brokers));
+                    ofCluster(BrokerSkippedTopics.merge(answer.value(), nodes.askAll(others, NodeConnection::brokers)));
             long now = nodes.wallMillis();
             ProvisionalNote.print(ns, survey);
             if (survey.leader()
@@ -59,6 +69,10 @@ final class BrokersCommand implements Callable<Integer> {
             }
         }
         return 0;
+    }
+
+    private BrokerTable ofCluster(BrokerTable all) throws CliFailure {
+        return cluster.name().isEmpty() ? all : BrokerTables.ofCluster(all, cluster.among(BrokerTables.clusters(all)));
     }
 
     private List<Event> events(Nodes nodes, HostPort address) {
@@ -90,7 +104,7 @@ final class BrokersCommand implements Callable<Integer> {
             brokers.getBrokersList().forEach(row -> known.add(row.getName()));
             brokers.getMasksList().forEach(mask -> known.add(mask.getBrokerName()));
             brokers.getGroupsList().forEach(group -> known.add(group.getName()));
-            throw new CliFailure("there is no broker name '" + name + "'" + Suggestions.question(name.value(), known));
+            throw new CliFailure("there is no broker name '" + name + "'" + cluster.name().map(only -> " in the cluster " + only).orElse("") + Suggestions.question(name.value(), known));
         }
         if (details.isUnregistered()) {
             throw new CliFailure(

@@ -142,7 +142,7 @@ final class CompareCommand implements Callable<Integer> {
     private static String summary(HostPort here, int brokers, int topics, List<KvNamespace> tables) {
         return brokers + " broker names, " + topics + " topics, key-value namespaces "
                 + tables.stream().map(KvNamespace::value).collect(Collectors.joining(", ")) + " and "
-                + ClusterSwitch.values().length + " switches, compared with " + here;
+                + ClusterSwitch.ofStock().size() + " switches, compared with " + here;
     }
 
     private void print(List<Difference> differences) {
@@ -189,7 +189,7 @@ final class CompareCommand implements Callable<Integer> {
         }
         json.writeEndArray();
         json.writeArrayFieldStart("switches");
-        for (ClusterSwitch each : ClusterSwitch.values()) {
+        for (ClusterSwitch each : ClusterSwitch.ofStock()) {
             json.writeString(each.key());
         }
         json.writeEndArray();

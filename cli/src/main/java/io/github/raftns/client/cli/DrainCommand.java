@@ -48,7 +48,9 @@ final class DrainCommand implements Callable<Integer> {
     @Spec
     private CommandSpec spec;
 
-    @Parameters(paramLabel = "NAME", description = "The broker name.")
+    @Mixin
+    private BrokerArgument argument;
+
     private BrokerName broker;
 
     @Option(
@@ -67,6 +69,7 @@ final class DrainCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws CliFailure {
+        broker = argument.required();
         if (dryRun && waiting.isGiven()) {
             throw new ParameterException(spec.commandLine(), "--dry-run does not drain, so it cannot wait");
         }

@@ -26,11 +26,11 @@ final class EventsCommand implements Callable<Integer> {
     @Spec
     private CommandSpec spec;
 
-    @Option(names = "--broker", paramLabel = "NAME", description = "Only the events of this broker name.")
+    @Option(names = {"-b", "--broker"}, paramLabel = "NAME", description = "Only the events of this broker name.")
     private BrokerName broker;
 
     @Option(
-            names = "--topic",
+            names = {"-t", "--topic"},
             paramLabel = "TOPIC",
             description = "Only the events of this topic, and of the broker names that have or had it.")
     private TopicName topic;
@@ -79,6 +79,10 @@ final class EventsCommand implements Callable<Integer> {
                 Json.print(ns.out(), page);
             } else {
                 printer.print(page.getEventsList());
+            }
+            if (survey.leader().filter(leader -> leader.address().equals(first.address())).isEmpty()) {
+                ns.note("warning: the answer is from " + first.address()
+                        + ", which does not lead, so newer events may be missing; to see why, run: ns status");
             }
             if (limit > 0) {
                 noteWhatIsMissing(nodes, first.address(), page, sinceMillis);

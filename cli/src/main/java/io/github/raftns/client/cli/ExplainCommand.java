@@ -1,5 +1,7 @@
 package io.github.raftns.client.cli;
 
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine;
 import io.github.raftns.rpc.inspect.AvoidedBrokers;
 import io.github.raftns.rpc.model.Permission;
 import io.github.raftns.rpc.model.TopicName;
@@ -27,8 +29,8 @@ final class ExplainCommand implements Callable<Integer> {
     @ParentCommand
     private NsMain ns;
 
-    @Parameters(paramLabel = "TOPIC", description = "The topic's name.")
-    private TopicName topic;
+    @Mixin
+    private TopicArgument topic;
 
     @Option(names = "--zone", paramLabel = "ZONE", description = "Explain the route that a client in this zone gets.")
     private String zone = "";
@@ -38,7 +40,7 @@ final class ExplainCommand implements Callable<Integer> {
     @Override
     public Integer call() throws CliFailure {
         ExplainRequest request = ExplainRequest.newBuilder()
-                .setTopic(topic.value())
+                .setTopic(topic.required().value())
                 .setZone(zone)
                 .build();
         Answer<TopicExplanation> answer;

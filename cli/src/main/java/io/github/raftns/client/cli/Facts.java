@@ -129,8 +129,8 @@ record Facts(SortedMap<String, SortedMap<String, String>> things, List<String> q
             throw new IOException(malformed.getMessage(), malformed);
         }
         Facts facts = none();
-        for (ClusterSwitch each : ClusterSwitch.values()) {
-            facts.of(each.key()).put(VALUE, properties.getProperty(each.key(), each.stockDefault()));
+        for (ClusterSwitch each : ClusterSwitch.ofStock()) {
+            facts.of(each.key()).put(VALUE, properties.getProperty(each.key(), each.defaultValue()));
         }
         return facts;
     }

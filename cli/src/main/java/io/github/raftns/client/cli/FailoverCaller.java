@@ -153,6 +153,12 @@ final class FailoverCaller {
                 .filter(group -> !group.getReason().isEmpty())
                 .forEach(group -> ns.print(group.getName() + (group.getHeld() ? " is held" : " got its master")
                         + " because " + group.getReason()));
+        for (FailoverStatus group : groups) {
+            group.getReplicasList().stream()
+                    .filter(replica -> replica.getLostBytes() > 0)
+                    .forEach(replica -> ns.print("The commit log of " + group.getName() + ", replica " + replica.getId()
+                            + ", is " + replica.getLostBytes() + " bytes shorter than it has been."));
+        }
     }
 
     private static String state(FailoverStatus group) {

@@ -1,5 +1,8 @@
 package io.github.raftns.client.cli;
 
+import java.util.function.Predicate;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine;
 import io.github.raftns.client.node.NodeConnection;
 import io.github.raftns.rpc.inspect.GroupFinding;
 import io.github.raftns.rpc.inspect.GroupHealth;
@@ -65,12 +68,18 @@ final class FailoverCommand {
             },
             footer = "  ns failover status")
     static final class Status extends Subcommand {
+        @Mixin
+        private ClusterFilter cluster;
+
+        @Mixin
+        private BrokerFilter broker;
+
         @Override
         void run(FailoverCaller caller) throws CliFailure {
             ControllerPorts ports = new ControllerPorts(caller.survey());
             ports.warning().ifPresent(caller::warn);
             caller.sayIfEmpty(ports.whyNoGroups());
-            List<FailoverStatus> groups = list(caller, ports);
+            List<FailoverStatus> groups = chosen(list(caller, ports));
             if (groups.isEmpty()) {
                 return;
             }
@@ -86,6 +95,16 @@ final class FailoverCommand {
                             + " has no master that has been heard yet. Try again in a few seconds.");
                 }
             }
+        }
+
+        private List<FailoverStatus> chosen(List<FailoverStatus> all) throws CliFailure {
+            if (all.isEmpty()) {
+                return all; // the reason for that says more than an unknown name
+            }
+            Predicate<String> isCluster = cluster.among(all.stream().map(FailoverStatus::getCluster));
+            List<FailoverStatus> ofCluster = all.stream().filter(group -> isCluster.test(group.getCluster())).toList();
+            Predicate<String> isBroker = broker.among(ofCluster.stream().map(FailoverStatus::getName));
+            return ofCluster.stream().filter(group -> isBroker.test(group.getName())).toList();
         }
 
         private static List<FailoverStatus> list(FailoverCaller caller, ControllerPorts ports) throws CliFailure {
@@ -158,8 +177,8 @@ final class FailoverCommand {
         @Spec
         private CommandSpec spec;
 
-        @Parameters(arity = "0..1", paramLabel = "NAME", description = "The broker name.")
-        private BrokerName broker;
+        @Mixin
+        private BrokerArgument broker;
 
         @Option(names = "--all", description = "Adopts every held group.")
         private boolean all;
@@ -174,7 +193,7 @@ final class FailoverCommand {
 
         @Override
         public Integer call() throws CliFailure {
-            if (all == (broker != null) || (all && master != null)) {
+            if (all == broker.ifGiven().isPresent() || (all && master != null)) {
                 throw new ParameterException(
                         spec.commandLine(), "give either NAME, with or without --master, or --all");
             }
@@ -191,7 +210,7 @@ final class FailoverCommand {
                             .filter(FailoverStatus::getHeld)
                             .map(FailoverStatus::getName)
                             .toList()
-                    : List.of(broker.value());
+                    : List.of(broker.required().value());
             caller.sayIfEmpty("no group is held");
             for (String name : names) {
                 FailoverReply reply = caller.change(FailoverRequest.newBuilder()

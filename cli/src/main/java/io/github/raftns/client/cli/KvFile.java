@@ -1,5 +1,8 @@
 package io.github.raftns.client.cli;
 
+import java.nio.charset.StandardCharsets;
+import java.util.Map;
+import io.github.raftns.rpc.model.FileText;
 import com.fasterxml.jackson.core.JsonLocation;
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonProcessingException;
@@ -37,9 +40,9 @@ record KvFile(SortedMap<KvKey, KvValue> items, List<String> nulls) {
 
     /** @throws CliFailure that says what is wrong, where, and what was expected */
     static KvFile read(Path file) throws CliFailure {
-        byte[] bytes = bytes(file);
-        try (JsonParser json = LenientJson.parser(bytes)) {
-            return new Reading(json).file();
+        FileText text = TextFile.decode(bytes(file), file.toString());
+        try (JsonParser json = LenientJson.parser(text.text().getBytes(StandardCharsets.UTF_8))) {
+            return new Reading(json).file().requireCertain(text, file);
         } catch (JsonEOFException end) {
             throw new CliFailure(file + ": it ends in the middle, at " + place(end.getLocation())
                     + "; was it cut off? Expected: " + FORM + olderCopy(file));
@@ -85,6 +88,15 @@ record KvFile(SortedMap<KvKey, KvValue> items, List<String> nulls) {
         return Files.isRegularFile(copy)
                 ? ". Beside it is " + copy + ", as it was before its last change; import that if it is all there is"
                 : "";
+    }
+
+    private KvFile requireCertain(FileText text, Path file) throws CliFailure {
+        for (Map.Entry<KvKey, KvValue> item : items.entrySet()) {
+            if (!text.isCertain(item.getKey().toString() + item.getValue().text())) {
+                throw new CliFailure(file + ": the item " + item.getKey() + " " + TextFile.NOT_UNICODE);
+            }
+        }
+        return this;
     }
 
     private static String place(JsonLocation location) {

@@ -65,6 +65,7 @@ import picocli.CommandLine.Spec;
             ExplainCommand.class,
             EventsCommand.class,
             WatchCommand.class,
+            ConfigCommand.class,
             KvCommand.class,
             AddressCommand.class,
             DrainCommand.class,
@@ -80,7 +81,9 @@ import picocli.CommandLine.Spec;
             ImportKvCommand.class,
             CompareCommand.class,
             ProxyCommand.class,
-            CompletionCommand.class
+            CompletionCommand.class,
+            HelpCommand.class,
+            VersionCommand.class
         })
 public final class NsMain {
     /** A call of the native client may try this many nodes, each for as long as {@code --timeout} allows. */
@@ -133,17 +136,12 @@ public final class NsMain {
     static int run(PrintWriter out, PrintWriter err, String... args) {
         CommandLine line = commandLine(out, err);
         line.setHelpSectionKeys(withCommandsFirst(line.getHelpSectionKeys()));
-        Stream.of("inspect", "completion").map(line.getSubcommands()::get).forEach(NsMain::hideNetworkOptions);
+        Stream.of("inspect", "completion", "help", "version").map(line.getSubcommands()::get).forEach(NsMain::hideNetworkOptions);
         if (args.length == 0) {
             line.usage(err);
             return CommandLine.ExitCode.USAGE;
         }
-        // An argument such as @options stands for the words in that file, but a key or value may start with @ too.
-        boolean isKv = Stream.of(args)
-                .filter(line.getSubcommands()::containsKey)
-                .limit(1)
-                .anyMatch("kv"::equals);
-        return line.setExpandAtFiles(!isKv).execute(args);
+        return line.execute(args);
     }
 
     /** A command that asks no node still accepts these options, so that an alias of ns may always give them. */
@@ -179,10 +177,11 @@ public final class NsMain {
                 .registerConverter(StatusWait.Condition.class, choiceOf(StatusWait.Condition.values()))
                 .registerConverter(CompletionCommand.Shell.class, choiceOf(CompletionCommand.Shell.values()))
                 .registerConverter(StoreKind.class, choiceOf(StoreKind.values()))
+                .setExpandAtFiles(false) // a name may start with @
                 .setOut(out)
                 .setErr(err)
                 .setParameterExceptionHandler((wrong, given) -> {
-                    err.println("ns: " + Printable.of(Suggestions.usage(wrong)));
+                    err.println("ns: " + Printable.of(UsageErrors.of(wrong)));
                     return CommandLine.ExitCode.USAGE;
                 })
                 .setExecutionExceptionHandler((fault, command, parsed) -> {

@@ -1,5 +1,7 @@
 package io.github.raftns.client.cli;
 
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine;
 import com.fasterxml.jackson.core.JsonGenerator;
 import io.github.raftns.client.node.NodeConnection;
 import io.github.raftns.client.node.NodeConnection.MarkedRoute;
@@ -45,7 +47,9 @@ final class RouteCommand implements Callable<Integer> {
     @ParentCommand
     private NsMain ns;
 
-    @Parameters(paramLabel = "TOPIC", description = "The topic's name.")
+    @Mixin
+    private TopicArgument argument;
+
     private String topic;
 
     @Option(
@@ -60,9 +64,7 @@ final class RouteCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws CliFailure {
-        if (topic.isBlank()) {
-            throw new CliFailure("the topic's name is blank");
-        }
+        topic = argument.required().value();
         if (outer) {
             try (Nodes nodes = ns.connect()) {
                 OuterPorts.warnUnlessOnEverywhere(ns, Survey.take(nodes, ns.addresses()));

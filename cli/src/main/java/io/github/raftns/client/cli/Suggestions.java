@@ -1,5 +1,8 @@
 package io.github.raftns.client.cli;
 
+import java.util.Optional;
+import java.util.function.Predicate;
+import picocli.CommandLine;
 import io.github.raftns.rpc.model.NearNames;
 import java.util.Collection;
 import java.util.List;
@@ -7,36 +10,22 @@ import java.util.stream.Stream;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.ParameterException;
 
-/** Words the messages about mistyped commands, options and names, with what may have been meant. */
+/** Words the messages about mistyped names, with what may have been meant. */
 final class Suggestions {
     private static final int SHOWN_MAX = 3;
 
     private Suggestions() {}
 
-    /** Returns the one line for wrong usage. */
-    static String usage(ParameterException wrong) {
-        CommandSpec command = wrong.getCommandLine().getCommandSpec();
-        String problem = wrong.getMessage()
-                .lines()
-                .findFirst()
-                .orElse("")
-                .strip()
-                .replaceFirst("positional parameter at index \\S+ \\((\\S+)\\)", "$1");
-        List<String> near = List.of();
-        // A mistyped option that is required is reported as missing, and is among these too.
-        List<String> unmatched = wrong.getCommandLine().getUnmatchedArguments();
-        if (!unmatched.isEmpty()) {
-            String typed = unmatched.get(0);
-            if (typed.startsWith("-")) {
-                String option = typed.split("=", -1)[0];
-                problem = "unknown option '" + option + "'";
-                near = nearOptions(option, command);
-            } else if (!command.subcommands().isEmpty()) {
-                problem = "unknown command '" + typed + "'";
-                near = near(typed, command.subcommands().keySet());
-            }
+    /** Returns what accepts the wanted name, or every name if none is wanted. It fails if that name is unknown. */
+    static Predicate<String> filter(String kind, Optional<String> wanted, Stream<String> known) throws CliFailure {
+        if (wanted.isEmpty()) {
+            return any -> true;
         }
-        return problem + "; see '" + command.qualifiedName() + " --help'" + question(near);
+        List<String> names = known.distinct().toList();
+        if (!names.contains(wanted.get())) {
+            throw new CliFailure("there is no " + kind + " '" + wanted.get() + "'" + question(wanted.get(), names));
+        }
+        return wanted.get()::equals;
     }
 
     /** Returns the end of a message about an unknown name, which is empty if no known name is near. */
@@ -49,18 +38,7 @@ final class Suggestions {
         return names.isEmpty() ? "" : "; did you mean '" + String.join("' or '", names) + "'?";
     }
 
-    /** The dashes are left out of the comparison, because they would make all short options similar. */
-    private static List<String> nearOptions(String typed, CommandSpec command) {
-        List<String> known = command.optionsMap().keySet().stream()
-                .filter(name -> name.startsWith("--"))
-                .map(name -> name.substring(2))
-                .toList();
-        return near(typed.replaceFirst("^-+", ""), known).stream()
-                .map(name -> "--" + name)
-                .toList();
-    }
-
-    private static List<String> near(String typed, Collection<String> known) {
+    static List<String> near(String typed, Collection<String> known) {
         return Stream.concat(
                         NearNames.of(typed, known.stream(), SHOWN_MAX).stream(),
                         known.stream().filter(name -> !typed.isEmpty() && name.startsWith(typed)))

@@ -1,24 +1,25 @@
 package io.github.raftns.client.cli;
 
+import io.github.raftns.rpc.model.FileText;
 import java.io.IOException;
 import java.io.InputStream;
-import java.nio.ByteBuffer;
-import java.nio.charset.CharacterCodingException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 
-/** Reads a small text file that a user has written. No message repeats its content. */
+/** Reads a text file that a user has written, in every encoding that a node accepts. No message repeats its content. */
 final class TextFile {
+    static final String NOT_UNICODE = "has other characters than ASCII, and the file is not UTF-8; save it as UTF-8";
+
     private TextFile() {}
 
     /**
-     * Returns the text without a byte-order mark.
+     * Returns the text without a byte-order mark. The caller must refuse a value that is not {@linkplain
+     * FileText#isCertain certain}.
      *
      * @param kind such as "credentials file"
      * @param advice ends the message about a file that is too large
      */
-    static String read(Path file, String kind, int bytesMax, String advice) throws CliFailure {
+    static FileText read(Path file, String kind, int bytesMax, String advice) throws CliFailure {
         try (InputStream in = Files.newInputStream(file)) {
             return read(in, file.toString(), kind, bytesMax, advice);
         } catch (IOException unreadable) {
@@ -27,32 +28,27 @@ final class TextFile {
     }
 
     /** Does the same for a stream, which messages call {@code file}. */
-    static String read(InputStream in, String file, String kind, int bytesMax, String advice) throws CliFailure {
+    static FileText read(InputStream in, String file, String kind, int bytesMax, String advice) throws CliFailure {
+        byte[] content;
         try {
-            byte[] content = in.readNBytes(bytesMax + 1);
-            if (content.length > bytesMax) {
-                throw new CliFailure(file + " is too large for the " + kind + "; " + advice);
-            }
-            String text = StandardCharsets.UTF_8
-                    .newDecoder()
-                    .decode(ByteBuffer.wrap(content))
-                    .toString();
-            if (text.indexOf(0) >= 0) {
-                throw notUtf8(file); // it may be UTF-16 without a byte-order mark
-            }
-            return text.replaceFirst("^\\x{feff}", "");
-        } catch (CharacterCodingException otherEncoding) {
-            throw notUtf8(file);
+            content = in.readNBytes(bytesMax + 1);
         } catch (IOException unreadable) {
             throw unreadable(file, kind, unreadable);
         }
+        if (content.length > bytesMax) {
+            throw new CliFailure(file + " is too large for the " + kind + "; " + advice);
+        }
+        return decode(content, file);
+    }
+
+    static FileText decode(byte[] content, String file) throws CliFailure {
+        FileText decoded = FileText.decode(content).orElseThrow(() -> new CliFailure(file + " is not text; save it as UTF-8"));
+        // A byte of an unknown encoding must not count as a blank, the end of a line or a control character.
+        String text = decoded.unicode() ? decoded.text() : decoded.text().replaceAll("\\P{ASCII}", "\ufffd");
+        return new FileText(text.replaceFirst("^\\x{feff}", ""), decoded.unicode());
     }
 
     private static CliFailure unreadable(String file, String kind, IOException cause) {
         return new CliFailure("cannot read the " + kind + " " + file + ": " + FileProblems.text(cause));
-    }
-
-    private static CliFailure notUtf8(String file) {
-        return new CliFailure(file + " is not UTF-8 text; save it as UTF-8");
     }
 }

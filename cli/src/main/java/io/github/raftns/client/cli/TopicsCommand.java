@@ -1,5 +1,10 @@
 package io.github.raftns.client.cli;
 
+import picocli.CommandLine.Spec;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.ParameterException;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine;
 import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonToken;
@@ -27,15 +32,35 @@ import picocli.CommandLine.ParentCommand;
         name = "topics",
         description = "Lists all topics, one a line, as the first reachable node knows them.",
         synopsisSubcommandLabel = "[COMMAND]",
-        footer = {"  ns topics", "  ns topics check"},
-        subcommands = {TopicsCheckCommand.class, TopicsSpreadCommand.class})
+        footer = {"  ns topics", "  ns topics -c DefaultCluster", "  ns topics check"},
+        subcommands = {TopicsCommand.Listing.class, TopicsCheckCommand.class, TopicsSpreadCommand.class})
 final class TopicsCommand implements Callable<Integer> {
     @ParentCommand
     private NsMain ns;
 
+    @Spec
+    private CommandSpec spec;
+
+    @Mixin
+    private ClusterFilter cluster;
+
+    @Command(name = "list", description = "Does what 'ns topics' does.", footer = "  ns topics list")
+    static final class Listing implements Callable<Integer> {
+        @ParentCommand
+        private TopicsCommand parent;
+
+        @Mixin
+        private ClusterFilter cluster;
+
+        @Override
+        public Integer call() throws CliFailure {
+            return parent.list(cluster.name().isPresent() ? cluster : parent.cluster);
+        }
+    }
+
     /** Holds the options that choose topics and settings. */
     static final class Selection {
-        @Option(names = "--topic", paramLabel = "TOPIC", split = ",", description = "Take only these topics.")
+        @Option(names = {"-t", "--topic"}, paramLabel = "TOPIC", split = ",", description = "Take only these topics.")
         private List<TopicName> named = new ArrayList<>();
 
         @Option(names = "--exclude", paramLabel = "TOPIC", split = ",", description = "Leave these topics out.")
@@ -65,6 +90,9 @@ final class TopicsCommand implements Callable<Integer> {
 
     /** Returns the leader, the other members, and the given addresses, which may be those of stock NameServers. */
     NameServers nameServers(Nodes nodes) throws CliFailure {
+        if (cluster.name().isPresent()) {
+            throw new ParameterException(spec.commandLine(), "--cluster before a subcommand would be ignored; write it after 'check'");
+        }
         Survey survey = Survey.take(
                 nodes,
                 nodes.askAll(ns.addresses(), NodeConnection::isNode).stream()
@@ -78,9 +106,17 @@ final class TopicsCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws CliFailure {
+        return list(cluster);
+    }
+
+    private int list(ClusterFilter only) throws CliFailure {
         Answer<EncodedBody> answer;
         try (Nodes nodes = ns.connect()) {
-            answer = FirstAnswer.of(ns, nodes, ns.addresses(), NodeConnection::topics);
+            if (only.name().isPresent()) {
+                only.among(nodes.nameServers(ns.addresses()).brokers().values().stream().map(group -> group.cluster().value()));
+            }
+            answer = FirstAnswer.of(
+                    ns, nodes, ns.addresses(), node -> only.name().map(node::topicsOfCluster).orElseGet(node::topics));
         }
         if (ns.json()) {
             Json.print(ns.out(), answer.value());

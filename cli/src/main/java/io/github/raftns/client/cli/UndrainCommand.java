@@ -1,5 +1,7 @@
 package io.github.raftns.client.cli;
 
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine;
 import io.github.raftns.client.topics.Phrases;
 import io.github.raftns.rpc.model.BrokerName;
 import io.github.raftns.rpc.wire.DrainReply;
@@ -17,13 +19,14 @@ final class UndrainCommand implements Callable<Integer> {
     @ParentCommand
     private NsMain ns;
 
-    @Parameters(paramLabel = "NAME", description = "The broker name.")
-    private BrokerName broker;
+    @Mixin
+    private BrokerArgument argument;
 
     UndrainCommand() {}
 
     @Override
     public Integer call() throws CliFailure {
+        BrokerName broker = argument.required();
         DrainReply reply;
         try (Nodes nodes = ns.connect()) {
             reply = DrainCommand.send(

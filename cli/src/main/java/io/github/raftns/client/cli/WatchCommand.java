@@ -1,5 +1,8 @@
 package io.github.raftns.client.cli;
 
+import java.util.stream.Stream;
+import picocli.CommandLine.Option;
+import picocli.CommandLine;
 import io.github.raftns.client.ClientOptions;
 import io.github.raftns.client.NameServerClient;
 import io.github.raftns.client.api.ClusterListener;
@@ -33,12 +36,16 @@ final class WatchCommand implements Callable<Integer> {
             paramLabel = "TOPIC",
             arity = "0..*",
             description = "The topics, which need not exist; their present routes come first. Default: all topics.")
-    private List<TopicName> topics = new ArrayList<>();
+    private List<TopicName> parameters = new ArrayList<>();
+
+    @Option(names = {"-t", "--topic"}, paramLabel = "TOPIC", split = ",", description = "The same, as an option.")
+    private List<TopicName> topicOptions = new ArrayList<>();
 
     WatchCommand() {}
 
     @Override
     public Integer call() throws CliFailure, InterruptedException {
+        List<TopicName> topics = Stream.concat(parameters.stream(), topicOptions.stream()).toList();
         // The main thread prints. The client hands over the next update only when the last one is done.
         BlockingQueue<Runnable> printing = new LinkedBlockingQueue<>();
         ClientOptions options = ns.clientOptions().withListener(notes(line -> printing.add(() -> ns.note(line))));

@@ -259,6 +259,11 @@ public final class NodeConnection implements AutoCloseable {
         return raw(RequestCode.ALL_TOPICS);
     }
 
+    /** The same for the topics of one cluster. */
+    public CompletableFuture<EncodedBody> topicsOfCluster(String cluster) {
+        return raw(RequestCode.CLUSTER_TOPICS, Map.of("cluster", cluster));
+    }
+
     /** All clusters and brokers, as the node sent them; the keys of {@code brokerAddrs} may be bare numbers. */
     public CompletableFuture<EncodedBody> clusterInfo() {
         return raw(RequestCode.CLUSTER_INFO);
@@ -343,9 +348,13 @@ public final class NodeConnection implements AutoCloseable {
     }
 
     private CompletableFuture<EncodedBody> raw(int code) {
+        return raw(code, Map.of());
+    }
+
+    private CompletableFuture<EncodedBody> raw(int code, Map<String, String> fields) {
         return send(
                 code,
-                new TreeMap<>(),
+                new TreeMap<>(fields),
                 EncodedBody.EMPTY,
                 timeout,
                 response -> response.isSuccess()

@@ -66,7 +66,7 @@ public final class NameServers {
         return new NameServers(connector, addresses, describeFailures);
     }
 
-    SortedMap<BrokerName, RouteGroup> brokers() {
+    public SortedMap<BrokerName, RouteGroup> brokers() {
         return first(server -> decode(server, ask(server, NodeConnection::clusterInfo), ClusterInfoBody::decode)
                 .groups());
     }

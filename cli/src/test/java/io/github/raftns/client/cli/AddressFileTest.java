@@ -3,6 +3,7 @@ package io.github.raftns.client.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import java.nio.charset.Charset;
 import io.github.raftns.rpc.model.OuterAddressMapping;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
@@ -84,6 +85,15 @@ class AddressFileTest {
     @Test
     void aFileWithoutMappingsIsRefusedSoThatItPrunesNothing() {
         assertThatThrownBy(() -> AddressFile.read(write("# none\n"))).hasMessageContaining("has no mappings");
+    }
+
+    @Test
+    void inAnUnknownEncodingACommentIsSkippedButNoNameIsGuessed() throws Exception {
+        AddressFile file = AddressFile.read(
+                Files.writeString(write(""), "a in:1 mq:1 # \u534e\u4e1c\n\u534e in:2 mq:2\n", Charset.forName("GBK")));
+
+        assertThat(file.wanted()).hasSize(1);
+        assertThat(file.problems()).singleElement().asString().contains(":2: ", "save it as UTF-8");
     }
 
     private Path write(String text) throws IOException {

@@ -96,7 +96,7 @@ class CliReferenceTest {
         entries.add(command.qualifiedName());
         for (OptionSpec option : command.options()) {
             for (String name : option.names()) {
-                if (command.parent() == null || command.parent().findOption(name) == null) {
+                if (command.parent() == null || command.root().findOption(name) == null) {
                     String section = command.mixins().values().stream()
                             .filter(mixin -> mixin.findOption(name) != null)
                             .map(mixin -> SHARED_SECTIONS.get(mixin.userObject().getClass()))

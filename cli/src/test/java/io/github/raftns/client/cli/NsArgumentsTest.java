@@ -29,6 +29,17 @@ class NsArgumentsTest {
                 "status --address https://here/list | dns:///name:port",
                 "status --timeout soon | 'soon' is not a time such as 3s or 500ms",
                 "status --timeout 0s | '0s' is not between 1ms and 600s",
+                "topicRoute -t orders | 'topicRoute' is a command of mqadmin; here, run 'ns route TOPIC'",
+                "WIPEWRITEPERM -b a | 'ns drain NAME', which lasts over restarts",
+                "consumerProgress -g g | use mqadmin",
+                "help clusterList | here, run 'ns brokers'",
+                "help topics chek | did you mean 'check'?",
+                "events orders | 'orders' needs an option before it, such as --topic",
+                "topics -c east check | write it after 'check'",
+                "drain a -b b | NAME is given twice",
+                "config set listenPort 1 | is set in a node's file",
+                "config get orderMessagesEnable | did you mean 'orderMessageEnable'",
+                "config set orderMessageEnable maybe | 'maybe' is not true or false",
                 "route | TOPIC",
                 "route A B | B",
                 "topics extra | extra",
@@ -82,11 +93,22 @@ class NsArgumentsTest {
     }
 
     @Test
-    void onlyTheKvCommandTakesAnArgumentFileAsText(@TempDir Path directory) throws IOException {
-        String file = "@" + Files.writeString(directory.resolve("words"), "--nonsense");
+    void anArgumentThatStartsWithAnAtSignIsNoFile(@TempDir Path directory) throws IOException {
+        String name = "@" + Files.writeString(directory.resolve("words"), "other");
 
-        assertThat(Ns.run("explain", "kv", file).err()).contains("unknown option '--nonsense'");
-        assertThat(Ns.run("--json", "kv", file).err()).contains("unknown command '" + file + "'");
+        assertThat(Ns.run("route", "orders", "-t", name).err()).contains("as 'orders' and '" + name + "'");
+    }
+
+    @Test
+    void helpAndVersionAreAlsoCommands() {
+        assertThat(Ns.exactly("help")).isEqualTo(Ns.exactly("--help"));
+        assertThat(Ns.exactly("help", "topics", "spread")).isEqualTo(Ns.exactly("topics", "spread", "--help"));
+        assertThat(Ns.exactly("version")).isEqualTo(Ns.exactly("--version"));
+    }
+
+    @Test
+    void aShortOptionThatACommandLacksSuggestsNoOther() {
+        assertThat(Ns.run("status", "-t", "orders").err()).contains("unknown option '-t'").doesNotContain("--tls");
     }
 
     @Test

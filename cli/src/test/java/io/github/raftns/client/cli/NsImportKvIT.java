@@ -168,7 +168,7 @@ class NsImportKvIT {
         Ns ns = Ns.ask(cluster.all(), "import-kv", file.toString());
 
         assertThat(ns.code()).isEqualTo(1);
-        assertThat(ns.err()).contains("Invalid UTF-8", "line 1, column");
+        assertThat(ns.err()).contains("the item n", "save it as UTF-8");
         assertThat(ns.err().lines()).hasSize(1);
     }
 

@@ -108,8 +108,7 @@ final class InitialSettings {
                             + set
                             + ", which the whole cluster has. The cluster's value applies: a configuration only sets the"
                             + " values of a new cluster. Correct it, or change the cluster with"
-                            + " \"mqadmin updateNamesrvConfig -k " + key + " -v " + entry.getValue()
-                            + "\" on any node");
+                            + " \"ns config set " + key + " " + entry.getValue() + "\"");
         }
         return set != null;
     }

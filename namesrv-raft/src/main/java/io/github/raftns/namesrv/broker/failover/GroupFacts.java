@@ -200,6 +200,9 @@ record GroupFacts(
                     .setStarting(isStarting(id))
                     .setLogShrunk(
                             group.roles().equals(row.roles()) && logState(id).isShrunk());
+            if (described.getLogShrunk()) {
+                described.setLostBytes(contact(id).orElseThrow().reached().offset() - Math.max(0, offset(id)));
+            }
             if (isAlive(id) && isAlive(master)) {
                 described.setLagBytes(Math.max(0, offset(master) - offset(id)));
             }

@@ -166,16 +166,18 @@ public final class ConfigReader {
         return file.formerReading();
     }
 
-    /** Parses every key, also those without effect, and warns of the latter. */
+    /** Parses every key, also those without effect. One line names those, so that they hide no other warning. */
     private void checkEveryKey() throws ConfigFault {
+        List<String> withoutEffect = new ArrayList<>();
         for (Setting<?> setting : Settings.all().values()) {
             values.optional(setting);
             if (setting.scope() == Scope.NONE && values.explicit(setting).isPresent()) {
-
-                values.warn(values.located(
-                        setting.key() + " is a key of the stock server that has no effect here: " + setting.why(),
-                        setting));
+                withoutEffect.add(setting.key());
             }
+        }
+        if (!withoutEffect.isEmpty()) {
+            values.warn("these keys of the stock server have no effect here, and the configuration reference says why: "
+                    + String.join(", ", withoutEffect));
         }
     }
 

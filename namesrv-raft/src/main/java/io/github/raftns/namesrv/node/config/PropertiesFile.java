@@ -1,5 +1,6 @@
 package io.github.raftns.namesrv.node.config;
 
+import io.github.raftns.rpc.model.FileText;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.StringReader;

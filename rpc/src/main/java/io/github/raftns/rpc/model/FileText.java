@@ -1,4 +1,4 @@
-package io.github.raftns.namesrv.node.config;
+package io.github.raftns.rpc.model;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_16BE;
@@ -12,20 +12,20 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Holds the text of a file whose encoding nobody has named.
+ * Holds the text of a file whose encoding nobody has named. Nodes and {@code ns} read all files that users write with it.
  *
  * @param text may begin with a byte-order mark
  * @param unicode false if the file is in an encoding such as GBK or Latin-1. These cannot be told apart, so each byte
  *     is then one character, and only the ASCII characters are certain.
  */
-record FileText(String text, boolean unicode) {
+public record FileText(String text, boolean unicode) {
     private static final List<Charset> WIDE =
             List.of(Charset.forName("UTF-32LE"), Charset.forName("UTF-32BE"), UTF_16LE, UTF_16BE);
 
     private static final String UTF_8_BOM = "\u00ef\u00bb\u00bf";
 
     /** Returns empty if the bytes are not text. */
-    static Optional<FileText> decode(byte[] bytes) {
+    public static Optional<FileText> decode(byte[] bytes) {
         String narrow = new String(bytes, ISO_8859_1);
         if (narrow.indexOf(0) < 0) {
             return Optional.of(strictly(bytes, UTF_8)
@@ -42,8 +42,13 @@ record FileText(String text, boolean unicode) {
                 .map(text -> new FileText(text, true));
     }
 
+    /** Returns whether a part of the text means the same in whichever encoding the file may be. */
+    public boolean isCertain(String part) {
+        return unicode || part.chars().allMatch(character -> character < 128);
+    }
+
     /** Returns empty if the bytes are not valid in the encoding. */
-    static Optional<String> strictly(byte[] bytes, Charset charset) {
+    public static Optional<String> strictly(byte[] bytes, Charset charset) {
         try {
             return Optional.of(
                     charset.newDecoder().decode(ByteBuffer.wrap(bytes)).toString());
