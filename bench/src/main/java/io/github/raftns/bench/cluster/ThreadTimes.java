@@ -20,7 +20,7 @@ public final class ThreadTimes {
     /** Groups threads by the beginning of their names. A stock server has only compilers and others. */
     public enum Kind {
         COMPILER("C1 CompilerThre", "C2 CompilerThre"),
-        EVENT_LOOP("raftns-io"),
+        EVENT_LOOP("raftns-io", "raftns-outer-io"),
         WORKER("raftns-worker"),
         APPLY("JRaft-FSMCaller"),
         OTHER;

@@ -76,6 +76,7 @@ class ClusterScriptIT {
                 "start --port 80 | --port must be 1024 to 45520",
                 "stop --dir= | --dir needs a value",
                 "start --frob | unknown option --frob",
+                "status --outer | --outer applies only to 'start'",
                 "stop --follow | --follow applies only to 'log'"
             })
     void wrongUsageExitsWithTwoAndOneLine(String line, String mistake) throws IOException, InterruptedException {
@@ -110,6 +111,34 @@ class ClusterScriptIT {
                             "cluster: port " + (port + 1) + " (remoting port of node 2) is in use by another process");
             assertThat(directory).doesNotExist();
         }
+    }
+
+    @Test
+    void aClusterWithOuterPortsPrintsTheirAddressesAndKeepsThem() throws IOException, InterruptedException {
+        int outerPort = port + 3_000;
+        ClusterScript.Result started =
+                cluster.run("start", "--outer", "--nodes", "1", "--port", Integer.toString(port));
+        assertThat(started.code()).as(started.err()).isZero();
+        assertThat(started.out()).endsWith("  namesrvAddr=127.0.0.1:" + outerPort + "\n");
+        assertThat(directory.resolve("node-1").resolve("node.properties"))
+                .content()
+                .contains("raft.outerPort=" + outerPort);
+        assertThat(cluster.run("stop").code()).isZero();
+
+        try (ServerSocket taken = new ServerSocket()) {
+            taken.bind(new InetSocketAddress(InetAddress.getLoopbackAddress(), outerPort));
+            assertThat(cluster.run("start").err()).contains("port " + outerPort + " (outer port of node 1) is in use");
+        }
+    }
+
+    @Test
+    void outerPortsAreRefusedForAClusterThatWasCreatedWithout() throws IOException, InterruptedException {
+        madeButNotStarted();
+
+        ClusterScript.Result result = cluster.run("start", "--outer");
+
+        assertThat(result.code()).isEqualTo(1);
+        assertThat(result.err()).contains("was created without --outer").hasLineCount(1);
     }
 
     @Test

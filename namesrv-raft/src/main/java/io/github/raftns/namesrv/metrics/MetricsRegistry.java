@@ -1,5 +1,6 @@
 package io.github.raftns.namesrv.metrics;
 
+import io.github.raftns.rpc.model.Printable;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.binder.jvm.ClassLoaderMetrics;
@@ -154,8 +155,16 @@ public final class MetricsRegistry implements AutoCloseable {
 
     private static Labels labels(Map<String, String> values) {
         Labels.Builder labels = Labels.builder();
-        values.forEach(labels::label);
+        values.forEach((name, value) -> labels.label(name, printable(value)));
         return labels.build();
+    }
+
+    /**
+     * Escapes control characters. Text that looks like an escape is escaped too, because two time series with equal
+     * labels would fail the whole scrape.
+     */
+    private static String printable(String value) {
+        return Printable.of(value.replace("\\u", Printable.escape('\\') + "u"));
     }
 
     /** Takes the name in Micrometer's form, with dots, like all other names in the code. */

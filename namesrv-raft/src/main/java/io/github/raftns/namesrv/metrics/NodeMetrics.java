@@ -27,6 +27,7 @@ public final class NodeMetrics {
     private final Map<SpaceLevel, Counter> spaceLevels;
     private final Map<OverloadSource, Counter> sheds;
     private final Map<RequestKind, LatencyHistogram> requestDurations = new EnumMap<>(RequestKind.class);
+    private final Counter outerSheds;
     private final Counter forwards;
     private final Counter reportFailures;
     private final Counter leasesPostponed;
@@ -68,6 +69,9 @@ public final class NodeMetrics {
                 "raftns.sheds",
                 "Requests rejected because of overload, by class of request",
                 "lane");
+        outerSheds = Counter.builder("raftns.outer.sheds")
+                .description("The part of raftns_sheds_total that the outer port rejected")
+                .register(registry);
         progresses = counters(
                 Progress.class, "raftns.watchdog", "Times a vital thread became stuck or made progress again", "to");
         spaceLevels = counters(SpaceLevel.class, "raftns.space", "Changes of the free disk space level", "to");
@@ -220,6 +224,15 @@ public final class NodeMetrics {
     /** Returns the counter of requests that this source rejected because of overload. */
     public EventCounter sheds(OverloadSource source) {
         return sheds.get(source)::increment;
+    }
+
+    /** Like {@link #sheds}, for a source of the outer port. */
+    public EventCounter outerSheds(OverloadSource source) {
+        Counter ofAllPorts = sheds.get(source);
+        return () -> {
+            ofAllPorts.increment();
+            outerSheds.increment();
+        };
     }
 
     /** Registers a value that is read at each scrape; it must be cheap and must not block. */

@@ -30,14 +30,17 @@ import io.github.raftns.namesrv.server.handler.Administration;
 import io.github.raftns.namesrv.server.handler.WorkerPool;
 import io.github.raftns.namesrv.state.cluster.ClusterMember;
 import io.github.raftns.namesrv.state.cluster.FeatureGate;
+import io.github.raftns.namesrv.state.command.AppliedPoint;
 import io.github.raftns.namesrv.state.command.Origin;
 import io.github.raftns.namesrv.state.inspect.LostBrokers;
+import io.github.raftns.namesrv.state.view.RouteView;
 import io.github.raftns.namesrv.state.view.RouteViewHolder;
 import io.github.raftns.rpc.client.ClientLimits;
 import io.github.raftns.rpc.client.RpcClient;
 import io.github.raftns.rpc.codec.FrameLimits;
 import io.github.raftns.rpc.model.BrokerAddress;
 import io.github.raftns.rpc.model.BrokerName;
+import io.github.raftns.rpc.server.ConnectionBound;
 import io.github.raftns.rpc.server.RpcServer;
 import io.github.raftns.rpc.time.SystemTime;
 import io.github.raftns.rpc.transport.EventLoops;
@@ -47,11 +50,14 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
 import org.slf4j.LoggerFactory;
@@ -76,6 +82,18 @@ final class NodeAssembly {
 
     /** More than admission control lets in at once: registrations, their reserve and a few hundred other requests. */
     private static final int WORKER_QUEUE_CAPACITY = 2 * AdmissionLimits.DEFAULT.registrations();
+
+    /** The outer port has one event loop for this many of the main port, and at least one. */
+    private static final int LOOPS_PER_OUTER_LOOP = 4;
+
+    /** The ports that speak the remoting protocol. */
+    enum Port {
+        MAIN,
+        CONTROLLER,
+        OUTER
+    }
+
+    private record ReplicaCount(AppliedPoint at, int replicas) {}
 
     final NodeContext context;
     final NodeConfig config;
@@ -102,7 +120,17 @@ final class NodeAssembly {
     /** Separate, so that no election waits for registrations. */
     final SystemTime failoverTime = new SystemTime("raftns-failover");
 
-    private final EventLoops loops;
+    final EventLoops loops;
+
+    /** Separate, so that outer clients delay no broker. Neither the watchdog nor the measure of lag looks at them. */
+    final Optional<EventLoops> outerLoops;
+
+    /** The servers of the ports that {@link RemotingPort} has opened. */
+    final Map<Port, RpcServer> servers = new ConcurrentHashMap<>();
+
+    private final AtomicReference<ReplicaCount> replicaCount =
+            new AtomicReference<>(new ReplicaCount(AppliedPoint.START, 0));
+
     final WorkerPool workers;
     final MetricsRegistry registry;
     final NodeMetrics metrics;
@@ -152,6 +180,10 @@ final class NodeAssembly {
         proposalTime = new SystemTime("raftns-controller");
         metrics = new NodeMetrics(registry.registry());
         loops = EventLoops.start("raftns", config.sockets().selectorThreads());
+        outerLoops = config.outer().isOn()
+                ? Optional.of(EventLoops.start(
+                        "raftns-outer", Math.max(1, config.sockets().selectorThreads() / LOOPS_PER_OUTER_LOOP)))
+                : Optional.empty();
         int cores = Runtime.getRuntime().availableProcessors();
         workers = new WorkerPool("raftns-worker", Math.max(2, cores), WORKER_QUEUE_CAPACITY);
 
@@ -269,7 +301,7 @@ final class NodeAssembly {
                 ConfiguredLimits.server(config),
                 loops,
                 security.remoting,
-                this::connectionsMax);
+                ConnectionBound.byOpenFiles("the main port", this::connectionsMax));
     }
 
     RpcServer bindController(int port) throws IOException {
@@ -279,17 +311,27 @@ final class NodeAssembly {
                 ConfiguredLimits.server(config),
                 loops,
                 security.remoting,
-                () -> OpenFiles.ofProcess().controllerConnections(views.view().brokerCount(), failoverReplicas()));
+                ConnectionBound.byOpenFiles(
+                        "the controller port",
+                        () -> OpenFiles.ofProcess()
+                                .controllerConnections(views.view().brokerCount(), failoverReplicas())));
     }
 
     RpcServer bindOuter() throws IOException {
         return RpcServer.bind(
-                new InetSocketAddress(config.bindAddress(), config.outer().port()),
+                new InetSocketAddress(
+                        config.outer().bindAddress(), config.outer().port()),
                 core.outerRouter(administration(security.access)),
                 ConfiguredLimits.outerServer(config),
-                loops,
+                outerLoops.orElseThrow(),
                 security.remoting,
-                () -> clientConnections().outer());
+                new ConnectionBound("the outer port", () -> clientConnections().outer(), this::adviceAtOuterBound));
+    }
+
+    private String adviceAtOuterBound() {
+        return clientConnections().outer() < config.outer().connectionsMax()
+                ? "raise the limit on open files, which allows fewer than raft.outerConnectionsMax"
+                : "raise raft.outerConnectionsMax";
     }
 
     /** Returns how many connections the remoting port may have now. */
@@ -305,11 +347,19 @@ final class NodeAssembly {
                         config.outer().connectionsMax());
     }
 
+    /** Each new connection asks this, so the groups are walked only once for each applied entry. */
     private int failoverReplicas() {
-        return views.view()
-                .failoverGroups()
-                .mapToInt(group -> group.replicas().size())
-                .sum();
+        RouteView view = views.view();
+        ReplicaCount count = replicaCount.get();
+        if (!count.at().equals(view.at())) {
+            count = new ReplicaCount(
+                    view.at(),
+                    view.failoverGroups()
+                            .mapToInt(group -> group.replicas().size())
+                            .sum());
+            replicaCount.set(count);
+        }
+        return count.replicas();
     }
 
     private Administration administration(AccessControl access) {
@@ -368,7 +418,9 @@ final class NodeAssembly {
     void registerHealthChecks() {
         int number = 0;
         for (Executor thread : loops.threads()) {
-            watchdog.watch(number == 0 ? "accepting" : "event loop " + number, HealthCheck.echo(thread));
+            watchdog.watch(
+                    number == 0 ? "accepting" : "event loop " + number,
+                    HealthCheck.echo(thread, loops.turnsOf(thread)::ended));
             number++;
         }
         watchdog.watch("lease owner", HealthCheck.echo(task -> livenessTime.after(Duration.ZERO, task)));
@@ -397,6 +449,7 @@ final class NodeAssembly {
                 failoverTime::close,
                 registry::close,
                 loops::close,
+                () -> outerLoops.ifPresent(EventLoops::close),
                 workers::close,
                 brokerClient::close,
                 probeClient::close,

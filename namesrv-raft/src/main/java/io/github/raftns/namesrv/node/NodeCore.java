@@ -114,7 +114,7 @@ public final class NodeCore {
      * Names the clocks and the threads.
      *
      * @param timer runs everything that has no thread of its own
-     * @param eventLoops the threads that read the sockets, whose lag the node measures
+     * @param eventLoops the threads that read the sockets, whose lag the node measures; not those of the outer port
      */
     public record Threads(
             MonotonicClock clock,
@@ -341,16 +341,25 @@ public final class NodeCore {
 
     /** Returns a new set of handlers for the remoting port, which count their requests in {@code requestMetrics}. */
     public RequestRouter remotingRouter(Administration administration, NodeMetrics requestMetrics) {
-        return HandlerWiring.createRouter(dependencies(administration, requestMetrics), config.handlers(), clients);
+        AdmissionLimits limits = config.node().outerPort() == 0
+                ? config.admission()
+                : config.admission().withoutOuterShare();
+        AdmissionControl admission = new AdmissionControl(limits, requestMetrics);
+        return HandlerWiring.createRouter(
+                dependencies(administration, admission, requestMetrics), config.handlers(), clients);
     }
 
-    /** The outer port has its own handlers, and so its own limits on the requests in flight. */
+    /** The outer port has its own handlers, and its own share of the limits on the requests in flight. */
     public RequestRouter outerRouter(Administration administration) {
-        return HandlerWiring.createOuterRouter(dependencies(administration, metrics), config.handlers(), clients);
+        AdmissionControl admission = new AdmissionControl(config.admission().outerShare(), metrics::outerSheds);
+        return HandlerWiring.createOuterRouter(
+                dependencies(administration, admission, metrics), config.handlers(), clients);
     }
 
     public RequestHandler controllerRouter(Administration administration) {
-        return HandlerWiring.createControllerRouter(dependencies(administration, metrics), config.handlers());
+        AdmissionControl admission = new AdmissionControl(config.admission(), metrics);
+        return HandlerWiring.createControllerRouter(
+                dependencies(administration, admission, metrics), config.handlers());
     }
 
     public LivenessService liveness() {
@@ -398,7 +407,8 @@ public final class NodeCore {
         return new StoredEvents(raft.state().get());
     }
 
-    private HandlerDependencies dependencies(Administration administration, NodeMetrics requestMetrics) {
+    private HandlerDependencies dependencies(
+            Administration administration, AdmissionControl admission, NodeMetrics requestMetrics) {
         return new HandlerDependencies(
                 config.node(),
                 administration,
@@ -417,7 +427,7 @@ public final class NodeCore {
                 watches,
                 deletions,
                 new RegistrationBodyDecoder(config.bodies()),
-                new AdmissionControl(config.admission(), requestMetrics),
+                admission,
                 threads.clock(),
                 threads.timer(),
                 threads.workers(),

@@ -3,6 +3,7 @@ package io.github.raftns.namesrv.node;
 import io.github.raftns.namesrv.metrics.MetricsRegistry;
 import io.github.raftns.namesrv.metrics.NodeMetrics;
 import io.github.raftns.namesrv.metrics.RequestKind;
+import io.github.raftns.namesrv.node.NodeAssembly.Port;
 import io.github.raftns.namesrv.node.config.NodeConfig;
 import io.github.raftns.namesrv.replication.RaftReplication;
 import io.github.raftns.namesrv.replication.leadership.LeadershipWatch;
@@ -16,12 +17,14 @@ import io.github.raftns.namesrv.state.inspect.GroupReport;
 import io.github.raftns.namesrv.state.view.GroupView;
 import io.github.raftns.namesrv.state.view.RouteViewHolder;
 import io.github.raftns.rpc.log.NonBlockingAppender;
+import io.github.raftns.rpc.server.RpcServer;
 import io.github.raftns.rpc.wire.BrokerApplications;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.function.ToDoubleFunction;
 
 /**
  * Registers the gauges and histograms that a node exports on {@code /metrics}; its counters are in {@link NodeMetrics}.
@@ -47,6 +50,7 @@ final class NodeGauges {
         registerHealth(parts.metrics, parts, readiness);
         registerSecurity(parts.metrics, parts.registry, parts.security);
         registerLoad(parts.metrics, parts);
+        registerPorts(parts);
         registerDurations(parts.registry, parts);
         FollowerGauges.register(parts);
         parts.replication.raftMetrics().exportTo(parts.registry);
@@ -295,7 +299,7 @@ final class NodeGauges {
                 parts.core.watches()::weight);
         metrics.gauge(
                 "raftns.connections.limit",
-                "Connections that the remoting port may have, by the limit on open files",
+                "Connections that the main port may have, by the limit on open files",
                 parts::connectionsMax);
         parts.registry.counter(
                 "raftns.log.lines.dropped",
@@ -310,6 +314,34 @@ final class NodeGauges {
                 "raftns.desk.registrations",
                 deprecatedFor("raftns_registrations_in_flight"),
                 parts.core.proposals()::inFlight);
+    }
+
+    private static void registerPorts(NodeAssembly parts) {
+        parts.registry.gauges(
+                "raftns.port.connections",
+                "Open connections of each port",
+                "port",
+                Port.values(),
+                ofServer(parts, RpcServer::connectionCount));
+        parts.registry.gauges(
+                "raftns.port.connections.limit",
+                "Connections that each port may have; 0 unless it is open",
+                "port",
+                Port.values(),
+                ofServer(parts, RpcServer::connectionsMax));
+        parts.registry.counters(
+                "raftns.port.requests",
+                "Requests that each port has received",
+                "port",
+                Port.values(),
+                ofServer(parts, RpcServer::requestCount));
+    }
+
+    private static ToDoubleFunction<Port> ofServer(NodeAssembly parts, ToDoubleFunction<RpcServer> value) {
+        return port -> {
+            RpcServer server = parts.servers.get(port);
+            return server == null ? 0 : value.applyAsDouble(server);
+        };
     }
 
     private static void registerDurations(MetricsRegistry registry, NodeAssembly parts) {

@@ -76,7 +76,10 @@ final class NodeProcess {
                     config.failover().port());
         }
         if (config.outer().isOn()) {
-            Ports.probe("raft.outerPort", config.bindAddress(), config.outer().port());
+            Ports.probe(
+                    Ports.outerPurpose(config),
+                    config.outer().bindAddress(),
+                    config.outer().port());
         }
         LOG.info(
                 "event=starting version={} node={} java={} build={} dataDir={}",

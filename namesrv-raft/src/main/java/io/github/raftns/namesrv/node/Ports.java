@@ -35,6 +35,13 @@ final class Ports {
                 : "raft.bindAddress";
     }
 
+    /** Returns the keys to name when the outer port cannot be bound. */
+    static String outerPurpose(NodeConfig config) {
+        return config.outer().bindAddress().equals(config.bindAddress())
+                ? "raft.outerPort"
+                : "raft.outerBindAddress and raft.outerPort";
+    }
+
     /**
      * Binds the port and releases it again.
      *

@@ -1,11 +1,13 @@
 package io.github.raftns.namesrv.node;
 
+import io.github.raftns.namesrv.node.NodeAssembly.Port;
 import io.github.raftns.rpc.server.RpcServer;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ExecutionException;
@@ -28,12 +30,13 @@ final class RemotingPort {
     private final NameServerNode.FatalErrorHandler fatal;
     private final CompletableFuture<Void> opened = new CompletableFuture<>();
     private final Object lock = new Object();
-    private final List<RpcServer> servers = new ArrayList<>(); // guarded by lock
+    private final Map<Port, RpcServer> servers; // written under lock
     private volatile boolean closed; // written under lock
 
     RemotingPort(NodeAssembly parts, NameServerNode.FatalErrorHandler fatal) {
         this.parts = parts;
         this.fatal = fatal;
+        this.servers = parts.servers;
     }
 
     /** Completes when the port is open, or exceptionally when it is closed first. */
@@ -86,12 +89,14 @@ final class RemotingPort {
             }
             InetSocketAddress address = new InetSocketAddress(
                     parts.config.bindAddress(), parts.config.self().remoting().port());
-            servers.add(parts.bindServer(address, parts.metrics, parts.security.access));
+            servers.put(Port.MAIN, parts.bindServer(address, parts.metrics, parts.security.access));
             if (parts.config.failover().isOn()) {
-                servers.add(parts.bindController(parts.config.failover().port()));
+                servers.put(
+                        Port.CONTROLLER,
+                        parts.bindController(parts.config.failover().port()));
             }
             if (parts.config.outer().isOn()) {
-                servers.add(parts.bindOuter());
+                servers.put(Port.OUTER, parts.bindOuter());
             }
             parts.core.portsOpened();
             LOG.info(
@@ -116,7 +121,7 @@ final class RemotingPort {
                 return false;
             }
             closed = true;
-            open = List.copyOf(servers);
+            open = List.copyOf(new TreeMap<>(servers).values());
         }
         opened.completeExceptionally(new IllegalStateException("the node is closed"));
         open.forEach(closeServer);

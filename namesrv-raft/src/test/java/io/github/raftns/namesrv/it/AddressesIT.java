@@ -1,13 +1,19 @@
 package io.github.raftns.namesrv.it;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assumptions.assumeThat;
 
 import io.github.raftns.namesrv.node.NodeMain;
+import io.github.raftns.rpc.message.HeaderForm;
+import io.github.raftns.rpc.message.OutgoingRequest;
+import io.github.raftns.rpc.model.HostPort;
 import io.github.raftns.rpc.wire.MemberSummary;
+import io.github.raftns.testkit.FreePorts;
 import io.github.raftns.testkit.Group;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.net.ConnectException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
@@ -81,6 +87,23 @@ class AddressesIT {
             } finally {
                 node.destroyForcibly().waitFor();
             }
+        }
+    }
+
+    @Test
+    void onlyTheOuterPortListensOnTheOuterBindAddress() throws IOException {
+        int outer = FreePorts.one();
+        try (Cluster cluster = Cluster.start(
+                        directory,
+                        1,
+                        Map.of("raft.outerPort", Integer.toString(outer), "raft.outerBindAddress", "127.0.0.2"));
+                RawConnection outside =
+                        new RawConnection("127.0.0.1", new HostPort("127.0.0.2", outer), HeaderForm.JSON)) {
+            assertThat(outside.add(OutgoingRequest.probe()).send()).isPresent();
+            assertThatThrownBy(() -> new Socket("127.0.0.1", outer).close()).isInstanceOf(ConnectException.class);
+            assertThatThrownBy(() ->
+                            new Socket("127.0.0.2", cluster.member(1).remoting().port()).close())
+                    .isInstanceOf(ConnectException.class);
         }
     }
 

@@ -20,6 +20,7 @@ import io.github.raftns.rpc.model.KvNamespace;
 import io.github.raftns.rpc.model.KvValue;
 import io.github.raftns.rpc.tls.ClientTls;
 import io.github.raftns.rpc.wire.WatchRequest;
+import io.github.raftns.testkit.CapturedLog;
 import io.github.raftns.testkit.FreePorts;
 import java.io.IOException;
 import java.lang.reflect.Field;
@@ -31,6 +32,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
@@ -64,12 +66,18 @@ class OuterPortIT {
     private static HostPort outer;
 
     private final List<RawConnection> held = new ArrayList<>();
+    private final CompletableFuture<Void> released = new CompletableFuture<>();
+
+    /** Of all tests, because the node does not repeat a warning at once. */
+    @AutoClose
+    private static CapturedLog log;
 
     @AutoClose
     private static Cluster cluster;
 
     @BeforeAll
     static void start(@TempDir Path directory) throws GeneralSecurityException, IOException {
+        log = new CapturedLog("io.github.raftns.rpc.server");
         files = new SecurityFiles(directory.resolve("security"));
         outer = new HostPort("127.0.0.1", FreePorts.take(1).get(0));
         cluster = Cluster.start(
@@ -158,6 +166,70 @@ class OuterPortIT {
     }
 
     @Test
+    void theWarningAtTheBoundAndTheMetricsNameThePort() throws IOException {
+        usePolicy("off", Role.ADMIN);
+        double requests = cluster.counter(1, "raftns_port_requests_total{port=\"outer\"}");
+        for (int i = 0; i <= CONNECTIONS_MAX; i++) {
+            assertThat(countOpen(List.of(hold(outer)))).isEqualTo(1);
+        }
+
+        assertThat(log.messages())
+                .contains(
+                        "80 connections are open at the outer port, the most accepted, so recent ones are closed; raise raft.outerConnectionsMax, or add servers");
+        assertThat(cluster.counter(1, "raftns_port_requests_total{port=\"outer\"}"))
+                .isEqualTo(requests + CONNECTIONS_MAX + 1);
+        assertThat(cluster.counter(1, "raftns_port_connections{port=\"outer\"}"))
+                .isPositive();
+        assertThat(cluster.counter(1, "raftns_port_connections_limit{port=\"outer\"}"))
+                .isEqualTo(CONNECTIONS_MAX);
+        assertThat(cluster.counter(1, "raftns_port_connections_limit{port=\"controller\"}"))
+                .isZero();
+        assertThat(cluster.counter(1, "raftns_port_connections_limit{port=\"main\"}"))
+                .isEqualTo(cluster.counter(1, "raftns_connections_limit"));
+    }
+
+    @Test
+    void outerClientsGetAnEighthOfThePermitsForLargeListings() throws Exception {
+        usePolicy("off", Role.ADMIN);
+        cluster.broker("large")
+                .withTopics(IntStream.range(0, 1_001).mapToObj(i -> "t" + i).toArray(String[]::new))
+                .register(1);
+        OutgoingRequest listing = request(RequestCode.UNIT_TOPICS, Map.of());
+        double outerSheds = cluster.counter(1, "raftns_outer_sheds_total");
+        double sheds = cluster.counter(1, "raftns_sheds_total{lane=\"listing\"}");
+        TestNodes.holdWorkersAndWatches(cluster.node(1), released);
+
+        assertFirstReplyIsBusy(outer, listing, 4 + 1);
+        assertFirstReplyIsBusy(cluster.member(1).remoting(), listing, 28 + 1);
+
+        assertThat(cluster.counter(1, "raftns_outer_sheds_total")).isEqualTo(outerSheds + 1);
+        assertThat(cluster.counter(1, "raftns_sheds_total{lane=\"listing\"}")).isEqualTo(sheds + 2);
+    }
+
+    @Test
+    void fewWatchesOfOuterClientsMayWaitForTheWatchThread() throws IOException {
+        usePolicy("off", Role.ADMIN);
+        Cluster.await(Cluster.PATIENCE).until(() -> cluster.counter(1, "raftns_watched_topics") == 0);
+        TestNodes.holdWorkersAndWatches(cluster.node(1), released);
+
+        assertFirstReplyIsBusy(outer, request(RequestCode.WATCH, Map.of()), 512 + 1);
+
+        assertThat(cluster.counter(1, "raftns_watched_topics")).isEqualTo(512);
+        released.complete(null);
+        Cluster.await(Cluster.PATIENCE).until(() -> cluster.counter(1, "raftns_watched_topics") == 1);
+        assertThat(watchAsManyAsAllowed(hold(outer))).isTrue();
+    }
+
+    /** The admitted requests wait for a thread that is held, so the first reply is a rejection. */
+    private void assertFirstReplyIsBusy(HostPort port, OutgoingRequest request, int count) throws IOException {
+        RawConnection connection = hold(port);
+        for (int i = 0; i < count; i++) {
+            connection.add(request);
+        }
+        assertThat(connection.send().orElseThrow().code()).isEqualTo(ResponseCode.SYSTEM_BUSY);
+    }
+
+    @Test
     void outerClientsCannotUseUpTheWatchesOfTheMainPort() throws IOException {
         usePolicy("off", Role.ADMIN);
         boolean accepted = true;
@@ -192,6 +264,7 @@ class OuterPortIT {
 
     @AfterEach
     void disconnect() throws IOException {
+        released.complete(null);
         for (RawConnection connection : held) {
             connection.close();
         }

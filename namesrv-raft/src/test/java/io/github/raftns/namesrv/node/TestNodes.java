@@ -7,6 +7,7 @@ import io.github.raftns.namesrv.replication.peer.LinkFilter;
 import io.github.raftns.namesrv.request.access.RefusalLog;
 import io.github.raftns.rpc.server.RpcServer;
 import java.time.Duration;
+import java.util.concurrent.CompletableFuture;
 
 /** Gives tests in other packages the access to a node that fault injection needs. */
 public final class TestNodes {
@@ -41,6 +42,15 @@ public final class TestNodes {
      */
     public static void closeAbruptly(NameServerNode node) {
         node.close(RpcServer::close);
+    }
+
+    /** Keeps all workers and the watch thread from their further tasks until {@code released} completes. */
+    public static void holdWorkersAndWatches(NameServerNode node, CompletableFuture<Void> released) {
+        NodeAssembly parts = node.runtime().orElseThrow().parts();
+        parts.watchTime.after(Duration.ZERO, released::join);
+        for (int i = 0; i < Math.max(2, Runtime.getRuntime().availableProcessors()); i++) {
+            parts.workers.execute(released::join);
+        }
     }
 
     public static RefusalLog refusals(NameServerNode node) {

@@ -13,6 +13,7 @@ import io.github.raftns.namesrv.state.cluster.Membership;
 import io.github.raftns.namesrv.state.command.Origin;
 import io.github.raftns.namesrv.state.command.PutKv;
 import io.github.raftns.namesrv.testing.DatagramReceiver;
+import io.github.raftns.rpc.message.RequestCode;
 import io.github.raftns.rpc.model.KvKey;
 import io.github.raftns.rpc.model.KvNamespace;
 import io.github.raftns.rpc.model.KvValue;
@@ -20,6 +21,8 @@ import io.github.raftns.rpc.time.Timers;
 import io.github.raftns.store.rocksdb.RocksSettings;
 import io.github.raftns.store.rocksdb.RocksStore;
 import io.github.raftns.testkit.FreePorts;
+import io.github.raftns.testkit.RawFrame;
+import io.github.raftns.testkit.RawPeer;
 import io.netty.channel.epoll.Epoll;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -100,6 +103,29 @@ class WatchdogOfNodeIT {
                 released.complete(null);
             }
             await().atMost(TIMEOUT).until(() -> get("/livez").statusCode() == 200);
+        }
+    }
+
+    @Test
+    void aStuckLoopOfTheOuterPortNeitherStopsTheMainPortNorShowsInLivez() throws Exception {
+        try (NameServerNode node = start("serverSelectorThreads=1\nraft.outerPort=" + FreePorts.one() + "\n")) {
+            NodeAssembly parts = node.runtime().orElseThrow().parts();
+            CompletableFuture<Void> released = new CompletableFuture<>();
+            try {
+                parts.outerLoops.orElseThrow().threads().forEach(thread -> thread.execute(released::join));
+                try (RawPeer client = RawPeer.connect(ports.get(0))) {
+                    client.send(RawFrame.request(RequestCode.CLUSTER_INFO, 7, 0, "{}", ""));
+                    assertThat(client.read().opaque()).isEqualTo(7);
+                }
+
+                parts.loops.threads().get(1).execute(released::join);
+                await().atMost(TIMEOUT)
+                        .untilAsserted(() -> assertThat(health(node).stuck())
+                                .extracting(Health.Stuck::part)
+                                .containsExactly("event loop 1"));
+            } finally {
+                released.complete(null);
+            }
         }
     }
 

@@ -43,6 +43,12 @@ final class ClosingLog {
     }
 
     private final Map<Kind, Long> suppressed = new EnumMap<>(Kind.class); // of the open windows; guarded by this
+    private final String port;
+
+    /** @param port names the server, such as "the outer port" */
+    ClosingLog(String port) {
+        this.port = port;
+    }
 
     /**
      * Whether this close should be logged; if not, it is counted.
@@ -74,7 +80,7 @@ final class ClosingLog {
             }
         }
         if (more > 0) {
-            LOG.warn("closed {} more connections in {} s: {}", more, WINDOW.toSeconds(), kind);
+            LOG.warn("closed {} more connections in {} s at {}: {}", more, WINDOW.toSeconds(), port, kind);
             next(kind, loop);
         }
     }

@@ -20,7 +20,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ScheduledFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
-import java.util.function.IntSupplier;
 
 /**
  * Listens on a port for the RocketMQ remoting protocol and passes each request to a {@link RequestHandler}. It owns its
@@ -56,19 +55,25 @@ public final class RpcServer implements AutoCloseable {
     public static RpcServer bind(
             InetSocketAddress address, RequestHandler handler, ServerLimits limits, EventLoops loops, ServerTls tls)
             throws IOException {
-        return bind(address, handler, limits, loops, tls, limits::connectionsMax);
+        return bind(
+                address,
+                handler,
+                limits,
+                loops,
+                tls,
+                ConnectionBound.byOpenFiles("port " + address.getPort(), limits::connectionsMax));
     }
 
-    /** The same, with a bound on connections that may change while the server runs. It is asked for each new one. */
+    /** The same, with a bound on connections that may change while the server runs. */
     public static RpcServer bind(
             InetSocketAddress address,
             RequestHandler handler,
             ServerLimits limits,
             EventLoops loops,
             ServerTls tls,
-            IntSupplier connectionsMax)
+            ConnectionBound connectionBound)
             throws IOException {
-        ServerConnections connections = new ServerConnections(limits, connectionsMax);
+        ServerConnections connections = new ServerConnections(limits, connectionBound);
         ReceiveBudget budget = new ReceiveBudget(limits.frame(), limits.hostSharePercent());
         ServerBootstrap bootstrap = new ServerBootstrap()
                 .group(loops.acceptors(), loops.workers())
@@ -87,7 +92,12 @@ public final class RpcServer implements AutoCloseable {
                                 CONNECTION_IDS.incrementAndGet(), channel, connections, handler, limits, tls);
                         channel.pipeline().addLast(new ProxyDetector(connection));
                         channel.pipeline().addLast(new TlsDetector(tls, tls.mode()));
-                        FramePipeline.install(channel.pipeline(), limits.frame(), budget, limits.idleMax());
+                        FramePipeline.install(
+                                channel.pipeline(),
+                                limits.frame(),
+                                budget,
+                                limits.idleMax(),
+                                loops.turnsOf(channel.eventLoop()));
                         channel.pipeline().addLast(connection);
                     }
                 });
@@ -106,6 +116,16 @@ public final class RpcServer implements AutoCloseable {
 
     public int connectionCount() {
         return connections.count();
+    }
+
+    /** Returns how many connections it may have now. */
+    public int connectionsMax() {
+        return connections.max();
+    }
+
+    /** Returns how many requests it has passed to its handler. */
+    public long requestCount() {
+        return connections.requests();
     }
 
     /** Stops listening; what is connected stays so. Returns when the port is free. Not on an event loop. */

@@ -392,6 +392,7 @@ final class ServerConnection extends SimpleChannelInboundHandler<Frame> implemen
         }
         outbox.readingBegins();
         outbound.onPeerRequest();
+        connections.countRequest();
         ServerCall call = new ServerCall(this, frame);
         if (!call.header().oneway()) {
             inFlight++;

@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.NavigableSet;
 import java.util.Optional;
 import java.util.TreeSet;
-import java.util.function.IntSupplier;
+import java.util.concurrent.atomic.LongAdder;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -30,17 +30,19 @@ final class ServerConnections {
 
     private static final int RECENT_MAX = 256;
 
-    private final IntSupplier max;
+    private final ConnectionBound connectionBound;
     private final HostShares shares;
-    private final ClosingLog log = new ClosingLog();
+    private final ClosingLog log;
+    private final LongAdder requests = new LongAdder();
     private final UnreadReplies unread;
     private final NavigableSet<ServerConnection> open =
             new TreeSet<>(Comparator.comparingLong(ServerConnection::connectionId));
     private boolean closed;
 
-    ServerConnections(ServerLimits limits, IntSupplier max) {
-        this.max = max;
-        this.shares = HostShares.percentOf(max.getAsInt(), limits.hostSharePercent(), 1);
+    ServerConnections(ServerLimits limits, ConnectionBound connectionBound) {
+        this.connectionBound = connectionBound;
+        this.log = new ClosingLog(connectionBound.port());
+        this.shares = HostShares.percentOf(max(), limits.hostSharePercent(), 1);
         this.unread = new UnreadReplies(limits.unreadBytesMax());
     }
 
@@ -65,9 +67,10 @@ final class ServerConnections {
         if (!shares.tryTake(connection.host(), 1)) {
             if (log.shouldLog(ClosingLog.Kind.SHARE, loop)) {
                 LOG.warn(
-                        "{} has {} connections open, which is its share; further ones are closed until one ends",
+                        "{} has {} connections open at {}, which is its share; further ones are closed until one ends",
                         connection.host(),
-                        shares.share());
+                        shares.share(),
+                        connectionBound.port());
             }
             return false;
         }
@@ -85,8 +88,10 @@ final class ServerConnections {
     private boolean closeRecent(EventLoop loop, int bound) {
         if (log.shouldLog(ClosingLog.Kind.CROWDED, loop)) {
             LOG.warn(
-                    "{} connections are open, the most accepted, so recent ones are closed; check the limit on open files, or add servers",
-                    open.size());
+                    "{} connections are open at {}, the most accepted, so recent ones are closed; {}, or add servers",
+                    open.size(),
+                    connectionBound.port(),
+                    connectionBound.advice().get());
         }
         Optional<ServerConnection> recent = open.descendingSet().stream()
                 .filter(connection -> !connection.isKeptAtLimit() && !connection.awaitsFirstReply())
@@ -100,7 +105,15 @@ final class ServerConnections {
     }
 
     int max() {
-        return max.getAsInt();
+        return connectionBound.max().getAsInt();
+    }
+
+    void countRequest() {
+        requests.increment();
+    }
+
+    long requests() {
+        return requests.sum();
     }
 
     synchronized void leave(ServerConnection connection) {

@@ -10,6 +10,9 @@ import org.slf4j.LoggerFactory;
 
 /** Provides the machine's clocks and one timer thread. No other class reads a clock. */
 public final class SystemTime implements MonotonicClock, WallClock, Timers, AutoCloseable {
+    /** The monotonic clock alone, for those who need no timer. */
+    public static final MonotonicClock CLOCK = System::nanoTime;
+
     private static final Logger LOG = LoggerFactory.getLogger(SystemTime.class);
 
     private final ScheduledThreadPoolExecutor executor;

@@ -29,18 +29,25 @@ public final class FramePipeline {
 
     private FramePipeline() {}
 
+    /** Installs the handlers without a bound on turns, so that a client gets every reply that precedes a close. */
     public static void install(ChannelPipeline pipeline, FrameLimits limits, ReceiveBudget budget, Duration idleMax) {
+        install(pipeline, limits, budget, idleMax, Turns.unbounded());
+    }
+
+    /** @param turns those of the channel's event loop */
+    public static void install(
+            ChannelPipeline pipeline, FrameLimits limits, ReceiveBudget budget, Duration idleMax, Turns turns) {
         pipeline.channel()
                 .config()
                 .setRecvByteBufAllocator(new AdaptiveRecvByteBufAllocator().maxMessagesPerRead(READS_PER_TURN));
         pipeline.addLast(new IdleWatch(idleMax));
-        pipeline.addLast(new FrameSplitter(new FrameParser(limits), budget));
+        pipeline.addLast(new FrameSplitter(new FrameParser(limits), budget, turns));
     }
 
     /** Returns whether what the peer sends now is read. Call it on the channel's event loop. */
     public static boolean isReading(Channel channel) {
         FrameSplitter splitter = channel.pipeline().get(FrameSplitter.class);
-        return channel.config().isAutoRead() && splitter != null && !splitter.waitsForMemory();
+        return channel.config().isAutoRead() && splitter != null && !splitter.holdsReadingBack();
     }
 
     /** Whoever reads a long answer slowly is not idle. */

@@ -17,6 +17,9 @@ import java.util.concurrent.TimeUnit;
  * While auto-read is off, no frame is passed on, not even a complete one; those follow, with a read-complete event of
  * their own, when it is on again.
  *
+ * <p>When the channel's {@linkplain Turns turn} is over, its further frames wait in the same way until the event loop
+ * has served its other channels. If the channel closes meanwhile, they get one last turn.
+ *
  * <p>A large frame that arrives in pieces is copied once, into a buffer of its exact length. The channel is not read
  * while the {@link ReceiveBudget} has no memory for that buffer. Confined to the channel's event loop.
  */
@@ -32,17 +35,20 @@ final class FrameSplitter extends ChannelDuplexHandler {
 
     private final FrameParser parser;
     private final ReceiveBudget budget;
+    private final Turns.Turn turn;
     private ByteBuf received; // not yet part of a frame; null when there is nothing
     private ReceiveBudget.Reservation reservation; // null unless a large frame is unfinished
     private Future<?> deadline; // of that frame
     private ByteBuf large; // that frame without its length field; null until the reservation is granted
     private boolean splitting;
-    private boolean paused; // received bytes wait for auto-read or for the budget
+    private boolean paused; // received bytes wait for auto-read, for the budget or for the next turn
+    private Future<?> nextTurn; // null unless they wait for that
     private boolean broken;
 
-    FrameSplitter(FrameParser parser, ReceiveBudget budget) {
+    FrameSplitter(FrameParser parser, ReceiveBudget budget, Turns turns) {
         this.parser = parser;
         this.budget = budget;
+        this.turn = turns.new Turn();
     }
 
     @Override
@@ -58,12 +64,18 @@ final class FrameSplitter extends ChannelDuplexHandler {
         split(context);
     }
 
+    @Override
+    public void channelReadComplete(ChannelHandlerContext context) {
+        turn.end();
+        context.fireChannelReadComplete();
+    }
+
     /** Netty calls this after each batch of reads, and when auto-read is turned on. */
     @Override
     public void read(ChannelHandlerContext context) {
         if (!paused) {
             context.read();
-        } else if (!waitsForMemory()) {
+        } else if (!holdsReadingBack()) {
             resumeLater(context); // whoever turned auto-read on may be in the middle of a reply
         }
     }
@@ -78,15 +90,30 @@ final class FrameSplitter extends ChannelDuplexHandler {
     private void resume(ChannelHandlerContext context) {
         if (paused) {
             split(context);
-            context.fireChannelReadComplete();
+            channelReadComplete(context);
         }
         if (!paused && context.channel().config().isAutoRead()) {
             context.read();
         }
     }
 
+    /** A scheduled task runs after the loop has polled its channels, whereas a queued one may run before. */
+    private void awaitNextTurn(ChannelHandlerContext context) {
+        nextTurn = context.executor().schedule(() -> takeTurn(context), 1, TimeUnit.NANOSECONDS);
+        stopReading(context);
+    }
+
+    private void takeTurn(ChannelHandlerContext context) {
+        nextTurn = null;
+        resume(context);
+    }
+
     @Override
     public void channelInactive(ChannelHandlerContext context) {
+        if (nextTurn != null) {
+            nextTurn.cancel(false);
+            takeTurn(context);
+        }
         drop();
         context.fireChannelInactive();
     }
@@ -100,12 +127,19 @@ final class FrameSplitter extends ChannelDuplexHandler {
         if (splitting) {
             return; // the outer call takes the new bytes too
         }
+        if (nextTurn != null) {
+            return;
+        }
         splitting = true;
         paused = false;
         try {
             while (received != null) {
                 if (!context.channel().config().isAutoRead()) {
                     paused = true;
+                    return;
+                }
+                if (!turn.admitsFrame()) {
+                    awaitNextTurn(context);
                     return;
                 }
                 Frame frame = large == null ? next(context) : continueLarge();
@@ -169,9 +203,7 @@ final class FrameSplitter extends ChannelDuplexHandler {
 
     private void awaitMore(ChannelHandlerContext context) {
         if (reservation != null && large == null) {
-            paused = true;
-            // Makes the channel stop reading. The read that auto-read then asks for is held back above.
-            context.channel().config().setAutoRead(false).setAutoRead(true);
+            stopReading(context);
         } else if (received != null && received.capacity() > SMALL_BYTES_MAX) {
             ByteBuf rest = received.copy(); // a few bytes must not hold a large buffer that nobody counts
             received.release();
@@ -179,7 +211,18 @@ final class FrameSplitter extends ChannelDuplexHandler {
         }
     }
 
-    boolean waitsForMemory() {
+    private void stopReading(ChannelHandlerContext context) {
+        paused = true;
+        // Makes the channel stop reading. The read that auto-read then asks for is held back above.
+        context.channel().config().setAutoRead(false).setAutoRead(true);
+    }
+
+    /** Returns whether the channel is not read, even if auto-read is on. */
+    boolean holdsReadingBack() {
+        return nextTurn != null || waitsForMemory();
+    }
+
+    private boolean waitsForMemory() {
         return reservation != null && !reservation.isGranted();
     }
 
@@ -219,6 +262,10 @@ final class FrameSplitter extends ChannelDuplexHandler {
     private void drop() {
         endLarge();
         paused = false;
+        if (nextTurn != null) {
+            nextTurn.cancel(false);
+            nextTurn = null;
+        }
         if (received != null) {
             received.release();
             received = null;

@@ -14,7 +14,7 @@ class ClosingLogTest {
     private final CapturedLog captured = new CapturedLog(ClosingLog.class);
     private final EmbeddedChannel channel = new EmbeddedChannel();
     private final EventLoop loop = channel.eventLoop();
-    private final ClosingLog log = new ClosingLog();
+    private final ClosingLog log = new ClosingLog("the outer port");
 
     @BeforeEach
     void freezeTime() {
@@ -38,7 +38,8 @@ class ClosingLogTest {
         windowPasses();
 
         assertThat(captured.messages()).hasSize(1);
-        assertThat(captured.messages().get(0)).isEqualTo("closed 1000 more connections in 10 s: frame refused");
+        assertThat(captured.messages().get(0))
+                .isEqualTo("closed 1000 more connections in 10 s at the outer port: frame refused");
     }
 
     @Test

@@ -567,7 +567,13 @@ class RpcServerIT {
     void afterTheBoundHasFallenTheNextConnectionClosesAllThatExceedIt() throws IOException {
         AtomicInteger bound = new AtomicInteger(12);
         InetSocketAddress address = new InetSocketAddress(InetAddress.getLoopbackAddress(), 0);
-        server = RpcServer.bind(address, handler, ServerLimits.defaults(), loops, ServerTls.disabled(), bound::get);
+        server = RpcServer.bind(
+                address,
+                handler,
+                ServerLimits.defaults(),
+                loops,
+                ServerTls.disabled(),
+                ConnectionBound.byOpenFiles("the port", bound::get));
         handler.inlineReply = Response.ok();
         List<RawPeer> peers = new ArrayList<>();
         for (int number = 0; number < 11; number++) {

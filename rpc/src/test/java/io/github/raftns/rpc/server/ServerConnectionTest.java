@@ -36,7 +36,7 @@ class ServerConnectionTest {
     private final ServerConnection connection = new ServerConnection(
             1,
             channel,
-            new ServerConnections(ServerLimits.defaults(), () -> 1),
+            new ServerConnections(ServerLimits.defaults(), ConnectionBound.byOpenFiles("the port", () -> 1)),
             handler,
             ServerLimits.defaults(),
             ServerTls.disabled());

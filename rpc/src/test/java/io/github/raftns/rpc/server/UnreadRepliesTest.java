@@ -12,7 +12,8 @@ import org.junit.jupiter.api.Test;
 
 class UnreadRepliesTest {
     private final ServerLimits limits = ServerLimits.defaults();
-    private final ServerConnections connections = new ServerConnections(limits, limits::connectionsMax);
+    private final ServerConnections connections =
+            new ServerConnections(limits, ConnectionBound.byOpenFiles("the port", limits::connectionsMax));
     private final EmbeddedChannel channel = new EmbeddedChannel();
     private final ServerConnection connection = connection(channel);
     private final ServerConnection other = connection(new EmbeddedChannel());

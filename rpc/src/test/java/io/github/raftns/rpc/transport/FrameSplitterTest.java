@@ -15,11 +15,14 @@ import io.netty.channel.ChannelInboundHandlerAdapter;
 import io.netty.channel.ChannelOutboundHandlerAdapter;
 import io.netty.channel.embedded.EmbeddedChannel;
 import java.nio.ByteBuffer;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 class FrameSplitterTest {
@@ -27,6 +30,8 @@ class FrameSplitterTest {
     private static final int BEGUN_BYTES = 10_000;
 
     private final ReceiveBudget budget = new ReceiveBudget(LIMITS);
+    private final AtomicLong nanos = new AtomicLong();
+    private final Turns turns = new Turns(nanos::get);
 
     @Test
     void joinedFramesAreSplitAndSplitOnesAreJoined() {
@@ -202,6 +207,87 @@ class FrameSplitterTest {
         channel.finish();
     }
 
+    @Test
+    void slowFramesWaitForTheNextTurnAndTheChannelIsNotReadMeanwhile() {
+        EmbeddedChannel channel = channel();
+        List<Object> seen = handleEachIn(Turns.TURN, channel);
+
+        channel.pipeline().fireChannelRead(frames(0, 6));
+        channel.pipeline().fireChannelRead(frames(6, 10)); // had been read already
+        channel.pipeline().fireChannelReadComplete();
+        assertThat(seen).containsExactly(0, 1, 2, 3, "end");
+        assertThat(FramePipeline.isReading(channel)).isFalse();
+
+        runNextTurn(channel);
+        runNextTurn(channel);
+        assertThat(seen).containsExactly(0, 1, 2, 3, "end", 4, 5, 6, 7, "end", 8, 9, "end", "read");
+        assertThat(FramePipeline.isReading(channel)).isTrue();
+        assertThat(turns.ended()).isEqualTo(3);
+        channel.finish();
+    }
+
+    @Test
+    void manyQuickFramesTakeOneTurn() {
+        EmbeddedChannel channel = channel();
+        List<Object> seen = handleEachIn(Turns.TURN.dividedBy(1_000), channel);
+
+        channel.pipeline().fireChannelRead(frames(0, 1_000));
+
+        assertThat(seen).hasSize(1_000);
+        channel.finish();
+    }
+
+    @Test
+    void framesThatWaitGetOneLastTurnWhenTheChannelCloses() {
+        EmbeddedChannel channel = channel();
+        List<Object> seen = handleEachIn(Turns.TURN, channel);
+        ByteBuf bytes = frames(0, 10);
+
+        channel.pipeline().fireChannelRead(bytes).fireChannelReadComplete().fireChannelInactive();
+        runNextTurn(channel);
+
+        assertThat(seen).containsExactly(0, 1, 2, 3, "end", 4, 5, 6, 7, "end");
+        assertThat(bytes.refCnt()).isZero();
+        channel.finish();
+    }
+
+    /** Returns a list that gets each frame's opaque, the ends of reads, and the requests to read. */
+    private List<Object> handleEachIn(Duration time, EmbeddedChannel channel) {
+        channel.freezeTime();
+        List<Object> seen = new ArrayList<>();
+        channel.pipeline().addFirst(new ChannelOutboundHandlerAdapter() {
+            @Override
+            public void read(ChannelHandlerContext context) {
+                seen.add("read");
+            }
+        });
+        channel.pipeline().addLast(new ChannelInboundHandlerAdapter() {
+            @Override
+            public void channelRead(ChannelHandlerContext context, Object frame) {
+                seen.add(((Frame) frame).header().opaque());
+                ((Frame) frame).release();
+                nanos.addAndGet(time.toNanos());
+            }
+
+            @Override
+            public void channelReadComplete(ChannelHandlerContext context) {
+                seen.add("end");
+            }
+        });
+        return seen;
+    }
+
+    private static void runNextTurn(EmbeddedChannel channel) {
+        channel.advanceTimeBy(1, TimeUnit.NANOSECONDS);
+        channel.runPendingTasks();
+    }
+
+    private static ByteBuf frames(int from, int to) {
+        ByteBuf bytes = Unpooled.buffer();
+        IntStream.range(from, to).forEach(opaque -> bytes.writeBytes(frame(opaque, 0)));
+        return bytes;
+    }
+
     private EmbeddedChannel begun(byte[] frame) {
         EmbeddedChannel channel = channel();
         channel.writeInbound(Unpooled.copiedBuffer(frame, 0, BEGUN_BYTES));
@@ -209,7 +295,7 @@ class FrameSplitterTest {
     }
 
     private EmbeddedChannel channel() {
-        return new EmbeddedChannel(new FrameSplitter(new FrameParser(LIMITS), budget));
+        return new EmbeddedChannel(new FrameSplitter(new FrameParser(LIMITS), budget, turns));
     }
 
     private static byte[] frame(int opaque, int bodyBytes) {

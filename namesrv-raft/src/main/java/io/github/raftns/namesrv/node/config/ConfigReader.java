@@ -105,8 +105,8 @@ public final class ConfigReader {
         TlsSettings tls = TlsProperties.read(values, inputs.defaultTlsFile(), misplacedTls);
         SecurityConfig security = SecurityConfig.read(values, tls);
         FailoverConfig failover = FailoverConfig.read(values, self, httpPort);
-        OuterPortConfig outer =
-                OuterPortConfig.read(values, List.of(listenPort, self.raft().port(), httpPort, failover.port()));
+        OuterPortConfig outer = OuterPortConfig.read(
+                values, bindAddress, List.of(listenPort, self.raft().port(), httpPort, failover.port()));
         EffectiveValues effective = values.effective();
         return new NodeConfig(
                 clusterId,

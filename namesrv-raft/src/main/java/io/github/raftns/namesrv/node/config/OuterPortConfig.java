@@ -5,23 +5,27 @@ import java.util.List;
 /**
  * Says whether this node serves clients outside the brokers' network.
  *
+ * @param bindAddress where the port listens
  * @param port 0 if it does not
  * @param connectionsMax 0 without that port
  */
-public record OuterPortConfig(int port, int connectionsMax) {
+public record OuterPortConfig(String bindAddress, int port, int connectionsMax) {
     public boolean isOn() {
         return port != 0;
     }
 
-    static OuterPortConfig read(ConfigValues values, List<Integer> otherPorts) throws ConfigFault {
+    static OuterPortConfig read(ConfigValues values, String mainBindAddress, List<Integer> otherPorts)
+            throws ConfigFault {
+        String bindAddress = values.optional(Settings.OUTER_BIND_ADDRESS)
+                .orElseGet(() -> values.derived(Settings.OUTER_BIND_ADDRESS, mainBindAddress, "bindAddress"));
         int port = values.value(Settings.OUTER_PORT);
         if (port == 0) {
-            return new OuterPortConfig(0, 0);
+            return new OuterPortConfig(bindAddress, 0, 0);
         }
         if (otherPorts.contains(port)) {
             throw values.fault(
                     "raft.outerPort is " + port + ", which is another port of this node already", Settings.OUTER_PORT);
         }
-        return new OuterPortConfig(port, values.value(Settings.OUTER_CONNECTIONS_MAX));
+        return new OuterPortConfig(bindAddress, port, values.value(Settings.OUTER_CONNECTIONS_MAX));
     }
 }

@@ -84,6 +84,8 @@ final class Settings {
             add(Setting.of("raft.controllerPort", "0", Values.OPTIONAL_PORT, Values::optionalPort));
     static final Setting<Integer> OUTER_PORT =
             add(Setting.of("raft.outerPort", "0", Values.OPTIONAL_PORT, Values::optionalPort));
+    static final Setting<String> OUTER_BIND_ADDRESS = add(
+            Setting.of("raft.outerBindAddress", "", "an address without a port; default bindAddress", Values::address));
     static final Setting<Integer> OUTER_CONNECTIONS_MAX = add(Setting.of(
             "raft.outerConnectionsMax",
             "10000",

@@ -6,6 +6,7 @@ import io.github.raftns.namesrv.metrics.OverloadSource;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Function;
 
 /**
  * Admits or rejects each request that cannot be answered directly on its event loop. Each class of requests has its own
@@ -35,18 +36,23 @@ public final class AdmissionControl {
     private final EventCounter readsShed;
 
     public AdmissionControl(AdmissionLimits limits, NodeMetrics metrics) {
-        EventCounter registrationsShed = metrics.sheds(OverloadSource.REGISTRATION);
+        this(limits, metrics::sheds);
+    }
+
+    /** @param sheds gives the counter of the rejected requests of each class */
+    public AdmissionControl(AdmissionLimits limits, Function<OverloadSource, EventCounter> sheds) {
+        EventCounter registrationsShed = sheds.apply(OverloadSource.REGISTRATION);
         registrations = new Budget(limits.registrations(), registrationsShed);
         registrationBytes = new Budget(limits.registrationBytes(), registrationsShed);
         reserved = new Budget(limits.reservedRegistrations(), registrationsShed);
         reservedBytes = new Budget(limits.reservedRegistrationBytes(), registrationsShed);
-        controls = new Budget(limits.controls(), metrics.sheds(OverloadSource.CONTROL));
+        controls = new Budget(limits.controls(), sheds.apply(OverloadSource.CONTROL));
         controlBytes = new Budget(limits.retainedBytes(), () -> {}); // counted by the budget of slots
-        listings = new Budget(limits.listings(), metrics.sheds(OverloadSource.LISTING));
-        EventCounter nativesShed = metrics.sheds(OverloadSource.NATIVE);
+        listings = new Budget(limits.listings(), sheds.apply(OverloadSource.LISTING));
+        EventCounter nativesShed = sheds.apply(OverloadSource.NATIVE);
         natives = new Budget(limits.natives(), nativesShed);
         recounts = new Budget(1, nativesShed);
-        readsShed = metrics.sheds(OverloadSource.READ);
+        readsShed = sheds.apply(OverloadSource.READ);
         reads = new Budget(limits.reads(), readsShed);
         readBytes = new Budget(limits.retainedBytes(), () -> {});
     }
@@ -92,7 +98,7 @@ public final class AdmissionControl {
     }
 
     /**
-     * For a native read that must wait until this node is fresh enough.
+     * For a read that must wait, such as a native one until this node is fresh enough.
      *
      * @param bytes that it holds meanwhile
      */

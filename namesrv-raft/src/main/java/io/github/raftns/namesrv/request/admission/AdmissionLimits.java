@@ -9,10 +9,18 @@ package io.github.raftns.namesrv.request.admission;
  * @param listings replies that list the state and that a worker must encode; low, as they delay the registrations
  *     behind them
  * @param natives native requests
- * @param reads native reads that wait until this node is fresh enough for them
+ * @param reads native reads that wait until this node is fresh enough for them, and at the outer port also
+ *     watches that wait to begin
+ * @param retainedBytes what waiting reads may hold. Admin writes may hold as many again
  */
 public record AdmissionLimits(
-        int registrations, long registrationBytes, int controls, int listings, int natives, int reads) {
+        int registrations,
+        long registrationBytes,
+        int controls,
+        int listings,
+        int natives,
+        int reads,
+        long retainedBytes) {
 
     public static final AdmissionLimits DEFAULT = new AdmissionLimits(4_096, 256L << 20, 4_096, 32, 256, 4_096);
 
@@ -33,6 +41,9 @@ public record AdmissionLimits(
     /** One thousand topics to look up, at the least. */
     private static final long RETAINED_BYTES_MIN = 2L << 20;
 
+    /** The outer port gets this part of each limit that its requests can reach. */
+    private static final int OUTER_SHARE = 8;
+
     /** @param heapBytes what the heap may grow to */
     public static AdmissionLimits forHeap(long heapBytes) {
         return new AdmissionLimits(
@@ -51,13 +62,46 @@ public record AdmissionLimits(
         }
     }
 
-    int reservedRegistrations() {
-        return registrations / RESERVE_SHARE;
+    /** Derives the bytes of waiting reads and admin writes from those of registrations. */
+    public AdmissionLimits(
+            int registrations, long registrationBytes, int controls, int listings, int natives, int reads) {
+        this(
+                registrations,
+                registrationBytes,
+                controls,
+                listings,
+                natives,
+                reads,
+                Math.max(RETAINED_BYTES_MIN, registrationBytes / RETAINED_SHARE));
     }
 
-    /** Returns the bytes that waiting native reads may hold. Admin writes may hold as many again. */
-    long retainedBytes() {
-        return Math.max(RETAINED_BYTES_MIN, registrationBytes / RETAINED_SHARE);
+    /** Returns the outer port's share of these limits. That port refuses all registrations. */
+    public AdmissionLimits outerShare() {
+        return new AdmissionLimits(
+                1,
+                1,
+                controls / OUTER_SHARE,
+                listings / OUTER_SHARE,
+                natives / OUTER_SHARE,
+                reads / OUTER_SHARE,
+                retainedBytes / OUTER_SHARE);
+    }
+
+    /** Returns what is left for the main port of a node that has an outer port. */
+    public AdmissionLimits withoutOuterShare() {
+        AdmissionLimits outer = outerShare();
+        return new AdmissionLimits(
+                registrations,
+                registrationBytes,
+                controls - outer.controls,
+                listings - outer.listings,
+                natives - outer.natives,
+                reads - outer.reads,
+                retainedBytes - outer.retainedBytes);
+    }
+
+    int reservedRegistrations() {
+        return registrations / RESERVE_SHARE;
     }
 
     long reservedRegistrationBytes() {

@@ -3,6 +3,7 @@ package io.github.raftns.namesrv.request.health;
 import io.github.raftns.namesrv.metrics.StallDetector;
 import io.github.raftns.namesrv.metrics.WatchedSection;
 import java.util.concurrent.Executor;
+import java.util.function.LongSupplier;
 
 /** Checks whether a part that the node cannot work without makes progress. */
 public interface HealthCheck {
@@ -20,6 +21,15 @@ public interface HealthCheck {
 
     /** A thread that must take the task it is given, whatever else it does. One that has ended is not stuck. */
     static HealthCheck echo(Executor thread) {
-        return new ExecutorHealthCheck(thread);
+        return echo(thread, () -> 0);
+    }
+
+    /**
+     * Like {@link #echo(Executor)}, but the task may wait for as long as the thread finishes other work.
+     *
+     * @param finished counts that work
+     */
+    static HealthCheck echo(Executor thread, LongSupplier finished) {
+        return new ExecutorHealthCheck(thread, finished);
     }
 }

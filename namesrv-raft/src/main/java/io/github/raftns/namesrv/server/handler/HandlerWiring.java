@@ -196,7 +196,7 @@ public final class HandlerWiring {
                 new SessionShares(node.views(), limits.hostSharePercent()),
                 replies,
                 workerReplies,
-                new WatchHandler(node.watches()),
+                new WatchHandler(node.watches(), node.admission()),
                 new InspectionHandler(
                         node.events(),
                         node.refusedReports(),

@@ -121,7 +121,7 @@ final class NativeHandler {
     }
 
     /**
-     * Starts a watch without a permit: when a node fails, its watchers all arrive at once, and the watch manager has
+     * Starts a watch without a native request's permit: when a node fails, its watchers all arrive at once, and the watch manager has
      * its own limit.
      */
     private void watch(RequestContext context, NativeRequest request) {

@@ -2,6 +2,7 @@ package io.github.raftns.namesrv.server.handler;
 
 import com.google.protobuf.InvalidProtocolBufferException;
 import io.github.raftns.namesrv.request.RequestContext;
+import io.github.raftns.namesrv.request.admission.AdmissionControl;
 import io.github.raftns.namesrv.request.admission.Permit;
 import io.github.raftns.namesrv.server.watch.WatchManager;
 import io.github.raftns.namesrv.state.view.AddressView;
@@ -13,6 +14,7 @@ import io.github.raftns.rpc.model.TopicName;
 import io.github.raftns.rpc.wire.WatchEnd;
 import io.github.raftns.rpc.wire.WatchRequest;
 import java.util.LinkedHashSet;
+import java.util.Optional;
 import java.util.Set;
 
 /**
@@ -21,9 +23,11 @@ import java.util.Set;
  */
 final class WatchHandler {
     private final WatchManager watches;
+    private final AdmissionControl admission;
 
-    WatchHandler(WatchManager watches) {
+    WatchHandler(WatchManager watches, AdmissionControl admission) {
         this.watches = watches;
+        this.admission = admission;
     }
 
     void begin(RequestContext context, NativeRequest request) throws InvalidProtocolBufferException {
@@ -39,13 +43,19 @@ final class WatchHandler {
             context.reply(Response.error(ResponseCode.SYSTEM_ERROR, noTopic.getMessage()));
             return;
         }
+        // The watch thread takes requests in order, so only a few of the outer port may be ahead of the main port's.
+        Optional<Permit> permit =
+                context.addresses() == AddressView.OUTER ? admission.waitingRead(0) : Optional.of(() -> {});
+        if (permit.isEmpty()) {
+            context.reply(FrameworkReplies.busy());
+            return;
+        }
         context.releaseView();
         watches.watch(
-                context.peer(),
-                asked.getWatch(),
-                topics.isEmpty() ? null : topics,
-                asked.getAfterIndex(),
-                context::reply);
+                context.peer(), asked.getWatch(), topics.isEmpty() ? null : topics, asked.getAfterIndex(), reply -> {
+                    permit.get().close();
+                    context.reply(reply);
+                });
     }
 
     void end(RequestContext context, Permit permit, NativeRequest request) throws InvalidProtocolBufferException {

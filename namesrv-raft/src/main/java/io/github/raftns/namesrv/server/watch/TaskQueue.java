@@ -7,7 +7,7 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicBoolean;
 
 /**
- * Passes tasks from many threads to the watch thread, which runs all that are queued each time it wakes. Events
+ * Passes tasks from many threads to the watch thread, which runs those that are queued when it wakes. Events
  * (applied changes, watchers' answers) run before requests, so a client that floods requests delays other requests but
  * no notification.
  *
@@ -16,6 +16,9 @@ import java.util.concurrent.atomic.AtomicBoolean;
 final class TaskQueue {
     /** How long a deferred event may wait. Waking the thread for each would cost more than handling it. */
     private static final Duration DEFERRAL = Duration.ofMillis(10);
+
+    /** After this many requests the thread's other tasks run: its timers, and the check of the watchdog. */
+    static final int REQUESTS_PER_DRAIN = 256;
 
     private final Timers thread;
     private final Runnable afterEvents;
@@ -60,15 +63,20 @@ final class TaskQueue {
         }
     }
 
-    /** Runs all queued tasks. Watch thread only. */
+    /** Runs the queued tasks, and wakes the thread again if requests are left. Watch thread only. */
     void drain() {
         woken.set(false);
+        int taken = 0;
         Runnable request;
         do {
             for (Runnable task = events.poll(); task != null; task = events.poll()) {
                 task.run();
             }
             afterEvents.run();
+            if (taken++ == REQUESTS_PER_DRAIN) {
+                wake();
+                return;
+            }
             request = requests.poll();
             if (request != null) {
                 request.run();

@@ -64,6 +64,23 @@ class ConfigFileTest {
     }
 
     @Test
+    void theOuterPortListensOnBindAddressUnlessItHasItsOwn() throws Exception {
+        String lines = THREE_NODES + "raft.outerPort=7000\nbindAddress=127.0.0.2\n";
+        assertThat(ConfigFile.read(file(lines), directory, new Properties())
+                        .outer()
+                        .bindAddress())
+                .isEqualTo("127.0.0.2");
+        assertThat(ConfigFile.read(file(lines + "raft.outerBindAddress=[::1]\n"), directory, new Properties())
+                        .outer()
+                        .bindAddress())
+                .isEqualTo("::1");
+
+        Path withPort = file(lines + "raft.outerBindAddress=127.0.0.3:7000\n");
+        assertThatThrownBy(() -> ConfigFile.read(withPort, directory, new Properties()))
+                .hasMessageContainingAll("raft.outerBindAddress", "an address without a port");
+    }
+
+    @Test
     void askingForTheEmbeddedControllerIsAnErrorAndDecliningItIsSilent() throws Exception {
         NodeConfig on =
                 ConfigFile.read(file(THREE_NODES + "enableControllerInNamesrv = TRUE \n"), directory, new Properties());
@@ -205,6 +222,7 @@ class ConfigFileTest {
                         node: raft.minFreeBytes=256m
                         node: raft.nodeId=1
                         node: raft.nodeIdFromHostName=false
+                        node: raft.outerBindAddress=
                         node: raft.outerConnectionsMax=10000
                         node: raft.outerPort=0
                         node: raft.peers=

@@ -13,6 +13,15 @@ class AdmissionControlTest {
             new AdmissionControl(new AdmissionLimits(2, 100, 1, 1, 1, 1), new NodeMetrics(registry));
 
     @Test
+    void theOuterPortsShareIsTakenFromTheMainPort() {
+        AdmissionLimits node = new AdmissionLimits(4_096, 640 << 20, 4_096, 32, 256, 4_096);
+
+        assertThat(node.outerShare()).isEqualTo(new AdmissionLimits(1, 1, 512, 4, 32, 512, 10 << 20));
+        assertThat(node.withoutOuterShare())
+                .isEqualTo(new AdmissionLimits(4_096, 640 << 20, 3_584, 28, 224, 3_584, 70 << 20));
+    }
+
+    @Test
     void aRequestClassAdmitsItsLimitAndShedsTheNextAtOnce() {
         Permit first = admission.registration(10, false).orElseThrow();
         assertThat(admission.registration(10, false)).isPresent();

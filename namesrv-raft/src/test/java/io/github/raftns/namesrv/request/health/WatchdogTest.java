@@ -16,6 +16,7 @@ import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
 import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.slf4j.LoggerFactory;
@@ -108,6 +109,20 @@ class WatchdogTest {
         loop.remove().run();
         time.advance(TICK);
         assertThat(watchdog.health().live()).isTrue();
+    }
+
+    @Test
+    void anEventLoopThatTakesNoTaskIsAliveWhileItFinishesOtherWork() {
+        AtomicLong turns = new AtomicLong();
+        watchdog.watch("event loop 1", HealthCheck.echo(loop::add, turns::get));
+        for (int i = 0; i < 20; i++) {
+            time.advance(TICK.multipliedBy(5));
+            turns.incrementAndGet();
+        }
+        assertThat(checks).hasSize(100).allMatch(Health::live);
+
+        time.advance(TIMEOUT.plus(TICK));
+        assertThat(watchdog.health().stuck()).containsExactly(new Health.Stuck("event loop 1", TIMEOUT.toMillis()));
     }
 
     @Test
