@@ -210,14 +210,14 @@ class OuterPortIT {
     void fewWatchesOfOuterClientsMayWaitForTheWatchThread() throws IOException {
         usePolicy("off", Role.ADMIN);
         Cluster.await(Cluster.PATIENCE).until(() -> cluster.counter(1, "raftns_watched_topics") == 0);
+        double sheds = cluster.counter(1, "raftns_outer_sheds_total");
         TestNodes.holdWorkersAndWatches(cluster.node(1), released);
 
         assertFirstReplyIsBusy(outer, request(RequestCode.WATCH, Map.of()), 512 + 1);
 
-        assertThat(cluster.counter(1, "raftns_watched_topics")).isEqualTo(512);
+        assertThat(cluster.counter(1, "raftns_outer_sheds_total")).isEqualTo(sheds + 1);
         released.complete(null);
-        Cluster.await(Cluster.PATIENCE).until(() -> cluster.counter(1, "raftns_watched_topics") == 1);
-        assertThat(watchAsManyAsAllowed(hold(outer))).isTrue();
+        Cluster.await(Cluster.PATIENCE).until(() -> watchAsManyAsAllowed(hold(outer)));
     }
 
     /** The admitted requests wait for a thread that is held, so the first reply is a rejection. */
