@@ -90,6 +90,7 @@
 
     <junit.version>5.13.4</junit.version>
     <jqwik.version>1.9.3</jqwik.version>
+    <jol.version>0.17</jol.version>
     <archunit.version>1.4.1</archunit.version>
     <snakeyaml.version>2.5</snakeyaml.version>
     <assertj.version>3.27.7</assertj.version>
@@ -355,6 +356,12 @@
         <groupId>net.jqwik</groupId>
         <artifactId>jqwik</artifactId>
         <version>${jqwik.version}</version>
+        <scope>test</scope>
+      </dependency>
+      <dependency>
+        <groupId>org.openjdk.jol</groupId>
+        <artifactId>jol-core</artifactId>
+        <version>${jol.version}</version>
         <scope>test</scope>
       </dependency>
       <dependency>

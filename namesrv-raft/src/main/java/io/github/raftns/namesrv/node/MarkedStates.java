@@ -6,6 +6,7 @@ import io.github.raftns.namesrv.state.command.AppliedPoint;
 import io.github.raftns.namesrv.state.command.StateDigest;
 import io.github.raftns.namesrv.state.machine.StateRows;
 import io.github.raftns.namesrv.state.view.RouteView;
+import io.github.raftns.namesrv.state.view.RowSource;
 import io.github.raftns.rpc.model.LogIndex;
 import io.github.raftns.rpc.time.Timers;
 import io.github.raftns.store.HandleCount;
@@ -42,11 +43,12 @@ final class MarkedStates implements StateAudit, AutoCloseable {
     }
 
     /** The view holds the whole route table, so nothing may reference this after it has been dropped. */
-    private record Marked(AppliedPoint point, StoreSnapshot rows, RouteView view, HandleCount handles) {}
+    private record Marked(AppliedPoint point, StoreSnapshot rows, RowSource view, HandleCount handles) {}
 
     /** Takes the handle over. */
     void keep(AppliedPoint point, StoreSnapshot rows, RouteView view) {
-        Marked marked = new Marked(point, rows, view, new HandleCount("the state at " + point.index(), rows::close));
+        Marked marked =
+                new Marked(point, rows, view.rows(), new HandleCount("the state at " + point.index(), rows::close));
         List<Marked> dropped = new ArrayList<>();
         synchronized (this) {
             Marked before = kept.put(point.index().value(), marked);
@@ -156,7 +158,7 @@ final class MarkedStates implements StateAudit, AutoCloseable {
 
     /** Visits the key text and digest of each row that replies are made from. Events are read from the store. */
     private static void forEachViewRow(Marked marked, BiConsumer<Supplier<String>, StateDigest> visitor) {
-        marked.view().forEachRow(put -> visitor.accept(() -> StateRows.keyText(put), StateRows.digestOf(put)));
+        marked.view().forEach(put -> visitor.accept(() -> StateRows.keyText(put), StateRows.digestOf(put)));
         StateRows.forEachHistoryDigest(
                 marked.rows(), (key, digest) -> visitor.accept(() -> StateRows.keyText(key), digest));
     }

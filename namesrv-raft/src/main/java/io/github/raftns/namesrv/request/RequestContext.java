@@ -9,6 +9,7 @@ import io.github.raftns.rpc.message.RequestHeader;
 import io.github.raftns.rpc.message.Response;
 import io.github.raftns.rpc.message.ResponseCode;
 import io.github.raftns.rpc.model.Epoch;
+import io.github.raftns.rpc.model.HeapBytes;
 import io.github.raftns.rpc.model.WriteNumber;
 import io.github.raftns.rpc.server.Call;
 import io.github.raftns.rpc.server.Peer;
@@ -121,7 +122,7 @@ public final class RequestContext {
 
     /** Returns how much memory the request retains while it waits. */
     public int retainedBytes() {
-        return call.request().retainedBytes();
+        return HeapBytes.REQUEST + header().retainedBytes() + call.request().retainedBytes();
     }
 
     public Peer peer() {

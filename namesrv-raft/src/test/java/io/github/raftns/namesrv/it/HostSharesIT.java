@@ -102,12 +102,13 @@ class HostSharesIT {
                         IntStream.range(0, 1_000).mapToObj(i -> "topic-" + i).toList())
                 .build()
                 .toByteArray();
-        for (int i = 0; i < 4; i++) {
-            assertThat(ask(connect(greedy), RequestCode.WATCH, watch).code()).isZero();
+        IncomingResponse reply = ask(connect(greedy), RequestCode.WATCH, watch);
+        while (reply.isSuccess()) {
+            reply = ask(connect(greedy), RequestCode.WATCH, watch);
         }
 
-        assertThat(ask(connect(greedy), RequestCode.WATCH, watch).remark())
-                .contains("127.0.0.5 watches its share of 5000 topics");
+        assertThat(connections).as("by the size of the heap").hasSizeBetween(3, 5);
+        assertThat(reply.remark()).matches("127.0.0.5 uses its share of \\d+ bytes for watches; .*");
         assertThat(ask(connect(OTHER), RequestCode.WATCH, watch).code()).isZero();
 
         ask(

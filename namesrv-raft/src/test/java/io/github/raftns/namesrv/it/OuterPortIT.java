@@ -169,11 +169,12 @@ class OuterPortIT {
         assertThat(watchAsManyAsAllowed(hold(cluster.member(1).remoting()))).isTrue();
     }
 
-    private static boolean watchAsManyAsAllowed(RawConnection connection) throws IOException {
-        WatchRequest.Builder watch = WatchRequest.newBuilder();
-        IntStream.range(0, WatchLimits.DEFAULT.topicsOfWatch()).forEach(topic -> watch.addTopics("t" + topic));
+    private boolean watchAsManyAsAllowed(RawConnection connection) throws IOException {
         boolean accepted = true;
         for (int number = 1; number <= WatchLimits.DEFAULT.watchesOfConnection(); number++) {
+            WatchRequest.Builder watch = WatchRequest.newBuilder();
+            String prefix = "t".repeat(100) + held.size() + "-" + number + "-";
+            IntStream.range(0, WatchLimits.DEFAULT.topicsOfWatch()).forEach(topic -> watch.addTopics(prefix + topic));
             EncodedBody body = EncodedBody.owning(watch.setWatch(number).build().toByteArray());
             accepted &= connection
                     .add(OutgoingRequest.of(RequestCode.WATCH, new TreeMap<>(), body))

@@ -62,7 +62,7 @@ final class TableCollector {
             skip(name, refused.getMessage());
             return;
         }
-        reserve(HeapBytes.ofTopic(name.length()));
+        reserve(HeapBytes.ofTopic(name.getBytes(StandardCharsets.UTF_8).length));
         TopicConfig config = new TopicConfig(
                 topic,
                 numbers.readQueues(),

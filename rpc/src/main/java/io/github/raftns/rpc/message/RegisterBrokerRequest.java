@@ -2,6 +2,7 @@ package io.github.raftns.rpc.message;
 
 import io.github.raftns.rpc.model.ActingMaster;
 import io.github.raftns.rpc.model.BrokerIdentity;
+import io.github.raftns.rpc.model.HeapBytes;
 import java.nio.ByteBuffer;
 
 /**
@@ -26,6 +27,12 @@ public record RegisterBrokerRequest(
         int bodyCrc32,
         ByteBuffer body)
         implements Request {
+    /** Leaves out the body, which is borrowed. */
+    @Override
+    public int retainedBytes() {
+        return HeapBytes.ofText(haServerAddress) + HeapBytes.ofText(zone);
+    }
+
     @Override
     public <R> R accept(RequestVisitor<R> visitor) {
         return visitor.on(this);

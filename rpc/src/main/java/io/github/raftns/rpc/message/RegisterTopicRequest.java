@@ -1,5 +1,6 @@
 package io.github.raftns.rpc.message;
 
+import io.github.raftns.rpc.model.HeapBytes;
 import io.github.raftns.rpc.model.TopicName;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -26,6 +27,8 @@ public record RegisterTopicRequest(TopicName topic, List<RouteQueues> queues) im
 
     @Override
     public int retainedBytes() {
-        return queues.size() * ENTRY_BYTES;
+        return queues.stream()
+                .mapToInt(entry -> ENTRY_BYTES + HeapBytes.ofText(entry.broker().value()))
+                .sum();
     }
 }

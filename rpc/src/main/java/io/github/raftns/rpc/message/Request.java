@@ -42,7 +42,7 @@ public sealed interface Request
     /** Hands the request to the handler's method for its kind. */
     <R> R accept(RequestVisitor<R> visitor);
 
-    /** About how many bytes it holds on the heap besides a few names: what it costs to let it wait. */
+    /** About how many bytes it holds on the heap besides three names: what it costs to let it wait. */
     default int retainedBytes() {
         return 0;
     }

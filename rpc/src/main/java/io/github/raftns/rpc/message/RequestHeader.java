@@ -1,5 +1,6 @@
 package io.github.raftns.rpc.message;
 
+import io.github.raftns.rpc.model.HeapBytes;
 import java.util.Objects;
 
 /**
@@ -26,5 +27,19 @@ public record RequestHeader(
     /** Whether it carries our ext-field ({@link ExtensionFields#REQUEST}): its reply may hold our codes and fields. */
     public boolean extended() {
         return extensions != null;
+    }
+
+    /** Returns about how many bytes the texts of its native fields hold on the heap. */
+    public int retainedBytes() {
+        if (extensions == null) {
+            return 0;
+        }
+        BrokerUse brokers = extensions.brokers();
+        return HeapBytes.ofText(extensions.tag())
+                + HeapBytes.ofText(extensions.cluster())
+                + HeapBytes.ofText(extensions.agent())
+                + HeapBytes.ofText(extensions.proxy())
+                + HeapBytes.ofText(extensions.parts())
+                + (brokers == null ? 0 : HeapBytes.ofText(brokers.used()) + HeapBytes.ofText(brokers.avoided()));
     }
 }

@@ -25,6 +25,7 @@ import io.github.raftns.namesrv.state.view.RouteViewHolder;
 import io.github.raftns.rpc.model.BrokerIdentity;
 import io.github.raftns.rpc.model.BrokerName;
 import io.github.raftns.rpc.model.Epoch;
+import io.github.raftns.rpc.model.HeapBytes;
 import io.github.raftns.rpc.model.LogIndex;
 import io.github.raftns.rpc.model.Printable;
 import io.github.raftns.rpc.model.Registration;
@@ -55,9 +56,6 @@ public final class ProposalManager implements LeaderApi {
 
     /** How long to wait for a quorum's confirmation, or for an entry that another node has applied already. */
     static final Duration BARRIER_TIMEOUT = Duration.ofSeconds(1);
-
-    /** The memory of a queued registration besides its topics. */
-    private static final int OVERHEAD_BYTES = 4_096;
 
     /**
      * The dependencies of the manager.
@@ -167,7 +165,10 @@ public final class ProposalManager implements LeaderApi {
                 .orElseGet(this::appliedIndex);
         RegistrationFacts.Request entered = new RegistrationFacts.Request(
                 registration, base, updated, arrival, enteredAt, ports.clock().nanoTime());
-        long bytes = OVERHEAD_BYTES + registration.table().topics().bytes();
+        long bytes = HeapBytes.REQUEST
+                + HeapBytes.ofText(registration.haServerAddress())
+                + HeapBytes.ofText(registration.zone())
+                + HeapBytes.ofTable(registration.table());
         if (registrationBytes > 0 && registrationBytes + bytes > registrationBytesMax) {
             shed.add();
             return CompletableFuture.completedStage(new Outcome.Overloaded("registrations"));

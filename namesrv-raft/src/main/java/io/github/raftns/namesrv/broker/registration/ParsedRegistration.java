@@ -11,6 +11,7 @@ import io.github.raftns.rpc.codec.RegistrationBody;
 import io.github.raftns.rpc.codec.RegistrationBodyDecoder;
 import io.github.raftns.rpc.codec.SkippedTopic;
 import io.github.raftns.rpc.message.RegisterBrokerRequest;
+import io.github.raftns.rpc.model.HeapBytes;
 import io.github.raftns.rpc.model.LogIndex;
 import io.github.raftns.rpc.model.Registration;
 import io.github.raftns.rpc.model.TopicSet;
@@ -35,7 +36,7 @@ record ParsedRegistration(PendingRegistration pending, Registration registration
                 pending.permit()::grow);
         Registration registration =
                 registrationOf(request, body, pending.context().refreshView());
-        pending.permit().shrinkTo(registration.table().topics().bytes());
+        pending.permit().shrinkTo(pending.context().retainedBytes() + HeapBytes.ofTable(registration.table()));
         return new ParsedRegistration(pending, registration, body.skipped());
     }
 

@@ -125,7 +125,8 @@ public final class ProvisionalRequests {
     private void queue(RequestContext context, RegisterBrokerRequest request) {
         int bytes = request.body().remaining();
         Optional<GrowingPermit> permit = admission.registration(
-                bytes, routes.view().replica(request.broker().key()) != null);
+                context.retainedBytes() + bytes,
+                routes.view().replica(request.broker().key()) != null);
         if (permit.isEmpty()) {
             context.reply(OutcomeReply.overloaded());
             return;

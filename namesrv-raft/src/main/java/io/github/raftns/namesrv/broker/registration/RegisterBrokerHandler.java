@@ -122,8 +122,9 @@ public final class RegisterBrokerHandler {
             return;
         }
         int bytes = request.body().remaining();
-        Optional<GrowingPermit> permit =
-                queues.isFull(sender) ? Optional.empty() : admission.registration(bytes, replica != null);
+        Optional<GrowingPermit> permit = queues.isFull(sender)
+                ? Optional.empty()
+                : admission.registration(context.retainedBytes() + bytes, replica != null);
         if (permit.isEmpty() && mayAnswerNow && reconciler.isStored(context.view(), broker.name(), fingerprint)) {
             replies.recognised(context, request); // later tables find what it omits
 

@@ -69,7 +69,8 @@ public final class UnregisterBrokerHandler {
             context.reply(OutcomeReply.overloaded());
             return;
         }
-        Optional<Permit> oneway = context.header().oneway() ? admission.control(0) : Optional.empty();
+        Optional<Permit> oneway =
+                context.header().oneway() ? admission.control(context.retainedBytes()) : Optional.empty();
         if (context.header().oneway() && oneway.isEmpty()) {
             return; // connections limit only requests that expect a reply, so oneway ones need a permit
         }
@@ -132,7 +133,9 @@ public final class UnregisterBrokerHandler {
      */
     private CompletionStage<Response> afterCatchingUp(
             RequestContext context, BrokerIdentity broker, CompletionStage<Boolean> wasConnected) {
-        Optional<Permit> permit = isWithinTimeout(context.receivedNanos()) ? admission.control(0) : Optional.empty();
+        Optional<Permit> permit = isWithinTimeout(context.receivedNanos())
+                ? admission.control(context.retainedBytes())
+                : Optional.empty();
         if (permit.isEmpty()) {
             return CompletableFuture.completedStage(OutcomeReply.overloaded());
         }
@@ -195,7 +198,7 @@ public final class UnregisterBrokerHandler {
         if (context.shouldTryAnotherNode()) {
             return CompletableFuture.completedStage(context.failure(new Outcome.NotLeader("")));
         }
-        Optional<Permit> permit = admission.control(0);
+        Optional<Permit> permit = admission.control(context.retainedBytes());
         if (permit.isEmpty()) {
             return CompletableFuture.completedStage(OutcomeReply.overloaded());
         }

@@ -53,7 +53,7 @@ final class LookupRouteHandler {
         if (tryAnswer(context, request) || context.header().oneway()) {
             return;
         }
-        Optional<Permit> permit = admission.waitingRead(0);
+        Optional<Permit> permit = admission.waitingRead(context.retainedBytes());
         if (permit.isEmpty()) {
             metrics.lookup(LookupResult.CLOSED);
             context.closeInstead();

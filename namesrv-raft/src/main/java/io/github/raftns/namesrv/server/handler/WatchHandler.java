@@ -45,6 +45,7 @@ final class WatchHandler {
                 asked.getWatch(),
                 topics.isEmpty() ? null : topics,
                 asked.getAfterIndex(),
+                context.header().retainedBytes() + request.retainedBytes(),
                 context::reply);
     }
 

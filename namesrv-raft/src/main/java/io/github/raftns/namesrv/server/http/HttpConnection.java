@@ -140,7 +140,10 @@ final class HttpConnection extends ChannelInboundHandlerAdapter {
             return Response.error(414, "the request line may have at most " + HttpLimits.REQUEST_LINE_BYTES + " bytes");
         }
         if (cause instanceof TooLongHttpHeaderException) {
-            return Response.error(431, "the headers may have at most " + HttpLimits.HEADER_BYTES + " bytes");
+            return Response.error(
+                    431,
+                    "the headers may have at most " + HttpLimits.HEADER_BYTES + " bytes and " + HttpLimits.FIELDS
+                            + " fields");
         }
         return Response.error(400, "this is not a valid HTTP/1.1 request. Brokers and clients use the remoting port");
     }

@@ -12,8 +12,11 @@ import io.netty.channel.nio.NioEventLoopGroup;
 import io.netty.channel.socket.SocketChannel;
 import io.netty.channel.socket.nio.NioServerSocketChannel;
 import io.netty.handler.codec.http.HttpDecoderConfig;
+import io.netty.handler.codec.http.HttpMessage;
 import io.netty.handler.codec.http.HttpRequestDecoder;
 import io.netty.handler.codec.http.HttpResponseEncoder;
+import io.netty.handler.codec.http.TooLongHttpHeaderException;
+import io.netty.util.AsciiString;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.util.List;
@@ -68,9 +71,7 @@ public final class HttpEndpoint implements AutoCloseable {
                         channel.pipeline()
                                 .addLast(
                                         security.detector(),
-                                        new HttpRequestDecoder(new HttpDecoderConfig()
-                                                .setMaxInitialLineLength(HttpLimits.REQUEST_LINE_BYTES)
-                                                .setMaxHeaderSize(HttpLimits.HEADER_BYTES)),
+                                        new LimitedDecoder(),
                                         new HttpResponseEncoder(),
                                         new HttpConnection(channel, router, connections, limits.clientTimeout()));
                     }
@@ -83,5 +84,30 @@ public final class HttpEndpoint implements AutoCloseable {
         loop.shutdownGracefully(0, CLOSE_SECONDS_MAX, TimeUnit.SECONDS)
                 .awaitUninterruptibly(CLOSE_SECONDS_MAX, TimeUnit.SECONDS);
         router.close();
+    }
+
+    /** Limits the number of a request's fields, where Netty limits only their bytes. */
+    private static final class LimitedDecoder extends HttpRequestDecoder {
+        private int fields;
+
+        LimitedDecoder() {
+            super(new HttpDecoderConfig()
+                    .setMaxInitialLineLength(HttpLimits.REQUEST_LINE_BYTES)
+                    .setMaxHeaderSize(HttpLimits.HEADER_BYTES));
+        }
+
+        @Override
+        protected HttpMessage createMessage(String[] initialLine) throws Exception {
+            fields = 0;
+            return super.createMessage(initialLine);
+        }
+
+        @Override
+        protected AsciiString splitHeaderName(byte[] line, int start, int length) {
+            if (++fields > HttpLimits.FIELDS) {
+                throw new TooLongHttpHeaderException("a request has more than " + HttpLimits.FIELDS + " fields");
+            }
+            return super.splitHeaderName(line, start, length);
+        }
     }
 }

@@ -20,6 +20,9 @@ public record HttpLimits(int connections, int inFlight, long unsentBytes, Durati
     /** Browsers also send the cookies of other programs on the same host. */
     static final int HEADER_BYTES = 32 << 10;
 
+    /** Of the headers and trailers of a request. Even the shortest field takes over a hundred bytes of heap. */
+    static final int FIELDS = 128;
+
     static final int BODY_BYTES = 64 << 10;
 
     /** Returns these limits for another number of connections, of which at most half have a request in flight. */

@@ -17,9 +17,13 @@ import java.util.TreeMap;
  * {@link WatchManager}.
  */
 final class NotificationRound {
+    /** The messages of a round are in memory together, so it ends when they have this many bytes. */
+    private static final long BYTES_MAX = 4 << 20;
+
     private final RouteView view;
     private final Map<TopicName, TopicChange> changes = new HashMap<>();
     private final Map<MessageKey, OutgoingRequest> requests = new HashMap<>();
+    private long bytes;
 
     private record MessageKey(long watch, Watch.Message message) {}
 
@@ -28,7 +32,13 @@ final class NotificationRound {
     }
 
     OutgoingRequest request(long watch, Watch.Message message) {
-        return requests.computeIfAbsent(new MessageKey(watch, message), this::encode);
+        OutgoingRequest request = requests.computeIfAbsent(new MessageKey(watch, message), this::encode);
+        bytes += request.body().length();
+        return request;
+    }
+
+    boolean isFull() {
+        return bytes >= BYTES_MAX;
     }
 
     private OutgoingRequest encode(MessageKey key) {

@@ -92,7 +92,7 @@ final class Watch {
         return topics;
     }
 
-    /** What it takes from the node's bound of names. */
+    /** Returns the number of topics that it names, plus one. */
     int weight() {
         return 1 + (topics == null ? 0 : topics.size());
     }

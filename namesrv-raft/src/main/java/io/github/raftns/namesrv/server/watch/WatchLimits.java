@@ -7,8 +7,7 @@ import java.time.Duration;
  *
  * @param watchesOfConnection watches on one connection; one more is refused
  * @param topicsOfWatch topics that one watch may name; a client that needs more should watch all topics
- * @param topicsMax topics named by all watches of the node, each watch counted as one more; beyond it the reply is
- *     {@code SYSTEM_BUSY}
+ * @param bytesMax the heap that all watches of the node may take; beyond it the reply is {@code SYSTEM_BUSY}
  * @param topicsOfMessage topics in one message
  * @param goneMax topics without a route that are remembered, so that a watch can resume where it was
  * @param unseenMax changes that may wait for the watch thread, a chunk counted once for each of its topics; with more,
@@ -24,7 +23,7 @@ import java.time.Duration;
 public record WatchLimits(
         int watchesOfConnection,
         int topicsOfWatch,
-        int topicsMax,
+        long bytesMax,
         int topicsOfMessage,
         int goneMax,
         int unseenMax,
@@ -33,16 +32,15 @@ public record WatchLimits(
         Duration answerMax,
         Duration unwatchedMax,
         Duration aheadMax) {
-    /** About 150 bytes each. */
-    private static final int TOPICS_MAX = 500_000;
+    /** Enough for the largest watch that a request can name. */
+    static final long BYTES_MIN = 768 << 10;
 
     private static final int HEAP_SHARE = 16;
-    private static final int TOPIC_BYTES = 150;
 
     public static final WatchLimits DEFAULT = new WatchLimits(
             4,
             1_024,
-            TOPICS_MAX,
+            64L << 20,
             150,
             65_536,
             500_000,
@@ -55,7 +53,7 @@ public record WatchLimits(
     public WatchLimits {
         if (watchesOfConnection < 1
                 || topicsOfWatch < 1
-                || topicsMax < 1
+                || bytesMax < 1
                 || topicsOfMessage < 1
                 || goneMax < 1
                 || unseenMax < 1
@@ -64,13 +62,12 @@ public record WatchLimits(
         }
     }
 
-    /** @param heapBytes what the heap may grow to; a sixteenth of it is for the names that are watched */
+    /** @param heapBytes what the heap may grow to; a sixteenth of it is for watches */
     public static WatchLimits forHeap(long heapBytes) {
-        long share = heapBytes / HEAP_SHARE / TOPIC_BYTES;
-        return DEFAULT.withTopicsMax((int) Math.max(DEFAULT.topicsOfWatch, Math.min(TOPICS_MAX, share)));
+        return DEFAULT.withBytesMax(Math.max(BYTES_MIN, heapBytes / HEAP_SHARE));
     }
 
-    public WatchLimits withTopicsMax(int max) {
+    WatchLimits withBytesMax(long max) {
         return new WatchLimits(
                 watchesOfConnection,
                 topicsOfWatch,

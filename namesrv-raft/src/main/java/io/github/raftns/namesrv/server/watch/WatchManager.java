@@ -52,14 +52,15 @@ public final class WatchManager {
 
     private final Ports ports;
     private final WatchLimits limits;
-    private final HostShares shares;
+    private final HostShares shares; // a host pays for its names even if others watch them too
     private final TaskQueue tasks;
     private final AppliedChanges applied;
     private final TopicChangeLog log;
     private final WatchRegistry registry = new WatchRegistry();
     private final Set<Watch> due = new LinkedHashSet<>();
     private final Set<Watch> behind = new LinkedHashSet<>();
-    private final AtomicLong weight = new AtomicLong(); // of all watches, those asked for included
+    private final AtomicLong bytes = new AtomicLong(); // of all watches, those asked for included
+    private final AtomicLong weight = new AtomicLong(); // read by a gauge
     private RouteView view;
     private long nextRoundNanos;
     private long watchedNanos; // when there was a watch
@@ -75,7 +76,7 @@ public final class WatchManager {
     /** @param view the current view; later changes arrive through {@link #applied} */
     public WatchManager(RouteView view, Ports ports, WatchLimits limits, int hostSharePercent) {
         this.ports = ports;
-        this.shares = HostShares.percentOf(limits.topicsMax(), hostSharePercent, limits.topicsOfWatch() + 1L);
+        this.shares = HostShares.percentOf(limits.bytesMax(), hostSharePercent, WatchLimits.BYTES_MIN);
         this.limits = limits;
         this.view = view;
         this.tasks = new TaskQueue(ports.thread(), this::notifyDueWatches);
@@ -122,20 +123,27 @@ public final class WatchManager {
      *
      * @param topics null for all
      * @param afterIndex the watcher knows every change up to it; 0 = it knows nothing
+     * @param requestBytes the memory that the request holds until its reply
      * @param reply called once, before the watcher is sent any notification
      */
-    public void watch(Peer peer, long number, Set<TopicName> topics, long afterIndex, Consumer<Response> reply) {
-        int asked = 1 + (topics == null ? 0 : topics.size());
-        if (asked > limits.topicsOfWatch() + 1) {
+    public void watch(
+            Peer peer,
+            long number,
+            Set<TopicName> topics,
+            long afterIndex,
+            int requestBytes,
+            Consumer<Response> reply) {
+        long asked = requestBytes + WatchRegistry.bytesAlone(topics);
+        if (topics != null && topics.size() > limits.topicsOfWatch()) {
             reply.accept(Response.error(
                     ResponseCode.SYSTEM_ERROR,
                     "a watch may name " + limits.topicsOfWatch() + " topics at most; watch all topics instead"));
         } else if (!shares.tryTake(peer.host(), asked)) {
             reply.accept(Response.error(
                     ResponseCode.SYSTEM_BUSY,
-                    peer.host() + " watches its share of " + shares.share()
-                            + " topics; watch all topics instead of many, or raise raft.hostSharePercent"));
-        } else if (weight.addAndGet(asked) > limits.topicsMax()) {
+                    peer.host() + " uses its share of " + shares.share()
+                            + " bytes for watches; watch all topics instead of many, or raise raft.hostSharePercent"));
+        } else if (bytes.addAndGet(asked) > limits.bytesMax()) {
             release(peer, asked);
             reply.accept(FrameworkReplies.busy());
         } else {
@@ -154,9 +162,9 @@ public final class WatchManager {
         });
     }
 
-    /** Returns whether half of the limit on watched topics is used. The other half is kept for the main port. */
+    /** Returns whether half of the memory for watches is used. The other half is kept for the main port. */
     public boolean isHalfFull() {
-        return weight.get() >= limits.topicsMax() / 2;
+        return bytes.get() >= limits.bytesMax() / 2;
     }
 
     /** Names that are watched, each watch counted as one more. */
@@ -204,7 +212,7 @@ public final class WatchManager {
         queue(watch);
     }
 
-    private Response begin(Peer peer, long number, Set<TopicName> topics, long afterIndex, int asked) {
+    private Response begin(Peer peer, long number, Set<TopicName> topics, long afterIndex, long asked) {
         Watch replaced = registry.find(peer.connectionId(), number);
         if (replaced != null) {
             end(replaced);
@@ -216,7 +224,9 @@ public final class WatchManager {
         }
         List<TopicName> named = topics == null ? null : registry.known(topics);
         Watch watch = new Watch(peer, number, named, ports.clock().nanoTime());
-        registry.add(watch);
+        bytes.addAndGet(registry.add(watch) - asked);
+        shares.release(peer.host(), asked - WatchRegistry.bytesAlone(named));
+        weight.addAndGet(watch.weight());
         if (log.isSuspended()) {
             log.restart(view.at().index().value(), view.routedTopics());
             polling = ports.thread().every(POLL_INTERVAL, this::poll);
@@ -244,14 +254,15 @@ public final class WatchManager {
     }
 
     private void end(Watch watch) {
-        registry.remove(watch);
+        bytes.addAndGet(-registry.remove(watch));
+        shares.release(watch.peer().host(), WatchRegistry.bytesAlone(watch.topics()));
+        weight.addAndGet(-watch.weight());
         due.remove(watch);
         behind.remove(watch);
-        release(watch.peer(), watch.weight());
     }
 
-    private void release(Peer peer, int released) {
-        weight.addAndGet(-released);
+    private void release(Peer peer, long released) {
+        bytes.addAndGet(-released);
         shares.release(peer.host(), released);
     }
 
@@ -268,25 +279,33 @@ public final class WatchManager {
         }
         long pause = nextRoundNanos - ports.clock().nanoTime();
         if (pause > 0) {
-            if (!roundIsScheduled) {
-                roundIsScheduled = true;
-                ports.thread().after(Duration.ofNanos(pause), () -> {
-                    roundIsScheduled = false;
-                    tasks.drain();
-                });
-            }
+            scheduleRound(pause);
             return;
         }
         NotificationRound round = new NotificationRound(view);
         long units = sendAll(due, due.size(), round) + sendAll(behind, BEHIND_OF_ROUND, round);
-        nextRoundNanos = ports.clock().nanoTime() + units * NANOS_OF_SECOND / limits.messagesOfSecond();
+        long nextPause = units * NANOS_OF_SECOND / limits.messagesOfSecond();
+        nextRoundNanos = ports.clock().nanoTime() + nextPause;
+        if (round.isFull()) {
+            scheduleRound(nextPause);
+        }
+    }
+
+    private void scheduleRound(long pauseNanos) {
+        if (!roundIsScheduled) {
+            roundIsScheduled = true;
+            ports.thread().after(Duration.ofNanos(pauseNanos), () -> {
+                roundIsScheduled = false;
+                tasks.drain();
+            });
+        }
     }
 
     /** @return how many units of the rate limit were used */
     private long sendAll(Set<Watch> waiting, int max, NotificationRound round) {
         long units = 0;
         Iterator<Watch> next = waiting.iterator();
-        for (int told = 0; told < max && next.hasNext(); told++) {
+        for (int told = 0; told < max && next.hasNext() && !round.isFull(); told++) {
             Watch watch = next.next();
             next.remove();
             units += watch.isWaiting() ? 0 : send(watch, round);

@@ -87,15 +87,14 @@ public final class Configuration {
         return addresses == AddressView.OUTER ? outerAddresses : OuterAddresses.NONE;
     }
 
-    RouteOptions routeOptions(TopicName topic, AddressView addresses) {
+    RouteOptions routeOptions(TopicName topic) {
         SortedMap<String, KvValue> items = items(KvNamespace.ORDER_TOPIC_CONFIG);
         KvValue order = items == null ? null : items.get(topic.value());
         return new RouteOptions(
                 settings.isOn(ClusterSetting.ORDER_MESSAGE_ENABLE) ? order : null,
                 order != null,
                 settings.isOn(ClusterSetting.SUPPORT_ACTING_MASTER) && !isMemberGroupTopic(topic),
-                settings.isOn(ClusterSetting.STOCK_QUEUE_ORDER),
-                addresses(addresses));
+                settings.isOn(ClusterSetting.STOCK_QUEUE_ORDER));
     }
 
     /** Returns whether brokers look this topic up to find their own group. They must see its real ids, as in stock. */

@@ -82,7 +82,7 @@ final class RouteAssembly {
             queues.sort(Comparator.comparing(entry -> entry.broker().value(), names));
         }
         String order = options.order() == null ? null : options.order().text();
-        return options.addresses().applyTo(new TopicRoute(groups, queues, filterServers, mappings, order));
+        return new TopicRoute(groups, queues, filterServers, mappings, order);
     }
 
     /** The report of one broker name is enough to mark a topic. */

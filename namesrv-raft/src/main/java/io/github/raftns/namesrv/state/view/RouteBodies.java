@@ -2,9 +2,12 @@ package io.github.raftns.namesrv.state.view;
 
 import io.github.raftns.rpc.codec.BodyDialect;
 import io.github.raftns.rpc.codec.RouteBody;
+import io.github.raftns.rpc.message.OuterAddresses;
 import io.github.raftns.rpc.message.TopicRoute;
 import io.github.raftns.rpc.model.EncodedBody;
+import io.github.raftns.rpc.model.HeapBytes;
 import io.github.raftns.rpc.model.OrderMark;
+import io.github.raftns.rpc.model.ReportedTopic;
 import io.github.raftns.rpc.model.TopicName;
 import java.util.Collections;
 import java.util.List;
@@ -17,13 +20,26 @@ import java.util.TreeMap;
  * Any thread: two that ask at once may both encode, to equal bytes.
  *
  * <p>Bounded: two bodies, and two for each zone that occurs among the topic's own groups, and two for all other zones
- * together.
+ * together. It keeps no {@link OuterAddresses}, or each stale route could hold another version of all mappings. Callers
+ * pass those of a view for which the bodies are valid.
  */
 final class RouteBodies {
     /**
      * Stands for every zone that is no group's; zones of groups are kept with a prefix, so none can be mistaken for it.
      */
     private static final String FOREIGN_ZONE = "";
+
+    /** This object with its options, lists and tag, and its place in the cache. */
+    private static final long ROUTE_BYTES = 352;
+
+    /** A {@link TopicReport}, and its places here. */
+    private static final long REPORT_BYTES = 36;
+
+    /** A {@link ReportedTopic} without its name and mapping. */
+    private static final long TOPIC_BYTES = 72;
+
+    private static final long BODY_BYTES = 64;
+    private static final long ZONE_BYTES = 88;
 
     private final List<TopicReport> reports;
     private final BrokerGroupSummary[] summaries;
@@ -42,15 +58,60 @@ final class RouteBodies {
     /** Copied at each write: zones are few and asked for again and again. */
     private volatile Map<String, EncodedBody> zoned = Collections.emptyMap();
 
+    private volatile long bytes; // grows under this object's lock
+    private volatile long countedBytes; // written under the lock of the cache
+
     RouteBodies(TopicName topic, List<TopicReport> reports, RouteView view, AddressView addresses) {
         this.addresses = addresses;
         this.reports = reports;
         this.summaries = reports.stream()
                 .map(report -> view.listed(report.broker(), topic))
                 .toArray(BrokerGroupSummary[]::new);
-        this.options = view.configuration().routeOptions(topic, addresses);
+        this.options = view.configuration().routeOptions(topic);
         this.orderMark = RouteAssembly.orderMark(reports, options);
         this.basis = view.routeBasis();
+        this.bytes = ROUTE_BYTES
+                + HeapBytes.ofText(topic.value())
+                + (options.order() == null
+                        ? 0
+                        : HeapBytes.ofText(options.order().text()))
+                + bytesOf(reports);
+    }
+
+    @SuppressWarnings("ReferenceEquality") // an instance that neighbours share is in memory once
+    private static long bytesOf(List<TopicReport> reports) {
+        long sum = REPORT_BYTES * reports.size();
+        ReportedTopic previous = null;
+        for (TopicReport report : reports) {
+            if (report.topic() != previous) {
+                previous = report.topic();
+                sum += TOPIC_BYTES
+                        + HeapBytes.ofText(previous.name().value())
+                        + HeapBytes.ofMapping(previous.mapping());
+            }
+        }
+        return sum;
+    }
+
+    /** Returns the heap that this route took at the last {@link #count}. */
+    long countedBytes() {
+        return countedBytes;
+    }
+
+    /** Returns whether a body was encoded since the last {@link #count}. */
+    boolean hasGrown() {
+        return bytes != countedBytes;
+    }
+
+    /** Returns the heap that this route takes now. */
+    long count() {
+        long now = bytes;
+        countedBytes = now;
+        return now;
+    }
+
+    private synchronized void grow(long more) {
+        bytes += more;
     }
 
     Optional<OrderMark> orderMark() {
@@ -67,7 +128,7 @@ final class RouteBodies {
 
     /**
      * Whether the view has the same summary instances and options that these bodies show. Usually one comparison; after
-     * a change, one a row.
+     * a change, one a row. An outer route is valid for one basis only, since its mappings are not kept.
      */
     @SuppressWarnings(
             "ReferenceEquality") // an unchanged summary is the same instance; comparing contents would cost as much as
@@ -76,12 +137,15 @@ final class RouteBodies {
         if (basis == view.routeBasis()) {
             return true;
         }
+        if (addresses == AddressView.OUTER) {
+            return false;
+        }
         for (int i = 0; i < summaries.length; i++) {
             if (summaries[i] != view.listed(reports.get(i).broker(), topic)) {
                 return false;
             }
         }
-        if (!options.equals(view.configuration().routeOptions(topic, addresses))) {
+        if (!options.equals(view.configuration().routeOptions(topic))) {
             return false;
         }
         basis = view.routeBasis();
@@ -94,24 +158,24 @@ final class RouteBodies {
     }
 
     /** Empty when none of the topic's broker names has a replica. */
-    Optional<EncodedBody> body(BodyDialect dialect) {
+    Optional<EncodedBody> body(BodyDialect dialect, OuterAddresses mappings) {
         Optional<EncodedBody> known =
                 switch (dialect) {
                     case LEGACY -> legacy;
                     case STANDARD -> standard;
                 };
-        return known == null ? encode(dialect) : known;
+        return known == null ? encode(dialect, mappings) : known;
     }
 
     /**
      * Names the standard body; empty when there is none. A body that nobody asked for is not kept: watchers receive the
      * tags of all topics, and ask for the routes of some.
      */
-    String tag() {
+    String tag(OuterAddresses mappings) {
         String known = tag;
         if (known == null) {
             Optional<EncodedBody> body = standard;
-            known = (body == null ? encoded(BodyDialect.STANDARD) : body)
+            known = (body == null ? encoded(BodyDialect.STANDARD, mappings) : body)
                     .map(RouteTag::of)
                     .orElse("");
             tag = known;
@@ -120,7 +184,7 @@ final class RouteBodies {
     }
 
     /** The same without the groups of other zones; may hold no group at all, as in stock. */
-    Optional<EncodedBody> body(BodyDialect dialect, String zone) {
+    Optional<EncodedBody> body(BodyDialect dialect, String zone, OuterAddresses mappings) {
         String seen = FOREIGN_ZONE;
         boolean anyLeftOut = false;
         for (BrokerGroupSummary summary : summaries) {
@@ -134,12 +198,13 @@ final class RouteBodies {
             }
         }
         if (!anyLeftOut) {
-            return body(dialect);
+            return body(dialect, mappings);
         }
         String variant = dialect.name() + ' ' + seen;
         EncodedBody known = zoned.get(variant);
         if (known == null) {
-            known = RouteBody.encode(describe(zone), dialect);
+            known = RouteBody.encode(mappings.applyTo(describe(zone)), dialect);
+            grow(ZONE_BYTES + HeapBytes.ofText(variant) + BODY_BYTES + known.length());
             Map<String, EncodedBody> more = new TreeMap<>(zoned);
             more.put(variant, known);
             zoned = more;
@@ -147,12 +212,15 @@ final class RouteBodies {
         return Optional.of(known);
     }
 
-    private Optional<EncodedBody> encoded(BodyDialect dialect) {
-        return !anySummary() ? Optional.empty() : Optional.of(RouteBody.encode(describe(null), dialect));
+    private Optional<EncodedBody> encoded(BodyDialect dialect, OuterAddresses mappings) {
+        return !anySummary()
+                ? Optional.empty()
+                : Optional.of(RouteBody.encode(mappings.applyTo(describe(null)), dialect));
     }
 
-    private Optional<EncodedBody> encode(BodyDialect dialect) {
-        Optional<EncodedBody> encoded = encoded(dialect);
+    private Optional<EncodedBody> encode(BodyDialect dialect, OuterAddresses mappings) {
+        Optional<EncodedBody> encoded = encoded(dialect, mappings);
+        encoded.ifPresent(body -> grow(BODY_BYTES + body.length()));
         switch (dialect) {
             case LEGACY -> legacy = encoded;
             case STANDARD -> standard = encoded;

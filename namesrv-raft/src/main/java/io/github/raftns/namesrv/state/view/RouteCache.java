@@ -12,11 +12,8 @@ import java.util.concurrent.ConcurrentHashMap;
  * arbitrary routes make room, and are encoded again at their next lookup. Thread-safe; reading takes no lock.
  */
 final class RouteCache {
-    /** The caches of all buckets together may take this part of the heap, counted for clients of one JSON dialect. */
+    /** The caches of all buckets together may take this part of the heap. */
     private static final int HEAP_SHARE = 4;
-
-    private static final long ROUTE_BYTES = 400;
-    private static final long BYTES_PER_BROKER_NAME = 250;
 
     private final Map<TopicName, RouteBodies> registered = new ConcurrentHashMap<>();
     private final Map<TopicName, RouteBodies> outer = new ConcurrentHashMap<>();
@@ -27,7 +24,7 @@ final class RouteCache {
         this(Runtime.getRuntime().maxMemory() / HEAP_SHARE / TopicChunk.BUCKETS);
     }
 
-    /** @param bytesMax one larger route is cached alone */
+    /** @param bytesMax a larger route is not cached */
     RouteCache(long bytesMax) {
         this.bytesMax = bytesMax;
     }
@@ -39,11 +36,24 @@ final class RouteCache {
 
     synchronized void put(TopicName topic, RouteBodies route) {
         Map<TopicName, RouteBodies> routes = routesOf(route.addresses());
-        bytes += bytesOf(route) - bytesOf(routes.remove(topic));
-        if (bytes > bytesMax) {
-            evictUntilWithinLimit();
+        RouteBodies replaced = routes.remove(topic);
+        bytes -= replaced == null ? 0 : replaced.countedBytes();
+        long routeBytes = route.count();
+        if (routeBytes <= bytesMax) {
+            bytes += routeBytes;
+            if (bytes > bytesMax) {
+                evictUntilWithinLimit();
+            }
+            routes.put(topic, route);
         }
-        routes.put(topic, route);
+    }
+
+    /** Counts the bodies that a route has encoded since it was put, if it is still cached. */
+    @SuppressWarnings("ReferenceEquality") // another instance may have taken its place
+    synchronized void recount(TopicName topic, RouteBodies route) {
+        if (get(topic, route.addresses()) == route) {
+            put(topic, route);
+        }
     }
 
     /** The view with more routes gives some up, so the clients of one port cannot empty the cache of the other. */
@@ -52,18 +62,12 @@ final class RouteCache {
         Iterator<RouteBodies> ofOuter = outer.values().iterator();
         while (bytes > bytesMax && (ofRegistered.hasNext() || ofOuter.hasNext())) {
             Iterator<RouteBodies> larger = outer.size() >= registered.size() ? ofOuter : ofRegistered;
-            bytes -= bytesOf(larger.next());
+            bytes -= larger.next().countedBytes();
             larger.remove();
         }
     }
 
     private Map<TopicName, RouteBodies> routesOf(AddressView addresses) {
         return addresses == AddressView.OUTER ? outer : registered;
-    }
-
-    private static long bytesOf(RouteBodies route) {
-        return route == null
-                ? 0
-                : ROUTE_BYTES + BYTES_PER_BROKER_NAME * route.reports().size();
     }
 }

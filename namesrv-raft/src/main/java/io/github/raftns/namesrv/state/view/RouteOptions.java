@@ -1,6 +1,5 @@
 package io.github.raftns.namesrv.state.view;
 
-import io.github.raftns.rpc.message.OuterAddresses;
 import io.github.raftns.rpc.model.KvValue;
 
 /**
@@ -10,7 +9,5 @@ import io.github.raftns.rpc.model.KvValue;
  * @param hasOrderItem the topic has such an item, shown or not
  * @param actingMaster the slave that stands in for a missing master is shown under the master's number
  * @param stockQueueOrder broker names come in stock's order, and not sorted
- * @param addresses what replaces the registered addresses
  */
-record RouteOptions(
-        KvValue order, boolean hasOrderItem, boolean actingMaster, boolean stockQueueOrder, OuterAddresses addresses) {}
+record RouteOptions(KvValue order, boolean hasOrderItem, boolean actingMaster, boolean stockQueueOrder) {}

@@ -8,6 +8,7 @@ import io.github.raftns.namesrv.state.command.SessionRecord;
 import io.github.raftns.namesrv.state.command.Tombstone;
 import io.github.raftns.namesrv.state.command.UnregisterRecord;
 import io.github.raftns.rpc.codec.BodyDialect;
+import io.github.raftns.rpc.message.OuterAddresses;
 import io.github.raftns.rpc.message.TopicRoute;
 import io.github.raftns.rpc.message.UnitTopicsRequest;
 import io.github.raftns.rpc.model.BrokerAddress;
@@ -127,12 +128,17 @@ public final class RouteView {
 
     /** Returns that body with the addresses of either port. */
     public Optional<EncodedBody> route(TopicName topic, boolean standardJson, String zone, AddressView addresses) {
-        RouteBodies bodies = topics.bucketOf(topic).route(topic, this, addresses);
+        TopicBucket bucket = topics.bucketOf(topic);
+        RouteBodies bodies = bucket.route(topic, this, addresses);
         if (bodies == null) {
             return Optional.empty();
         }
         BodyDialect dialect = BodyDialect.of(standardJson);
-        return zone == null ? bodies.body(dialect) : bodies.body(dialect, zone);
+        OuterAddresses mappings = configuration.addresses(addresses);
+        Optional<EncodedBody> body =
+                zone == null ? bodies.body(dialect, mappings) : bodies.body(dialect, zone, mappings);
+        bucket.countBodies(topic, bodies);
+        return body;
     }
 
     /** Returns what {@link #route} encodes, and caches nothing. It has no groups where that finds no route. */
@@ -157,7 +163,7 @@ public final class RouteView {
 
     public String routeTag(TopicName topic, AddressView addresses) {
         RouteBodies bodies = topics.bucketOf(topic).route(topic, this, addresses);
-        return bodies == null ? "" : bodies.tag();
+        return bodies == null ? "" : bodies.tag(configuration.addresses(addresses));
     }
 
     /** The body of a reply to {@code CLUSTER_INFO} (code 106): the broker names as routes list them. */
@@ -429,6 +435,25 @@ public final class RouteView {
         unregisters.forEach((slot, record) -> sink.accept(new RouteChange.UnregisterPut(record)));
         failoverGroups.values().forEach(group -> sink.accept(new RouteChange.FailoverGroupPut(group)));
         configuration.forEachRow(sink);
+    }
+
+    /** Returns what {@link #forEachRow} gives, for keeping: it holds none of the cached routes and listings. */
+    public RowSource rows() {
+        RouteView bare = new RouteView(
+                at,
+                groups,
+                TopicIndex.EMPTY,
+                sessions,
+                unregisters,
+                failoverGroups,
+                brokerCount,
+                weightBytes,
+                cleanedBytes,
+                routeBasis,
+                new ClusterInfoBodies(),
+                new LazyBody(),
+                configuration);
+        return bare::forEachRow;
     }
 
     /** Null when the group has no live replica. */

@@ -101,10 +101,13 @@ final class TopicBucket {
     /** Returns what each broker name reports of the topic, sorted by broker name. */
     List<TopicReport> reports(TopicName topic) {
         List<TopicReport> reports = new ArrayList<>();
+        ReportedTopic last = null;
         for (SharedChunk shared : candidates(TopicChunk.hash(topic))) {
-            ReportedTopic reported = shared.chunk().get(topic);
-            if (reported != null) {
+            ReportedTopic found = shared.chunk().get(topic);
+            if (found != null) {
+                ReportedTopic reported = found.equals(last) ? last : found; // a cached route then holds it once
                 shared.brokers().forEach(broker -> reports.add(new TopicReport(broker, reported)));
+                last = reported;
             }
         }
         reports.sort(Comparator.comparing(TopicReport::broker));
@@ -150,6 +153,13 @@ final class TopicBucket {
         RouteBodies fresh = new RouteBodies(topic, reports, view, addresses);
         routes.put(topic, fresh);
         return fresh;
+    }
+
+    /** Call it after asking a route for a body, which may have been encoded only then. */
+    void countBodies(TopicName topic, RouteBodies route) {
+        if (route.hasGrown()) {
+            routes.recount(topic, route);
+        }
     }
 
     private int indexOf(TopicChunk chunk) {

@@ -2,6 +2,7 @@ package io.github.raftns.namesrv.broker.proposal;
 
 import static io.github.raftns.namesrv.testing.Brokers.broker;
 import static io.github.raftns.namesrv.testing.Brokers.topic;
+import static io.github.raftns.namesrv.testing.RetainedSize.longestName;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.github.raftns.namesrv.metrics.NodeMetrics;
@@ -24,6 +25,7 @@ import io.github.raftns.namesrv.testing.Brokers;
 import io.github.raftns.namesrv.testing.InMemoryLog;
 import io.github.raftns.namesrv.testing.ManualWorkers;
 import io.github.raftns.namesrv.testing.Nodes;
+import io.github.raftns.namesrv.testing.RetainedSize;
 import io.github.raftns.namesrv.testing.ScriptedBarrier;
 import io.github.raftns.namesrv.testing.StandingLiveness;
 import io.github.raftns.namesrv.testing.TestNode;
@@ -520,6 +522,26 @@ class ProposalManagerTest {
         log.resume();
         assertThat(register(broker("c")).isSuccess()).isTrue();
         assertThat(meters.counter("raftns.sheds", "lane", "desk").count()).isEqualTo(1);
+    }
+
+    @Test
+    void aFullQueueTakesNoMoreHeapThanItsLimit() {
+        long limitBytes = 256 << 10;
+        proposals = newProposalManager(new ProposalLimits(limitBytes, Long.MAX_VALUE));
+        String[] topics = IntStream.range(0, 200).mapToObj(Integer::toString).toArray(String[]::new);
+        log.pause();
+        long before = RetainedSize.of(proposals);
+
+        for (int i = 0; i == proposals.inFlight(); i++) {
+            begin(broker(longestName(i))
+                    .in(longestName(i))
+                    .at(longestName(i))
+                    .ha(longestName(i))
+                    .zone(longestName(i))
+                    .with(topics));
+        }
+
+        assertThat(RetainedSize.of(proposals) - before).isBetween(limitBytes / 2, limitBytes);
     }
 
     @Test

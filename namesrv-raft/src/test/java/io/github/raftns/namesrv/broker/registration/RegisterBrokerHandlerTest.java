@@ -29,6 +29,7 @@ import io.github.raftns.rpc.model.DataVersion;
 import io.github.raftns.rpc.model.EncodedBody;
 import io.github.raftns.rpc.model.Epoch;
 import io.github.raftns.rpc.model.FilterServers;
+import io.github.raftns.rpc.model.HeapBytes;
 import io.github.raftns.rpc.model.LogIndex;
 import io.github.raftns.rpc.model.ReportedTopic;
 import java.nio.ByteBuffer;
@@ -313,7 +314,9 @@ class RegisterBrokerHandlerTest {
     @Test
     void aTableThatHasNoMemoryNowIsBusyAndOneThatNeverWillIsTooLarge() {
         Brokers table = broker("b").with(names(100, 4));
-        int body = TestNode.body(table, 0).length();
+        int body = HeapBytes.REQUEST
+                + TestNode.request(table, 0).retainedBytes()
+                + TestNode.body(table, 0).length();
         TestNode crowded = new TestNode(new AdmissionLimits(8, 4L * body, 1, 1, 1, 1));
         crowded.workers.pause();
         List<RecordedCall> calls = Stream.of("b", "c", "d", "e")
@@ -333,12 +336,12 @@ class RegisterBrokerHandlerTest {
 
     @Test
     void aParsedBodyHoldsNoMemoryWhileItsTableWaitsForTheLog() {
-        int body = TestNode.body(broker("b0").with(names(100, 4)), 0).length();
+        int body = TestNode.body(broker("b0").with(names(500, 4)), 0).length();
         TestNode small = new TestNode(new AdmissionLimits(8, 4L * body, 1, 1, 1, 1));
         small.log.pause();
 
         List<RecordedCall> calls = IntStream.range(0, 6)
-                .mapToObj(i -> small.register(broker("b" + i).with(names(100, 4))))
+                .mapToObj(i -> small.register(broker("b" + i).with(names(500, 4))))
                 .toList();
         small.log.resume();
 

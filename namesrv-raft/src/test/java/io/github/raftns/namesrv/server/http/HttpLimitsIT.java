@@ -156,6 +156,19 @@ class HttpLimitsIT {
                 .startsWith("HTTP/1.1 431");
     }
 
+    /** A field of three bytes takes over a hundred in the heap. */
+    @Test
+    void theNumberOfFieldsIsLimitedForEachRequest() throws IOException {
+        start(SMALL);
+        String fields = "a:b\r\n".repeat(128);
+        String allowed = "GET /livez HTTP/1.1\r\n" + fields + "\r\n";
+        String chunked = "POST /count HTTP/1.1\r\nConnection: close\r\nTransfer-Encoding: chunked\r\n\r\n0\r\n";
+
+        assertThat(rest(send(allowed + allowed + "GET /livez HTTP/1.1\r\nConnection: close\r\n" + fields + "\r\n")))
+                .containsSubsequence("HTTP/1.1 200", "HTTP/1.1 200", "HTTP/1.1 431", "128 fields");
+        assertThat(rest(send(chunked + fields + "\r\n"))).startsWith("HTTP/1.1 431");
+    }
+
     @Test
     void aHandlerThatThrowsGets500AndItsWorkerGoesOn() throws IOException {
         start(SMALL);

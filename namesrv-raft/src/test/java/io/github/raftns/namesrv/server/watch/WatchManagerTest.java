@@ -468,7 +468,7 @@ class WatchManagerTest {
 
     @Test
     void tooManyTopicsOrWatchesAreRefusedAndAFullNodeIsBusy() {
-        WatchedNode small = new WatchedNode(WatchLimits.DEFAULT.withTopicsMax(2_000));
+        WatchedNode small = new WatchedNode(WatchLimits.DEFAULT.withBytesMax(500_000));
         watcher.watch(small.watches, names(1_025));
         assertThat(watcher.reply().code()).isEqualTo(ResponseCode.SYSTEM_ERROR);
         watcher.watch(small.watches, names(1_024));
@@ -485,7 +485,7 @@ class WatchManagerTest {
 
         List<Integer> codes = new ArrayList<>();
         for (int number = 10; number < 20; number++) {
-            small.watches.watch(other, number, null, 0, reply -> codes.add(reply.code()));
+            small.watches.watch(other, number, null, 0, 0, reply -> codes.add(reply.code()));
         }
         small.settle();
         assertThat(codes.subList(0, 3)).containsOnly(ResponseCode.SUCCESS);
@@ -503,7 +503,7 @@ class WatchManagerTest {
         List<Map<String, String>> knownAtReplies = new ArrayList<>();
         for (int i = 0; i < 1_000; i++) {
             node.watches.watch(
-                    hostile, 1, Watcher.names("X" + i), 0, reply -> knownAtReplies.add(Map.copyOf(watcher.tags())));
+                    hostile, 1, Watcher.names("X" + i), 0, 0, reply -> knownAtReplies.add(Map.copyOf(watcher.tags())));
         }
         node.log.append(new RegisterBroker(broker("c").with("T").registration(), null, true, 0));
         node.pass(Duration.ZERO);

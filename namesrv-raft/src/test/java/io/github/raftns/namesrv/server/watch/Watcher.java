@@ -51,7 +51,7 @@ final class Watcher implements Peer {
     /** Watches some topics, or all when none is named, from where he stopped. */
     Watcher watch(WatchManager manager, String... topics) {
         snapshotInProgress = false;
-        manager.watch(this, NUMBER, names(topics), index, replies::add);
+        manager.watch(this, NUMBER, names(topics), index, 0, replies::add);
         return this;
     }
 

@@ -45,7 +45,7 @@ class WatchersLearnTheTruthTest {
     private static final WatchLimits LIMITS = new WatchLimits(
             4,
             100,
-            10_000,
+            1 << 20,
             2,
             3,
             30,

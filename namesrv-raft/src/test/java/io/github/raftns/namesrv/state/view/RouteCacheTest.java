@@ -8,12 +8,14 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 class RouteCacheTest {
-    private static final List<TopicName> TOPICS =
-            IntStream.range(0, 100).mapToObj(i -> new TopicName("t" + i)).toList();
+    private static final List<TopicName> TOPICS = IntStream.range(0, 100)
+            .mapToObj(i -> new TopicName("t" + (100 + i)))
+            .toList();
+    private static final long ROUTE_BYTES = route(TOPICS.get(0)).count();
 
     @Test
     void aFullCacheKeepsTheLatestRouteAndAsManyOthersAsFit() {
-        RouteCache cache = new RouteCache(4_000);
+        RouteCache cache = new RouteCache(10 * ROUTE_BYTES);
 
         for (TopicName topic : TOPICS) {
             RouteBodies route = route(topic);
@@ -28,7 +30,7 @@ class RouteCacheTest {
 
     @Test
     void aRouteThatIsReplacedTakesNoRoomFromOthers() {
-        RouteCache cache = new RouteCache(800);
+        RouteCache cache = new RouteCache(2 * ROUTE_BYTES);
         cache.put(TOPICS.get(0), route(TOPICS.get(0)));
 
         for (int i = 0; i < 5; i++) {
@@ -39,19 +41,19 @@ class RouteCacheTest {
     }
 
     @Test
-    void aRouteThatIsLargerThanTheCacheIsKeptAlone() {
-        RouteCache cache = new RouteCache(1);
+    void aRouteThatIsLargerThanTheCacheIsNotKept() {
+        RouteCache cache = new RouteCache(ROUTE_BYTES - 1);
 
         TOPICS.forEach(topic -> cache.put(topic, route(topic)));
 
         assertThat(TOPICS)
                 .filteredOn(topic -> cache.get(topic, AddressView.REGISTERED) != null)
-                .containsExactly(TOPICS.get(99));
+                .isEmpty();
     }
 
     @Test
     void outerRoutesShareTheLimitAndLeaveHalfOfIt() {
-        RouteCache cache = new RouteCache(4_000);
+        RouteCache cache = new RouteCache(10 * ROUTE_BYTES);
         TOPICS.forEach(topic -> cache.put(topic, route(topic)));
 
         TOPICS.forEach(
