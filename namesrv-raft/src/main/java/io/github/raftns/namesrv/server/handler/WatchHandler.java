@@ -52,7 +52,12 @@ final class WatchHandler {
         }
         context.releaseView();
         watches.watch(
-                context.peer(), asked.getWatch(), topics.isEmpty() ? null : topics, asked.getAfterIndex(), reply -> {
+                context.peer(),
+                asked.getWatch(),
+                topics.isEmpty() ? null : topics,
+                asked.getAfterIndex(),
+                context.header().retainedBytes() + request.retainedBytes(),
+                reply -> {
                     permit.get().close();
                     context.reply(reply);
                 });
