@@ -68,7 +68,7 @@ class ClusterScriptIT {
                 "kill | 'kill' needs one node index",
                 "kill 1 2 | 'kill' needs one node index",
                 "start 1 | 'start' takes no node index",
-                "stop 2 | (got '2'); 'kill' and 'restart' act on one node",
+                "stop 1 2 | 'stop' takes one node index",
                 "start --nodes many | --nodes needs a number",
                 "start --nodes 0 | --nodes must be 1 to 15",
                 "start --nodes=1=2 | --nodes needs a number, not '1=2'",
@@ -86,6 +86,12 @@ class ClusterScriptIT {
         assertThat(result.err()).contains(mistake);
         assertThat(result.err().lines()).hasSize(1);
         assertThat(directory).doesNotExist();
+    }
+
+    @Test
+    void helpAndVersionAreAlsoCommands() throws IOException, InterruptedException {
+        assertThat(cluster.run("help").out()).startsWith("Usage: cluster").isEqualTo(cluster.run("--help").out());
+        assertThat(cluster.run("version").out()).startsWith("cluster ").isEqualTo(cluster.run("--version").out());
     }
 
     @Test
@@ -119,6 +125,7 @@ class ClusterScriptIT {
         ClusterScript.Result started =
                 cluster.run("start", "--outer", "--nodes", "1", "--port", Integer.toString(port));
         assertThat(started.code()).as(started.err()).isZero();
+        assertThat(started.out()).contains("mqadmin -n:\n  namesrvAddr=127.0.0.1:" + port + "\n");
         assertThat(started.out()).endsWith("  namesrvAddr=127.0.0.1:" + outerPort + "\n");
         assertThat(directory.resolve("node-1").resolve("node.properties"))
                 .content()
@@ -208,6 +215,8 @@ class ClusterScriptIT {
         for (int i = 1; i <= NODES; i++) {
             pids.add(cluster.pid(i));
         }
+        assertThat(cluster.run("stop", "3").out()).isEqualTo("node 3 stopped\n");
+        assertThat(pids).filteredOn(ClusterScriptIT::runs).hasSize(NODES - 1);
         assertThat(cluster.run("pause", "1").code()).isZero(); // a frozen node stops all the same
         ClusterScript.Result stopped = cluster.run("stop");
         assertThat(stopped.code()).isZero();

@@ -106,7 +106,7 @@ final class ConsoleE2E {
         List<RaftnsNode> followers = cluster.without(leader).nodes();
         RaftnsNode shown = followers.get(0);
         open(shown, "");
-        browser.awaitText("#attention", "No broker is registered");
+        browser.awaitText("#problems", "No broker is registered");
 
         RestartableProcess hanging = startBrokerProcess();
         for (String name : List.of("broker-a", "broker-b", "broker-c", "broker-d")) {
@@ -123,6 +123,7 @@ final class ConsoleE2E {
         checkTopicsByKeyboard();
         checkRefresh();
         checkEvents();
+        checkClusterChoice();
         checkLostNodes(shown, leader, followers.get(1));
     }
 
@@ -131,13 +132,15 @@ final class ConsoleE2E {
             for (int i = 0; i < 20; i++) {
                 RawClient.route(shown.address(), "orders", PATIENCE);
             }
-            return browser.text("#attention").contains("billing-0 master fenced");
+            return browser.text("#problems").contains("billing-0 fenced");
         });
         browser.awaitText("#cluster-tiles", "Leader Node " + leader.id(), "Failures tolerated 1");
         browser.awaitText("#members", leader.id() + " leader active", shown.id() + " (this node) follower active 0");
         browser.awaitText("#broker-tile .bad", "Running brokers 4 of 5 1 fenced, 1 wiped, 1 drained");
         browser.awaitText("#route-tile .warn", "Topics without a live master 1");
-        assertThat(browser.text("#overview")).containsSubsequence("without a live master", "need attention", "Members");
+        assertThat(browser.text("#overview")).containsSubsequence("without a live master", "Problems", "Members");
+        browser.awaitText("#problems", "broker-d wiped", "broker-c drained");
+        assertThat(browser.text(".sidebar")).contains("rocketmq-dashboard");
         browser.awaitText("#latest-events", "broker fenced billing-0");
         assertThat(browser.text("#traffic figure")).containsPattern("Lookups at this node .* peak [1-9]");
         checkBothLanguages("overview");
@@ -160,6 +163,20 @@ final class ConsoleE2E {
         checkBothLanguages("brokers");
         browser.click(".tabs a[href$=fenced]");
         browser.awaitText("#broker-list", "billing-0", "Version 4.9.7", "1 of 1 broker");
+    }
+
+    private void checkClusterChoice() throws Exception {
+        register("Archive", "archive-a", "east", "archived");
+        browser.evaluate("location.hash = '#brokers'");
+        browser.awaitText("#broker-list", "archive-a", "broker-a");
+        browser.awaitTrue("document.querySelector('#brokers option[value=Archive]')?.parentElement.checkVisibility()");
+
+        browser.click("#brokers option[value=Archive]");
+
+        browser.awaitText("#broker-list", "All 1", "archive-a", "1 of 1 broker");
+        checkBothLanguages("brokers-of-cluster");
+        browser.evaluate("location.hash = '#topics?cluster=Archive'");
+        browser.awaitText("#topic-list", "archived", "1 of 1 topic");
     }
 
     private void checkTopicsByKeyboard() throws Exception {
@@ -213,12 +230,13 @@ final class ConsoleE2E {
         browser.awaitText("#cluster-tiles", "Failures tolerated 0");
         leader.process().kill();
         browser.awaitText("#cluster-tiles", "Leader None", "No quorum");
-        browser.awaitText("#attention", "No leader answers", "billing-0");
+        browser.awaitText("#leader-notice", "No leader answers");
+        browser.awaitText("#problems", "billing-0");
         checkBothLanguages("no-quorum");
 
         shown.process().pause();
         browser.awaitText("#banner", "Node " + shown.id() + " does not answer");
-        assertThat(browser.text("#attention")).contains("billing-0");
+        assertThat(browser.text("#problems")).contains("billing-0");
         checkBothLanguages("no-answer");
 
         shown.process().kill();
@@ -226,7 +244,7 @@ final class ConsoleE2E {
         shown.process().restart();
         browser.awaitText("#banner", "Node " + shown.id() + " is not ready");
         browser.awaitText("#members", "(this node)", "empty");
-        browser.awaitText("#attention", "is not serving");
+        browser.awaitText("#leader-notice", "is not serving");
         browser.awaitTrue("document.querySelectorAll('#route-tile *, #broker-tile *').length === 0");
         checkBothLanguages("waiting");
     }
@@ -375,7 +393,7 @@ final class ConsoleE2E {
         browser.resize(1280, 860);
         browser.click("#to-overview");
         browser.awaitText("#problems", "orders no successor");
-        browser.awaitText("#attention .badge.bad", "down");
+        browser.awaitText("#problems .badge.bad", "down");
         checkBothLanguages("overview-no-successor");
     }
 

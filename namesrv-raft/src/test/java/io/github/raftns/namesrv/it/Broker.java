@@ -16,13 +16,13 @@ import java.util.concurrent.ConcurrentHashMap;
  * between requests. Requests to different nodes may run concurrently.
  */
 final class Broker implements AutoCloseable {
-    private static final String CLUSTER = "LabCluster";
     private static final long FIRST_STAMP = 1_796_072_919_028L;
 
     private final Cluster cluster;
     private final String name;
     private final Map<Integer, StockConnection> connections = new ConcurrentHashMap<>();
     private final Map<Integer, Integer> connects = new ConcurrentHashMap<>();
+    private String clusterName = "LabCluster";
     private String address;
     private long id;
     private boolean actingMaster;
@@ -35,6 +35,11 @@ final class Broker implements AutoCloseable {
         this.cluster = cluster;
         this.name = name;
         this.address = name + ".example:10911";
+    }
+
+    Broker inCluster(String other) {
+        clusterName = other;
+        return this;
     }
 
     /** Another host of the same name and id. */
@@ -138,7 +143,7 @@ final class Broker implements AutoCloseable {
         SortedMap<String, String> fields = new TreeMap<>();
         fields.put("brokerName", name);
         fields.put("brokerAddr", address);
-        fields.put("clusterName", CLUSTER);
+        fields.put("clusterName", clusterName);
         fields.put("brokerId", Long.toString(id));
         return fields;
     }

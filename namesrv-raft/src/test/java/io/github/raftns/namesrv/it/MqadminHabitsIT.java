@@ -34,10 +34,12 @@ class MqadminHabitsIT {
     }
 
     @Test
-    void theShortOptionsNameATopicAndABroker() {
+    void theShortOptionsNameATopicAndABroker() throws IOException {
         assertThat(operator.run("route", "-t", "east-orders")).isEqualTo(operator.run("route", "east-orders"));
         assertThat(operator.run("explain", "-t", "east-orders")).contains("east-a");
         assertThat(operator.run("drain", "-b", "west-a")).contains("west-a is drained");
+        assertThat(cluster.page(1, "/api/problems?states=true")).contains("\"total\":1,", "\"kind\":\"drained\",\"name\":\"west-a\"");
+        assertThat(cluster.page(1, "/api/problems")).contains("\"total\":0,");
         assertThat(operator.run("undrain", "-b", "west-a")).contains("write permission back");
         assertThat(operator.run("events", "-b", "west-a")).contains("west-a").doesNotContain("east");
         assertThat(operator.run("brokers", "-b", "west-a")).contains("west-a").doesNotContain("east");
@@ -55,7 +57,7 @@ class MqadminHabitsIT {
     void theConsoleListsOnlyTheChosenCluster() throws IOException {
         assertThat(cluster.page(1, "/api/node")).contains("\"clusters\":[\"east\",\"west\"]");
         for (String route : new String[] {"/api/brokers", "/api/topics"}) {
-            assertThat(cluster.page(1, route + "?cluster=east")).contains("east-", "\"total\":1,").doesNotContain("west");
+            assertThat(cluster.page(1, route + "?cluster=east")).contains("east-", "\"matches\":1,").doesNotContain("west");
         }
     }
 

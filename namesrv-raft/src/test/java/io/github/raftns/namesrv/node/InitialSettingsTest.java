@@ -87,7 +87,7 @@ class InitialSettingsTest {
                 .asString()
                 .contains("orderMessageEnable=true in this node's configuration")
                 .contains("orderMessageEnable=false, which the whole cluster has")
-                .contains("mqadmin updateNamesrvConfig -k orderMessageEnable -v true");
+                .contains("ns config set orderMessageEnable true");
     }
 
     @Test

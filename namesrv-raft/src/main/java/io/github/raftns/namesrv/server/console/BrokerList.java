@@ -86,6 +86,26 @@ final class BrokerList {
         json.writeEndArray();
     }
 
+    /** Says that a broker, or a name without one, is in a state other than live. */
+    record Trouble(BrokerState state, String name, String address, long sinceMillis, String reason) {}
+
+    static List<Trouble> troubles(BrokerTable table) {
+        return rows(table).stream()
+                .flatMap(row -> row.states().stream().filter(state -> state != BrokerState.LIVE).map(state -> trouble(row, state)))
+                .toList();
+    }
+
+    private static Trouble trouble(Row row, BrokerState state) {
+        BrokerRow broker = row.broker().orElse(BrokerRow.getDefaultInstance());
+        String address = row.broker().map(BrokerRow::getAddress).or(() -> row.replica().map(each -> each.replica().getAddress())).orElse("");
+        return switch (state) {
+            case FENCED -> new Trouble(state, row.name(), address, broker.getFencedSinceMillis(), broker.getFenceReason());
+            case SUSPECT -> new Trouble(state, row.name(), address, 0, broker.getNotes());
+            case DRAINED, WIPED, ABSENT -> new Trouble(state, row.name(), "", row.mask().map(WriteMask::getSinceMillis).orElse(0L), "");
+            default -> new Trouble(state, row.name(), address, 0, "");
+        };
+    }
+
     private static BrokerIdentity identity(BrokerRow broker) {
         return new BrokerIdentity(
                 new ClusterName(broker.getCluster()),

@@ -1,5 +1,13 @@
 package io.github.raftns.namesrv.server.console;
 
+import io.github.raftns.namesrv.state.command.ReplicaRecord;
+import io.github.raftns.namesrv.state.command.FailoverGroup;
+import io.github.raftns.rpc.model.ClusterName;
+import java.util.stream.Stream;
+import java.util.Set;
+import java.util.stream.Collectors;
+import io.github.raftns.rpc.wire.BrokerRow;
+import io.github.raftns.rpc.inspect.BrokerTables;
 import com.fasterxml.jackson.core.JsonGenerator;
 import com.google.protobuf.Message;
 import io.github.raftns.namesrv.request.access.Privilege;
@@ -125,11 +133,26 @@ public final class Console {
                 RouteView view = runtime.get().view().get();
                 json.writeNumberField("brokers", view.brokerCount());
                 json.writeNumberField("topics", view.topicCount());
+                json.writeArrayFieldStart("clusters");
+                for (String name : clustersOf(view)) {
+                    json.writeString(name);
+                }
+                json.writeEndArray();
                 json.writeNumberField("lookups", runtime.get().lookups().getAsLong());
                 json.writeNumberField(
                         "registrations", runtime.get().registrations().getAsLong());
             }
         });
+    }
+
+    private static List<String> clustersOf(RouteView view) {
+        return Stream.concat(
+                        view.groups().stream().flatMap(group -> group.replicas().values().stream()).map(ReplicaRecord::cluster),
+                        view.failoverGroups().map(FailoverGroup::cluster))
+                .map(ClusterName::value)
+                .distinct()
+                .sorted(NaturalOrder::compare)
+                .toList();
     }
 
     private CompletionStage<Response> brokers(Request request) {
@@ -139,9 +162,17 @@ public final class Console {
                 BrokerList.parseStates(request.text("state")),
                 limit(request));
         Serving runtime = runtime();
+        boolean allClusters = name(request, "cluster").isBlank();
         return fromBrokerTable(request, (json, table) -> {
             list.write(json, table, runtime.brokerVersions().get());
-            list.writeLost(json, table, runtime.lostBrokers().of(runtime.view().get()));
+            // A lost broker's cluster is known only while another broker of its name is registered.
+            Set<String> names = table.getBrokersList().stream().map(BrokerRow::getName).collect(Collectors.toSet());
+            list.writeLost(
+                    json,
+                    table,
+                    runtime.lostBrokers().of(runtime.view().get()).stream()
+                            .filter(lost -> allClusters || names.contains(lost.name().value()))
+                            .toList());
         });
     }
 
@@ -154,11 +185,13 @@ public final class Console {
     }
 
     private CompletionStage<Response> fromBrokerTable(Request request, TableWriter list) {
+        String only = name(request, "cluster");
         return brokerTable()
                 .thenApplyAsync(
                         answer -> Response.json(json -> {
                             answer.writeSource(json);
-                            list.write(json, answer.parse(BrokerTable.parser()));
+                            BrokerTable all = answer.parse(BrokerTable.parser());
+ list.write(json, only.isBlank() ? all : BrokerTables.ofCluster(all, only::equals));
                         }),
                         request.executor());
     }
@@ -182,7 +215,16 @@ public final class Console {
         TopicSearch.Topics topics = broker.isBlank()
                 ? view::forEachTopic
                 : view.topicsOf(new BrokerName(broker)).names()::forEach;
-        return Response.json(json -> search.write(json, view, topics));
+        String only = name(request, "cluster");
+        return Response.json(json -> search.write(json, view, only.isBlank() ? topics : ofCluster(topics, view, new ClusterName(only))));
+    }
+
+    private static TopicSearch.Topics ofCluster(TopicSearch.Topics topics, RouteView view, ClusterName cluster) {
+        return action -> topics.forEach(topic -> {
+            if (view.brokersOf(topic).stream().anyMatch(name -> view.group(name).isOf(cluster))) {
+                action.accept(topic);
+            }
+        });
     }
 
     private Response unrouted(Request request) {
@@ -215,14 +257,15 @@ public final class Console {
     private CompletionStage<Response> problems(Request request) {
         Serving runtime = runtime();
         int limit = limit(request);
+        boolean withStates = request.flag("states");
         CompletionStage<BrokerTable> leaders =
-                runtime.view().get().failoverGroups().findAny().isEmpty()
+                !withStates && runtime.view().get().failoverGroups().findAny().isEmpty()
                         ? CompletableFuture.completedStage(BrokerTable.getDefaultInstance())
                         : brokerTable()
                                 .thenApplyAsync(answer -> answer.parse(BrokerTable.parser()), request.executor())
                                 .exceptionally(fault -> {
                                     LOG.warn(
-                                            "the console's list of problems lacks the failover groups: {}",
+                                            "the console's list of problems lacks what the leader knows: {}",
                                             Futures.cause(fault).toString());
                                     return BrokerTable.getDefaultInstance();
                                 });
@@ -233,6 +276,7 @@ public final class Console {
                     ProblemList problems = new ProblemList(
                             view,
                             GroupHealth.of(table.getGroupsList(), table),
+                            withStates ? BrokerList.troubles(table) : List.of(),
                             runtime.lostBrokers().of(view),
                             AvoidedBrokers.findings(clients),
                             node.wallClock().millis());

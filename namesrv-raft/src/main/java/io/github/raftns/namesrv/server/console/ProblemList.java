@@ -1,5 +1,8 @@
 package io.github.raftns.namesrv.server.console;
 
+import io.github.raftns.rpc.inspect.BrokerState;
+import java.util.Set;
+import java.util.stream.Collectors;
 import com.fasterxml.jackson.core.JsonGenerator;
 import io.github.raftns.namesrv.state.command.FailoverGroup;
 import io.github.raftns.namesrv.state.inspect.LostBrokers;
@@ -23,7 +26,8 @@ import java.util.stream.Stream;
 
 /**
  * Answers {@code /api/problems} with the names that lack a master, a successor or topics, the held groups, the lost and
- * the avoided brokers, the old wipes, and the outer addresses that are missing or ignored.
+ * the avoided brokers, the old wipes, and the outer addresses that are missing or ignored. On request it adds the brokers that are
+ * not simply live, so that the page has one list.
  */
 final class ProblemList {
     private final List<Problem> problems = new ArrayList<>();
@@ -31,7 +35,11 @@ final class ProblemList {
     /** The sentences about some of the problems. */
     private final Map<Subject, Text> texts = new HashMap<>();
 
-    private record Problem(String kind, String name, String address, long sinceMillis) {}
+    private record Problem(String kind, String name, String address, long sinceMillis, String reason) {
+        Problem(String kind, String name, String address, long sinceMillis) {
+            this(kind, name, address, sinceMillis, "");
+        }
+    }
 
     private record Subject(String kind, String name) {}
 
@@ -40,6 +48,7 @@ final class ProblemList {
     ProblemList(
             RouteView view,
             List<GroupHealth> groups,
+            List<BrokerList.Trouble> troubles,
             List<LostBrokers.Departure> lost,
             List<Finding> avoided,
             long nowMillis) {
@@ -62,12 +71,15 @@ final class ProblemList {
         add(lost.stream()
                 .map(left -> new Problem(
                         "lost", left.name().value(), left.replica().address().value(), left.timeMillis())));
+        addStates(troubles, BrokerState.DOWN, BrokerState.FENCED);
         add(avoided.stream().map(found -> new Problem(found.getCause(), found.getBroker(), "", 0)));
         add(names(groups, GroupHealth::lacksSuccessor).map(name -> new Problem("no-successor", name, "", 0)));
+        addStates(troubles, BrokerState.STARTING, BrokerState.SUSPECT);
         add(view.groups().stream()
                 .filter(group -> group.hasOldWipe(nowMillis))
                 .map(group -> new Problem(
                         "old-wipe", group.name().value(), "", group.row().mask().sinceMillis())));
+        addStates(troubles, BrokerState.WIPED, BrokerState.DRAINED);
         Map<BrokerName, BrokerName> empty = new MissingTopics(view).emptyMasters();
         empty.forEach((name, source) -> texts.put(
                 new Subject("no-topics", name.value()),
@@ -91,6 +103,20 @@ final class ProblemList {
         return groups.stream().filter(wanted).map(health -> health.group().getName());
     }
 
+    /** A lost replica is not also listed as down, nor an old wipe as a wipe. */
+    private void addStates(List<BrokerList.Trouble> troubles, BrokerState... states) {
+        for (BrokerState state : states) {
+            Set<List<String>> listed = problems.stream()
+                    .filter(problem -> problem.kind().equals(state == BrokerState.WIPED ? "old-wipe" : "lost"))
+                    .map(problem -> List.of(problem.name(), problem.address()))
+                    .collect(Collectors.toSet());
+            add(troubles.stream()
+                    .filter(trouble -> trouble.state() == state && !listed.contains(List.of(trouble.name(), trouble.address())))
+                    .map(trouble -> new Problem(state.toString(), trouble.name(), trouble.address(), trouble.sinceMillis(), trouble.reason()))
+                    .distinct());
+        }
+    }
+
     private void add(Stream<Problem> ofOneKind) {
         ofOneKind
                 .sorted(Comparator.comparing(Problem::name, NaturalOrder::compare))
@@ -106,6 +132,9 @@ final class ProblemList {
             json.writeStringField("name", problem.name());
             json.writeStringField("address", problem.address());
             json.writeNumberField("sinceMillis", problem.sinceMillis());
+            if (!problem.reason().isEmpty()) {
+                json.writeStringField("reason", problem.reason());
+            }
             Text text = texts.get(new Subject(problem.kind(), problem.name()));
             if (text != null) {
                 json.writeStringField("detail", text.detail());

@@ -4,7 +4,7 @@
 import { codeBadge, label, toneOf } from "./codes.js";
 import { html, verbatim } from "./dom.js";
 import { isChinese, listed, number, phrase, t } from "./language.js";
-import { current, linkWith, withQuery } from "./location.js";
+import { current, linkWith } from "./location.js";
 import {
   ago,
   badge,
@@ -26,7 +26,7 @@ import {
 /** @import { Row } from "./widgets.js" */
 
 /** @type {Record<BrokerState, English>} */
-const STATES = {
+export const STATES = {
   live: "In the routes, and not suspected",
   suspect: "Still in the routes, but the leader doubts that it is alive",
   fenced: "Registered, but sends go to other brokers where the topic allows it",
@@ -40,8 +40,7 @@ const STATES = {
 const STATE_NAMES = /** @type {BrokerState[]} */ (Object.keys(STATES));
 
 /** @type {BrokerState[]} The most urgent comes first. */
-export const ATTENTION_STATES = ["down", "fenced", "no-master", "starting", "suspect", "wiped", "drained", "absent"];
-const ATTENTION_ROWS = 4;
+const ATTENTION_STATES = ["down", "fenced", "no-master", "starting", "suspect", "wiped", "drained", "absent"];
 
 /** @type {BrokerState[]} */
 const RUNNING_STATES = ["live", "no-master", "starting", "wiped", "drained"];
@@ -121,30 +120,13 @@ function lostRow(lost) {
   };
 }
 
-/** @param {BrokersReply} reply with the brokers that are not simply live */
-export function attentionList(reply) {
-  const rank = (/** @type {BrokerRow} */ row) => ATTENTION_STATES.findIndex((each) => row.states.includes(each));
-  const rows = reply.rows
-    .toSorted((one, other) => rank(one) - rank(other))
-    .slice(0, ATTENTION_ROWS)
-    .map((row) => ({ key: key(row), cells: [identity(row), state(row)] }));
-  const none =
-    reply.lost.total > 0 ? t("Only the brokers above need attention.") : t("All registered brokers are live.");
-  const all = withQuery("#brokers", { state: ATTENTION_STATES.join(",") });
-  return [
-    unlessFromLeader(reply, t("which probes no brokers")),
-    rows.length > 0 ? table([t("Broker"), t("State")], rows) : noBrokers(reply, none),
-    reply.matches > rows.length && html("footer", {}, html("a", { href: all }, t("Show all {0}", reply.matches))),
-  ];
-}
-
 /**
  * @param {BrokersReply} reply
  * @param {Localized} otherwise
  */
 function noBrokers(reply, otherwise) {
   return empty(
-    reply.total + reply.lost.total === 0
+    reply.total + reply.lost.total === 0 && !current().choices.cluster
       ? t("No broker is registered. Set a broker's namesrvAddr to all members.")
       : otherwise,
   );

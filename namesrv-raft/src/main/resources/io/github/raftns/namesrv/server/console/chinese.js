@@ -12,7 +12,8 @@ export const TEXTS = {
   "Key-value": "键值配置",
   Clients: "客户端",
   Events: "事件",
-  "Brokers that need attention": "需要关注的 Broker",
+  "For consumer lag and messages:": "查看消费堆积和消息：",
+  Problems: "问题",
   "All brokers": "全部 Broker",
   "Latest events": "最近事件",
   "All events": "全部事件",
@@ -83,7 +84,6 @@ export const TEXTS = {
   "None is registered": "尚无 Broker 注册",
   "{0} of {1} {1:broker|brokers}": "共 {1} 个 Broker，显示 {0} 个",
   "Removed {0}": "{0}被移除",
-  "Show all {0}": "显示全部 {0} 个",
   All: "全部",
   "replica {0}": "副本 {0}",
   master: "Master",
@@ -108,8 +108,6 @@ export const TEXTS = {
   "Lease left": "租约剩余",
   "Last heard": "最近心跳",
   "which probes no brokers": "它不探测 Broker",
-  "Only the brokers above need attention.": "只有上方列出的 Broker 需要关注。",
-  "All registered brokers are live.": "已注册的 Broker 全部正常。",
   "No broker is registered. Set a broker's namesrvAddr to all members.":
     "尚无 Broker 注册。请在 Broker 的 namesrvAddr 中列出所有节点。",
   States: "状态",
@@ -199,7 +197,7 @@ export const TEXTS = {
   "Applied index": "已应用的日志索引",
 
   // problems.js
-  "{0} broker {0:problem|problems}": "{0} 个 Broker 问题",
+  "No broker has a problem.": "所有 Broker 均无问题。",
   "{0} left {1} without unregistering, and has not come back.": "{0} 在 {1}未经注销即下线，至今没有恢复。",
   'It gets no new master until it is adopted. "ns failover status" says why.':
     "接管之前不会选出新的 Master。可用“ns failover status”查看原因。",

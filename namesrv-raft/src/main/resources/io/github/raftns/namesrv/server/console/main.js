@@ -1,23 +1,23 @@
 // @ts-check
 // Starts the console: shows the view that the URL names, and refreshes it for as long as the page is visible.
 
-import { ATTENTION_STATES, attentionList, brokerList, brokerMembers, brokerTile } from "./brokers.js";
+import { brokerList, brokerMembers, brokerTile } from "./brokers.js";
 import { clientList, clientTiles } from "./clients.js";
-import { byId, html, update } from "./dom.js";
+import { byId, html, printable, update } from "./dom.js";
 import { eventList, eventSentences, latestEvents } from "./events.js";
 import { Feed, getJson, Refusal } from "./feed.js";
 import { failoverNotice, groupList } from "./groups.js";
 import { itemList } from "./items.js";
-import { number, phrase, switchLanguage, t, translatePage } from "./language.js";
+import { phrase, switchLanguage, t, translatePage } from "./language.js";
 import { current, linkWith, withQuery } from "./location.js";
 import { clusterTiles, downBanner, memberTable } from "./members.js";
 import { problemList } from "./problems.js";
 import { explanation, routeTile, topicList } from "./topics.js";
 import { recordTraffic, trafficCharts } from "./traffic.js";
-import { badge, dateTime, detail, empty, inEnglish, name, notice, ROWS_AT_FIRST, setNodeTime } from "./widgets.js";
+import { badge, dateTime, detail, empty, inEnglish, name, notice, ROWS_AT_FIRST, setNodeTime, unlessFromLeader } from "./widgets.js";
 
 /** @import { Choices } from "./location.js" */
-/** @import { BrokersReply, ClientsReply, ClusterReply, NodeReply } from "./replies.js" */
+/** @import { BrokersReply, ClientsReply, ClusterReply, NodeReply, ProblemsReply } from "./replies.js" */
 
 const REFRESH_MILLIS = 2000;
 const HISTORY_REFRESH_MILLIS = 15_000;
@@ -39,15 +39,15 @@ const feeds = {
     update(byId("cluster-id"), reply.cluster.clusterId !== "" && phrase("Cluster {0}", name(reply.cluster.clusterId)));
     return memberTable(reply, node?.nodeId ?? "");
   }),
-  attention: new Feed("attention", (/** @type {BrokersReply} */ reply) => {
+  brokerCounts: new Feed("leader-notice", (/** @type {BrokersReply} */ reply) => {
     update(byId("broker-tile"), node?.serving && brokerTile(reply));
-    return attentionList(reply);
+    return unlessFromLeader(reply, t("which probes no brokers"));
   }),
   unrouted: new Feed("route-tile", routeTile),
   latestEvents: new Feed("latest-events", latestEvents),
   brokers: new Feed("broker-list", brokerList),
   groups: new Feed("group-list", groupList),
-  problems: new Feed("problems", problemList),
+  problems: new Feed("problems", (/** @type {ProblemsReply} */ reply) => problemList(reply, node?.brokers === 0)),
   brokerMembers: new Feed("broker-members", brokerMembers),
   brokerTopics: new Feed("broker-topics", topicList),
   brokerEvents: new Feed("broker-events", eventSentences),
@@ -70,16 +70,16 @@ const VIEWS = {
   overview() {
     if (node?.serving) {
       feeds.unrouted.load("api/unrouted?limit=1", isRecent);
-      feeds.problems.load(withQuery("api/problems", { limit: current().choices.limit ?? "5" }));
+      feeds.problems.load(withQuery("api/problems", { states: "true", limit: current().choices.limit ?? "5" }));
     } else {
       feeds.unrouted.replace(undefined); // the banner says why
       feeds.problems.replace(undefined);
     }
-    feeds.attention.load(withQuery("api/brokers", { state: ATTENTION_STATES.join(","), limit: "1000" }));
+    feeds.brokerCounts.load("api/brokers?limit=1");
     feeds.latestEvents.load("api/events?limit=5");
   },
-  brokers({ search, state, limit }) {
-    feeds.brokers.load(withQuery("api/brokers", { search, state, limit }));
+  brokers({ search, cluster, state, limit }) {
+    feeds.brokers.load(withQuery("api/brokers", { search, cluster, state, limit }));
   },
   broker({ name: broker = "", hideSystem = "true", limit }) {
     update(byId("broker-name"), name(broker));
@@ -88,18 +88,18 @@ const VIEWS = {
     feeds.brokerTopics.load(withQuery("api/topics", { broker, hideSystem, limit }), isOfPresentState);
     feeds.brokerEvents.load(withQuery("api/events", { broker, limit: "10" }));
   },
-  groups({ search, limit }) {
-    feeds.groups.load(withQuery("api/groups", { search, limit }));
+  groups({ search, cluster, limit }) {
+    feeds.groups.load(withQuery("api/groups", { search, cluster, limit }));
   },
   items({ search, limit }) {
     feeds.items.load(withQuery("api/kv", { search, limit }), isOfPresentState);
   },
-  topics({ search, hideSystem = "true", unrouted, limit, topic, zone }) {
+  topics({ search, cluster, hideSystem = "true", unrouted, limit, topic, zone }) {
     if (unrouted) {
       feeds.topics.load(withQuery("api/unrouted", { search, limit }), isRecent);
     } else {
       // A search walks over all topics, so it is repeated only after a change.
-      feeds.topics.load(withQuery("api/topics", { search, hideSystem, limit }), isOfPresentState);
+      feeds.topics.load(withQuery("api/topics", { search, cluster, hideSystem, limit }), isOfPresentState);
     }
     if (topic) {
       feeds.explanation.load(withQuery("api/explain", { topic, zone }), (reply, ageMillis) =>
@@ -146,7 +146,23 @@ function currentView() {
 
 function loadView() {
   feeds.members.load("api/cluster"); // for the banner, which every view has
+  showClusters();
   VIEWS[currentView()]({ limit: String(ROWS_AT_FIRST), ...current().choices });
+}
+
+/** Offers the RocketMQ clusters if there is a choice. A topic without a route may have no broker, and so no cluster. */
+function showClusters() {
+  const { cluster = "", unrouted } = current().choices;
+  const names = [...new Set([...(node?.clusters ?? []), cluster])].filter((each) => each !== "");
+  for (const select of byId(currentView()).querySelectorAll("select")) {
+    select.parentElement?.toggleAttribute("hidden", Boolean(unrouted) || (names.length < 2 && cluster === ""));
+    update(
+      select,
+      html("option", { value: "" }, t("All")),
+      names.map((each) => html("option.name", { value: each }, printable(each))),
+    );
+    select.value = cluster;
+  }
 }
 
 /** Follows the URL. The link to a view keeps what was last chosen there. */
@@ -156,7 +172,7 @@ function showView() {
     byId(view).hidden = view !== shown;
   }
   const entry = byId(shown === "broker" ? "to-brokers" : `to-${shown}`);
-  for (const link of document.querySelectorAll(".sidebar a")) {
+  for (const link of document.querySelectorAll(".sidebar nav a")) {
     link.ariaCurrent = link === entry ? "page" : null;
   }
   if (shown !== "broker") {
@@ -178,8 +194,6 @@ function navigate() {
 /** @param {NodeReply} reply */
 function showNode(reply) {
   document.title = `${t("Node {0}", reply.nodeId)} – raftns`;
-  update(byId("broker-count"), reply.brokers !== undefined && number(reply.brokers));
-  update(byId("topic-count"), reply.topics !== undefined && number(reply.topics));
   update(byId("traffic"), trafficCharts());
   showState(reply.ready ? badge("good", t("ready")) : badge("warn", t("not ready")));
   update(
@@ -244,6 +258,11 @@ function followForm(form) {
       history.replaceState(null, "", linkWith({ [input.name]: input.value, limit: "" }));
       clearTimeout(pause);
       pause = setTimeout(showView, TYPING_PAUSE_MILLIS);
+    });
+  }
+  for (const select of form.querySelectorAll("select")) {
+    select.addEventListener("change", () => {
+      location.hash = linkWith({ [select.name]: select.value, limit: "" });
     });
   }
   form.addEventListener("submit", (event) => {

@@ -1,15 +1,24 @@
 // @ts-check
 // Shows the problems of brokers, such as a name without a master, each with a sentence.
 
+import { STATES } from "./brokers.js";
 import { codeBadge, explained } from "./codes.js";
-import { html } from "./dom.js";
+import { html, verbatim } from "./dom.js";
 import { phrase, t } from "./language.js";
-import { ago, brokerLink, listFooter, name, table } from "./widgets.js";
+import { ago, brokerLink, detail, empty, inEnglish, listFooter, name, table } from "./widgets.js";
 
 /** @import { Problem, ProblemsReply } from "./replies.js" */
 
-/** @param {ProblemsReply} reply */
-export function problemList({ total, rows }) {
+/**
+ * @param {ProblemsReply} reply
+ * @param {boolean} noBrokers whether none is registered
+ */
+export function problemList({ total, rows }, noBrokers) {
+  if (total === 0) {
+    return empty(
+      noBrokers ? t("No broker is registered. Set a broker's namesrvAddr to all members.") : t("No broker has a problem."),
+    );
+  }
   const problems = rows.map((problem) => ({
     key: JSON.stringify(problem),
     cells: [
@@ -22,17 +31,14 @@ export function problemList({ total, rows }) {
       ),
     ],
   }));
-  return (
-    total > 0 && [
-      html("h2", {}, t("{0} broker {0:problem|problems}", total)),
-      table([t("Broker"), t("Problem"), t("Details")], problems),
-      total > rows.length && listFooter(t("{0} of {1}", rows.length, total), rows.length, true),
-    ]
-  );
+  return [
+    table([t("Broker"), t("Problem"), t("Details")], problems),
+    listFooter(t("{0} of {1}", rows.length, total), rows.length, total > rows.length),
+  ];
 }
 
 /** @param {Problem} problem */
-function sentence({ kind, address, sinceMillis }) {
+function sentence({ kind, address, sinceMillis, reason }) {
   switch (kind) {
     case "lost":
       return phrase("{0} left {1} without unregistering, and has not come back.", name(address), ago(sinceMillis));
@@ -52,5 +58,11 @@ function sentence({ kind, address, sinceMillis }) {
       return phrase('Outer clients dial {0}. "ns address set" gives it an outer address.', name(address));
     case "bad-outer-address":
       return t('A mapping for it is malformed or clashes, and is ignored. "ns address list" says why.');
+    default:
+      return [
+        t(STATES[kind]),
+        detail(address !== "" && name(address), address !== "" && sinceMillis > 0 && verbatim(", "), sinceMillis > 0 && ago(sinceMillis)),
+        reason !== undefined && detail(inEnglish(reason)),
+      ];
   }
 }

@@ -11,6 +11,7 @@ export interface NodeReply {
   appliedIndex: number;
   serving: boolean;
   brokers?: number;
+  clusters?: string[];
   topics?: number;
   lookups?: number;
   registrations?: number;
@@ -154,10 +155,17 @@ export interface Problem {
     | "old-wipe"
     | "no-topics"
     | "no-outer-address"
-    | "bad-outer-address";
+    | "bad-outer-address"
+    | "down"
+    | "fenced"
+    | "starting"
+    | "suspect"
+    | "wiped"
+    | "drained";
   name: string;
   address: string;
   sinceMillis: number;
+  reason?: string;
   detail?: string;
   advice?: string;
 }

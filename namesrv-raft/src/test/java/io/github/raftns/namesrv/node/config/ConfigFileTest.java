@@ -493,13 +493,13 @@ class ConfigFileTest {
     @Test
     void unknownAndIneffectiveKeysAreReported() throws Exception {
         NodeConfig config =
-                ConfigFile.read(file("listenport=9876\nserverWorkerThreads=4\n"), directory, new Properties());
+                ConfigFile.read(file("listenport=9876\nserverWorkerThreads=4\nclusterTest=false\n"), directory, new Properties());
 
         assertThat(config.warnings()).hasSize(2);
         assertThat(config.warnings().get(0))
                 .contains("unknown key listenport")
                 .contains("nearest known one is listenPort");
-        assertThat(config.warnings().get(1)).contains("serverWorkerThreads").contains("no effect");
+        assertThat(config.warnings().get(1)).contains("serverWorkerThreads", "clusterTest", "no effect");
     }
 
     @Test

@@ -32,6 +32,10 @@ class ShrunkLogTest extends GroupScenario {
         assertThat(advice())
                 .contains("log of replica " + slave.id, "has shrunk", "replica " + master.id)
                 .endsWith("ns failover elect a " + slave.id);
+        assertThat(world.ask(request(Kind.LIST_ALL, 0)).getGroups(0).getReplicasList())
+                .filteredOn(FailoverStatus.Replica::hasLostBytes)
+                .singleElement()
+                .matches(replica -> replica.getId() == slave.id && replica.getLostBytes() > 0);
 
         master.state = State.RUNNING;
         world.pass(20_000);
