@@ -52,6 +52,7 @@ final class OuterPorts {
             remoting.port(),
             HostPort.parse(status.getRaftAddress()).port(),
             status.getOuterPort(),
+            status.getHttpPort(),
             status.getControllerPort()
         };
         return Stream.of(remoting.host(), node.address().host())

@@ -2,7 +2,6 @@ package io.github.raftns.client.cli;
 
 import static io.github.raftns.client.topics.Phrases.count;
 
-import java.time.Duration;
 import com.fasterxml.jackson.core.JsonGenerator;
 import io.github.raftns.client.topics.Phrases;
 import io.github.raftns.client.topics.SpreadPlan;
@@ -11,6 +10,7 @@ import io.github.raftns.client.topics.SpreadResult;
 import io.github.raftns.rpc.model.BrokerName;
 import io.github.raftns.rpc.model.TopicName;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.LinkedHashSet;
@@ -65,7 +65,8 @@ record SpreadPrinter(NsMain ns, SpreadRequest request, List<SpreadPlan> plans, D
 
     private List<String> warningsOf(SpreadPlan plan) {
         List<String> warnings = new ArrayList<>(plan.warnings());
-        if (consumerWait.compareTo(USUAL_CONSUMER_DELAY) <= 0 && !plan.topicsToOpen().isEmpty()) {
+        if (consumerWait.compareTo(USUAL_CONSUMER_DELAY) <= 0
+                && !plan.topicsToOpen().isEmpty()) {
             warnings.add(0, "consumers with RocketMQ's default settings need a --wait of 60s");
         }
         return warnings;

@@ -34,7 +34,8 @@ final class ConfiguredLimits {
                         ProcessHandle.current().pid(),
                         RunningBuild.VERSION,
                         config.members(),
-                        config.outer().port()),
+                        config.outer().port(),
+                        config.httpPort()),
                 config.failover().isOn()
                         ? Optional.of(new HostPort(
                                 config.self().remoting().host(),

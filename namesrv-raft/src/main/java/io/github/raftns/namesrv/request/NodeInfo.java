@@ -21,7 +21,8 @@ public record NodeInfo(
         long processId,
         String version,
         List<Member> members,
-        int outerPort) {
+        int outerPort,
+        int httpPort) {
     public NodeInfo {
         Objects.requireNonNull(clusterId, "clusterId");
         Objects.requireNonNull(self, "self");

@@ -177,7 +177,7 @@ class ClientsIT {
         EncodedBody route = cluster.route("orders");
         RawConnection first = connect("127.0.1.1", 1);
         report(first, "b,made-up,%zz", "b,made-up");
-        report(connect("127.0.1.2", 2), "b", "b");
+        report(connect("127.0.1.2", 2), "b" + ",made-up".repeat(250), "b"); // longer than any one name
         report(connect("127.0.1.0", 3), "b", ",");
         check(first, "0.4.0");
 

@@ -210,7 +210,10 @@ class OuterAddressesIT {
     void aPortOfANodeIsNoOuterAddress() throws IOException {
         start(1);
         for (HostPort port : List.of(
-                outer(1), cluster.member(1).remoting(), cluster.member(1).raft())) {
+                outer(1),
+                cluster.member(1).remoting(),
+                cluster.member(1).raft(),
+                cluster.files().http(1))) {
             assertThat(operator.fail("address", "set", "a", A, port.toString(), "--force"))
                     .contains("is a port of node 1");
             assertThat(operator.fail("address", "set", "a", A, port.toString(), "--replace"))

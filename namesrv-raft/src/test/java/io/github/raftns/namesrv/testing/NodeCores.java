@@ -29,7 +29,7 @@ public final class NodeCores {
     public static NodeCore.Config config(
             Member self, List<Member> members, LivenessLimits liveness, HandlerLimits handlers) {
         return new NodeCore.Config(
-                new NodeInfo("simulated", TestNode.HISTORY, self, 1, "1", members, 0),
+                new NodeInfo("simulated", TestNode.HISTORY, self, 1, "1", members, 0, 0),
                 Optional.of(new HostPort(self.remoting().host(), CONTROLLER_PORT)),
                 false,
                 liveness,

@@ -97,7 +97,7 @@ public final class TestNode {
         List<Member> members = List.of(Nodes.N1, Nodes.N2, Nodes.N3);
         core = new NodeCore(
                 new NodeCore.Config(
-                        new NodeInfo("test", HISTORY, Nodes.N1, 42, "1.0", members, 0),
+                        new NodeInfo("test", HISTORY, Nodes.N1, 42, "1.0", members, 0, 0),
                         Optional.empty(),
                         false,
                         LivenessLimits.DEFAULT,

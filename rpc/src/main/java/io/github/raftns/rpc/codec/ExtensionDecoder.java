@@ -37,10 +37,10 @@ final class ExtensionDecoder {
     }
 
     private static BrokerUse brokers(FieldReader fields) throws InvalidField {
-        String used = fields.text(ExtensionFields.BROKERS);
+        String used = fields.encodedNames(ExtensionFields.BROKERS);
         return used == null
                 ? null
-                : new BrokerUse(used, Objects.requireNonNullElse(fields.text(ExtensionFields.AVOIDED), ""));
+                : new BrokerUse(used, Objects.requireNonNullElse(fields.encodedNames(ExtensionFields.AVOIDED), ""));
     }
 
     private static ReadFreshness freshness(FieldReader fields) throws InvalidField {

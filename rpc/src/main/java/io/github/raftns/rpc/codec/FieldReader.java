@@ -91,6 +91,13 @@ final class FieldReader {
         return value;
     }
 
+    /** Does the same for a list of URL-encoded names, which may be longer than one name. */
+    String encodedNames(String name) throws InvalidField {
+        String value = fields.get(name);
+        boolean isEncoded = value != null && !value.isEmpty() && value.chars().allMatch(c -> c > ' ' && c <= '~');
+        return isEncoded ? value : text(name);
+    }
+
     /** True only for {@code true} in any case: what peers do, so anything else is no error. */
     boolean flag(String name) {
         return Boolean.parseBoolean(fields.get(name));

@@ -26,6 +26,7 @@ final class Outbox {
 
     private final Channel channel;
     private final Runnable flushLater;
+    private final Runnable flushed;
     private final GenericFutureListener<Future<? super Void>> written;
     private final ReplyBatch batch = new ReplyBatch();
     private boolean reading;
@@ -34,11 +35,17 @@ final class Outbox {
 
     /**
      * @param flushLater has the event loop call {@link #flushAsPlanned} after what it has to do already
+     * @param flushed told after each flush, when the socket has taken what it can
      * @param written told of the end of every write
      */
-    Outbox(Channel channel, Runnable flushLater, GenericFutureListener<Future<? super Void>> written) {
+    Outbox(
+            Channel channel,
+            Runnable flushLater,
+            Runnable flushed,
+            GenericFutureListener<Future<? super Void>> written) {
         this.channel = channel;
         this.flushLater = flushLater;
+        this.flushed = flushed;
         this.written = written;
     }
 
@@ -88,6 +95,7 @@ final class Outbox {
         if (unflushed) {
             unflushed = false;
             channel.flush();
+            flushed.run();
         }
     }
 

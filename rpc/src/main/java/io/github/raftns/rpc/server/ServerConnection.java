@@ -14,6 +14,7 @@ import io.github.raftns.rpc.transport.LocalSockets;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelHandlerContext;
+import io.netty.channel.ChannelOutboundBuffer;
 import io.netty.channel.SimpleChannelInboundHandler;
 import io.netty.channel.socket.DuplexChannel;
 import io.netty.handler.ssl.SslCloseCompletionEvent;
@@ -64,7 +65,18 @@ final class ServerConnection extends SimpleChannelInboundHandler<Frame> implemen
             The console, the metrics and the health checks are on a node's raft.httpPort, such as 29876.
             """;
 
-    private record Answer(RequestHeader header, Response response) {}
+    private record Answer(RequestHeader header, Response response) {
+        private static final int OBJECT_BYTES = 256;
+
+        long retainedBytes() {
+            long remarkBytes =
+                    response.remark() == null ? 0 : 2L * response.remark().length();
+            return OBJECT_BYTES
+                    + header.retainedBytes()
+                    + remarkBytes
+                    + response.body().length();
+        }
+    }
 
     private enum Phase {
         SERVING,
@@ -92,7 +104,8 @@ final class ServerConnection extends SimpleChannelInboundHandler<Frame> implemen
      */
     private final Deque<Answer> waiting = new ArrayDeque<>(0);
 
-    private long waitingBytes; // of their bodies
+    private long waitingBytes;
+    private boolean hasUnread; // whether UnreadReplies counts this connection
 
     private Phase phase = Phase.SERVING;
     private boolean opened;
@@ -115,7 +128,7 @@ final class ServerConnection extends SimpleChannelInboundHandler<Frame> implemen
             ServerTls tls) {
         this.id = id;
         this.channel = channel;
-        this.outbox = new Outbox(channel, this::flushLater, this::written);
+        this.outbox = new Outbox(channel, this::flushLater, this::countUnread, this::written);
         this.outbound = new OutboundRequests(channel, outbox::send);
         this.connections = connections;
         this.handler = handler;
@@ -288,22 +301,21 @@ final class ServerConnection extends SimpleChannelInboundHandler<Frame> implemen
         if (canWrite || !channel.isActive()) {
             send(header, response);
         } else {
-            waiting.add(new Answer(header, response));
-            waitingBytes += response.body().length();
+            Answer held = new Answer(header, response);
+            waiting.add(held);
+            waitingBytes += held.retainedBytes();
             regulateReading(); // under TLS, Netty reports that the channel is full only after this read
-            fallBehind();
+            countUnread();
         }
     }
 
     private void sendWaiting() {
         while (!waiting.isEmpty() && channel.isWritable()) {
             Answer next = waiting.remove();
-            waitingBytes -= next.response.body().length();
+            waitingBytes -= next.retainedBytes();
             send(next.header, next.response);
         }
-        if (waiting.isEmpty() && channel.isWritable()) {
-            connections.unread().caughtUp(this); // answers may have joined those that waited since the peer read on
-        }
+        countUnread();
         regulateReading();
     }
 
@@ -437,20 +449,27 @@ final class ServerConnection extends SimpleChannelInboundHandler<Frame> implemen
     public void channelWritabilityChanged(ChannelHandlerContext context) {
         regulateReading();
         if (channel.isWritable()) {
-            connections.unread().caughtUp(this);
+            connections.unread().caughtUp(this); // the peer reads, so it is not the first to be closed
             execute(this::sendWaiting); // later, as this may be in the middle of a write
         } else {
-            fallBehind();
+            countUnread();
         }
         context.fireChannelWritabilityChanged();
     }
 
-    private void fallBehind() {
-        if (phase == Phase.LINGERING || !channel.isActive()) {
-            return; // what waits is not sent any more, and a channel without output knows no number
+    /** Reports what the socket has not taken, however little, since many connections may each hold a little. */
+    private void countUnread() {
+        ChannelOutboundBuffer unsent = channel.unsafe().outboundBuffer();
+        if (phase == Phase.LINGERING || unsent == null || !channel.isActive()) {
+            return; // what waits is not sent any more
         }
-        long unsentBytes = limits.writeBufferLowBytes() + channel.bytesBeforeWritable() + waitingBytes;
-        connections.unread().fellBehind(this, unsentBytes).forEach(ServerConnection::endUnread);
+        long unsentBytes = unsent.totalPendingWriteBytes() + waitingBytes;
+        if (unsentBytes > 0) {
+            connections.unread().fellBehind(this, unsentBytes).forEach(ServerConnection::endUnread);
+        } else if (hasUnread) {
+            connections.unread().caughtUp(this);
+        }
+        hasUnread = unsentBytes > 0;
     }
 
     /** Any thread; later, as it may be this very connection in the middle of a reply. */
@@ -595,6 +614,9 @@ final class ServerConnection extends SimpleChannelInboundHandler<Frame> implemen
     }
 
     private void written(Future<? super Void> done) {
+        if (hasUnread) {
+            execute(this::countUnread); // later, as Netty still counts the bytes of this write
+        }
         if (done.cause() instanceof IOException failure
                 && !(failure instanceof ClosedChannelException)
                 && !Resets.isReset(failure)) {

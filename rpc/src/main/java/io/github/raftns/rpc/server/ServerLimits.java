@@ -15,8 +15,8 @@ import java.util.function.Consumer;
  * @param inFlightResume at that many or fewer it is read again
  * @param writeBufferLowBytes bytes waiting to be sent to one channel: below this it is read again
  * @param writeBufferHighBytes above this it is not read
- * @param unreadBytesMax bytes waiting to be sent to all channels that are not read for that reason; more, and those
- *     that were not read for longest are closed
+ * @param unreadBytesMax bytes waiting to be sent to all channels; beyond that, those that have waited longest are
+ *     closed
  * @param backlog connections the kernel may hold before they are accepted
  * @param idleMax a channel that neither sent nor got a byte for so long is closed
  * @param drainMax how long a channel that is to close after its replies may wait for them

@@ -12,7 +12,7 @@ import java.util.Map;
  * need. Any event loop; the lock is taken only for peers that are behind.
  */
 final class UnreadReplies {
-    /** Who alone holds this part of what all may hold is the first to go. */
+    /** A connection that alone holds more than the limit divided by this is closed before any other. */
     private static final int LARGE_SHARE = 8;
 
     private final long bytesMax;
@@ -24,10 +24,10 @@ final class UnreadReplies {
     }
 
     /**
-     * So much waits for this one now. It keeps its place if it was behind already.
+     * Records how many bytes wait for a connection. One that was behind already keeps its place in the order of closing.
      *
-     * @return whom to close, since all hold more than they may: whoever holds a large share, then those that fell behind
-     *     first
+     * @return the connections to close to get back within the limit: first those with a large share, then those that
+     *     have been behind for longest
      */
     synchronized List<ServerConnection> fellBehind(ServerConnection connection, long unsentBytes) {
         Long before = behind.put(connection, unsentBytes);

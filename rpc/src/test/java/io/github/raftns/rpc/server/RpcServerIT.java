@@ -627,6 +627,29 @@ class RpcServerIT {
     }
 
     @Test
+    void unreadRepliesCountAlsoBelowTheLimitOfTheirConnection() throws IOException {
+        int replyBytes = 12 << 20; // more than a socket holds
+        start(ServerLimits.defaults()
+                .withWriteBuffer(replyBytes, 2 * replyBytes)
+                .withUnreadBytesMax(replyBytes + (1 << 20)));
+        handler.inlineReply = Response.ok(EncodedBody.owning(new byte[replyBytes]));
+        try (RawPeer reader = RawPeer.connect(server.port());
+                RawPeer first = RawPeer.connect(server.port());
+                RawPeer second = RawPeer.connect(server.port())) {
+            reader.send(lookup(1));
+            assertThat(reader.read().bodyText()).hasSize(replyBytes);
+            first.send(lookup(1));
+            second.send(lookup(1));
+
+            await().until(() -> handler.closed.size() == 1);
+
+            handler.inlineReply = Response.ok();
+            reader.send(lookup(2));
+            assertThat(reader.read().headerText()).contains("\"opaque\":2");
+        }
+    }
+
+    @Test
     void answersThatComeAllAtOnceWaitForThePeerToRead() throws Exception {
         int replyBytes = 1 << 20;
         int requests = 100;

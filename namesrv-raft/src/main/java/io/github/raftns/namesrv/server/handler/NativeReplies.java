@@ -112,6 +112,7 @@ final class NativeReplies {
                 .setAccessPolicyDigest(health.security().accessPolicyDigest())
                 .setRaftTlsMode(health.security().raftTlsMode())
                 .setControllerPort(controllerPort)
+                .setHttpPort(nodeInfo.httpPort())
                 .setOuterPort(nodeInfo.outerPort())
                 .setOuterWithoutVipChannel(
                         view.configuration().settings().isOn(ClusterSetting.OUTER_WITHOUT_VIP_CHANNEL));
