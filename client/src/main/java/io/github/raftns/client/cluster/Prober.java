@@ -28,13 +28,16 @@ import org.slf4j.LoggerFactory;
  * which keeps the member list current and the connections open. The others are probed at growing intervals until they
  * are healthy again. Any thread.
  */
-@SuppressWarnings("FutureReturnValueIgnored") // outcomes go to futures that others hold
+@SuppressWarnings("FutureReturnValueIgnored") // callbacks pass each result to the listener
 final class Prober {
     private static final Logger LOG = LoggerFactory.getLogger(Prober.class);
 
     private static final OutgoingRequest STATUS_REQUEST =
             OutgoingRequest.of(RequestCode.NODE_STATUS, new TreeMap<>(Map.of(ExtensionFields.REQUEST, "1")));
-    /** The limit while no node is spare, so that a returning node is found before the last one fails. */
+    /**
+     * The longest probe interval while fewer than two nodes are healthy. The client should find a returning node before
+     * the last one fails.
+     */
     private static final Duration URGENT_INTERVAL_MAX = Duration.ofSeconds(1);
 
     /** A node that fails again within this time counts as flapping. */
@@ -42,30 +45,34 @@ final class Prober {
 
     /** Receives the result of each probe. */
     interface Listener {
-        /** @param took from the probe to this response */
+        /** @param took the time from the start of the probe to this response */
         void responded(Node node, NodeStatus status, Stamp stamp, Duration took);
 
-        /** It cannot be reached, or answers as nobody should. */
+        /** Called when the node cannot be reached, denies the request, or sends a reply that is no valid status. */
         void failed(Node node, String reason);
 
-        /** @param sinceNanos when it was asked, by the {@link AwakeClock} */
+        /**
+         * Called when the probe has timed out, or has failed while another connection to the node is still open.
+         *
+         * @param sinceNanos when the probe began, by the {@link AwakeClock}
+         */
         void silent(Node node, long sinceNanos, Duration timeout, String reason);
 
-        /** Whether the loss of one more node would be felt. */
+        /** Returns whether fewer than two nodes are healthy, so that the others must be probed more often. */
         boolean isUrgent();
     }
 
     /** Holds the probe schedule of one unhealthy node. Guarded by itself. */
     private static final class Watch {
-        /** From one probe to the next. */
+        /** The time from one probe to the next. */
         private Duration interval;
-        /** For the answer. Grows too: where everything is slow, no node would ever be found healthy. */
+        /** The timeout of the next probe. It grows too, or no node would be found healthy on a slow network. */
         private Duration timeout;
 
         private Timers.Timer next;
     }
 
-    /** @param interval between the last probes before it was found healthy */
+    /** Records when a node became healthy again, and the probe interval that it had reached by then. */
     private record Recovery(Duration interval, long atNanos) {}
 
     private final Timers timers;
@@ -75,7 +82,7 @@ final class Prober {
     private final Listener listener;
     private final Map<Node, Watch> watches = new ConcurrentHashMap<>();
     private final Map<Node, Recovery> recoveries = new ConcurrentHashMap<>();
-    /** Once, now. */
+    /** The nodes for which a single probe from {@link #ask(Node)} is in flight. */
     private final Set<Node> asked = ConcurrentHashMap.newKeySet();
 
     Prober(Timers timers, AwakeClock clock, ClusterLimits limits, StampParser parser, Listener listener) {
@@ -101,7 +108,7 @@ final class Prober {
         }
     }
 
-    /** The same, beginning now. */
+    /** Works like {@link #watch}, but sends the first probe at once. */
     void watchNow(Node node) {
         Watch fresh = begin(node);
         if (fresh != null) {
@@ -109,7 +116,7 @@ final class Prober {
         }
     }
 
-    /** Null when it is watched already. */
+    /** Creates the node's probe schedule, or returns null if it has one already. */
     private Watch begin(Node node) {
         Watch fresh = new Watch();
         fresh.interval = first(node);
@@ -117,7 +124,10 @@ final class Prober {
         return watches.putIfAbsent(node, fresh) == null ? fresh : null;
     }
 
-    /** Backs off further for a flapping node. Otherwise reads would move to it and away many times a second. */
+    /**
+     * Returns the first probe interval. A flapping node gets twice its last interval, because reads would otherwise
+     * move to it and away many times a second.
+     */
     private Duration first(Node node) {
         Recovery last = recoveries.get(node);
         boolean late = node.standing() == Standing.SLOW || node.standing() == Standing.SILENT;
@@ -126,12 +136,15 @@ final class Prober {
                 : limits.probeFirst();
     }
 
-    /** It is asked no more. */
+    /** Drops the record of the node's last recovery. */
     void forget(Node node) {
         recoveries.remove(node);
     }
 
-    /** Others are lost: whoever is back is to be found soon. */
+    /**
+     * Resets the probe interval of the unhealthy nodes among these to the shortest one. The client calls this when it
+     * runs short of usable nodes, or the cluster was replaced, so that it soon finds a node that works again.
+     */
     void hurry(List<Node> nodes) {
         for (Node node : nodes) {
             Watch watch = watches.get(node);
@@ -141,7 +154,11 @@ final class Prober {
         }
     }
 
-    /** @param passed since the last probe */
+    /**
+     * Schedules the node's next probe.
+     *
+     * @param passed the time since the last probe began
+     */
     private void again(Node node, Watch watch, Duration interval, Duration passed) {
         synchronized (watch) {
             if (watch.next != null) {
@@ -171,7 +188,7 @@ final class Prober {
                     recoveries.put(node, new Recovery(watch.interval, clock.nanoTime()));
                 }
                 if (node.standing() != Standing.WELL) {
-                    watch(node); // it changed between the two checks
+                    watch(node); // the node has failed again between the two checks
                 }
                 return;
             }
@@ -181,7 +198,7 @@ final class Prober {
         });
     }
 
-    /** @param done runs after the outcome was taken in, whatever comes of that */
+    /** @param done runs after the result has been handled, even if the listener throws */
     private void ask(Node node, Duration timeout, Runnable done) {
         long since = clock.nanoTime();
         boolean silent = node.standing() == Standing.SILENT;
@@ -204,7 +221,12 @@ final class Prober {
                 });
     }
 
-    /** @param anew by a connection of its own, which is kept if the node answers by it and by no other */
+    /**
+     * Sends the status request.
+     *
+     * @param anew whether the connection was opened for this probe. It then replaces the node's connection if it brings
+     *     a reply while the node still counts as silent, and is closed otherwise
+     */
     private static CompletableFuture<IncomingResponse> put(
             Node node, Transport transport, Duration timeout, boolean anew) {
         CompletableFuture<IncomingResponse> answer = transport.send(STATUS_REQUEST, timeout);
@@ -221,7 +243,7 @@ final class Prober {
 
     private void failed(Node node, long since, Duration timeout, Throwable fault) {
         boolean silence = fault instanceof RpcException problem && problem.kind() == RpcException.Kind.TIMED_OUT;
-        if (silence || node.transport() != null) { // by which it may answer yet
+        if (silence || node.transport() != null) { // the open connection may still bring a reply
             listener.silent(node, since, timeout, fault.getMessage());
         } else {
             listener.failed(node, fault.getMessage());
@@ -230,7 +252,7 @@ final class Prober {
 
     private void read(Node node, IncomingResponse answer, Duration took) {
         if (answer.code() == ResponseCode.SYSTEM_BUSY) {
-            return; // says nothing for it, and nothing against it
+            return; // a busy reply leaves the node's health as it is
         }
         Stamp stamp = parser.read(answer.extFields());
         if (answer.code() == ResponseCode.NO_PERMISSION && stamp.isGiven()) {
@@ -248,7 +270,7 @@ final class Prober {
         }
     }
 
-    /** So that clients that lost a node together do not return together. */
+    /** Varies a wait by up to 25%, so that clients that lost a node together do not reconnect together. */
     private static Duration jittered(Duration wait) {
         return Duration.ofNanos(
                 (long) (wait.toNanos() * ThreadLocalRandom.current().nextDouble(0.75, 1.25)));

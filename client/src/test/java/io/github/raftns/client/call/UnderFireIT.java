@@ -162,7 +162,7 @@ class UnderFireIT {
         ill.node.delay = Duration.ZERO;
         if (ill.node.silent) {
             ill.node.silent = false;
-            ill.dropConnections(); // or each write that it has ignored would wait for a third of its timeout
+            ill.dropConnections(); // otherwise each ignored write would wait for a third of its timeout
         }
         ill.restart();
     }

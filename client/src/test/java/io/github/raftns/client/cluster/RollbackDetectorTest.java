@@ -19,14 +19,17 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Whatever was heard that is true no more, or never was, is got over once nobody says it any more. */
+/**
+ * Tests that a client recovers when an index, term or member list that it has learned no longer holds, for example
+ * after the cluster was restored from a backup. A deposed leader alone must not count as such a rollback.
+ */
 class RollbackDetectorTest {
     private static final String FORGOTTEN = "cluster cluster-a > cluster-a";
 
     private final Scene scene = new Scene();
     private final RollbackDetector rollbacks = new RollbackDetector();
 
-    /** The write's own reply is the one that makes the rollback certain. */
+    /** The reply to the write itself is the one that makes the client certain of the rollback. */
     @ParameterizedTest
     @ValueSource(ints = {ResponseCode.SYSTEM_BUSY, ResponseCode.NOT_LEADER})
     void aWriteThatAReplacedClusterTurnsAwayIsNotRetriedThere(int code) {
