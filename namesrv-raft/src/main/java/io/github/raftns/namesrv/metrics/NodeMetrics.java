@@ -170,7 +170,7 @@ public final class NodeMetrics {
         progresses.get(progress).increment();
     }
 
-    /** The free space has come to this level. */
+    /** Counts that the free disk space has reached this level. */
     public void space(SpaceLevel level) {
         spaceLevels.get(level).increment();
     }
@@ -203,12 +203,12 @@ public final class NodeMetrics {
         leasesPostponed.increment();
     }
 
-    /** New connections get a new certificate. */
+    /** Counts that a renewed certificate was loaded for new connections. */
     public void certificateRenewed() {
         certificatesRenewed.increment();
     }
 
-    /** The certificate's files have changed into something that does not work. */
+    /** Counts that the certificate's files have changed and could not be used. */
     public void certificateRefused() {
         certificatesRefused.increment();
     }

@@ -51,7 +51,7 @@ final class CdsTrainingRun {
     private static final int REPEATS = 3;
 
     private final Deque<AutoCloseable> toClose = new ArrayDeque<>();
-    private final CompletableFuture<Void> fault = new CompletableFuture<>(); // of a node that cannot go on
+    private final CompletableFuture<Void> fault = new CompletableFuture<>(); // fails when a node cannot go on
 
     private CdsTrainingRun() {}
 

@@ -45,7 +45,7 @@ final class MarkedStates implements StateAudit, AutoCloseable {
     /** The view holds the whole route table, so nothing may reference this after it has been dropped. */
     private record Marked(AppliedPoint point, StoreSnapshot rows, RowSource view, HandleCount handles) {}
 
-    /** Takes the handle over. */
+    /** Keeps the state at a mark. It takes ownership of {@code rows}, and closes them when the state is dropped. */
     void keep(AppliedPoint point, StoreSnapshot rows, RouteView view) {
         Marked marked =
                 new Marked(point, rows, view.rows(), new HandleCount("the state at " + point.index(), rows::close));

@@ -79,7 +79,7 @@ public final class NameServerNode implements AutoCloseable {
     private final AdminToken token;
     private final NodeLifecycle lifecycle;
     private final RaftPort raftPort;
-    private volatile Supplier<List<Member>> knownMembers = List::of; // until the lifecycle exists
+    private volatile Supplier<List<Member>> knownMembers = List::of; // empty until the lifecycle exists
     private volatile NodeRuntime latest; // null before the first; it may have stopped
 
     /** Receives the errors after which a node must not continue. */
@@ -103,7 +103,7 @@ public final class NameServerNode implements AutoCloseable {
             NodeSecurity security = new NodeSecurity(config, () -> knownMembers.get(), securityTime);
             DataDirectory directory = openDirectory(options);
             toClose.push(directory::close);
-            if (config.dataDirectory().toFile().getUsableSpace() > 0) { // otherwise once there is space
+            if (config.dataDirectory().toFile().getUsableSpace() > 0) { // on a full disk, the owner is recorded later
                 recordOwner();
             }
             token = loadToken();

@@ -408,7 +408,8 @@ final class NodeAssembly {
     /** Returns why clients should not be sent to this node although its remoting port is open. */
     Optional<String> whyNotReady() {
         if (storage.state() instanceof StorageState.Lost lost) {
-            LifecycleStatus status = memberState.status(); // from the next round on, it also says what to do
+            // From the lifecycle's next round on, its status also tells the operator what to do.
+            LifecycleStatus status = memberState.status();
             return Optional.of(status.isActiveMember() ? lost.why() : status.waitingFor());
         }
         return storage.whyUnwritable().or(space::whyNotReady).or(memberState::whyNotReady);

@@ -20,13 +20,16 @@ import org.slf4j.LoggerFactory;
 final class NodeProcess {
     private static final Logger LOG = LoggerFactory.getLogger(NodeProcess.class);
 
-    /** The node cannot run as asked, and a restart will not help: what the stock command's -1 is to a shell. */
+    /**
+     * The exit code when the node cannot run as configured, and a restart will not help. The stock NameServer exits
+     * with -1 then, which a shell also shows as 255.
+     */
     static final int EXIT_REFUSED = 255;
 
-    /** The state machine failed, or something else that only a restart can mend. */
+    /** The exit code after a fault that only a restart can mend, such as a failure of the state machine. */
     private static final int EXIT_FAULT = 70;
 
-    /** A clean stop that takes longer is cut off: whoever stops a node counts on its end. */
+    /** A clean stop that takes longer is cut off, because scripts and service managers wait for the process to end. */
     private static final Duration STOP_MAX = Duration.ofSeconds(20);
 
     private NodeProcess() {}
@@ -39,7 +42,7 @@ final class NodeProcess {
             ran = true;
         } finally {
             if (!ran) {
-                NonBlockingAppender.closeLog(); // otherwise the shutdown hook does
+                NonBlockingAppender.closeLog(); // after a normal run, the shutdown hook closes the log
             }
         }
     }

@@ -169,7 +169,10 @@ final class NodeRuntime implements RaftRuntime {
                 parts.views.view().at().index().value());
     }
 
-    /** A node whose Raft has halted is as good as any other while none leads, so a load balancer must not drop them all. */
+    /**
+     * Returns whether the node should get lookups although it cannot write. While no leader is reachable, it answers
+     * them as well as any other node, and a load balancer must not drop all nodes.
+     */
     private boolean isNeededForLookups() {
         return isServing()
                 && !(storage() instanceof StorageState.Writable)
@@ -317,7 +320,10 @@ final class NodeRuntime implements RaftRuntime {
         parts.context.clusterChanged().run();
     }
 
-    /** Saves nothing before the node has caught up: only then does the time of contact tell the age of its state. */
+    /**
+     * Saves the time of the last leader contact. It saves nothing before the node has caught up, because only then does
+     * that time tell the age of the node's state.
+     */
     private void saveLeaderContact() {
         OptionalLong age = parts.replication.leaderContact().ageMillis();
         if (parts.memberState.hasCaughtUp()

@@ -78,10 +78,10 @@ import org.slf4j.LoggerFactory;
 public final class RaftReplication implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(RaftReplication.class);
     private static final long DRAIN_SECONDS = 5;
-    /** In election timeouts; without a leader the answer comes at once. */
+    /** How many election timeouts a read barrier may take. Without a leader it fails at once. */
     private static final int CATCH_UP_TIMEOUTS = 30;
 
-    /** About what a leader needs from its election to its first commit. */
+    /** The pause between attempts to catch up, which is about the time from a leader's election to its first commit. */
     private static final Duration CATCH_UP_POLL = Duration.ofMillis(20);
 
     private final ReplicationConfig config;
@@ -120,7 +120,7 @@ public final class RaftReplication implements AutoCloseable {
     private volatile Supplier<TakenSnapshot> takenSnapshot = () -> TakenSnapshot.NONE;
     private volatile LongSupplier appliedBytes = () -> 0;
     private volatile boolean closing;
-    private final Deque<Runnable> toClose = new ArrayDeque<>(); // owned by whoever starts and closes
+    private final Deque<Runnable> toClose = new ArrayDeque<>(); // owned by the thread that starts and closes
 
     /** @param stores opens the state's store */
     public RaftReplication(
@@ -428,7 +428,8 @@ public final class RaftReplication implements AutoCloseable {
     }
 
     /**
-     * A leader is only as sure as its last ReadIndex: after a pause it may have a successor that it does not know of.
+     * Confirms with a ReadIndex that this node still leads. After a pause, a leader may have a successor that it does
+     * not know of.
      */
     private void confirmLeadership() {
         if (!isActiveLeader()) {
@@ -448,7 +449,8 @@ public final class RaftReplication implements AutoCloseable {
     private void pollCaughtUp(CompletableFuture<Void> caught) {
         Duration electionTimeout = config.timing().electionTimeout();
         long asked = contact.now();
-        // a node that lags further than it can make up in one wait would run after each new index for ever
+        // The timeout is long. With a short one, a node that lags far behind would ask for a newer index each time, and
+        // might never catch up.
         barrier.await(ReadPolicy.LINEARIZABLE, electionTimeout.multipliedBy(CATCH_UP_TIMEOUTS))
                 .whenComplete((none, notYet) -> {
                     if (notYet == null) {
@@ -462,7 +464,7 @@ public final class RaftReplication implements AutoCloseable {
                 });
     }
 
-    /** Takes a snapshot now, and lets the log before the last one go. Fails with {@link SnapshotNotTaken}. */
+    /** Takes a snapshot now, and truncates the log up to the previous one. Fails with {@link SnapshotNotTaken}. */
     public CompletionStage<Void> snapshotNow() {
         CompletableFuture<Void> taken = new CompletableFuture<>();
         Closure done = status -> completion.execute(() -> {
@@ -498,14 +500,17 @@ public final class RaftReplication implements AutoCloseable {
         }
     }
 
-    /** Idempotent. Blocks until everything is given back. */
+    /** Transfers the leadership, and blocks until all resources are released. A second call does nothing. */
     @Override
     public void close() {
         handLeadershipOver();
         closeAll();
     }
 
-    /** Stays until a read index passes, which proves the successor's first commit: that may need this node's disk. */
+    /**
+     * Transfers the leadership, and waits until a ReadIndex succeeds under the successor. That proves the successor's
+     * first commit, for which it may need this node in its quorum.
+     */
     private void handLeadershipOver() {
         CountDownLatch successor = new CountDownLatch(1);
         watch.onChange(changed -> {

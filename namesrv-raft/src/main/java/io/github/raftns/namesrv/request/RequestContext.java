@@ -32,7 +32,9 @@ import org.slf4j.LoggerFactory;
 public final class RequestContext {
     private static final Logger LOG = LoggerFactory.getLogger(RequestContext.class);
 
-    /** Stands in for a flag, which would make every context eight bytes larger. */
+    /**
+     * The value of {@code receivedNanos} for a request that is not timed. A flag would add eight bytes to a context.
+     */
     private static final long NOT_TIMED = Long.MIN_VALUE;
 
     private final Call call;
@@ -190,7 +192,10 @@ public final class RequestContext {
         call.closeInstead();
     }
 
-    /** Ends the timing and returns the present time, if the request is timed. All on a broker's connection are. */
+    /**
+     * Records the request's duration and returns the present time, or {@code NOT_TIMED} if the request is not timed.
+     * Every request on a broker's connection is timed.
+     */
     private long recordDuration() {
         if (receivedNanos == NOT_TIMED) {
             return NOT_TIMED;

@@ -40,8 +40,8 @@ final class PlainRegistration {
     private static final int PATTERNS_MAX = 8;
 
     /**
-     * Holds where a topic's JSON stands before and behind its name, and what that says. The topics of a table mostly
-     * differ only in their names, so the rest is compared and not parsed again.
+     * Holds the positions of an earlier topic's JSON before and after its name, and the numbers parsed from it. The
+     * topics of a table mostly differ only in their names, so the rest is compared and not parsed again.
      */
     private record Pattern(int from, int nameFrom, int nameEnd, int end, TopicNumbers numbers) {}
 

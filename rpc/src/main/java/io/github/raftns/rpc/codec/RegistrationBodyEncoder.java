@@ -23,7 +23,7 @@ public final class RegistrationBodyEncoder {
         if (table.filterServers().said()) {
             TextListJson.write(json, table.filterServers().addresses());
         } else {
-            json.structure("null"); // an absent one means that there are none
+            json.structure("null"); // an absent field would mean that there are no filter servers
         }
         json.structure(",\"topicConfigSerializeWrapper\":{\"dataVersion\":")
                 .structure(DataVersionBody.text(table.version()))
@@ -54,7 +54,7 @@ public final class RegistrationBodyEncoder {
         return json.structure("}}}").toBody();
     }
 
-    /** With the fields that no NameServer reads, as they are by default. */
+    /** Writes a topic's configuration. The fields that no NameServer reads get their default values. */
     private static void writeConfig(BodyText json, TopicConfig config, OrderMark mark) {
         json.structure("{\"attributes\":{");
         if (mark != null) {

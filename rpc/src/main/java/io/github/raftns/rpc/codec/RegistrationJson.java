@@ -24,7 +24,7 @@ final class RegistrationJson {
         this.table = table;
     }
 
-    /** A whole body; before 3.0.11 it was the wrapper alone. */
+    /** Reads a whole body. Before RocketMQ 3.0.11, the body was the topic wrapper alone. */
     void body(boolean bareWrapper) throws IOException {
         parser.nextToken();
         requireValue("body");
@@ -45,7 +45,7 @@ final class RegistrationJson {
             }
             if (!saysFilterServers) {
                 table.filterServers(
-                        List.of()); // stock's bean begins with none, and only an explicit null says nothing of them
+                        List.of()); // as in stock, absent means none; only an explicit null keeps the known ones
             }
         }
         requireEnd("body");

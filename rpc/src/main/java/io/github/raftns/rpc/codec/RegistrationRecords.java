@@ -15,7 +15,7 @@ import java.util.regex.Pattern;
 
 /** Parses the counted, length-prefixed records inside a compressed registration body. One thread, one body. */
 final class RegistrationRecords {
-    /** Bytes of one record; the longest sensible one is a topic with its attributes. */
+    /** The size limit of one record. The longest valid record is a topic with its attributes. */
     private static final int RECORD_BYTES_MAX = 1 << 20;
 
     /** Finds where the name in a topic record ends. Brokers do not escape it, and it may be empty or hold blanks. */
@@ -119,7 +119,7 @@ final class RegistrationRecords {
                     "compressed body: " + what + " has " + length + " bytes, at most " + RECORD_BYTES_MAX
                             + " are accepted");
         }
-        // allocates as the bytes arrive, not what a length promises
+        // This allocates memory as the bytes arrive, so a false length cannot reserve much.
         byte[] bytes = input.readNBytes(length);
         if (bytes.length < length) {
             throw ended(what);

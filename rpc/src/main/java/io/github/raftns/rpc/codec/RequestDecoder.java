@@ -179,7 +179,8 @@ public final class RequestDecoder {
 
     private static LookupRouteRequest lookup(FrameHeader header, boolean extended, FieldReader fields)
             throws InvalidField {
-        boolean readsLegacyJson = extended && fields.has(ExtensionFields.LEGACY_JSON); // whoever it is passed on for
+        // A native client may relay the lookup for a stock client that reads only legacy JSON.
+        boolean readsLegacyJson = extended && fields.has(ExtensionFields.LEGACY_JSON);
         boolean standardJson = (header.version() >= STANDARD_JSON_VERSION && !readsLegacyJson)
                 || fields.flag("acceptStandardJsonOnly");
         String zone = fields.flag("__ZONE_MODE") ? fields.text("__ZONE_NAME") : null;

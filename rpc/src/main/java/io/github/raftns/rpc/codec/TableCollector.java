@@ -73,7 +73,7 @@ final class TableCollector {
         checkCount("topics", ++topicEntries, limits.topicsMax());
     }
 
-    /** The same for a name that stands in an ASCII text. */
+    /** Adds a topic whose name is a range of an ASCII text. */
     void topic(byte[] text, int nameFrom, int nameLength, TopicNumbers numbers) throws BodyException {
         if (topics.addPlain(text, nameFrom, nameLength, numbers)) {
             reserve(HeapBytes.ofTopic(nameLength));

@@ -8,19 +8,19 @@ import io.github.raftns.rpc.model.EncodedBody;
  * @param body a copy, owned by the request
  */
 public record NativeRequest(int code, EncodedBody body) implements Request {
-    /** A thousand topics with the longest of names. */
+    /** The body limit of a lookup, which is enough for a thousand topics with the longest names. */
     private static final int LOOKUP_BYTES_MAX = 2 << 20;
 
-    /** More than the names of any watch that is accepted take, and little enough to be read on an event loop. */
+    /** The body limit of a watch. It fits any watch that is accepted, and is small enough to parse on an event loop. */
     private static final int WATCH_BYTES_MAX = 128 << 10;
 
-    /** Two of the longest names. */
+    /** The limit of a body that holds two names. */
     private static final int NAMES_BYTES_MAX = 8 << 10;
 
-    /** A few numbers. */
+    /** The limit of a body that holds only a few numbers. */
     private static final int BYTES_MAX = 1 << 10;
 
-    /** A longer body is refused before anybody keeps it. */
+    /** Returns the size limit of a body with this code. A longer body is refused before it is copied. */
     public static int bodyBytesMax(int code) {
         return switch (code) {
             case RequestCode.LOOKUP_TOPICS -> LOOKUP_BYTES_MAX;

@@ -42,7 +42,7 @@ public sealed interface Request
     /** Hands the request to the handler's method for its kind. */
     <R> R accept(RequestVisitor<R> visitor);
 
-    /** About how many bytes it holds on the heap besides three names: what it costs to let it wait. */
+    /** Returns about how many bytes of heap the request holds while it waits, not counting up to three names. */
     default int retainedBytes() {
         return 0;
     }

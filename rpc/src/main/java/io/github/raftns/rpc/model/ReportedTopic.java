@@ -29,12 +29,12 @@ public record ReportedTopic(TopicConfig config, TopicMapping mapping, OrderMark 
         this(config, mapping, false);
     }
 
-    /** One that is no static topic. */
+    /** Creates a topic that is not static, and so has no mapping. */
     public static ReportedTopic of(TopicConfig config) {
         return new ReportedTopic(config, null);
     }
 
-    /** What becomes of a topic that is known already: a mapping that is not said again stays, as in stock. */
+    /** Returns this report merged with the known topic. As in stock, the known mapping stays if the report has none. */
     public ReportedTopic over(ReportedTopic known) {
         return mapping != null || known == null || known.mapping() == null ? this : withMapping(known.mapping());
     }

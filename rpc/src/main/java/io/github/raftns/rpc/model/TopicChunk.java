@@ -269,7 +269,8 @@ public final class TopicChunk {
 
     @Override
     public int hashCode() {
-        CRC32C checksum = new CRC32C(); // the processor computes it, where Arrays.hashCode goes byte by byte
+        // The processor has an instruction for this checksum, whereas Arrays.hashCode goes byte by byte.
+        CRC32C checksum = new CRC32C();
         checksum.update(records);
         return (int) checksum.getValue();
     }
@@ -295,7 +296,9 @@ public final class TopicChunk {
             ends = new int[hashes.length];
         }
 
-        /** Checks and appends the record of the source that begins behind as many bytes as this builder has. */
+        /**
+         * Checks and appends the source's next record, which begins at the offset that equals this builder's length.
+         */
         private void addChecked(byte[] source) {
             int start = length;
             int end = start < source.length ? TopicRecord.endOfPlain(source, start) : -1;

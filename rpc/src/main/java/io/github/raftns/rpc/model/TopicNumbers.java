@@ -1,8 +1,8 @@
 package io.github.raftns.rpc.model;
 
-/** Holds the numbers of one topic as a body says them, and the mark in its attributes, or null. */
+/** Holds the numbers that a registration body reports for one topic, and its order mark or null. */
 public record TopicNumbers(int readQueues, int writeQueues, int permission, int systemFlags, OrderMark mark) {
-    /** What stock assumes where a body says nothing. */
+    /** The values that stock assumes for fields that a body omits. */
     public static final int QUEUES_WHEN_ABSENT = 16;
 
     public static final int PERMISSION_WHEN_ABSENT = 6;

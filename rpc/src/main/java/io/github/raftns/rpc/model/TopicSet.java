@@ -21,7 +21,9 @@ import java.util.stream.Stream;
 public final class TopicSet implements Iterable<ReportedTopic> {
     public static final TopicSet EMPTY = new TopicSet(List.of());
 
-    /** Those that are not empty, by bucket. So the many sets of one or two topics cost no pass over all buckets. */
+    /**
+     * The chunks that are not empty, ordered by bucket. A set of one or two topics thus needs no pass over all buckets.
+     */
     private final List<TopicChunk> chunks;
 
     private final int size;

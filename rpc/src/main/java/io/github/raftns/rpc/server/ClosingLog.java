@@ -14,12 +14,14 @@ import org.slf4j.LoggerFactory;
  * Any thread.
  */
 final class ClosingLog {
-    /** Long enough that an attack of hours is readable, short enough that its end is seen. */
+    /**
+     * The interval between two counts in the log. It keeps the log of a long flood readable, and still shows its end.
+     */
     static final Duration WINDOW = Duration.ofSeconds(10);
 
     private static final Logger LOG = LoggerFactory.getLogger(ClosingLog.class);
 
-    /** Why a connection ends that might have gone on. */
+    /** Lists the reasons for which the server closes a connection. */
     enum Kind {
         PREAMBLE("refused"),
         TLS("TLS failed"),
@@ -66,7 +68,7 @@ final class ClosingLog {
         return true;
     }
 
-    @SuppressWarnings("FutureReturnValueIgnored") // a loop that ends takes its server along
+    @SuppressWarnings("FutureReturnValueIgnored") // if the event loop has ended, so has its server
     private void next(Kind kind, EventLoop loop) {
         loop.schedule(() -> windowEnds(kind, loop), WINDOW.toNanos(), TimeUnit.NANOSECONDS);
     }

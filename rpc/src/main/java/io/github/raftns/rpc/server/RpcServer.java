@@ -51,7 +51,7 @@ public final class RpcServer implements AutoCloseable {
         return bind(address, handler, limits, loops, ServerTls.disabled());
     }
 
-    /** The same, with TLS as those settings say. Whatever they say, a connection may begin with a PROXY header. */
+    /** Listens with these TLS settings. With any settings, a connection may begin with a PROXY header. */
     public static RpcServer bind(
             InetSocketAddress address, RequestHandler handler, ServerLimits limits, EventLoops loops, ServerTls tls)
             throws IOException {
@@ -64,7 +64,7 @@ public final class RpcServer implements AutoCloseable {
                 ConnectionBound.byOpenFiles("port " + address.getPort(), limits::connectionsMax));
     }
 
-    /** The same, with a bound on connections that may change while the server runs. */
+    /** Listens with a bound on connections that may change while the server runs. */
     public static RpcServer bind(
             InetSocketAddress address,
             RequestHandler handler,
@@ -128,16 +128,16 @@ public final class RpcServer implements AutoCloseable {
         return connections.requests();
     }
 
-    /** Stops listening; what is connected stays so. Returns when the port is free. Not on an event loop. */
+    /** Stops listening, and returns when the port is free. Open connections stay. Do not call it on an event loop. */
     public void stopAccepting() {
         listener.close().awaitUninterruptibly();
     }
 
     /**
-     * Stops listening, stops reading, answers what is pending and closes each connection after that, or at the deadline
-     * what is left. Returns at once.
+     * Stops listening and reading, and closes each connection once its pending requests are answered. At the deadline
+     * it closes those that remain. Returns at once.
      *
-     * @return completed, on an event loop, when all connections are closed and the handler was told
+     * @return a future that completes on an event loop, when all connections are closed and the handler was told
      */
     public CompletableFuture<Void> closeGracefully(Duration deadline) {
         List<ServerConnection> open = closing();
@@ -155,7 +155,9 @@ public final class RpcServer implements AutoCloseable {
         return all;
     }
 
-    /** Closes the listening socket and every connection at once and waits for that. Not on an event loop. */
+    /**
+     * Closes the listening socket and every connection at once, and waits for that. Do not call it on an event loop.
+     */
     @Override
     public void close() {
         for (ServerConnection connection : closing()) {

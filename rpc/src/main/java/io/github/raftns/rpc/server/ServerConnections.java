@@ -55,7 +55,7 @@ final class ServerConnections {
         return unread;
     }
 
-    /** @param loop the connection's */
+    /** @param loop the connection's event loop */
     boolean admit(ServerConnection connection, EventLoop loop) {
         return admit(connection, loop, max());
     }
@@ -125,7 +125,7 @@ final class ServerConnections {
         return open.size();
     }
 
-    /** Admits nobody from now on. */
+    /** Refuses all further connections, and returns the open ones. */
     synchronized List<ServerConnection> close() {
         closed = true;
         return new ArrayList<>(open);

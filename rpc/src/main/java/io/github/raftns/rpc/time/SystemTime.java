@@ -10,7 +10,7 @@ import org.slf4j.LoggerFactory;
 
 /** Provides the machine's clocks and one timer thread. No other class reads a clock. */
 public final class SystemTime implements MonotonicClock, WallClock, Timers, AutoCloseable {
-    /** The monotonic clock alone, for those who need no timer. */
+    /** The monotonic clock, for callers that need no timer. */
     public static final MonotonicClock CLOCK = System::nanoTime;
 
     private static final Logger LOG = LoggerFactory.getLogger(SystemTime.class);
@@ -63,8 +63,11 @@ public final class SystemTime implements MonotonicClock, WallClock, Timers, Auto
         }
     }
 
-    /** Whatever escapes a periodic task ends it for good, silently: an error too, and a logger that fails. */
-    @SuppressWarnings("IllegalCatch") // the edge of the timer thread
+    /**
+     * Catches all that a task throws, even an {@code Error} or a failure of the logger. Anything that escaped would
+     * silently cancel a periodic task for good.
+     */
+    @SuppressWarnings("IllegalCatch") // nothing may escape to the timer thread
     private static Runnable guarded(Runnable task) {
         return () -> {
             try {
@@ -80,7 +83,7 @@ public final class SystemTime implements MonotonicClock, WallClock, Timers, Auto
         try {
             LOG.error("a timer task failed; it stays scheduled", fault);
         } catch (Throwable loggerFailed) {
-            // there is nobody left to tell
+            // the logger has failed, so the fault cannot be reported
         }
     }
 }

@@ -75,7 +75,9 @@ public final class EventLoops implements AutoCloseable {
         return workers;
     }
 
-    /** Every thread by itself, the accepting one first, for whoever wants to know whether it still takes tasks. */
+    /**
+     * Returns an executor for each thread, the accepting one first, so that a caller can check that each runs tasks.
+     */
     public List<Executor> threads() {
         List<Executor> threads = new ArrayList<>();
         acceptors.forEach(threads::add);
@@ -96,7 +98,7 @@ public final class EventLoops implements AutoCloseable {
         return clientChannel;
     }
 
-    /** Closes every channel that is still open and ends the threads; waits a few seconds for them. Not on a loop. */
+    /** Closes all channels, ends the threads, and waits a few seconds for them. Do not call it on an event loop. */
     @Override
     public void close() {
         acceptors.shutdownGracefully(0, CLOSE_SECONDS_MAX, TimeUnit.SECONDS);

@@ -50,13 +50,16 @@ public final class FramePipeline {
         return channel.config().isAutoRead() && splitter != null && !splitter.holdsReadingBack();
     }
 
-    /** Whoever reads a long answer slowly is not idle. */
+    /** Detects idle connections. A peer that is slowly reading a long reply does not count as idle. */
     private static final class IdleWatch extends IdleStateHandler {
         IdleWatch(Duration idleMax) {
             super(true, 0, 0, idleMax.toNanos(), TimeUnit.NANOSECONDS);
         }
 
-        /** The first event comes whatever is being sent; those after it only when nothing of that has moved. */
+        /**
+         * Ignores the first idle event while bytes are unsent. Netty fires that one even if the output makes progress,
+         * and later ones only if it makes none.
+         */
         @Override
         protected void channelIdle(ChannelHandlerContext context, IdleStateEvent event) throws Exception {
             ChannelOutboundBuffer unsent = context.channel().unsafe().outboundBuffer();

@@ -38,11 +38,11 @@ final class FrameSplitter extends ChannelDuplexHandler {
     private final Turns.Turn turn;
     private ByteBuf received; // not yet part of a frame; null when there is nothing
     private ReceiveBudget.Reservation reservation; // null unless a large frame is unfinished
-    private Future<?> deadline; // of that frame
+    private Future<?> deadline; // of the large frame
     private ByteBuf large; // that frame without its length field; null until the reservation is granted
     private boolean splitting;
     private boolean paused; // received bytes wait for auto-read, for the budget or for the next turn
-    private Future<?> nextTurn; // null unless they wait for that
+    private Future<?> nextTurn; // null unless they wait for the next turn
     private boolean broken;
 
     FrameSplitter(FrameParser parser, ReceiveBudget budget, Turns turns) {
@@ -76,7 +76,7 @@ final class FrameSplitter extends ChannelDuplexHandler {
         if (!paused) {
             context.read();
         } else if (!holdsReadingBack()) {
-            resumeLater(context); // whoever turned auto-read on may be in the middle of a reply
+            resumeLater(context); // the code that turned auto-read on may be in the middle of a reply
         }
     }
 
@@ -205,7 +205,7 @@ final class FrameSplitter extends ChannelDuplexHandler {
         if (reservation != null && large == null) {
             stopReading(context);
         } else if (received != null && received.capacity() > SMALL_BYTES_MAX) {
-            ByteBuf rest = received.copy(); // a few bytes must not hold a large buffer that nobody counts
+            ByteBuf rest = received.copy(); // a few bytes must not retain a large buffer outside the budget
             received.release();
             received = rest;
         }
@@ -232,7 +232,7 @@ final class FrameSplitter extends ChannelDuplexHandler {
 
     private void timedOut(ChannelHandlerContext context) {
         if (!context.channel().config().isAutoRead()) {
-            scheduleDeadline(context); // it is this side that does not read
+            scheduleDeadline(context); // this side has stopped reading, so the peer is not at fault
             return;
         }
         String problem = waitsForMemory()

@@ -23,7 +23,7 @@ public final class RocksLibrary {
         return Environment.getJniLibraryFileName("rocksdb");
     }
 
-    /** Any thread; does its work once. */
+    /** Loads the library, unless it is loaded already. Any thread may call it. */
     public static void load() {
         load(Optional.empty());
     }
@@ -55,8 +55,8 @@ public final class RocksLibrary {
     }
 
     /**
-     * Left to itself RocksDB deletes its unpacked library, of 15 MB, when the JVM ends, and a killed JVM leaves it behind
-     * each time (facebook/rocksdb#13185). What is loaded needs no file any more.
+     * Loads the library, and deletes its unpacked file at once. RocksDB itself deletes that file of 15 MB only when the
+     * JVM ends, so each killed JVM would leave one behind (facebook/rocksdb#13185).
      */
     private static void loadFromPassingFile(Path directory) throws IOException {
         try {

@@ -15,7 +15,10 @@ import java.util.concurrent.CompletionStage;
 final class AddressProbes {
     private static final Duration TIMEOUT = Duration.ofMillis(500);
 
-    /** One slow reply does not make a broker silent. Answers to liveness do not count: they may precede the fault. */
+    /**
+     * How long a broker counts as answering after its last answer, so that one slow reply does not make it silent.
+     * Answers to the probes of liveness do not count, because they may precede the fault.
+     */
     private static final Duration ANSWER_COUNTS_FOR = Duration.ofSeconds(3);
 
     private static final int PROOFS_IN_FLIGHT_MAX = 256;

@@ -31,7 +31,7 @@ final class AdoptionRules {
 
     /**
      * Returns whether a name without a group may have a master that some other controller has elected. A broker that is
-     * itself asking for an id is none, whatever state version its files have.
+     * itself asking for an id cannot be that master, whatever state version its files have.
      */
     static boolean mayRunAlready(GroupFacts facts) {
         return !facts.listenedLongEnough()
@@ -43,7 +43,7 @@ final class AdoptionRules {
 
     /** Returns the adoption of a held group that is due without an operator. */
     static Optional<GroupChange> due(GroupFacts facts) {
-        // Without known roles there may be replicas that nobody has heard, and one of them may be the real master.
+        // Without known roles there may be replicas that no node has heard, and one of them may be the real master.
         boolean allAgree = !facts.row().roles().inSync().isEmpty()
                 && withHeard(facts).replicas().keySet().stream().allMatch(id -> runsInNewestEpoch(facts, id));
         return runningMaster(facts)
@@ -154,7 +154,10 @@ final class AdoptionRules {
                         .findFirst());
     }
 
-    /** A new history has cleared the data versions, so that restored registrations do not count. */
+    /**
+     * Returns whether the replica is alive, has a role, is registered, and shows the newest epoch. A registration that
+     * was restored from a backup does not count; a new history has reset its data version.
+     */
     private static boolean runsInNewestEpoch(GroupFacts facts, long id) {
         Contact contact = facts.heard().get(id);
         return contact != null
@@ -170,7 +173,10 @@ final class AdoptionRules {
         return new GroupChange(EventKind.GROUP_ADOPTED, adopted(facts, master, facts.epochShown(), why));
     }
 
-    /** Nobody knows which slaves are in sync, so the master is left to add them again. */
+    /**
+     * Returns the adopted group, with only the master in its SyncStateSet. The nodes do not know which slaves are in
+     * sync, so the master has to add them again.
+     */
     private static FailoverGroup adopted(GroupFacts facts, long master, int epoch, String why) {
         return withHeard(facts)
                 .with(Roles.alone(
@@ -180,7 +186,11 @@ final class AdoptionRules {
                 .with(new FailoverGroup.Status(false, true, why, facts.nowMillis()));
     }
 
-    /** Brokers ignore an epoch that is not above theirs, and no heartbeat tells it. Epochs rise slower than seconds. */
+    /**
+     * Returns an epoch above both the known one and any that the brokers may have had from an earlier controller.
+     * Brokers ignore an epoch that is not above their own, and their heartbeats do not reliably show it. So the result
+     * is at least the number of seconds since 2020, which an epoch that rises by one at each change does not reach.
+     */
     private static int aboveAnyEarlier(GroupFacts facts, long known) {
         return (int) Math.max(known + 1, (facts.nowMillis() - START_OF_2020_MILLIS) / 1_000);
     }

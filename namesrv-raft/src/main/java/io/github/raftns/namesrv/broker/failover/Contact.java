@@ -81,7 +81,11 @@ record Contact(
         return !isDisconnected() && ageMillis < timeoutMillis();
     }
 
-    /** A live replica is current after each heartbeat, so it is safe to wait for that and wrong to conclude from its lack. */
+    /**
+     * Returns whether the replica is connected and was heard within a third of its timeout. A live replica is current
+     * after each heartbeat, so a rule may wait for that. It may not be current between heartbeats, so false does not
+     * show a failure.
+     */
     boolean isCurrent() {
         return !isDisconnected() && ageMillis <= timeoutMillis() / 3;
     }

@@ -95,7 +95,10 @@ final class ElectionRules {
                 .thenComparing(Comparator.naturalOrder());
     }
 
-    /** What a truncated replica has lost may still be on a member that is down, so that one is awaited without a limit. */
+    /**
+     * Returns whether the election must wait because this replica's log has shrunk. The lost messages may still be on a
+     * member of the SyncStateSet that is down, so that member is awaited without a limit.
+     */
     private static boolean awaitsLongerLog(GroupFacts facts, long id) {
         return facts.logState(id).isShrunk()
                 && !facts.uncleanAllowed()
@@ -123,7 +126,10 @@ final class ElectionRules {
                 && !MasterFailure.hasTimedOut(facts, id, facts.timeoutMillis(id), witnessMillis);
     }
 
-    /** A replica may have more messages than its last heartbeat says, until one comes after the master's failure. */
+    /**
+     * Returns whether the length of the replica's log is known. Until it sends a heartbeat after the master's failure,
+     * a replica may have more messages than its last heartbeat says.
+     */
     private static boolean hasShownItsLog(GroupFacts facts, long id, MasterFailure failure) {
         long unchangedMillis =
                 facts.start(id).map(StartingReplicas.Start::sinceMillis).orElse(failure.ageMillis());
@@ -133,7 +139,10 @@ final class ElectionRules {
                         .isPresent();
     }
 
-    /** One that has just stopped would become the only replica in the set, and the group would have to wait for it. */
+    /**
+     * Returns whether the replica is starting or was heard just now. A replica that has just stopped must not be
+     * elected: it would be the whole SyncStateSet, and the group would have to wait for it.
+     */
     private static boolean canTakeOver(GroupFacts facts, long id) {
         return facts.isStarting(id)
                 || (facts.isAlive(id) && facts.contact(id).orElseThrow().isCurrent());

@@ -34,7 +34,7 @@ record GroupFacts(
         long listenedMillis,
         long nowMillis) {
 
-    /** A larger number is no epoch, and would leave no room for later ones. */
+    /** A larger number is not accepted as an epoch, because later epochs could overflow. */
     private static final long EPOCH_MAX = Integer.MAX_VALUE / 2;
 
     /** Brokers look for controllers every 3 s. */

@@ -16,7 +16,10 @@ record MasterFailure(String reason, long ageMillis, boolean restarted) {
     /** No broker has its store open sooner than this after its former process ended. */
     private static final long START_MILLIS = 1_000;
 
-    /** A master takes messages while it unregisters, so its log counts as complete only after this long without one. */
+    /**
+     * A master still takes messages while it unregisters. Its log counts as complete only after it has not grown for
+     * this long.
+     */
     private static final long IDLE_MILLIS = 500;
 
     /** Without this allowance, five gaps of almost a second would make an election wait for a sixth. */
@@ -114,7 +117,10 @@ record MasterFailure(String reason, long ageMillis, boolean restarted) {
                 : Optional.empty();
     }
 
-    /** Requires that a slave is still registered, because the brokers may otherwise just use other NameServers. */
+    /**
+     * Returns whether the master has unregistered and takes no more messages. A slave must still be registered, because
+     * the brokers may otherwise just have moved to other NameServers.
+     */
     private static boolean hasUnregistered(GroupFacts facts) {
         return idleUnregisteredMillis(facts) >= IDLE_MILLIS
                 && runningSlaves(facts).anyMatch(facts::isRegistered);
@@ -147,11 +153,11 @@ record MasterFailure(String reason, long ageMillis, boolean restarted) {
         long master = facts.master();
         boolean disconnected =
                 facts.contact(master).filter(Contact::isDisconnected).isPresent();
-        // Its heartbeats may be waiting behind its registrations, with which they share threads.
+        // The master's heartbeats may be waiting behind its registrations, with which they share threads.
         boolean stillWorks = probe == Probe.ANSWERS && !disconnected && !facts.hasLostAddress(master);
         long allowedMillis = facts.timeoutMillis(master) * (stillWorks ? 2 : 1);
         long silentMillis = silentMillis(facts, master, witnessMillis);
-        // One that an operator has just chosen may not have asked for its role yet.
+        // A master that an operator has just chosen may not have asked for its role yet.
         boolean justChosen = Math.abs(facts.nowMillis() - facts.row().status().sinceMillis()) < allowedMillis;
         return !justChosen && hasTimedOut(facts, master, allowedMillis, witnessMillis)
                 ? Optional.of(failure(
@@ -178,7 +184,10 @@ record MasterFailure(String reason, long ageMillis, boolean restarted) {
         return witnessMillis + JITTER_MILLIS >= timeoutMillis / 2;
     }
 
-    /** One that was never heard has been silent only for as long as the nodes could certainly have heard it. */
+    /**
+     * Returns for how long a replica has been silent. If it was never heard, only the time counts in which the nodes
+     * could certainly have heard it.
+     */
     private static long silentMillis(GroupFacts facts, long id, long witnessMillis) {
         return facts.contact(id).map(Contact::ageMillis).orElse(witnessMillis);
     }

@@ -423,7 +423,8 @@ final class BrokerHeartbeatManager implements EvictionCoordinator.Listener {
                 if (each.answers()) {
                     state.onAnswer(brokers.sinceLeadership(askedNanos), brokers.now(), false);
                 }
-                // So soon after a kill, the member may not have read the close yet. The eviction is only tried again.
+                // So soon after a kill, the member may not have read the close yet. Its channel is then not recorded,
+                // and the eviction is tried again.
                 if (each.channels() > 0 && !isRefusedWithinGrace(state)) {
                     state.onChannelReported(brokers.sinceLeadership(askedNanos));
                 }

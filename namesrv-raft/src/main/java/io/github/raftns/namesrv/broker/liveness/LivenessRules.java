@@ -71,7 +71,7 @@ record LivenessRules(LivenessLimits limits) {
                 refuses(facts)
                         && !facts.silence().confirmed()
                         && facts.hasPassed(limits.refusalGrace(), facts.probes().refusingNanos());
-            // The successor's registration starts the query.
+            // For this cause, the members are queried when the broker's successor registers.
             case REPLACED -> facts.hasClosed() && facts.replies().isPresent();
         };
     }
@@ -96,7 +96,10 @@ record LivenessRules(LivenessLimits limits) {
         };
     }
 
-    /** A fence tells a broker that is merely silent from one that stock would have removed or forgotten. */
+    /**
+     * Returns the broker's state after the eviction. A fenced broker is {@code FENCED_GONE} if stock would have removed
+     * or forgotten it, and {@code FENCED_SILENT} if it is merely silent.
+     */
     private static LivenessState stateAfter(EvictionCause cause, BrokerFacts facts) {
         if (!cause.isFence()) {
             return LivenessState.REMOVED;
@@ -122,7 +125,10 @@ record LivenessRules(LivenessLimits limits) {
         };
     }
 
-    /** An answer at the address may be another process's, so it counts only if silence is all that was wrong. */
+    /**
+     * Returns whether a fenced broker has shown a recent sign of life. An answer at its address may come from another
+     * process, so it counts only if the broker was merely silent and has closed no channel.
+     */
     private boolean isAliveAgain(BrokerFacts facts) {
         Silence silence = facts.silence();
         boolean addressCounts = facts.state() == LivenessState.FENCED_SILENT
@@ -162,7 +168,11 @@ record LivenessRules(LivenessLimits limits) {
                 && !facts.hasPassed(limits.disconnectGrace(), facts.close().graceFromNanos());
     }
 
-    /** Any close will do here, since a broker that had only given up on a slow node would answer probes. */
+    /**
+     * Returns whether a broker that is fenced for its silence has closed its last channel to some member, and the grace
+     * has passed. Even a close that did not count is enough, since a broker that had only given up on a slow node would
+     * answer probes.
+     */
     private boolean hasClosedWhileFenced(BrokerFacts facts) {
         return facts.state() == LivenessState.FENCED_SILENT
                 && facts.unansweredCloseNanos().stream()

@@ -100,7 +100,7 @@ final class ProbeScheduler {
     private boolean isDue(TrackedBroker state, long nowNanos) {
         long sinceProbed = nowNanos - state.probedNanos();
         if (state.connection() == Connection.CLOSED) {
-            // A refusal comes at once, so an interval is needed, but not after a probe that was in flight at the close.
+            // A refused probe ends at once, so probes are a tick apart. The first one after the close does not wait.
             return sinceProbed >= limits.tick().toNanos() || !state.isProbedSinceClose();
         }
         boolean fenced = state.registered().fenced();
@@ -109,13 +109,16 @@ final class ProbeScheduler {
         return (fenced || (silent && isWorthProbing(state))) && sinceProbed >= RETRY_INTERVAL.toNanos();
     }
 
-    /** An address may refuse, which can lead to a removal. A silent channel can only lead to a fence. */
+    /**
+     * Returns whether a probe could lead to an eviction. A refusal at the address can lead to a removal, but an
+     * unanswered probe on a channel can only lead to a fence.
+     */
     private boolean isWorthProbing(TrackedBroker state) {
         BrokerDirectory.Registered registered = state.registered();
         return switch (reachability.path(registered)) {
             case NONE, SHARED -> false;
             case ADDRESS -> !state.addressInDoubt();
-            // It may have died while all nodes were down. Its first answer ends these probes.
+            // The broker may have died while all nodes were down. Its first answer ends these probes.
             case LOGGED ->
                 !state.addressInDoubt()
                         && !state.silence().confirmed()

@@ -75,10 +75,10 @@ public final class BrokerNotifier implements AutoCloseable {
     }
 
     /**
-     * Apply thread: returns at once, whatever became of it.
+     * Starts to send the notices that these changes call for. Runs on the apply thread, and returns at once.
      *
      * @param before the view that the changes were made to
-     * @param changes of whole entries, in order
+     * @param changes those of whole log entries, in order
      */
     public void applied(RouteView before, List<RouteChange> changes) {
         if (!leadership.current().isLeader()) {
@@ -99,7 +99,8 @@ public final class BrokerNotifier implements AutoCloseable {
     }
 
     private boolean handedOver(MinimumIdChange change, long deadline) {
-        // Begun here, so that the notices of many groups wait for a silent replica together, and still go in order.
+        // The addresses are verified from here, and not from the sending thread. So the notices of many groups wait for
+        // silent replicas at the same time, and are still sent in order.
         CompletableFuture<Set<BrokerAddress>> verified = addresses
                 .verify(
                         change.broker(),
@@ -114,7 +115,10 @@ public final class BrokerNotifier implements AutoCloseable {
         }
     }
 
-    /** On the thread of its own. A notice names no group, so any broker at the address would obey it. */
+    /**
+     * Sends the notice to the verified addresses only. It names no group, so any broker at an address would obey it.
+     * Runs on the notifier's thread.
+     */
     private void send(MinimumIdChange change, Set<BrokerAddress> verified, long deadline) {
         List<BrokerAddress> recipients = change.recipients().stream()
                 .filter(recipient -> verified.contains(recipient) && verified.contains(change.address()))

@@ -49,8 +49,8 @@ final class NoOpDetector {
     }
 
     /**
-     * A broker name without live replicas refuses a topic even if it has it. A name that has it has no tombstone for
-     * it.
+     * Returns whether the broker name has this topic already, and has a live replica. Without one, the state machine
+     * would refuse the command. Tombstones need no check, because a name has none for a topic that it has.
      */
     private static boolean has(GroupView group, TopicSet topic) {
         return group != null

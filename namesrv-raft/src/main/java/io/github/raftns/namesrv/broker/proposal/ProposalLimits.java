@@ -7,7 +7,10 @@ package io.github.raftns.namesrv.broker.proposal;
  * @param tableBytesMax {@code raft.tableBytesMax}
  */
 public record ProposalLimits(long registrationBytes, long tableBytesMax) {
-    /** Of 4 GB, this part holds the 360 MB that 300 brokers with 10,000 topics send through three nodes at once. */
+    /**
+     * Registrations may take an eighth of the heap. With 4 GB, that holds the 360 MB that 300 brokers with 10,000
+     * topics send through three nodes at once.
+     */
     private static final int HEAP_SHARE = 8;
 
     public static ProposalLimits forHeap(long heapBytes, long tableBytesMax) {

@@ -56,7 +56,7 @@ final class StorageGrowth {
             return ofPutKv(put);
         }
         if (command instanceof ReplaceKv replace) {
-            return replace.replaced().isEmpty() ? ofPutKv(replace.put()) : 0; // a full table must not stop a move
+            return replace.replaced().isEmpty() ? ofPutKv(replace.put()) : 0; // a move ignores the quota
         }
         return command instanceof DeleteTopic delete ? ofDeleteTopic(delete) : 0;
     }
@@ -71,7 +71,7 @@ final class StorageGrowth {
         ReplicaRecord atAddress = view.replicaByAddress(broker.name(), broker.address());
         growth += RowWeight.of(record(registration, holder)) - (holder == null ? 0 : RowWeight.of(holder));
         if (atAddress != null && !atAddress.key().equals(broker.key())) {
-            growth -= RowWeight.of(atAddress); // it only changes its id
+            growth -= RowWeight.of(atAddress); // the broker only changes its id
         }
         return growth + ofTopics(broker.name(), registration.table().topics());
     }

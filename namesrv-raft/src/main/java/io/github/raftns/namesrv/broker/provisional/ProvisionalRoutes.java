@@ -76,7 +76,7 @@ public final class ProvisionalRoutes {
     /** The brokers of the copy that were told without a leader that they are registered, until this node catches up. */
     private final Set<BrokerSender> acknowledged = ConcurrentHashMap.newKeySet();
 
-    /** For the ids in the copy, the address that last claimed each since a leader is back. */
+    /** For each broker id in the copy, the address that last registered it with the new leader. */
     private final Map<BrokerKey, BrokerAddress> claims = new ConcurrentHashMap<>();
 
     /** The brokers that the copy lacks because they had left. */
@@ -167,7 +167,10 @@ public final class ProvisionalRoutes {
         return outcome;
     }
 
-    /** A holder that is gone or silent yields its id, whatever its state version. */
+    /**
+     * Registers a broker in the copy. If a broker that is gone or silent holds the id, it is removed first, whatever
+     * its state version.
+     */
     private Outcome registerIn(StateCopy target, Registration report) {
         ReplicaRecord holder = target.view().replica(report.broker().key());
         if (holder != null && !holder.address().equals(report.broker().address()) && isAbsent(holder)) {
@@ -216,7 +219,11 @@ public final class ProvisionalRoutes {
         withoutLeader = nowWithoutLeader;
     }
 
-    /** A majority elsewhere may have removed a broker that has sent this node only heartbeats, or a part of its table. */
+    /**
+     * Keeps the routes of the brokers that this node has acknowledged without a leader. A majority elsewhere may have
+     * removed such a broker, and its reports cannot restore it if it has sent this node only heartbeats or a part of
+     * its table.
+     */
     private void keepAcknowledgedRoutes(RouteView committed) {
         acknowledged.removeIf(broker -> !isRoutedIn(view(), broker));
         if (copy == null || copy.copiedAt().compareTo(committed.at().index()) >= 0) {
@@ -297,7 +304,10 @@ public final class ProvisionalRoutes {
                 || silence(BrokerSender.of(broker)).compareTo(StockTiming.LONGEST_GAP) >= 0;
     }
 
-    /** For one usual period, a broker that has left stays out while the new leader finds that out. */
+    /**
+     * Returns whether the copy must stay to hide a broker that has left but is still in the committed routes. The new
+     * leader gets one default registration period to notice that itself.
+     */
     private boolean hidesBrokersOf(RouteView committed) {
         return timeWithLeader.compareTo(StockTiming.DEFAULT_PERIOD) < 0
                 && brokersOf(committed).stream()
@@ -312,7 +322,10 @@ public final class ProvisionalRoutes {
         return hasLeft(broker) || silence(broker).compareTo(lease) > 0;
     }
 
-    /** One from long before the copy means nothing: a native broker talks to one node, and may have moved to another. */
+    /**
+     * Returns the broker's last request to this node, unless it came long before the copy was made. Such an old request
+     * shows nothing, because a native broker talks to one node and may have moved to another.
+     */
     private Optional<LastRequest> lastRequest(BrokerSender broker) {
         return ports.contacts()
                 .of(broker)

@@ -82,9 +82,9 @@ public final class LeaseRenewals {
         if (replica != null) {
             liveness.recordHeartbeat(replica.key(), replica.epoch());
         }
-        context.connection(); // so that a late reply is noted
+        context.connection(); // creates the connection's state, which records late replies
         if (context.header().oneway()) {
-            context.reply(Response.ok()); // nobody waits for it, and the requests ahead decide
+            context.reply(Response.ok()); // the broker awaits no reply, and its queued requests decide
         } else if (queues.isFull(broker)) {
             context.reply(OutcomeReply.overloaded());
         } else {

@@ -75,7 +75,10 @@ record ParsedRegistration(PendingRegistration pending, Registration registration
                 arrival.requester());
     }
 
-    /** A stock broker that has since answered a probe on this connection still meant its registration then. */
+    /**
+     * Returns the log index after which the registration counts as sent. If a stock broker has answered a probe on this
+     * connection since, its process still ran then, so the later index of that probe counts.
+     */
     private SentAfter sentAfter() {
         SentAfter atArrival = pending.arrival().sentAfter();
         if (pending.arrival().nativeBroker()) {

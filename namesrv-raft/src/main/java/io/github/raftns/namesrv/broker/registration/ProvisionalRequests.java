@@ -105,7 +105,8 @@ public final class ProvisionalRequests {
         }
         routes.acknowledges(sender);
         if (request instanceof RegisterBrokerRequest register) {
-            TopicReconciler.of(context, sender).nextNumber(); // for the committed topics, this report is a gap
+            // Skip a number, so that the reconciler knows that it has missed a report.
+            TopicReconciler.of(context, sender).nextNumber();
             queue(context, register);
         } else if (request instanceof QueryDataVersionRequest) {
             context.reply(Response.ok(new TreeMap<>(Map.of("changed", "true")), EncodedBody.EMPTY));

@@ -126,7 +126,7 @@ public final class RegisterBrokerHandler {
                 ? Optional.empty()
                 : admission.registration(context.retainedBytes() + bytes, replica != null);
         if (permit.isEmpty() && mayAnswerNow && reconciler.isStored(context.view(), broker.name(), fingerprint)) {
-            replies.recognised(context, request); // later tables find what it omits
+            replies.recognised(context, request); // if this table omits topics, a later one will show that
 
             return;
         }
@@ -228,7 +228,7 @@ public final class RegisterBrokerHandler {
         RequestContext context = pending.context();
         BrokerIdentity broker = pending.broker();
         pending.permit().close();
-        context.peer().execute(pending.entry()::leave); // behind the task that records the acknowledgement
+        context.peer().execute(pending.entry()::leave); // runs after the task that records the acknowledgement
         if (fault != null) {
             LOG.error("event=registration-failed broker={}", Printable.field(broker), fault);
             replies.fail(context, context.failure(new Outcome.Unknown("fault: " + fault)));

@@ -20,9 +20,10 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 
 /**
- * Spares followers the parsing and forwarding of a large table, which the leader gets from the broker too. A
- * follower offers the fingerprint, and the leader answers once it has stored its own copy. Whatever is not settled that
- * way goes to the {@link RegistrationProcessor}, and {@link PendingTables} lets offers wait for it.
+ * Spares followers the parsing and forwarding of a large table, which the leader gets from the broker too. A follower
+ * offers the table's fingerprint, and the leader answers once it has stored its own copy. On the leader,
+ * {@link PendingTables} lets an offer wait for that copy. A registration that no offer settles goes to the
+ * {@link RegistrationProcessor}.
  *
  * <p>Small tables are not offered, as they cost less than the extra request. Nor are those of native brokers, which
  * talk to one node, or of brokers before 5.0, which would time out before a failed offer had ended. Thread-safe.
@@ -34,7 +35,6 @@ public final class TableOffers {
     /** A registered broker's table gets a second to reach the leader, and another to be stored. */
     private static final Duration REGISTERED_TIMEOUT = PendingTables.ARRIVAL_TIMEOUT.multipliedBy(2);
 
-    /** The dependencies of the offers. */
     public record Ports(
             RouteViewHolder views,
             LeadershipWatch leadership,
@@ -80,9 +80,17 @@ public final class TableOffers {
     }
 
     /**
-     * Returns whether the leader's answer can spare this node the table of a registered broker. A new connection may be
-     * a new process, a table that has queued here is long past on the leader, one that has failed here is a mere repeat
-     * there, and only parsed tables end skipped topics.
+     * Returns whether an offer is likely to spare this node the parsing of a registered broker's table. The node parses
+     * the table itself in these cases:
+     *
+     * <ul>
+     *   <li>The leader must confirm the registration.
+     *   <li>The connection is new, so the broker may be a new process.
+     *   <li>The request has waited in this node's queue, so the leader has handled its copy long ago.
+     *   <li>The broker's previous report has failed here, so the leader may see this one as a mere repeat.
+     *   <li>The previous table omitted stored topics, or {@link #mustCompareHere} applies.
+     *   <li>The broker has skipped topics, and only a parsed table can clear that record.
+     * </ul>
      */
     private boolean isWorthOffering(PendingRegistration pending, ReplicaRecord replica) {
         return !pending.needsConfirmation()
@@ -94,7 +102,10 @@ public final class TableOffers {
                 && ports.skippedTopics().of(replica).isEmpty();
     }
 
-    /** A leader of 0.2.0 also says "stored" of a table that omits topics, which matters in these cases. */
+    /**
+     * Returns whether this node must compare the table itself, because the topics that it omits may have to be deleted.
+     * A leader of release 0.2.0 answers "stored" even for a table that omits topics.
+     */
     private static boolean mustCompareHere(RouteView view, BrokerIdentity broker) {
         GroupView group = view.group(broker.name());
         return group == null || group.row().hasFormerTopics() || TopicReconciler.deletesOmitted(view);
@@ -115,7 +126,10 @@ public final class TableOffers {
                 .whenComplete((answered, fault) -> ports.pendingTables().end(offer, storedAt(pending)));
     }
 
-    /** A table that omits stored topics or has skipped ones is left to each node, which counts and names them. */
+    /**
+     * Returns the index at which the leader has this table stored. Returns empty if the table omits stored topics or
+     * has skipped ones, because each node must parse such a table to count and name those topics.
+     */
     private Optional<LogIndex> storedAt(PendingRegistration pending) {
         RouteView view = ports.views().view();
         BrokerKey broker = pending.broker().key();

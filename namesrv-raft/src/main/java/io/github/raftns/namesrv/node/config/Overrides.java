@@ -16,7 +16,10 @@ import java.util.stream.Stream;
 final class Overrides {
     private static final String PREFIX = "RAFTNS_";
 
-    /** Replaces the default of {@code raft.dataDir}. An image sets it, because it must not win over the user's file. */
+    /**
+     * The variable that replaces the default of {@code raft.dataDir}. A container image sets this one, because the
+     * key's own variable would override the user's file.
+     */
     static final String DEFAULT_DATA_DIR = PREFIX + "DEFAULT_DATA_DIR";
 
     /** The variables of the scripts in {@code bin/}, without the prefix. A test compares them with the scripts. */

@@ -79,7 +79,7 @@ public final class NodeLifecycle implements PeerCallHandler, AutoCloseable {
     private volatile boolean closed;
     private Optional<LostFiles> lostFiles = Optional.empty(); // present while such a runtime runs
     private boolean inspected;
-    private long digestIndex; // the applied index of the round before, which the others have most likely reached
+    private long digestIndex; // the previous round's applied index, which the other nodes have most likely reached
 
     private record Running(RaftRuntime runtime, MembershipReconciler reconciler, DigestCheck digests) {}
 
@@ -148,11 +148,12 @@ public final class NodeLifecycle implements PeerCallHandler, AutoCloseable {
     }
 
     private CompletionStage<AdminReply> enqueue(AdminRequest request, boolean mayForward) {
-        if (surveyor.whyCopy().isPresent()) { // it must not pass a command on to the original cluster
+        if (surveyor.whyCopy().isPresent()) { // a copy must not forward commands to the original cluster
             return AdminReplies.now(AdminResult.REFUSED, surveyor.whyCopy().get());
         }
         AdminCommands.Call call = new AdminCommands.Call(request, mayForward, new CompletableFuture<>());
-        // The leader runs a round of its own, and beside a node that hangs each round takes a whole timeout.
+        // Forward the command without waiting for a round here. The leader runs a round of its own, and each round
+        // takes a whole timeout while some node hangs.
         if (!closed
                 && surveyor.last()
                         .filter(survey -> commands.forwardToLeader(call, survey))
@@ -336,7 +337,7 @@ public final class NodeLifecycle implements PeerCallHandler, AutoCloseable {
         }
     }
 
-    /** The damage file comes first, so that a crash during the stop does not undo it. */
+    /** Marks the directory as damaged before it stops the runtime, so that a crash during the stop keeps the mark. */
     private void markDamaged(String why) {
         ports.storage().markDamaged(why);
         if (running.isPresent()) {

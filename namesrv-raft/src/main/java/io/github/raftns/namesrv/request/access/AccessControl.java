@@ -47,7 +47,7 @@ public final class AccessControl {
         rules = new PolicyRules(policy, own);
     }
 
-    /** Returns one without a policy. */
+    /** Returns an access control without a policy. */
     public static AccessControl off() {
         return new AccessControl(AccessPolicy.NONE, new NodeId("none"), () -> 0, new RefusalLog(() -> 0));
     }
@@ -132,13 +132,13 @@ public final class AccessControl {
 
     private static Privilege neededFor(Call call) {
         if (call.request() instanceof UnsupportedRequest) {
-            return Privilege.READ; // it is only ever told that it is unknown
+            return Privilege.READ; // the reply only says that the code is not supported
         }
         if (call.request() instanceof DeleteKvRequest delete
                 && delete.item().namespace().equals(OuterAddressMapping.NAMESPACE)) {
             return Privilege.MAP_ADDRESS;
         }
-        // Sessions have no owner, so whoever writes in one could use up the sequence numbers of an operator.
+        // Sessions have no owner, so a caller that writes in one could use up the sequence numbers of an operator.
         return call.request() instanceof SequencedRequest
                 ? Privilege.OPERATE
                 : Privilege.of(call.header().code());

@@ -75,7 +75,7 @@ public record BrokerScope(List<String> clusters, List<String> prefixes, List<Str
                 return excessOfMapping(
                         ReplaceAddressRequest.parseFrom(move.body().buffer()).getBroker());
             } catch (InvalidProtocolBufferException unreadable) {
-                return excessOfMapping(""); // without a limit, the handler reports it
+                return excessOfMapping(""); // if the scope has no limit, the handler reports the bad body
             }
         }
         return Optional.empty();
@@ -88,7 +88,7 @@ public record BrokerScope(List<String> clusters, List<String> prefixes, List<Str
                         + Printable.excerpt(broker) + "' is not among them");
     }
 
-    /** The same for a request to the controller port, which may lack either name. */
+    /** Returns how a request to the controller port goes beyond the scope. Either name may be empty. */
     Optional<String> excess(String cluster, String broker, Registered registered) {
         if (broker.isEmpty()) {
             return Optional.empty();

@@ -47,7 +47,7 @@ public final class AdmissionControl {
         reserved = new Budget(limits.reservedRegistrations(), registrationsShed);
         reservedBytes = new Budget(limits.reservedRegistrationBytes(), registrationsShed);
         controls = new Budget(limits.controls(), sheds.apply(OverloadSource.CONTROL));
-        controlBytes = new Budget(limits.retainedBytes(), () -> {}); // counted by the budget of slots
+        controlBytes = new Budget(limits.retainedBytes(), () -> {}); // the budget of slots counts rejections
         listings = new Budget(limits.listings(), sheds.apply(OverloadSource.LISTING));
         EventCounter nativesShed = sheds.apply(OverloadSource.NATIVE);
         natives = new Budget(limits.natives(), nativesShed);
@@ -91,16 +91,17 @@ public final class AdmissionControl {
     }
 
     /**
-     * For a native request that keeps a worker for seconds: one at a time, so that registrations find another worker.
+     * Admits a native request that occupies a worker for seconds. Only one is admitted at a time, so that another
+     * worker stays free for registrations.
      */
     public Optional<Permit> recount() {
         return natives.take(1, recounts, 1);
     }
 
     /**
-     * For a read that must wait, such as a native one until this node is fresh enough.
+     * Admits a read that must wait, such as a native read until this node is fresh enough.
      *
-     * @param bytes that it holds meanwhile
+     * @param bytes the memory that the read holds while it waits
      */
     public Optional<Permit> waitingRead(int bytes) {
         return reads.take(1, readBytes, bytes);
@@ -146,10 +147,10 @@ public final class AdmissionControl {
         }
     }
 
-    /** What one registration holds of a budget that all share, and of the reserve where that is open to it. */
+    /** Tracks how much one registration has taken from the common budget and from the reserve. */
     private static final class Share {
         private final Budget common;
-        private final Budget reserve; // null when closed to it
+        private final Budget reserve; // null if the registration may not use the reserve
         private long ofCommon;
         private long ofReserve;
 
@@ -228,7 +229,7 @@ public final class AdmissionControl {
 
         boolean tryTake(long amount) {
             if (amount == 0) {
-                return true; // also while somebody else has asked for too much
+                return true; // even while another thread's attempt has pushed the count over the limit
             }
             if (taken.addAndGet(amount) > max) {
                 taken.addAndGet(-amount);

@@ -25,23 +25,23 @@ public record AdmissionLimits(
     public static final AdmissionLimits DEFAULT = new AdmissionLimits(4_096, 256L << 20, 4_096, 32, 256, 4_096);
 
     /**
-     * Registrations may take this part of the heap. Of 4 GB that is room for the 510 MB that wait for a worker when 300
+     * Registrations may take a fifth of the heap. With 4 GB, that holds the 510 MB that wait for a worker when 300
      * brokers with 10,000 topics start at once. A rejected broker would try again only after 30 s.
      */
     private static final int HEAP_SHARE = 5;
 
     private static final long REGISTRATION_BYTES_MIN = 8L << 20;
 
-    /** Registrations of brokers that are registered already may take this part more, both of slots and of bytes. */
+    /** Brokers that are registered already have a reserve of another eighth, both of slots and of bytes. */
     private static final int RESERVE_SHARE = 8;
 
-    /** What else waits may hold this part of what registrations may. */
+    /** Waiting reads may hold an eighth of the bytes that registrations may, and so may admin writes. */
     private static final int RETAINED_SHARE = 8;
 
-    /** One thousand topics to look up, at the least. */
+    /** The lowest such limit, which is enough for a lookup of one thousand topics. */
     private static final long RETAINED_BYTES_MIN = 2L << 20;
 
-    /** The outer port gets this part of each limit that its requests can reach. */
+    /** The outer port gets an eighth of each limit that its requests can reach. */
     private static final int OUTER_SHARE = 8;
 
     /** @param heapBytes what the heap may grow to */

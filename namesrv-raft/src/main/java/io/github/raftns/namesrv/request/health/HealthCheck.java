@@ -19,7 +19,7 @@ public interface HealthCheck {
         return new StallDetector(section)::isStalled;
     }
 
-    /** A thread that must take the task it is given, whatever else it does. One that has ended is not stuck. */
+    /** Checks that a thread runs a task that is submitted to it. A thread that has ended does not count as stuck. */
     static HealthCheck echo(Executor thread) {
         return echo(thread, () -> 0);
     }

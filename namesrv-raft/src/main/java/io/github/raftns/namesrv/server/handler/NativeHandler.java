@@ -166,11 +166,11 @@ final class NativeHandler {
             case RequestCode.LIST_EVENTS -> inspection.listEvents(context, permit, request);
             case RequestCode.LIST_CLIENTS -> inspection.listClients(context, permit, request);
             case RequestCode.DRAIN_BROKER -> {
-                permit.close(); // the write takes one of its own
+                permit.close(); // the write takes a permit of its own
                 drains.handle(context, request);
             }
             case RequestCode.REPLACE_OUTER_ADDRESS -> {
-                permit.close(); // likewise
+                permit.close(); // the write takes a permit of its own
                 outerAddresses.handle(context, request);
             }
             case RequestCode.ADMINISTER_CLUSTER -> administer(context, permit, request);

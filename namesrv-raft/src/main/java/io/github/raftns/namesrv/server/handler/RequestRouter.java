@@ -290,7 +290,7 @@ public final class RequestRouter implements RequestHandler {
                         RequestCode.REPLACE_OUTER_ADDRESS,
                         RequestCode.KV_NAMESPACES ->
                     reads.whenFresh(context, () -> handlers.nativeCodes().handle(context, request));
-                // The rest never waits. A node's status, for one, is requested to learn how up to date the node is.
+                // The other codes never wait. For example, a client asks for the status to learn how fresh the node is.
                 default -> handlers.nativeCodes().handle(context, request);
             }
             return null;

@@ -43,7 +43,7 @@ final class Watch {
     private long position; // every change up to here was sent, and answered where required
     private long goneSince; // topics without a route at this position were never sent, and need no removal
     private boolean reset; // the next message is the first of a snapshot
-    private boolean due; // of named topics: there may be something to send
+    private boolean due; // for a watch of named topics: one of them may have changed
     private long index; // the watcher knows every change up to it
     private Message inFlight; // null when the watcher has answered
     private long notifiedNanos;
@@ -82,12 +82,12 @@ final class Watch {
         return peer;
     }
 
-    /** The watcher's own. */
+    /** Returns the number that the watcher has given to this watch. */
     long number() {
         return number;
     }
 
-    /** Those it names; null for all. */
+    /** Returns the watched topics, or null if all are watched. */
     List<TopicName> topics() {
         return topics;
     }
@@ -124,7 +124,7 @@ final class Watch {
         due = true;
     }
 
-    /** Whether its watcher knows more than this node does; if the node has caught up meanwhile, it goes on. */
+    /** Returns whether the watcher knows a later index than this node. If the node has caught up, the watch resumes. */
     boolean isAhead(TopicChangeLog log) {
         if (state == State.AHEAD && inFlight == null && index <= log.index()) {
             begin(log, index);
@@ -133,9 +133,10 @@ final class Watch {
     }
 
     /**
-     * One of its topics was touched.
+     * Records that one of the watched topics may have changed.
      *
-     * @param before the end of the log until then: a watch that had nothing due has been sent everything up to it
+     * @param before the end of the change log before that change. A watch that had nothing due has been sent everything
+     *     up to there
      */
     void touched(long before) {
         if (!due && inFlight == null) {
@@ -200,7 +201,8 @@ final class Watch {
         }
         TopicChangeLog.Page page = log.read(position, goneSince, topicsMax);
         boolean more = state == State.SNAPSHOT && page.next() < log.end();
-        // what is still to be sent may have changed before as well, where only its last change is kept
+        // The index advances only with the last page. The log keeps only a topic's latest change, so a topic on a later
+        // page may also have changed earlier.
         long toldUpTo = page.next() < log.end() ? index : log.index();
         return new Message(page.topics(), reset, more, more ? 0 : toldUpTo, page.next());
     }
@@ -208,7 +210,7 @@ final class Watch {
     /** Records that the watcher has answered the last message. */
     void answered() {
         delivered(inFlight);
-        // not all from the same number, lest the answers of all be wanted at the same change
+        // Watches start their count at different numbers, so that they do not all have to answer the same change.
         oneways = isSmall(inFlight) ? 0 : (int) (peer.connectionId() % (ONEWAY_MAX + 1));
         inFlight = null;
     }

@@ -43,7 +43,7 @@ public final class WatchManager {
     /** How many watches with a long backlog get a message in one round, after all the others. */
     private static final int BEHIND_OF_ROUND = 64;
 
-    /** What a message may hold beside its first bytes before it counts twice. */
+    /** For the rate limit, each further 2 KiB of a message counts as another message. */
     private static final int UNIT_BYTES = 2_048;
 
     private static final long NANOS_OF_SECOND = Duration.ofSeconds(1).toNanos();
@@ -59,11 +59,11 @@ public final class WatchManager {
     private final WatchRegistry registry = new WatchRegistry();
     private final Set<Watch> due = new LinkedHashSet<>();
     private final Set<Watch> behind = new LinkedHashSet<>();
-    private final AtomicLong bytes = new AtomicLong(); // of all watches, those asked for included
+    private final AtomicLong bytes = new AtomicLong(); // of all watches, including those that wait to begin
     private final AtomicLong weight = new AtomicLong(); // read by a gauge
     private RouteView view;
     private long nextRoundNanos;
-    private long watchedNanos; // when there was a watch
+    private long watchedNanos; // when this node last had a watch
     private boolean roundIsScheduled;
     private Timers.Timer polling; // runs unless the log is suspended
 
@@ -89,9 +89,10 @@ public final class WatchManager {
     // --- events; any thread
 
     /**
-     * Apply thread, once the view after the changes is published. Returns at once.
+     * Passes applied changes to the watch thread, and returns at once. Call it on the apply thread, after the new view
+     * is published.
      *
-     * @param changes of whole entries, in order; not changed any more
+     * @param changes those of whole log entries, in order; the caller must not modify the list afterwards
      */
     public void applied(RouteView before, List<RouteChange> changes, RouteView after) {
         applied.add(before, changes, after);
@@ -112,7 +113,7 @@ public final class WatchManager {
         });
     }
 
-    /** The connection has ended. Its event loop, as {@link #watch}. */
+    /** Ends the watches of a closed connection. Call it on that connection's event loop, like {@link #watch}. */
     public void closed(Peer peer) {
         // queued behind the peer's requests: a watch that began after this would never end
         tasks.request(() -> registry.ofConnection(peer.connectionId()).forEach(this::end));
@@ -167,7 +168,7 @@ public final class WatchManager {
         return bytes.get() >= limits.bytesMax() / 2;
     }
 
-    /** Names that are watched, each watch counted as one more. */
+    /** Returns the number of topics that the watches name, plus one for each watch. */
     public long weight() {
         return weight.get();
     }
@@ -401,7 +402,7 @@ public final class WatchManager {
             return;
         }
         if (watch.isAhead(log) && now - watch.begunNanos() > limits.aheadMax().toNanos()) {
-            watch.beginSnapshot(log); // it knows another history, or one that this node will not have soon
+            watch.beginSnapshot(log); // the watcher's index is of another history, or too far ahead
         }
         queue(watch);
         if (now - watch.notifiedNanos() > heartbeatNanos(watch)) {

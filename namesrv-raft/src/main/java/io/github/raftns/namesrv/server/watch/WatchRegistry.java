@@ -80,7 +80,7 @@ final class WatchRegistry {
         return NAME_BYTES + HeapBytes.ofText(topic.value());
     }
 
-    /** The names as they are known already, so that a name watched by thousands is in memory once. */
+    /** Returns these names as the instances that the registry has, so that each watched name is in memory once. */
     List<TopicName> known(Collection<TopicName> topics) {
         List<TopicName> known = new ArrayList<>(topics.size());
         for (TopicName topic : topics) {
@@ -153,7 +153,7 @@ final class WatchRegistry {
         return ofAll;
     }
 
-    /** Those that name the topic. */
+    /** Returns the watches that name the topic. */
     Set<Watch> of(TopicName topic) {
         Listeners listeners = byTopic.get(topic);
         return listeners == null ? Set.of() : listeners.watches;

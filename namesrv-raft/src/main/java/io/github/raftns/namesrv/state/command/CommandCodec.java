@@ -66,7 +66,7 @@ public final class CommandCodec {
     /** @throws IllegalArgumentException from the constructors of the value types */
     static Command fromWire(CommandWire.CommandEnvelope envelope) {
         StrictWire.format(envelope.hasFormat(), envelope.getFormat(), FORMAT, "CommandEnvelope");
-        StrictWire.known(envelope); // a kind of a later release is an unknown field here
+        StrictWire.known(envelope); // a command from a later release is an unknown field here
         if (envelope.hasOrigin()) {
             throw new CommandFormatException("only a whole log entry may have an origin");
         }

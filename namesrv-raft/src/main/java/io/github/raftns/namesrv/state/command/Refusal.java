@@ -33,7 +33,10 @@ public enum Refusal {
     SESSION_EXPIRED(9, 1),
     /** The leader needs the whole registration, of which it was sent only a difference or an offer. */
     BODY_REQUIRED(10, 1),
-    /** An unregistration or a new epoch may have overtaken the registration. A running broker's is sent again. */
+    /**
+     * An unregistration or a new epoch may have overtaken the registration. If the broker still runs, its registration
+     * is sent again.
+     */
     OVERTAKEN(11, 1),
     /** The request needs a higher feature level than the cluster has. It was neither forwarded nor proposed. */
     FEATURE_LEVEL_TOO_LOW(12, 2),

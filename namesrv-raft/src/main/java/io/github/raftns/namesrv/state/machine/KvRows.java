@@ -65,7 +65,7 @@ final class KvRows {
         return entry.applied(replaced.size() + (entry.write(item) ? 1 : 0));
     }
 
-    /** Counts 1 when there was such an item. */
+    /** Deletes an item. The outcome counts 1 if the item existed. */
     static Outcome delete(Entry entry, DeleteKv command) {
         return entry.applied(entry.write(new RouteChange.KvRemoved(command.item())) ? 1 : 0);
     }

@@ -126,7 +126,7 @@ public final class StateMachine {
         this.totals = Totals.of(store);
     }
 
-    /** What the store holds; an open batch is not part of it. */
+    /** Returns the last applied entry in the store. An open batch does not count. */
     public AppliedPoint applied() {
         return applied;
     }

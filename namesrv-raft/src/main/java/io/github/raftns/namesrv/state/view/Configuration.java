@@ -71,7 +71,7 @@ public final class Configuration {
         return items == null ? null : items.body();
     }
 
-    /** All that ever had an item; sorted, unmodifiable. */
+    /** Returns all namespaces that ever had an item, sorted and unmodifiable. */
     public SortedSet<KvNamespace> namespaces() {
         return Collections.unmodifiableSortedSet(new TreeSet<>(namespaces.keySet()));
     }
@@ -111,13 +111,13 @@ public final class Configuration {
                 && Objects.equals(items(KvNamespace.ORDER_TOPIC_CONFIG), other.items(KvNamespace.ORDER_TOPIC_CONFIG));
     }
 
-    /** Of all items and namespaces, see {@link RowWeight}. */
+    /** Returns the {@link RowWeight} of all items and namespaces. */
     long weightBytes() {
         return weightBytes;
     }
 
     /**
-     * The same with other items, switches and members.
+     * Returns a copy with other items, switches and members.
      *
      * @param changed all items of the namespaces that change; its maps are taken over
      * @param changedMappings the keys of the outer addresses that were put or removed

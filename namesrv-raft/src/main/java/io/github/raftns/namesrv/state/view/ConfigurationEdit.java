@@ -46,7 +46,7 @@ final class ConfigurationEdit {
         }
     }
 
-    /** The namespace is known from now on. */
+    /** Creates the namespace if it does not exist yet. */
     void put(KvNamespace namespace) {
         if (before.items(namespace) == null) {
             touch(namespace);

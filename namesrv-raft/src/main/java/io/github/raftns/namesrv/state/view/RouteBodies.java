@@ -47,15 +47,15 @@ final class RouteBodies {
     private final RouteOptions options;
     private final Optional<OrderMark> orderMark;
     /**
-     * Last basis that was seen to give these summaries and options. Readers of different views may set it in turn; each
-     * value is true.
+     * The last basis for which these bodies were found valid. Readers of different views may overwrite each other's
+     * value, which is harmless because the bodies are valid for each.
      */
     private volatile RouteBasis basis;
 
     private volatile Optional<EncodedBody> legacy;
     private volatile Optional<EncodedBody> standard;
-    private volatile String tag; // of the standard one
-    /** Copied at each write: zones are few and asked for again and again. */
+    private volatile String tag; // of the body in the standard dialect
+    /** The bodies for each zone. The map is copied at each write, because zones are few and are read often. */
     private volatile Map<String, EncodedBody> zoned = Collections.emptyMap();
 
     private volatile long bytes; // grows under this object's lock
@@ -127,8 +127,9 @@ final class RouteBodies {
     }
 
     /**
-     * Whether the view has the same summary instances and options that these bodies show. Usually one comparison; after
-     * a change, one a row. An outer route is valid for one basis only, since its mappings are not kept.
+     * Returns whether the view has the same summary instances and options that these bodies show. That usually takes
+     * one comparison, and after a change one for each broker name. An outer route is valid for one basis only, since
+     * its mappings are not kept.
      */
     @SuppressWarnings(
             "ReferenceEquality") // an unchanged summary is the same instance; comparing contents would cost as much as
@@ -168,8 +169,8 @@ final class RouteBodies {
     }
 
     /**
-     * Names the standard body; empty when there is none. A body that nobody asked for is not kept: watchers receive the
-     * tags of all topics, and ask for the routes of some.
+     * Returns the tag of the standard body, or an empty text if there is no route. A body that is encoded only for its
+     * tag is not kept, because watchers receive the tags of all topics and look up only some routes.
      */
     String tag(OuterAddresses mappings) {
         String known = tag;

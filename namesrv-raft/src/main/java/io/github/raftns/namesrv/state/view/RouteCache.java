@@ -56,7 +56,10 @@ final class RouteCache {
         }
     }
 
-    /** The view with more routes gives some up, so the clients of one port cannot empty the cache of the other. */
+    /**
+     * Evicts from the address view that has more routes, so the clients of one port cannot empty the cache of the
+     * other.
+     */
     private void evictUntilWithinLimit() {
         Iterator<RouteBodies> ofRegistered = registered.values().iterator();
         Iterator<RouteBodies> ofOuter = outer.values().iterator();

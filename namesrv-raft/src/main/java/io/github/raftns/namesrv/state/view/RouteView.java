@@ -152,8 +152,9 @@ public final class RouteView {
     }
 
     /**
-     * A short text that names the route of the topic: equal on all nodes for equal routes, another whenever the body in
-     * the standard dialect and without a zone is another. Costs a digest of that body at the first ask after a change.
+     * Returns a short text that identifies the topic's route. Equal routes have equal tags on all nodes, and the tag
+     * changes whenever the body in the standard dialect and without a zone does. The first call after a change computes
+     * a digest of that body.
      *
      * @return empty when the topic has no route
      */
@@ -437,7 +438,9 @@ public final class RouteView {
         configuration.forEachRow(sink);
     }
 
-    /** Returns what {@link #forEachRow} gives, for keeping: it holds none of the cached routes and listings. */
+    /**
+     * Returns the rows of {@link #forEachRow} in a form that may be kept, since it retains no cached route or listing.
+     */
     public RowSource rows() {
         RouteView bare = new RouteView(
                 at,

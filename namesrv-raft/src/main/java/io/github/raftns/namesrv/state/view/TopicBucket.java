@@ -105,7 +105,7 @@ final class TopicBucket {
         for (SharedChunk shared : candidates(TopicChunk.hash(topic))) {
             ReportedTopic found = shared.chunk().get(topic);
             if (found != null) {
-                ReportedTopic reported = found.equals(last) ? last : found; // a cached route then holds it once
+                ReportedTopic reported = found.equals(last) ? last : found; // a cached route then holds one instance
                 shared.brokers().forEach(broker -> reports.add(new TopicReport(broker, reported)));
                 last = reported;
             }

@@ -48,10 +48,11 @@ public final class TouchedTopics implements RouteChange.Visitor {
     public static Set<TopicName> between(RouteView before, List<RouteChange> changes, RouteView after) {
         TouchedTopics touched = new TouchedTopics(before);
         changes.forEach(change -> change.accept(touched));
-        // all that a new group has came to it meanwhile: hundreds of brokers at once must not cost a walk each
+        // The topics of a new group are touched already, since these changes added them. Skipping such groups saves a
+        // walk over all topics while hundreds of brokers register.
         touched.groups.removeIf(name -> before.group(name) == null);
         if (!touched.groups.isEmpty()) {
-            // a topic that came to a group or left it meanwhile was touched by that
+            // A topic that joined or left a group within these changes was touched by its own change.
             after.topicIndex().topics(touched.groups::contains).forEach(touched::touch);
         }
         return touched.topics;
@@ -107,9 +108,7 @@ public final class TouchedTopics implements RouteChange.Visitor {
                         .isPresent();
     }
 
-    /**
-     * Whether the routes of the group are the same with either, as far as {@link BrokerGroupSummary} shows replicas.
-     */
+    /** Returns whether two records of a replica look the same in routes, as {@link BrokerGroupSummary} shows them. */
     private static boolean showsAlike(ReplicaRecord one, ReplicaRecord other) {
         boolean oneShown = one != null && !one.isFenced();
         boolean otherShown = other != null && !other.isFenced();
@@ -198,17 +197,17 @@ public final class TouchedTopics implements RouteChange.Visitor {
 
     @Override
     public void on(RouteChange.NamespacePut change) {
-        // shows nothing by itself
+        // no route shows an empty namespace
     }
 
     @Override
     public void on(RouteChange.TombstonePut change) {
-        // what it hides is removed by a change of its own
+        // the deleted topic is removed by a change of its own
     }
 
     @Override
     public void on(RouteChange.TombstoneRemoved change) {
-        // likewise
+        // a topic that returns is added by a change of its own
     }
 
     @Override
