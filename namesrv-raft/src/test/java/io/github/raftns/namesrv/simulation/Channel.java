@@ -78,17 +78,17 @@ public final class Channel implements Peer {
         return openAtBroker;
     }
 
-    /** Whether what is said on it arrives, in both directions; an end that lost something may not know for long. */
+    /** Returns whether data still arrives in both directions. An end may not notice a loss for a long time. */
     boolean isWhole() {
         return !toNode.isBroken() && !toBroker.isBroken();
     }
 
-    /** Whether something that the broker said on it never arrived, which may be that it closes. */
+    /** Returns whether any data from the broker was lost, which may have been its close. */
     boolean hasLostWordsOfBroker() {
         return toNode.isBroken();
     }
 
-    /** Whether the node runs, and owes no answer on it. */
+    /** Returns whether the node runs, and has answered every request on this connection. */
     boolean isServed() {
         return isOpenAtNode() && node.isRunning() && unanswered == 0 && !closing;
     }
@@ -97,7 +97,7 @@ public final class Channel implements Peer {
         return node;
     }
 
-    /** Whether the node has said on it that this registration stands. */
+    /** Returns whether the node has acknowledged this registration on this connection. */
     boolean has(BrokerIdentity identity) {
         return acknowledged.containsKey(identity);
     }
@@ -107,15 +107,15 @@ public final class Channel implements Peer {
         return !acknowledged.isEmpty();
     }
 
-    /** Since when it has acknowledged this one. */
+    /** Returns since when this registration has been acknowledged on this connection. */
     long since(BrokerIdentity identity) {
         return acknowledged.get(identity);
     }
 
     /**
-     * From the broker's end.
+     * Sends a request from the broker to the node.
      *
-     * @param answered hears the answer on the broker's process, if one comes; null for a request that wants none
+     * @param answered receives the reply in the broker's process, if one comes; null for a oneway request
      */
     public void send(Request request, int code, Runnable arrived, Consumer<Response> answered) {
         BrokerIdentity registering = request instanceof RegisterBrokerRequest register ? register.broker() : null;
@@ -123,9 +123,9 @@ public final class Channel implements Peer {
     }
 
     /**
-     * The same by a native client.
+     * Sends a request of a native client.
      *
-     * @param speaker whose registration a good answer says to stand
+     * @param speaker the broker whose registration a successful reply acknowledges
      */
     void send(
             Request request,
@@ -136,7 +136,7 @@ public final class Channel implements Peer {
         send(new OneCall(request, 0, extensions, speaker, answered), arrived);
     }
 
-    /** The same for a request at the controller port, whose handler decodes it. */
+    /** Sends a request to the controller port, whose handler decodes it. */
     public void send(IncomingRequest request, Consumer<Response> answered) {
         OneCall call = new OneCall(new UnsupportedRequest(request.code()), request.code(), null, null, answered);
         call.asSent = request;
@@ -157,7 +157,7 @@ public final class Channel implements Peer {
         }));
     }
 
-    /** The node reads nothing more of it within that time. */
+    /** Delays all that the broker sends from now on until this time has passed. */
     public void stall(long nanos) {
         toNode.stall(nanos);
     }
@@ -287,7 +287,7 @@ public final class Channel implements Peer {
         private final Consumer<Response> answered;
         private IncomingRequest asSent;
 
-        /** @param speaker null when a good answer says nothing of a registration */
+        /** @param speaker null if a successful reply acknowledges no registration */
         OneCall(Request request, int code, Extensions extensions, BrokerIdentity speaker, Consumer<Response> answered) {
             this.request = request;
             this.oneway = answered == null;
@@ -337,7 +337,7 @@ public final class Channel implements Peer {
             }
             NodeTime asking = broker.time();
             toBroker.send(() -> {
-                if (openAtBroker) { // else nobody is there to hear it, least of all the process that runs there by now
+                if (openAtBroker) { // a closed connection delivers no reply, above all not to a later process
                     asking.run(() -> answered.accept(response));
                 }
             });

@@ -8,7 +8,7 @@ import java.util.function.ObjLongConsumer;
 final class FaultInjector {
     private static final FaultKind[] KINDS = FaultKind.values();
 
-    /** A node and a broker that hear nobody else. */
+    /** Holds a node and a broker that can reach only each other. */
     private record Together(SimulatedNode node, SimulatedBroker broker, long until) {}
 
     /** By then a broker that unregisters has ended, and may start again. */
@@ -23,14 +23,17 @@ final class FaultInjector {
     private boolean on;
     private long calmUntil;
     private Together together = new Together(null, null, 0);
-    /** Part of those faults that may cost a leader its leadership: some leases need more time than it has in a storm. */
+    /**
+     * The share of faults that may cost the leader its leadership. It is low in some runs, so that a leader lasts long
+     * enough for long leases to expire.
+     */
     private final double unrest;
 
     private final long[] aloneUntil;
     private boolean evictionCuts;
     private boolean evictionSlips;
 
-    /** @param felt hears of each fault and for how long it lasts */
+    /** @param felt is told of each fault and its duration */
     FaultInjector(SimulatedCluster scene, ObjLongConsumer<FaultKind> felt) {
         this.scene = scene;
         this.world = scene.world();
@@ -64,7 +67,7 @@ final class FaultInjector {
             broker.goOn();
             broker.firewall(true);
             broker.start(false);
-            world.after(LEFT, () -> broker.start(false)); // one that unregisters just now has still to end
+            world.after(LEFT, () -> broker.start(false)); // a broker that is unregistering has to end first
         }
     }
 
@@ -89,7 +92,7 @@ final class FaultInjector {
         };
     }
 
-    /** Whether the others can go on without it: while nobody leads nothing much happens. */
+    /** Returns whether a majority works without this node. A run without a leader would test little. */
     private boolean leavesMajority(SimulatedNode without) {
         int size = scene.nodes().size();
         long well = scene.nodes().stream()
@@ -99,7 +102,7 @@ final class FaultInjector {
         return size == 1 || well * 2 > size;
     }
 
-    /** Whether the leader goes on leading. */
+    /** Returns whether the leader keeps its leadership through this fault. */
     private boolean sparesTheLeader(FaultKind kind, SimulatedNode node) {
         return switch (kind) {
             case LOSS, DELAY, SLIP -> true;
@@ -182,7 +185,7 @@ final class FaultInjector {
                         () -> scene.raft().slipUpTo(4 * EventScheduler.MILLI));
             case BROKER_KILLED -> {
                 stopped(kind, broker, broker::kill, world.between(1_000, 40_000) * EventScheduler.MILLI);
-                if (world.chance(0.1)) { // before its leader has come to an eviction
+                if (world.chance(0.1)) { // transfers the leadership before the eviction
                     world.after(world.between(10, 2_500) * EventScheduler.MILLI, () -> {
                         felt.accept(FaultKind.TRANSFER, 0);
                         scene.raft().transfer();
@@ -253,7 +256,7 @@ final class FaultInjector {
                 if (world.chance(0.9)) {
                     long cut = world.between(5_000, 25_000) * EventScheduler.MILLI;
                     cutFromAll(kind, cut, scene.truth().brokers());
-                    // until the leader that postpones evictions sees them again
+                    // spares the leader, which postpones the evictions, until it hears the brokers again
                     calm(0.2, cut + 8 * EventScheduler.SECOND);
                 }
             }
@@ -293,14 +296,14 @@ final class FaultInjector {
         });
     }
 
-    /** The leader is left alone for a while, with that chance: some consequences need time. */
+    /** With this chance, spares the leader for a while, because some effects of a fault take time. */
     private void calm(double chance, long nanos) {
         if (world.chance(chance)) {
             calmUntil = world.now() + nanos;
         }
     }
 
-    /** That node proposes an eviction. */
+    /** Called when a node proposes an eviction. Injects the faults that were waiting for that. */
     void evictionProposed(SimulatedNode proposer) {
         if (evictionSlips) {
             evictionSlips = false;
@@ -333,10 +336,10 @@ final class FaultInjector {
                 });
     }
 
-    /** The broker hears this node alone, and this node hears no other. */
+    /** Cuts the links so that the broker reaches only this node, and this node reaches no other. */
     private void leftTogether(FaultKind kind, long lasts, SimulatedNode alone, SimulatedBroker broker) {
         partition(kind, lasts, alone);
-        if (world.chance(0.5)) { // and nothing else happens to them
+        if (world.chance(0.5)) { // no other fault hits these two meanwhile
             together = new Together(alone, broker, world.now() + lasts);
             calm(1, lasts);
         }

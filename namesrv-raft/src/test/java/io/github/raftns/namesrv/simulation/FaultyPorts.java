@@ -75,7 +75,7 @@ final class FaultyPorts {
         };
     }
 
-    /** Passes on what needs no term, and does something else with what names one. */
+    /** Returns a proposer that gives proposals with an expected term to {@code instead}, and passes the others on. */
     static Proposer withTerm(Proposer real, BiFunction<Command, Term, CompletionStage<Outcome>> instead) {
         return new Proposer() {
             @Override
@@ -176,7 +176,7 @@ final class FaultyPorts {
         };
     }
 
-    /** What is not changed goes its way. */
+    /** Passes every call to the real forwarder, unless a subclass overrides it. */
     static class PassedOn implements Forwarder {
         private final Forwarder real;
 
@@ -200,7 +200,7 @@ final class FaultyPorts {
         }
     }
 
-    /** What a member says that knows nothing. */
+    /** Returns the reply of a member that knows nothing of the brokers in the query. */
     private static LivenessReply nothing(Member member, LivenessQuery query) {
         return new LivenessReply(
                 member.id(),
@@ -209,7 +209,7 @@ final class FaultyPorts {
                         .toList());
     }
 
-    /** Members are asked, and whatever they say is taken for nothing. */
+    /** Queries the members, but replaces each reply by one that knows nothing of the brokers. */
     static final class NobodyIsBelieved extends PassedOn {
         NobodyIsBelieved(Forwarder real) {
             super(real);
@@ -221,7 +221,7 @@ final class FaultyPorts {
         }
     }
 
-    /** Members are not asked, and nothing is known against any eviction. */
+    /** Queries no member, and returns replies that know nothing of the brokers. */
     static final class NobodyKnows extends PassedOn {
         NobodyKnows(Forwarder real) {
             super(real);
@@ -233,7 +233,7 @@ final class FaultyPorts {
         }
     }
 
-    /** Reports arrive without what they hold. */
+    /** Removes the heartbeats from every report. */
     static final class SilentMembers extends PassedOn {
         SilentMembers(Forwarder real) {
             super(real);
@@ -245,7 +245,7 @@ final class FaultyPorts {
         }
     }
 
-    /** Whoever was heard once is told of in every report, as heard just now. */
+    /** Puts every broker that was ever heard into each report, as if it had been heard just now. */
     static final class EverYoung extends PassedOn {
         private final Map<BrokerKey, HeartbeatReport.Contact> ever = new HashMap<>();
 
@@ -265,7 +265,7 @@ final class FaultyPorts {
         }
     }
 
-    /** A leader that makes something else of what comes. */
+    /** Handles a request to the leader in a faulty way. */
     interface FaultyLeader {
         CompletionStage<Outcome> handle(LeaderApi real, Proposer proposer, RouteView shown, LeaderRequest request);
     }
@@ -284,7 +284,7 @@ final class FaultyPorts {
         };
     }
 
-    /** The eviction as if it had been reached on the registration that stands. */
+    /** Rewrites an eviction so that it names the broker's present epoch. */
     static Command ofPresentEpoch(Command command, RouteView before) {
         if (command instanceof ExpireBroker eviction && before.replica(eviction.broker()) != null) {
             return new ExpireBroker(
@@ -301,7 +301,7 @@ final class FaultyPorts {
         return command;
     }
 
-    /** The eviction as if it had been reached in the term of its entry. */
+    /** Rewrites an eviction so that it names the term of its log entry. */
     static Command ofPresentTerm(Command command, Term term) {
         if (command instanceof ExpireBroker eviction) {
             return new ExpireBroker(eviction.broker(), eviction.epoch(), term);
@@ -313,7 +313,7 @@ final class FaultyPorts {
         return command;
     }
 
-    /** The unregistration as if it were meant for whoever is at the address. */
+    /** Rewrites an unregistration so that it names the epoch of the broker that is now at the address. */
     static Command ofPresentEpoch(UnregisterBroker unregistration, RouteView before) {
         BrokerIdentity broker = unregistration.broker();
         ReplicaRecord present = before.replicaByAddress(broker.name(), broker.address());

@@ -34,10 +34,10 @@ import java.util.TreeMap;
  * with a broker, and every reply. The invariants check against it.
  */
 final class GroundTruth implements PeerTrafficListener {
-    /** Longer than any timeout in use, and what may be on its way. */
+    /** How long requests are remembered, which is longer than any timeout in use plus the delay of a message. */
     private static final long MEMORY = 60 * EventScheduler.SECOND;
 
-    /** That a node took a request of a broker in, when it showed this registration of it. */
+    /** Records that a node received a request of a broker while its view had this epoch of the broker. */
     record Sign(long at, int node, Epoch epoch, boolean ofTheLiving) {}
 
     /** One stretch of time in which a registration was in the state. */
@@ -45,7 +45,7 @@ final class GroundTruth implements PeerTrafficListener {
         final BrokerIdentity identity;
         final Epoch epoch;
         long until = Long.MAX_VALUE;
-        /** The last that was seen of it. */
+        /** The last view that had the registration. */
         RouteView view;
 
         Stay(BrokerIdentity identity, Epoch epoch) {
@@ -54,7 +54,7 @@ final class GroundTruth implements PeerTrafficListener {
         }
     }
 
-    /** What a broker and a node have to do with each other. */
+    /** Identifies a pair of a broker and a node. */
     private record Turn(BrokerIdentity broker, int node) {}
 
     /** One process of a broker. */
@@ -84,7 +84,7 @@ final class GroundTruth implements PeerTrafficListener {
     private long connections;
     private int applied;
 
-    /** @param overrides say what machines make of entries */
+    /** @param overrides decide how state machines read log entries */
     GroundTruth(EventScheduler world, NodeOverrides overrides) {
         this.world = world;
         this.overrides = overrides;
@@ -161,7 +161,7 @@ final class GroundTruth implements PeerTrafficListener {
         });
     }
 
-    /** A request of the broker was taken in by the node's process, which knows it under the registration that it shows. */
+    /** Records that a node has received a request of the broker, under the epoch that the node's view has. */
     void sign(BrokerIdentity identity, SimulatedNode node) {
         ReplicaRecord shown = node.views().view().replica(identity.key());
         if (shown != null && shown.identity().equals(identity)) {
@@ -179,7 +179,7 @@ final class GroundTruth implements PeerTrafficListener {
                 && broker.identities().contains(identity);
     }
 
-    /** What a broker said some time ago reaches a leader now, which cannot know when it was said. */
+    /** Records that a forwarded request of a broker reaches a leader, which cannot know how old it is. */
     @Override
     public void forwarded(LeaderRequest request) {
         if (request instanceof LeaderRequest.Confirm confirm) {
@@ -205,7 +205,7 @@ final class GroundTruth implements PeerTrafficListener {
         }
     }
 
-    /** Returns whether all that a leader has lately got of this broker repeated the id that its connection had used. */
+    /** Returns whether no registration of the broker on a new connection has been forwarded in the last ten seconds. */
     boolean hasOnlyRepeated(BrokerIdentity broker) {
         return world.now() - firstOnConnection.getOrDefault(broker, 0L) > 10 * EventScheduler.SECOND;
     }
@@ -239,7 +239,10 @@ final class GroundTruth implements PeerTrafficListener {
         unregistrationsRead.put(new Turn(identity, by.number()), world.now());
     }
 
-    /** Whether some node had given a registration of the broker to the leader before it read the unregistration, if it did. */
+    /**
+     * Returns whether some node passed a registration of the broker to the leader, and had not read the broker's
+     * unregistration by then.
+     */
     boolean registrationWasOnItsWay(BrokerIdentity identity) {
         return handedOver.entrySet().stream()
                 .filter(each -> each.getKey().broker().equals(identity))
@@ -258,7 +261,7 @@ final class GroundTruth implements PeerTrafficListener {
         return asked.getOrDefault(new Question(leader.number(), member, broker, epoch), -1L);
     }
 
-    /** When a word of the broker last reached a leader by way of another node; 0 = never. */
+    /** Returns when a forwarded request of the broker last reached a leader, or 0 if none has. */
     long echo(BrokerKey key) {
         return echoes.getOrDefault(key, 0L);
     }
@@ -267,7 +270,7 @@ final class GroundTruth implements PeerTrafficListener {
         return signs.getOrDefault(key, new ArrayDeque<>());
     }
 
-    /** From an unregistration to the first request of the next process. */
+    /** Returns the time from an unregistration to the first request of the broker's next process. */
     long restartNanos() {
         return overrides.restartNanos();
     }
@@ -298,18 +301,18 @@ final class GroundTruth implements PeerTrafficListener {
         gone.stream().filter(unregistrations::containsKey).forEach(each -> left.put(each, world.now()));
     }
 
-    /** Those whose unregistration was answered with success, and when their processes ended after it. */
+    /** Returns the brokers whose unregistration has succeeded, each with the time at which its process then ended. */
     Map<BrokerIdentity, Long> left() {
         return left;
     }
 
     /**
-     * A node told the broker that its registration stands.
+     * Checks a node's acknowledgement of a registration against what the state really held.
      *
-     * @param topics that it was told of, and still has
+     * @param topics the topics that were acknowledged to the broker, and that it still has
      */
     void registrationAnswered(BrokerIdentity identity, Collection<TopicName> topics, SimulatedNode node, long sent) {
-        // what a node shows may be as old as its last word from the leader, without which it asks
+        // A node's view may be as old as its last leader contact. With an older contact, it asks the leader.
         long from = sent - 1_400 * EventScheduler.MILLI;
         boolean stood = stays.getOrDefault(identity.key(), List.of()).stream()
                 .anyMatch(stay -> stay.identity.equals(identity)

@@ -16,7 +16,7 @@ public final class LoggedErrors extends AppenderBase<ILoggingEvent> {
     private static final Logger OURS = (Logger) LoggerFactory.getLogger("io.github.raftns");
     private static final ThreadLocal<EventScheduler> RUNNING = new ThreadLocal<>();
 
-    /** Listens to all runs of this process meanwhile. One at a time. */
+    /** Captures the errors of all runs in this process while {@code runs} executes. Calls must not overlap. */
     public static <T> T heardDuring(Supplier<T> runs) {
         LoggedErrors listening = new LoggedErrors();
         listening.begin();
@@ -42,7 +42,7 @@ public final class LoggedErrors extends AppenderBase<ILoggingEvent> {
         stop();
     }
 
-    /** From now on, those of this thread. */
+    /** Makes the errors that this thread logs from now on fail this run. */
     public static void breakPromisesOf(EventScheduler world) {
         RUNNING.set(world);
     }

@@ -59,7 +59,7 @@ public interface NodeOverrides {
         return real;
     }
 
-    /** The entry as machines take it: what a machine does not check looks right to it. */
+    /** Returns the command as state machines read it. An override can make a field pass a check that it should fail. */
     default Command read(Command command, Term term, RouteView before) {
         return command;
     }
@@ -78,12 +78,12 @@ public interface NodeOverrides {
         return false;
     }
 
-    /** What an answer on that connection is taken for. */
+    /** Returns the result that the node sees when the broker answers on this connection. */
     default PeerAnswer answer(long connection) {
         return PeerAnswer.ANSWERED;
     }
 
-    /** From a broker's unregistration to the first request of its next process, which takes its time to stop and to start. */
+    /** Returns the time from a broker's unregistration to the first request of its next process. */
     default long restartNanos() {
         return 3 * EventScheduler.SECOND;
     }

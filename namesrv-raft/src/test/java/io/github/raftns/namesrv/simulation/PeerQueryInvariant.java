@@ -8,7 +8,10 @@ import io.github.raftns.rpc.model.Epoch;
 
 /** Checks that the leader has queried every other node, reachable or not, before it proposes an eviction. */
 final class PeerQueryInvariant implements Invariant {
-    /** Of the time that the leader ran: a hearing, the rest of a silence, and two read indexes. */
+    /**
+     * How long before an eviction its query may have been sent. Only time in which the leader ran counts. It covers the
+     * query, the rest of the broker's silence, and two read indexes.
+     */
     private static final long LATELY = 5 * EventScheduler.SECOND;
 
     private final SimulatedCluster scene;

@@ -6,12 +6,12 @@ import io.github.raftns.namesrv.state.command.LeaderRequest;
 
 /** Observes the messages that nodes send each other. */
 public interface PeerTrafficListener {
-    /** This has reached another node. */
+    /** Called when a forwarded request has reached another node. */
     default void forwarded(LeaderRequest request) {}
 
-    /** That node gives it to the leader, itself or another, whether it arrives or not. */
+    /** Called when a node passes a request to the leader, which may be itself, whether or not the request arrives. */
     default void handedOver(SimulatedNode by, LeaderRequest request) {}
 
-    /** That leader asks a member before an eviction, whether the question arrives or not. */
+    /** Called when a leader queries a member before an eviction, whether or not the query arrives. */
     default void asked(SimulatedNode leader, Member member, LivenessQuery query) {}
 }

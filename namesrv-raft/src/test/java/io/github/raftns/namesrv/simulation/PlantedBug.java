@@ -48,7 +48,7 @@ import java.util.function.Supplier;
  */
 @SuppressWarnings("ImmutableEnumChecker") // suppliers that keep nothing
 enum PlantedBug {
-    /** The machine takes an eviction for the registration that stands, not for the one that was judged. */
+    /** The state machine applies an eviction to the broker's present epoch, and not to the one that was judged. */
     NO_EPOCH_FENCE(() -> new NodeOverrides() {
         @Override
         public Command read(Command command, Term term, RouteView before) {
@@ -56,7 +56,7 @@ enum PlantedBug {
         }
     }),
 
-    /** The machine takes an eviction of any term; so does the log, which refuses it else. */
+    /** The state machine accepts an eviction of any term. The log's check of the term is disabled too. */
     NO_TERM_FENCE(() -> new NodeOverrides() {
         @Override
         public Command read(Command command, Term term, RouteView before) {
@@ -69,7 +69,7 @@ enum PlantedBug {
         }
     }),
 
-    /** Eight seconds from before its leadership count against the leases of a new leader: its clock makes up for them. */
+    /** A new leader's clock gains eight seconds, as if time from before its term counted against the leases. */
     NO_GRACE_AT_TAKE_OVER(() -> new NodeOverrides() {
         @Override
         public MonotonicClock clock(SimulatedNode node, NodeTime real) {
@@ -81,7 +81,7 @@ enum PlantedBug {
                 public long nanoTime() {
                     long now = real.nanoTime();
                     if (node.belief().isLeader() && node.ranAsLeader(0) < 5 * EventScheduler.SECOND) {
-                        ahead += (now - last) * 8 / 5; // too little at a time to be taken for a pause
+                        ahead += (now - last) * 8 / 5; // in steps too small to be taken for a pause
                     }
                     last = now;
                     return now + ahead;
@@ -90,7 +90,10 @@ enum PlantedBug {
         }
     }),
 
-    /** With one node: of three, another leads before a pause is long enough to do harm. */
+    /**
+     * The leader does not notice its own pause. This runs with one node, because with three another would take over
+     * before the pause does harm.
+     */
     OWN_PAUSE_UNNOTICED(
             1,
             () -> FaultyPorts.limits(real -> new LivenessLimits(
@@ -105,10 +108,13 @@ enum PlantedBug {
                     real.refusalEndsGrace(),
                     real.refusalGrace()))),
 
-    /** Nobody is asked whether a broker without channels lives. */
+    /** Every probe counts as refused, so a broker that has closed its channels is removed even if it is alive. */
     CLOSE_MEANS_REMOVAL(() -> FaultyPorts.prober(real -> FaultyPorts.always(ProbeResult.REFUSED))),
 
-    /** Closes that this node began, or caused. Its broker's address and the members speak against them; not here. */
+    /**
+     * A close that the node itself began or caused counts against the broker. Probes and the members' replies would
+     * hide that, so they are disabled too.
+     */
     OWN_CLOSE_COUNTED(() -> new NodeOverrides() {
         @Override
         public Ending ending(Ending real) {
@@ -127,8 +133,8 @@ enum PlantedBug {
     }),
 
     /**
-     * It removes whoever is at the address. No unregistration is late enough to meet a successor that took its time to start, so
-     * these are back at once.
+     * An unregistration removes whichever broker is at the address. Brokers restart at once here, because no
+     * unregistration is late enough to meet a successor that starts at the usual speed.
      */
     UNREGISTER_WITHOUT_EPOCH(() -> new NodeOverrides() {
         @Override
@@ -157,7 +163,7 @@ enum PlantedBug {
         }
     }),
 
-    /** The machine takes a difference for one to the state that it finds. */
+    /** The state machine applies a difference without checking the base that it was computed from. */
     BASE_UNCHECKED(() -> new NodeOverrides() {
         @Override
         public Command read(Command command, Term term, RouteView before) {
@@ -171,7 +177,7 @@ enum PlantedBug {
             return command instanceof RegisterBroker each ? FaultyPorts.with(each, each.base(), null) : command;
         }
     }),
-    /** The machine takes a native registration that a node read only after it was closed. */
+    /** The state machine accepts a native broker's registration that a node read only after the broker unregistered. */
     CLOSED_REGISTRATION_APPLIED(() -> new NodeOverrides() {
         @Override
         public boolean nativeBrokers() {
@@ -234,10 +240,10 @@ enum PlantedBug {
         }
     }),
 
-    /** No member is asked for what it has heard, and none is said to have heard anything. */
+    /** The leader queries no member before an eviction, and assumes that none has heard the broker. */
     EVICTION_WITHOUT_ASKING(() -> FaultyPorts.forwarder(FaultyPorts.NobodyKnows::new)),
 
-    /** A silent broker is not asked, but taken for one that did not answer. */
+    /** A silent broker is not probed, and counts as not having answered. */
     FENCE_BY_SILENCE_ALONE(() -> FaultyPorts.prober(
             real -> FaultyPorts.firstThen(ProbeResult.ANSWERED, FaultyPorts.always(ProbeResult.SILENT)))),
 
@@ -276,7 +282,10 @@ enum PlantedBug {
         }
     }),
 
-    /** With native brokers, the only ones that are probed on their channels again and again. */
+    /**
+     * Answers on channels count as silence. This runs with native brokers, because only those are probed on their
+     * channels repeatedly.
+     */
     ANSWERS_ON_CHANNELS_READ_AS_SILENCE(() -> new NodeOverrides() {
         private final Set<Long> seen = new HashSet<>();
 
@@ -342,7 +351,7 @@ enum PlantedBug {
         this.overrides = overrides;
     }
 
-    /** Whether the run of that seed fails with it, and does not without it. */
+    /** Returns whether the run with this seed fails with the bug, and passes without it. */
     boolean isFound(long seed) {
         NodeOverrides planted = overrides.get();
         NodeOverrides sound = new NodeOverrides() {
@@ -359,7 +368,7 @@ enum PlantedBug {
         return !failure(seed, planted).isEmpty() && failure(seed, sound).isEmpty();
     }
 
-    /** What a run says that fails; empty when it does not. */
+    /** Returns the message with which the run fails, or an empty text if it passes. */
     private String failure(long seed, NodeOverrides with) {
         try {
             Simulation.run(seed, nodes, SeedRunner.SECONDS, with, new Coverage(), false);

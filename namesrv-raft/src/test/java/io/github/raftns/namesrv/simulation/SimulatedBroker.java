@@ -37,9 +37,9 @@ final class SimulatedBroker implements Channel.Client {
         RUNNING,
         /** Stopped: the kernel keeps its connections, and takes new ones. */
         HUNG,
-        /** The process is gone, its host says so. */
+        /** The process has ended, and its host refuses connections. */
         DEAD,
-        /** The host is gone, nobody says so. */
+        /** The host is down, so connections are neither refused nor closed. */
         OFF
     }
 
@@ -141,7 +141,7 @@ final class SimulatedBroker implements Channel.Client {
         return state;
     }
 
-    /** Since when it is in its state. */
+    /** Returns when the process entered its present state. */
     long since() {
         return since;
     }
@@ -158,31 +158,34 @@ final class SimulatedBroker implements Channel.Client {
         return manner;
     }
 
-    /** Those that the process has, or had last. */
+    /** Returns the brokers that the process runs, or ran last. */
     List<BrokerIdentity> identities() {
         return brokers.stream().map(Brokers::identity).toList();
     }
 
-    /** Whether its process, which has not unregistered, was told that this registration stands. */
+    /** Returns whether a node has acknowledged this registration to the process, which has not unregistered since. */
     boolean wasTold(BrokerIdentity identity) {
         return told.containsKey(identity);
     }
 
-    /** Topics that it has, and was told of that they are registered. */
+    /** Returns the broker's present topics whose registration a node has acknowledged. */
     Set<TopicName> toldOf(BrokerIdentity identity) {
         return told.getOrDefault(identity, Set.of());
     }
 
     /**
-     * Whether that node, if it runs, has a connection open on which it acknowledged the registration, and that the
-     * broker's end has not closed; the host of one that lost its power has closed nothing.
+     * Returns whether that node has acknowledged the registration on a connection that neither end has closed. A host
+     * that has lost its power has closed nothing.
      */
     boolean hasChannelAt(SimulatedNode node, BrokerIdentity identity) {
         all.removeIf(each -> !each.isOpenAtNode());
         return all.stream().anyMatch(each -> each.node() == node && each.isOpenAtBroker() && each.has(identity));
     }
 
-    /** Since when it runs and answers that node on a connection of that registration; the end of time while it does not. */
+    /**
+     * Returns since when the broker has run and could answer that node on a connection with this registration, or
+     * {@code Long.MAX_VALUE} if it cannot now.
+     */
     long answersOnChannelSince(SimulatedNode node, BrokerIdentity identity) {
         if (state != State.RUNNING) {
             return Long.MAX_VALUE;
@@ -195,7 +198,7 @@ final class SimulatedBroker implements Channel.Client {
                 .orElse(Long.MAX_VALUE);
     }
 
-    /** It is asked on a channel, and answers. */
+    /** Records that the broker has answered a probe on a channel. */
     @Override
     public void answersOnChannel() {
         answeredOnChannel = true;
@@ -205,7 +208,7 @@ final class SimulatedBroker implements Channel.Client {
         return answeredOnChannel;
     }
 
-    /** Whether every connection that some node has of it ends with the process, and there is one. */
+    /** Returns whether the broker has a connection to some node, and the nodes would see all of those close. */
     private boolean isSeenToEnd(BrokerIdentity identity) {
         List<Channel> known = all.stream()
                 .filter(each -> each.isOpenAtNode() && each.has(identity))
@@ -214,9 +217,9 @@ final class SimulatedBroker implements Channel.Client {
                 && known.stream().allMatch(each -> each.isOpenAtBroker() && each.isWhole() && each.isServed());
     }
 
-    /** Whether nodes that served it well saw its connections close when it was killed last. */
+    /** Returns whether the nodes saw the broker's connections close when it was last killed, and owed it no reply. */
     boolean wasConnectedAtItsEnd(BrokerIdentity identity) {
-        // on a way that is cut, the close may be the first thing to be lost
+        // on a link that is cut, the close may be the first thing to be lost
         return connectedAtEnd.contains(identity)
                 && openAtEnd.stream().noneMatch(each -> each.has(identity) && each.hasLostWordsOfBroker());
     }
@@ -226,7 +229,7 @@ final class SimulatedBroker implements Channel.Client {
         return everDialable;
     }
 
-    /** A new process, at another address if it moves. */
+    /** Starts a new process, at another address if {@code moving} is set. */
     void start(boolean moving) {
         if (state == State.RUNNING || state == State.HUNG) {
             return;
@@ -235,7 +238,7 @@ final class SimulatedBroker implements Channel.Client {
             world.after(notBefore - world.now(), () -> start(moving));
             return;
         }
-        all.forEach(Channel::peerIsGone); // those of a process that ended without closing them
+        all.forEach(Channel::peerIsGone); // the former process may have left them open
         moves += moving ? 1 : 0;
         boolean lostItsStore = world.chance(0.25);
         if (lostItsStore) {
@@ -320,14 +323,14 @@ final class SimulatedBroker implements Channel.Client {
         return everHad;
     }
 
-    /** And those that every broker has: one of its own name, one of its cluster's. */
+    /** Gives the broker these topics, and the two that every broker has: those named after it and after its cluster. */
     private static Brokers withTopics(Brokers broker, List<String> topics) {
         List<String> all = new ArrayList<>(List.of(broker.name(), broker.cluster()));
         all.addAll(topics);
         return broker.with(all.toArray(String[]::new));
     }
 
-    /** Its topics change, as its owner has it. */
+    /** Changes the broker's topics, as an operator would. */
     void changeTopics() {
         if (state == State.RUNNING) {
             nextVersion();
@@ -336,7 +339,8 @@ final class SimulatedBroker implements Channel.Client {
                     .map(each -> withTopics(each.versioned(dataVersion()), List.of("t0", "t1", "v" + version)))
                     .toList());
             identities().forEach(each -> everHad.addAll(has(each).names()));
-            for (int i = 0; i < Math.min(speeches.size(), brokers.size()); i++) { // one that leaves has none
+            // A process that is unregistering has no brokers.
+            for (int i = 0; i < Math.min(speeches.size(), brokers.size()); i++) {
                 speeches.get(i).changes(brokers.get(i));
             }
         }
@@ -464,7 +468,7 @@ final class SimulatedBroker implements Channel.Client {
         }
     }
 
-    /** The node gave no good answer on it. */
+    /** Closes a connection on which the node has not replied with success. */
     void giveUp(Channel channel) {
         channel.closeByPeer();
         if (channel.equals(channels[channel.node().number()])) {
@@ -472,7 +476,7 @@ final class SimulatedBroker implements Channel.Client {
         }
     }
 
-    /** The open one, or a new one; null when the node cannot be reached. */
+    /** Returns the open connection to the node, or a new one, or null if the node cannot be reached. */
     Channel channel(SimulatedNode node) {
         Channel known = channels[node.number()];
         if (known != null && known.isOpenAtBroker()) {
@@ -489,12 +493,12 @@ final class SimulatedBroker implements Channel.Client {
         return channels[node.number()];
     }
 
-    /** The node at its next connection begins to read only after that time. */
+    /** Makes the node wait this long before it reads from the broker's next connection. */
     void stallNextChannel(long nanos) {
         nextStall = nanos;
     }
 
-    /** Closes its channels, as a client library does that gave them up, and opens new ones when it speaks next. */
+    /** Closes the broker's channels, as its client library may. Its next request opens new ones. */
     void closeChannels() {
         if (state == State.RUNNING) {
             closeAll();
@@ -557,7 +561,7 @@ final class SimulatedBroker implements Channel.Client {
         }
     }
 
-    /** Says so to every node, and ends when they have had a second to answer. */
+    /** Unregisters from every node, and ends the process after they have had a second to reply. */
     void sendUnregister() {
         if (state != State.RUNNING) {
             return;
@@ -598,12 +602,15 @@ final class SimulatedBroker implements Channel.Client {
         dialableSince = world.now();
     }
 
-    /** Since when it has run and could be dialled, at its present address; the end of time while it does not. */
+    /**
+     * Returns since when the broker has run and been reachable at its present address, or {@code Long.MAX_VALUE} if it
+     * is not now.
+     */
     long answersSince() {
         return state == State.RUNNING && dialable ? Math.max(since, dialableSince) : Long.MAX_VALUE;
     }
 
-    /** Somebody dials that address, which is or was ours. */
+    /** Handles a probe of an address that this broker has, or had earlier. */
     void dialled(BrokerAddress address, Consumer<ProbeResult> reply) {
         if (!dialable || state == State.OFF) {
             return;

@@ -100,7 +100,7 @@ final class SimulatedForwarder implements Forwarder, FailoverPeers {
         SimulatedNode other = nodes.apply(to);
         mine.after(timeout, () -> reply.complete(otherwise));
         links.send(self.number(), other.number(), () -> {
-            NodeTime theirs = other.time(); // of the process that takes it: a later one knows nothing of it
+            NodeTime theirs = other.time(); // only the receiving process may reply, and no later one
             theirs.run(() -> ask.apply(other)
                     .whenComplete((answer, fault) -> theirs.run(() ->
                             links.send(other.number(), self.number(), () -> mine.run(() -> reply.complete(answer))))));

@@ -191,7 +191,7 @@ class SimulatedLogContractTest extends LogContract {
 
         @Override
         public void keepLog(int node) {
-            // the log is one for all; what a node has of it says nothing of the state that it comes back with
+            // all simulated nodes share one log, so a node has no log of its own to keep
         }
 
         @Override

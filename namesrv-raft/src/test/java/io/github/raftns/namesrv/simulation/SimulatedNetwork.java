@@ -28,7 +28,7 @@ public final class SimulatedNetwork {
         this.world = world;
     }
 
-    /** May be cut several times, and is open when all of them are healed. */
+    /** Cuts a link in one direction. A link that was cut several times opens when every cut is healed. */
     void cut(int from, int to) {
         cuts.merge(new Way(from, to), 1, Integer::sum);
     }
@@ -41,7 +41,7 @@ public final class SimulatedNetwork {
         }
     }
 
-    /** Part of all messages between nodes that is lost from now on. */
+    /** Sets the share of the messages between nodes that are lost from now on. */
     void lose(double part) {
         loss = part;
         lossChanged = world.now();
@@ -56,7 +56,7 @@ public final class SimulatedNetwork {
         return loss > 0;
     }
 
-    /** Whether messages take so long now, or did after that time, that what needs several of them takes seconds. */
+    /** Returns whether the network has been so slow since that time that a few round trips take seconds. */
     boolean wereSlowSince(long at) {
         return delayMax >= SLOW || slowUntil > at;
     }
@@ -76,7 +76,7 @@ public final class SimulatedNetwork {
         return isOpen(one, other) && isOpen(other, one);
     }
 
-    /** Since when both directions are open; only while they are. */
+    /** Returns since when both directions have been open. The result is valid only while they are. */
     long openSince(int one, int other) {
         return Math.max(
                 openSince.getOrDefault(new Way(one, other), 0L), openSince.getOrDefault(new Way(other, one), 0L));
@@ -86,7 +86,7 @@ public final class SimulatedNetwork {
         return world.between(EventScheduler.MILLI / 5, delayMax);
     }
 
-    /** Delivers after a while, if the way is open then and now; between nodes some are lost. */
+    /** Delivers a message after a delay, if the link is open both now and then. Between nodes, some are lost. */
     public void send(int from, int to, Runnable delivery) {
         boolean lost = from < BROKERS && to < BROKERS && loss > 0 && world.chance(loss);
         if (from == to) {
@@ -122,7 +122,7 @@ public final class SimulatedNetwork {
         return new Stream(from, to);
     }
 
-    /** What is said in one direction of one connection: in order, and nothing any more once a part was lost. */
+    /** Simulates one direction of a connection. Data arrives in order, and none arrives after a part was lost. */
     final class Stream {
         private final int from;
         private final int to;

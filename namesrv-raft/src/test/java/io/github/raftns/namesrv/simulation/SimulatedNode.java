@@ -146,7 +146,7 @@ public final class SimulatedNode {
         return number;
     }
 
-    /** What an answer on that connection is taken for. */
+    /** Returns the result that this node sees when the broker answers on this connection. */
     PeerAnswer answer(long connection) {
         return overrides.answer(connection);
     }
@@ -171,7 +171,7 @@ public final class SimulatedNode {
         return core.failover();
     }
 
-    /** For this node's own work. */
+    /** Reports this node's own requests to the listener, and passes them on. */
     private LeaderApi overheard(LeaderApi own) {
         return new LeaderApi() {
             @Override
@@ -305,7 +305,7 @@ public final class SimulatedNode {
         core.start();
     }
 
-    /** The process ends; its connections are reset by whoever keeps them. */
+    /** Ends the process. The caller resets its connections. */
     public void crash() {
         up = false;
         time.end();
@@ -336,7 +336,7 @@ public final class SimulatedNode {
         });
     }
 
-    /** For how long since then it was leader and ran. */
+    /** Returns for how long this node has led since that time, without the pauses that it has noticed. */
     long ranAsLeader(long since) {
         long start = Math.max(since, leaderSince);
         return world.now()
@@ -399,7 +399,7 @@ public final class SimulatedNode {
         });
     }
 
-    /** A leader answered this node, or a majority this leader. */
+    /** Records that a leader has answered this node, or that a majority has answered it as the leader. */
     void heardLeader() {
         contactNanos = time.nanoTime();
         everHeard = true;
@@ -412,7 +412,7 @@ public final class SimulatedNode {
         return everHeard ? (time.nanoTime() - contactNanos) / EventScheduler.MILLI : -1;
     }
 
-    /** When a proposal made now gets to the log, not before those made earlier. */
+    /** Returns when a proposal that is made now reaches the log, which is never before an earlier proposal. */
     long nextAppend(long wanted) {
         lastAppend = Math.max(lastAppend + 1, wanted);
         return lastAppend;
@@ -426,7 +426,7 @@ public final class SimulatedNode {
         return applied;
     }
 
-    /** Runs once this node has applied that entry, with what came of it. */
+    /** Passes the entry's outcome to {@code next} once this node has applied that entry. */
     void whenApplied(long index, Consumer<Outcome> next) {
         waiting.add(new Waiting(index, next));
     }
@@ -482,12 +482,12 @@ public final class SimulatedNode {
         return overrides.ending(new Ending(byPeer));
     }
 
-    /** How often this happened since it was asked last. */
+    /** Returns how often this transition has happened since the last call. */
     long newTransitions(Transition transition) {
         return transitions.sinceLast(transition);
     }
 
-    /** Asks from this node. */
+    /** Probes the brokers' addresses from this node. */
     private final class FromHere implements Prober {
         @Override
         public CompletionStage<ProbeResult> ask(BrokerAddress address, Duration timeout) {

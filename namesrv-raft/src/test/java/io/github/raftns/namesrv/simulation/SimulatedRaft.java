@@ -119,7 +119,7 @@ public final class SimulatedRaft {
         return slipMax > 100 * EventScheduler.MILLI;
     }
 
-    /** How long proposals may lie about before they come into the log. */
+    /** Sets the longest delay between a proposal and its entry in the log. */
     public void slipUpTo(long nanos) {
         slipMax = nanos;
     }
@@ -129,7 +129,7 @@ public final class SimulatedRaft {
         elect(candidate -> candidate.number() != leader, true);
     }
 
-    /** That leader loses its leadership and has it again, before what it proposes from now on comes into the log. */
+    /** Makes this leader lose its leadership and win it back, before its next proposals reach the log. */
     void leaveAndReturn(SimulatedNode node) {
         if (leader != node.number()) {
             return;
@@ -139,12 +139,12 @@ public final class SimulatedRaft {
         world.after(400 * EventScheduler.MILLI, () -> elect(candidate -> candidate == node, true));
     }
 
-    /** Whether the leader, which stands, has what it needs to commit. */
+    /** Returns whether the leader's process is still the elected one, and reaches a majority. */
     boolean isHealthy() {
         return leader >= 0 && isInPerson() && hasMajority(nodes.get(leader));
     }
 
-    /** A restarted leader is none. */
+    /** Returns whether the leader has not restarted since its election. */
     private boolean isInPerson() {
         return nodes.get(leader).time() == leaderProcess;
     }
@@ -162,7 +162,7 @@ public final class SimulatedRaft {
         return reachable * 2 > nodes.size();
     }
 
-    /** Whose logs can take an entry now. */
+    /** Returns whether this node runs, and reaches a majority whose logs can take an entry now. */
     private boolean canCommit(SimulatedNode from) {
         long writing = nodes.stream()
                 .filter(other -> !other.isStuck()
@@ -172,7 +172,7 @@ public final class SimulatedRaft {
         return from.isRunning() && writing * 2 > nodes.size();
     }
 
-    /** The node whose evictions count now, null when there is none that could reach one. */
+    /** Returns the leader if it could commit an eviction now, and otherwise null. */
     public SimulatedNode judge() {
         if (leader < 0) {
             return null;
@@ -200,7 +200,7 @@ public final class SimulatedRaft {
             spread();
             handOverWhenStuck();
         } else if (nodes.size() == 1 && leader >= 0 && isInPerson()) {
-            lastHealthy = world.now(); // stands still, and nobody takes over
+            lastHealthy = world.now(); // a single node is paused, and no other can take over
         } else if (world.now() - lastHealthy > ELECTION + world.between(0, ELECTION)) {
             deposeUnreachable();
             elect(candidate -> true, false);
@@ -280,7 +280,7 @@ public final class SimulatedRaft {
         world.after(world.between(5, 150) * EventScheduler.MILLI, () -> becomeLeader(next, mine));
     }
 
-    /** It learns when it can hear of it, and not at once. */
+    /** Tells a deposed leader of the new term after a delay, once the new leader can reach it. */
     private void deposed(SimulatedNode former, long newTerm) {
         world.after(world.between(0, 400) * EventScheduler.MILLI, () -> {
             if (term != newTerm || !former.belief().isLeader()) {
@@ -375,7 +375,7 @@ public final class SimulatedRaft {
         return nodes.get(number).member();
     }
 
-    /** The way into the log from one node. */
+    /** Returns the proposer of one node. */
     public Proposer proposer(SimulatedNode node) {
         return new Proposer() {
             @Override
@@ -420,7 +420,7 @@ public final class SimulatedRaft {
                 }
             });
         } else if (node.belief().isLeader()) {
-            // into its own log alone, where a later leader overwrites it; nobody tells it so before it steps down
+            // A deposed leader appends only to its own log, which a later leader overwrites. The outcome is unknown.
             node.time()
                     .after(
                             Duration.ofMillis(world.between(100, 2_000)),
@@ -445,7 +445,7 @@ public final class SimulatedRaft {
         };
     }
 
-    /** Asked of whoever leads, which answers once a majority confirmed that it still does. */
+    /** Asks the leader for a read index. It answers once a majority has confirmed that it still leads. */
     private void readIndex(SimulatedNode node, CompletableFuture<Void> passed) {
         boolean asksItself = node.belief().isLeader();
         int asked = asksItself ? node.number() : leader;

@@ -29,10 +29,10 @@ import java.util.stream.IntStream;
  * invariant throughout.
  */
 final class Simulation {
-    /** A fault is over, and its consequences may still come. */
+    /** How long the effects of a fault may still appear after its end. */
     private static final long AFTERMATH = 30 * EventScheduler.SECOND;
 
-    /** In seconds: every broker has registered since. */
+    /** The seconds within which every broker registers again. */
     private static final int QUIET = 16;
 
     private static final int SETTLED = 90;
@@ -169,7 +169,7 @@ final class Simulation {
         if (brokerGroups) {
             requireKilledBrokersToLeave();
         }
-        passSeconds(0); // tells what broke last
+        passSeconds(0); // reports what the last step has broken
         coverage.run(raft.entries().size(), (double) world.now() / EventScheduler.SECOND);
     }
 
@@ -181,10 +181,13 @@ final class Simulation {
         }
     }
 
-    /** Until all is well, which it must be once a lease that the guard spared could have run twice; now and then so long anyway. */
+    /**
+     * Waits until the cluster and its routes are correct. They must be after two leases, since self-preservation can
+     * grant a second one. Some runs wait that long in any case.
+     */
     private void settle() {
         while (!nodes.stream().allMatch(SimulatedNode::isRunning)) {
-            passSeconds(1); // a pause lasts as long as it lasts
+            passSeconds(1); // a pause cannot be ended early
         }
         passSeconds(nativeBrokers ? QUIET : 3 * QUIET);
         boolean patient = world.chance(0.1);
@@ -219,8 +222,8 @@ final class Simulation {
         long began = world.now();
         passSeconds(2 * PERIOD + 1);
         if (formerTableAppliedAt > began) {
-            // The network has held that table back. For as long as a registration can be under way, the next ones look
-            // older.
+            // The network has delayed a former process's table. Later tables look older for as long as a registration
+            // can be in flight.
             world.runUntil(formerTableAppliedAt
                     + Registration.REPLY_TIMEOUT.toNanos()
                     + (2 * PERIOD + 1) * EventScheduler.SECOND);
@@ -285,7 +288,7 @@ final class Simulation {
         return new SimulatedBroker.Manner(1, false, PERIOD * 1_000L, 0, kind == 1 ? 2 : 1, 6_000, false, kind == 2);
     }
 
-    /** As 5.x with heartbeats, as 5.x without, or as 4.9 which is silent for long. */
+    /** Chooses how a broker behaves: as 5.x with heartbeats, as 5.x without, or as 4.9, which is silent for long. */
     private SimulatedBroker.Manner manner() {
         int kind = world.random().nextInt(4);
         boolean beats = kind < 2;

@@ -62,7 +62,7 @@ final class StaleCommandInvariant implements Invariant {
         }
     }
 
-    /** What a command on this broker is judged against in that state. */
+    /** Returns the base against which a command on this broker is checked in that state. */
     static Base base(RouteView view, BrokerKey broker) {
         GroupView group = view.group(broker.name());
         ReplicaRecord holder = view.replica(broker);

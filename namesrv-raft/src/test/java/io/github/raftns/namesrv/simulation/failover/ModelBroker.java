@@ -51,14 +51,14 @@ public final class ModelBroker {
     long extraOffset;
     int probesAnswered;
 
-    // On its disk.
+    // The state on the broker's disk.
     public long id;
     final ModelLog log = new ModelLog();
     private long stateVersion;
     private long roleChanges;
     private int emptiedStores;
 
-    // Of its process.
+    // The state of the broker's process.
     final NodeClient client;
     private final ModelWorld world;
     private final BrokerSettings settings;
