@@ -47,7 +47,7 @@ final class OutageRows {
                 .toList();
     }
 
-    /** Selects the failed sends of the faults that last. */
+    /** Returns whether the row counts failed sends under a lasting fault, with the default time of the fence. */
     static boolean isHeadline(OutageRow row) {
         return row.table().equals(FAILED) && !row.title().matches(".*(for 15 s|fenceAfter).*");
     }
@@ -77,7 +77,8 @@ final class OutageRows {
         } else if (client.equals(Outage.OLD_CLIENT)) {
             OutageRow fence =
                     row(TIMES, outage.title() + ": closed for sending", seconds(Figure.FENCE_TIME), List.of());
-            fence.figures().keySet().retainAll(List.of(Side.STOCK, Side.RAFTNS)); // the others share their servers
+            // The other sides use the same servers.
+            fence.figures().keySet().retainAll(List.of(Side.STOCK, Side.RAFTNS));
             rows.add(fence);
         }
         return rows;

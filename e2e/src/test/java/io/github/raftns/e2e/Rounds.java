@@ -14,7 +14,7 @@ import org.junit.jupiter.params.provider.Arguments;
 public final class Rounds {
     private Rounds() {}
 
-    /** From 1: one by default, or {@code -Draftns.rounds}. */
+    /** Returns the numbers of the rounds, from 1. There is one round unless {@code -Draftns.rounds} sets more. */
     public static IntStream numbers() {
         return IntStream.rangeClosed(1, TestJvm.rounds());
     }

@@ -18,17 +18,16 @@ public final class ProfiledCluster implements AutoCloseable {
         this.cluster = server.servers().cluster().orElseThrow();
     }
 
-    /** Where its nodes are asked. */
     public List<HostPort> addresses() {
         return cluster.addresses();
     }
 
-    /** The newest term that a node knows: each election has one of its own. */
+    /** Returns the newest term that any node knows. Each election begins a new term. */
     public long term() {
         return cluster.awaitTerm(READY_TIMEOUT);
     }
 
-    /** SIGTERM, as services are ended, and a new start. */
+    /** Stops the leader with SIGTERM, as a service manager does, and starts it again. */
     public LeaderLoss shutdowns() {
         return new Loss() {
             @Override
@@ -36,7 +35,7 @@ public final class ProfiledCluster implements AutoCloseable {
                 node.process().askToEnd();
             }
 
-            /** Until it has ended it may accept changes, and transfer leadership. */
+            /** Until the process has ended, it may still accept changes and transfer the leadership. */
             @Override
             public boolean isOver() {
                 return !leader.process().isRunning();
@@ -50,7 +49,7 @@ public final class ProfiledCluster implements AutoCloseable {
         };
     }
 
-    /** SIGKILL, and a new start. */
+    /** Kills the leader with SIGKILL, and starts it again. */
     public LeaderLoss kills() {
         return new Loss() {
             @Override
@@ -65,7 +64,7 @@ public final class ProfiledCluster implements AutoCloseable {
         };
     }
 
-    /** SIGSTOP and SIGCONT: its connections stay up meanwhile. */
+    /** Pauses the leader with SIGSTOP, and resumes it with SIGCONT. Its connections stay open meanwhile. */
     public LeaderLoss pauses() {
         return new Loss() {
             @Override
@@ -86,7 +85,7 @@ public final class ProfiledCluster implements AutoCloseable {
     }
 
     private abstract class Loss implements LeaderLoss {
-        volatile RaftnsNode leader; // struck from another thread than the one that looked
+        volatile RaftnsNode leader; // one thread finds the leader, and another stops it
 
         abstract void lose(RaftnsNode node) throws InterruptedException;
 

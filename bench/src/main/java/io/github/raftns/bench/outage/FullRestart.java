@@ -103,7 +103,7 @@ public record FullRestart() implements Scenario {
         StockBroker slave = brokers.get(1 - brokers.indexOf(master));
         awaitAcknowledgement(pair);
         RestartableProcess server = pair.servers().processes().get(0);
-        server.kill(); // it dies first, so that it elects nobody between the deaths of the brokers
+        server.kill(); // first, so that it holds no election between the deaths of the brokers
         master.process().kill();
         slave.process().kill();
 

@@ -163,7 +163,7 @@ final class ProxyDeployment {
                 .toList();
     }
 
-    /** Only these depend on the cycle. */
+    /** Returns the sides with default settings and no agent. Only their results depend on the refresh cycle. */
     private Stream<Side> sidesWithDefaults() {
         return sides.stream().filter(side -> !side.isAtItsBest() && !side.hasAgent());
     }

@@ -63,7 +63,10 @@ record TableApplications(Side side, NameServers servers, StockApplication proces
         return IntStream.range(0, TOPICS_OF_ONE_BROKER).mapToObj(number -> side + "-" + number + "-" + broker);
     }
 
-    /** A change of the affected broker's topics would end stock's wipe on all servers. */
+    /**
+     * Returns a topic of the healthy broker. A change of the affected broker's topics would end stock's wipe on all
+     * servers.
+     */
     static String topicToDelete(Side side) {
         return onlyOn(BrokerPair.HEALTHY, side).findFirst().orElseThrow();
     }

@@ -22,7 +22,7 @@ import java.util.function.Function;
  * of its own.
  */
 public final class LiveBrokers implements AutoCloseable {
-    /** Of a registration, before it is repeated. */
+    /** How long a broker waits before it repeats a refused registration. */
     static final Duration AFTER_REFUSAL = Duration.ofSeconds(1);
 
     private static final long BEAT_SECONDS = 30;

@@ -16,7 +16,10 @@ public record Value(double amount, boolean cutShort) {
         return new Value(amount, false);
     }
 
-    /** Returns the middle value, or the higher of two. One at or below it that was cut short could raise it. */
+    /**
+     * Returns the middle value, or the higher of two. The result counts as cut short if any value up to the middle
+     * does, since that one's true amount could raise the median.
+     */
     public static Value median(List<Value> values) {
         List<Value> sorted = values.stream()
                 .sorted(Comparator.comparingDouble(Value::amount))

@@ -78,7 +78,7 @@ final class SickBrokerE2E {
         serversLab.close();
     }
 
-    /** Returns the time just before. */
+    /** Pauses the broker, and returns the time just before that. */
     private long pause(StockBroker broker) {
         long millis = System.currentTimeMillis();
         broker.process().pause();

@@ -72,7 +72,7 @@ record ComparisonResult(Schedule schedule, Outcome stock, Outcome raftns, List<O
         return replays.stream().mapToInt(count).reduce(count.applyAsInt(stock), Math::max);
     }
 
-    /** Returns the first wait in which raftns got no master, and stock did or did not. */
+    /** Returns the first wait in which raftns got no master, among those in which stock's result was the given one. */
     Optional<Wait> missedWait(boolean stockHadMaster) {
         return IntStream.range(0, raftns.waits().size())
                 .filter(i -> stock.waits().get(i).time().isPresent() == stockHadMaster)

@@ -106,7 +106,10 @@ final class SideObserver {
         sides.forEach(side -> observed.get(side).waits().add(new Wait(step, Optional.ofNullable(times.get(side)))));
     }
 
-    /** A side that does not get in sync fails nothing by that. The next fault shows whether it matters. */
+    /**
+     * Waits until the replicas of all sides are in sync. A side that does not get there only causes a warning, since
+     * the next fault shows whether that matters.
+     */
     void awaitInSync() {
         Set<Side> inSync = awaitAll(Side::isInSync).keySet();
         sides.stream()

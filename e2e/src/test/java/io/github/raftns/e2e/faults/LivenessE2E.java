@@ -62,13 +62,13 @@ final class LivenessE2E {
 
     private static final Duration BACK_WITHIN = Duration.ofSeconds(1);
     private static final Duration GONE_WITHIN = Duration.ofSeconds(4);
-    /** After a full restart: what an address must refuse for, and two seconds. */
+    /** The time in which a dead broker is removed after a full restart: ten seconds of refusals, and two more. */
     private static final Duration REFUSED_WITHIN = Duration.ofSeconds(12);
 
-    /** Half a lease: then none ends within a round. */
+    /** Half a lease. If a broker was heard within this time, its lease does not end during a round. */
     private static final Duration HEARD = Duration.ofSeconds(60);
 
-    /** Longer than the longest period of a broker. */
+    /** Longer than the longest registration period of the test's brokers. */
     private static final Duration QUIET = Duration.ofSeconds(35);
 
     private static final Duration QUIET_TIMEOUT = Duration.ofMinutes(4);
@@ -84,16 +84,16 @@ final class LivenessE2E {
     private static final String PAIRS_TOPIC = "OfThePair";
     private static final Pattern PROBED = Pattern.compile(
             "^(?!.*RequestCode Distribution).*(code=|request type )(46|20001)\\b|channelActive|channelRegistered");
-    /** What 5.5.0 was asked in a second, by code; a line that a busy broker writes anyway. */
+    /** Matches the line in which a 5.5.0 broker counts a second's requests by code. A busy broker logs it anyway. */
     private static final Pattern COUNTED = Pattern.compile("RequestCode Distribution: \\{46:\\d+\\}");
 
-    /** What a broker says of a question on its channel to a node. */
+    /** Matches what a broker logs when a node probes it on its channel. */
     private static final Pattern ASKED = Pattern.compile("request type 20001 not supported");
 
     private final long opened = System.nanoTime();
     private LivenessLab lab;
-    private RaftnsNode cut; // whose connections were cut last; null: nobody's
-    private long registrations; // with it, of the broker that cannot be dialled, when that round ended
+    private RaftnsNode cut; // the node whose connections were cut last, or null
+    private long registrations; // how often the undialable broker had registered with that node when that round ended
     private int topics;
 
     @BeforeAll
@@ -101,7 +101,7 @@ final class LivenessE2E {
         lab = LivenessLab.open();
     }
 
-    /** A round that failed early is not to be held against the next. */
+    /** Clears the events, so that a round that failed early does not fail the next one too. */
     @AfterEach
     void forgetPastEvents() {
         lab.forgetPastEvents();
@@ -126,7 +126,7 @@ final class LivenessE2E {
         long linesBefore = linesOfProbes();
         long askedBefore = lab.broker(Role.UNDIALABLE).linesLogged(ASKED);
         long countedBefore = lab.broker(Role.HUNG_5).linesLogged(COUNTED);
-        // the connections that the paths were proven by, at least
+        // the broker has logged at least the connections of the first probes
         assertThat(linesBefore).as("what is looked for is logged").isPositive();
         lab.goOn(steady);
         List<Long> after = lab.cluster().appliedIndexes();
@@ -166,7 +166,10 @@ final class LivenessE2E {
                 });
     }
 
-    /** A broker of each version, registered every thirty seconds and asked in between; 4.9.7 logs here as it does when installed. */
+    /**
+     * Counts the log lines that probes have caused on one broker of each version. Both register every 30 s and are
+     * probed in between. The 4.9.7 broker logs as it does in a real installation.
+     */
     private long linesOfProbes() throws IOException {
         long lines = 0;
         for (Role role : List.of(Role.HUNG_4, Role.HUNG_5)) {
@@ -179,7 +182,7 @@ final class LivenessE2E {
         return LogEvents.isSelfPreservationOff(lab.events(sinceNanos));
     }
 
-    /** Right after the steady heartbeats: brokers that were restarted or cut off have news for a while. */
+    /** Runs second, because brokers that later tests restart or cut off cause log entries for a while. */
     @ParameterizedTest(name = ROUND)
     @MethodSource(ROUNDS)
     @Order(2)
@@ -196,7 +199,7 @@ final class LivenessE2E {
             }
             lab.cluster().transferLeadership(node, PATIENCE);
             transfers++;
-            // beats, reports, and whatever a new leader might think of those it has not heard
+            // gives the new leader time for heartbeats and reports, and to misjudge a broker that it has not heard
             lab.goOn(Duration.ofSeconds(2));
         }
         lab.goOn(Duration.ofSeconds(4));
@@ -213,7 +216,10 @@ final class LivenessE2E {
                 .isZero();
     }
 
-    /** Several at once: stopped, cut off, collecting garbage, a master whose slave acts, and a whole cluster that the guard spares. */
+    /**
+     * Applies several faults at once. Brokers are paused, cut off or collecting garbage, and a slave acts for its
+     * paused master. Self-preservation must protect a whole broker cluster.
+     */
     @ParameterizedTest(name = ROUND)
     @MethodSource(ROUNDS)
     @Order(3)
@@ -254,7 +260,7 @@ final class LivenessE2E {
                 theSlaveActs();
                 lab.broker(Role.SLAVE).awaitLogged(told(1), toldBefore + 1, PATIENCE);
                 await("the guard").atMost(PATIENCE).until(() -> !guardIsOff(begun));
-                // what was cut off gets no answer for as long as brokers are given before they are fenced, and more
+                // the brokers stay cut off for longer than a fence would take
                 lab.goOn(FENCED_WITHIN.minus(since(begun)).plusSeconds(1));
             } finally {
                 until.put(Role.FAR_4, System.nanoTime());
@@ -328,7 +334,7 @@ final class LivenessE2E {
         lab.nobodyElseWent(silent);
     }
 
-    /** Registrations that changed something, through whichever node. */
+    /** Counts the registrations that have changed the state, on all nodes together. */
     private long changes() throws InterruptedException {
         long changes = 0;
         for (RaftnsNode node : lab.cluster().nodes()) {
@@ -419,7 +425,7 @@ final class LivenessE2E {
             leader.process().resume();
         }
         lab.ready();
-        // longer than reports, questions and the grace of closed connections take
+        // longer than heartbeat reports, the leader's queries and the disconnect grace take
         lab.goOn(Duration.ofSeconds(4));
         lab.figures().time("leader stopped", "another leader", successor);
         lab.figures()
@@ -441,7 +447,7 @@ final class LivenessE2E {
         RaftnsNode node =
                 lab.cluster().nodes().get(round % lab.cluster().nodes().size());
         int port = node.address().port();
-        // in turns at the node's end and at the brokers': each end then finds the other's reset
+        // The rounds take turns in killing the sockets at the node's end and at the brokers' end.
         String ends = round % 2 == 0 ? "( sport = :" + port + " )" : "( dport = :" + port + " )";
         String closed = Command.run("ss", "-K", "-H", "-t", "-n", "state", "established", ends);
         long connections = closed.lines().count();
@@ -460,9 +466,9 @@ final class LivenessE2E {
     }
 
     /**
-     * A stock broker registers again in its own time only, and cuts that follow each other faster leave closed
-     * connections alone, which speak against one that cannot be dialled. Those that it opens in between, to look which
-     * nodes are there, are none of its registrations.
+     * Waits until the undialable broker has registered again with the node that was cut last. A stock broker registers
+     * only at its period, so faster cuts would leave it with only closed connections, and it would seem dead. The
+     * connections that it opens in between, to check which nodes are up, carry no registration.
      */
     private void awaitRegisteredAgain() throws IOException {
         if (cut != null) {
@@ -492,7 +498,7 @@ final class LivenessE2E {
         ResourceHolder stuck =
                 lab.diskOf(leader).hang(leader.process().current().pid());
         try {
-            // changes that wait, so that brokers time out and close their connections
+            // registrations now wait for the disk, so brokers time out and close their connections
             while (lab.cluster()
                             .leader()
                             .filter(other -> other.id() != leader.id())
@@ -557,7 +563,7 @@ final class LivenessE2E {
         Duration ready = since(restarted);
         try {
             lab.routes().awaitOut(List.of(lab.address(killed)), PATIENCE);
-            // hidden after ten seconds of silence, and removed since its host refuses for ten
+            // the broker is fenced after ten seconds of silence, and removed after ten seconds of refusals
             await("its removal")
                     .atMost(PATIENCE)
                     .until(() -> lab.events(restarted).stream()
@@ -567,7 +573,7 @@ final class LivenessE2E {
         } finally {
             lab.broker(killed).process().restart();
         }
-        // the latest before it went: what is promised counts from there
+        // the promised time counts from the last election before the broker left
         long leads = lab.events(restarted).stream()
                 .filter(event ->
                         event.name().equals("leadership") && event.line().contains("role=LEADER"))
@@ -588,7 +594,7 @@ final class LivenessE2E {
         lab.nobodyElseWent(Set.of(killed));
     }
 
-    /** The broker's own ends of its connections. */
+    /** Returns the local addresses of the broker's established connections. */
     private static Set<String> connectionsOf(StockBroker broker) throws InterruptedException {
         String owner = "pid=" + broker.process().current().pid() + ",";
         return Command.run("ss", "-H", "-t", "-n", "-p", "state", "established")

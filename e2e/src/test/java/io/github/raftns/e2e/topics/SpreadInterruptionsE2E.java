@@ -169,7 +169,7 @@ final class SpreadInterruptionsE2E {
         run.awaitExit(SpreadLab.TIMEOUT);
         BrokerAdmin third = new BrokerAdmin(awaitMaster(replicas));
 
-        servers.spread(0, NOW + " --topic t0"); // if it has messages, only its name opens it
+        servers.spread(0, NOW + " --topic t0"); // a topic with messages is opened only if it is named
         servers.spread(0, NOW);
         assertFinished(third);
         assertThat(servers.spread(0, NOW)).contains("There is nothing to copy");

@@ -42,13 +42,13 @@ public final class RaftnsCluster {
         return start(lab, size, sight, properties, List.of());
     }
 
-    /** The same with more flags of their JVMs, which outdo the lab's own. */
+    /** Starts all nodes with more JVM flags, which override the lab's; does not wait. */
     public static RaftnsCluster start(
             Lab lab, int size, LeaderLookup sight, Map<String, String> properties, List<String> flags) {
         return start(lab, Collections.nCopies(size, NodePlace.LOOPBACK), sight, properties, flags);
     }
 
-    /** The same with a node at each of these places. */
+    /** Starts a node at each of these places; does not wait. */
     public static RaftnsCluster start(
             Lab lab, List<NodePlace> places, LeaderLookup sight, Map<String, String> properties, List<String> flags) {
         return start(lab, places, sight, properties, flags, TestJvm.classPath());
@@ -105,7 +105,7 @@ public final class RaftnsCluster {
         return new RaftnsCluster(nodes.stream().filter(each -> each != node).toList(), sight);
     }
 
-    /** As brokers and clients want it: all addresses, joined by semicolons. */
+    /** Returns all addresses, joined by semicolons, as {@code namesrvAddr} takes them. */
     public String nameServers() {
         return nodes.stream().map(node -> node.address().toString()).collect(Collectors.joining(";"));
     }
@@ -166,7 +166,10 @@ public final class RaftnsCluster {
         }
     }
 
-    /** Waits until every node has taken a snapshot of all that is applied now, as its {@code raft.snapshotInterval} has it. */
+    /**
+     * Waits until every node has a snapshot of all that it has applied now. {@code raft.snapshotInterval} decides when
+     * that is taken.
+     */
     public void awaitSnapshots(Duration timeout) throws InterruptedException {
         for (RaftnsNode node : nodes) {
             long applied = node.meters().appliedIndex();
@@ -177,7 +180,7 @@ public final class RaftnsCluster {
         }
     }
 
-    /** The node that takes itself for the leader, if more than half of all nodes agree: a dead one is never named. */
+    /** Returns the node that reports itself as the leader, if a majority agrees. It never returns a dead node. */
     public Optional<RaftnsNode> leader() throws InterruptedException {
         Map<Integer, OptionalInt> seen = new TreeMap<>();
         for (RaftnsNode node : nodes) {

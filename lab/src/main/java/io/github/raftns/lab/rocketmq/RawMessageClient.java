@@ -31,7 +31,7 @@ public final class RawMessageClient implements AutoCloseable {
     private static final int SUCCESS = 0;
     private static final int PULL_NOT_FOUND = 19;
 
-    /** As a stock client's. */
+    /** The timeout of a request, which is that of a stock client. */
     private static final Duration TIMEOUT = Duration.ofSeconds(3);
 
     private static final Pattern BROKER_DATA = Pattern.compile("\\{[^{}]*\"brokerAddrs\":\\{[^{}]*}[^{}]*}");

@@ -65,7 +65,7 @@ public final class StockBroker {
         return start(lab, spec, Map.of(), host.address(), host.wrapper());
     }
 
-    /** Starts it on loopback under an address of elsewhere; does not wait. */
+    /** Starts it on loopback, but lets it register under another host's address; does not wait. */
     public static StockBroker startAs(Lab lab, String host, BrokerSpec spec) throws InterruptedException {
         return start(lab, spec, Map.of(), host, List.of());
     }
@@ -173,7 +173,10 @@ public final class StockBroker {
         return properties;
     }
 
-    /** Up, and the line that says so; it need not have registered yet: 5.x may skip its first registration and then does so ten seconds later. */
+    /**
+     * Waits until the broker has started, and returns the line that says so. It may not have registered yet, because
+     * 5.x can skip its first registration and register ten seconds later.
+     */
     public String awaitReady() throws InterruptedException {
         return process.current()
                 .awaitLine(
@@ -264,7 +267,7 @@ public final class StockBroker {
                 .until(() -> text.matcher(Files.readString(log)).find());
     }
 
-    /** The names of its topics, as it has written them down. */
+    /** Returns the names of the topics in the broker's topic file. */
     public List<String> topics() throws IOException {
         return TOPIC_NAME
                 .matcher(topicsFile())
@@ -273,7 +276,7 @@ public final class StockBroker {
                 .toList();
     }
 
-    /** What it has written down of its topics. */
+    /** Returns the content of the broker's topic file. */
     public String topicsFile() throws IOException {
         return Files.readString(home.resolve(TOPICS_FILE));
     }

@@ -31,7 +31,7 @@ public final class StockNameServer {
         return start(lab, version, List.of());
     }
 
-    /** @param moreFlags of its JVM, which outdo the lab's own */
+    /** @param moreFlags JVM flags, which override the lab's */
     public static StockNameServer start(Lab lab, RocketmqVersion version, List<String> moreFlags)
             throws InterruptedException {
         return start(lab, version, moreFlags, version.classPath(), List.of(), Map.of());

@@ -139,7 +139,7 @@ public final class ManyAgents implements AutoCloseable {
     }
 
     private final class Agent implements WatchConnections.Listener {
-        /** The lookup of the first is in flight. */
+        /** The changed topics that are still to be looked up. The lookup of the first is in flight. */
         private final Queue<String> changed = new ArrayDeque<>();
 
         private final Set<String> learned = new HashSet<>();

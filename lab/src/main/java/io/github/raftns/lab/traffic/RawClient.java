@@ -17,7 +17,7 @@ import java.util.Map;
 public final class RawClient {
     private static final int ROUTE_OF_TOPIC = 105;
     private static final int CLUSTER_INFO = 106;
-    /** Between 4.9.4 and 5.0: asks for nothing newer, and gets routes in standard JSON. */
+    /** A version between 4.9.4 and 5.0, with which a client gets routes in standard JSON and no newer feature. */
     private static final int VERSION = 407;
 
     private RawClient() {}
@@ -30,7 +30,7 @@ public final class RawClient {
         return ask(nameServer, ROUTE_OF_TOPIC, Map.of("topic", topic), timeout);
     }
 
-    /** @throws IOException when nobody listens, nothing comes in time, or the channel is closed instead */
+    /** @throws IOException when the connection is refused or closed, or no reply comes in time */
     public static RawResponse ask(HostPort nameServer, int code, Map<String, String> fields, Duration timeout)
             throws IOException {
         return ask(nameServer, code, fields, new byte[0], timeout);
@@ -65,7 +65,7 @@ public final class RawClient {
         }
     }
 
-    /** What a node of ours knows of brokers. */
+    /** Returns the broker table of a raftns node. */
     public static BrokerTable brokers(HostPort node, Duration timeout) throws IOException {
         return BrokerTable.parseFrom(askForFrame(node, RequestCode.BROKER_TABLE, Map.of(), new byte[0], timeout)
                 .body());
@@ -80,17 +80,17 @@ public final class RawClient {
         }
     }
 
-    /** One request of that code, without a body, as it goes over the wire. */
+    /** Encodes a request without a body. */
     public static byte[] frame(int code, Map<String, String> fields) {
         return frame(code, fields, new byte[0]);
     }
 
-    /** The same with a body. */
+    /** Encodes a request with a body. */
     public static byte[] frame(int code, Map<String, String> fields, byte[] body) {
         return frame(code, 1, fields, body);
     }
 
-    /** The same with the number that its reply will have. */
+    /** Encodes a request with this opaque, which its reply will echo. */
     static byte[] frame(int code, int opaque, Map<String, String> fields, byte[] body) {
         return RawFrame.of(RawFrame.JSON, code, VERSION, opaque, 0, fields, body)
                 .bytes();
@@ -102,7 +102,7 @@ public final class RawClient {
                 .bytes();
     }
 
-    /** The next answer on a connection. */
+    /** Reads the next reply from a connection. */
     public static RawResponse read(Socket socket) throws IOException {
         return response(RawPeer.wrap(socket).readReply());
     }

@@ -173,7 +173,8 @@ class WatchdogOfNodeIT {
             stores.hang();
             put(node);
             await().atMost(TIMEOUT).until(() -> !health(node).live());
-            told.stopping(); // a known point in the stream: between it and the thaw there must be no WATCHDOG=1
+            // Marks a known point in the messages. From here until the store resumes, no WATCHDOG=1 may come.
+            told.stopping();
             manager.await("STOPPING=1|STATUS=stopping", TIMEOUT);
             await().atMost(TIMEOUT)
                     .until(() -> health(node).stuck().stream().anyMatch(stuck -> stuck.millis() > 1_000));
@@ -244,7 +245,7 @@ class WatchdogOfNodeIT {
 
     private NameServerNode start(String more) throws Exception {
         NodeConfig config = config(more);
-        // a leader that hangs alone is a fault in the end: a process would exit, and this one does not
+        // A single leader that hangs ends in a fatal error. A real process would exit, but the test ignores it.
         NameServerNode node = NameServerNode.start(
                 config,
                 new NodeOptions(LinkFilter.OPEN, stores, Membership.NEWEST_FEATURE_LEVEL, Duration.ZERO, false),

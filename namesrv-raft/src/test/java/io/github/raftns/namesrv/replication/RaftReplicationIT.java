@@ -99,7 +99,8 @@ class RaftReplicationIT {
     void theViewShowsAnEntryBeforeItsOutcomeIsOut() {
         try (TestRaftGroup group = TestRaftGroup.started(directory)) {
             TestMember leader = group.leader();
-            String here = Thread.currentThread().getName(); // runs what depends on an outcome that is out already
+            // This thread runs a callback if the outcome is complete already.
+            String here = Thread.currentThread().getName();
             for (int i = 0; i < 50; i++) {
                 String name = "b" + i;
                 CompletionStage<String> seenBy = leader.replication()
@@ -173,7 +174,7 @@ class RaftReplicationIT {
             leader.applied(new MarkState());
             follower.replication()
                     .barrier()
-                    .await(new ReadPolicy.AtLeast(1), TestRaftGroup.STABLE) // what the leader will say it has
+                    .await(new ReadPolicy.AtLeast(1), TestRaftGroup.STABLE) // the index that the leader will report
                     .toCompletableFuture()
                     .join();
             HeartbeatReport report = new HeartbeatReport(
@@ -704,7 +705,7 @@ class RaftReplicationIT {
                     .hasMessageContaining("another history");
 
             Disk.deleteTree(victim.config().stateDirectory());
-            group.start(at); // the snapshot alone is as good as the state
+            group.start(at); // the snapshot alone restores the state
             group.awaitEqualAt(index);
         }
     }

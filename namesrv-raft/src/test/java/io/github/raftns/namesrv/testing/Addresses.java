@@ -28,7 +28,7 @@ public final class Addresses implements Prober {
         this.time = time;
     }
 
-    /** From now on; one that begins to answer answers what it was asked before, too. */
+    /** Sets the result of later probes. An address that begins to answer also answers the probes in flight. */
     public void behaves(BrokerAddress address, ProbeResult result) {
         behaviour.put(address, result);
         if (result.isAnswer()) {
@@ -42,7 +42,7 @@ public final class Addresses implements Prober {
         List.copyOf(pending.getOrDefault(address, List.of())).forEach(probe -> probe.complete(ProbeResult.REFUSED));
     }
 
-    /** Every question so far. */
+    /** Returns the address of every probe so far. */
     public List<BrokerAddress> asked() {
         return asked;
     }
@@ -61,7 +61,7 @@ public final class Addresses implements Prober {
         return word;
     }
 
-    /** How often all lines but some were hung up on. */
+    /** Returns how often the prober was told to close its unused connections. */
     public int tidied() {
         return tidied;
     }

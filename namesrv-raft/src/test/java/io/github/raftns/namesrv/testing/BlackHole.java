@@ -43,12 +43,12 @@ public final class BlackHole implements AutoCloseable {
         return listener.getLocalPort();
     }
 
-    /** As a broker would register it. */
+    /** Returns the address in the form in which a broker registers it. */
     public String address() {
         return "127.0.0.1:" + port();
     }
 
-    /** Lets everybody in who waits and who comes from now on, and says nothing to them. */
+    /** Accepts the connections that fill the backlog, so that new attempts succeed. It sends nothing on them. */
     public void open() throws IOException {
         for (int waiting = queue.size() - 1; waiting > 0; waiting--) {
             queue.add(listener.accept());

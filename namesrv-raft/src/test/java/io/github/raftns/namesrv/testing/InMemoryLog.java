@@ -73,7 +73,7 @@ public final class InMemoryLog implements Proposer {
         term = new Term(term.number() + 1);
     }
 
-    /** Who hears of every entry once the view shows it. */
+    /** Receives every entry's changes once the view shows them. */
     @FunctionalInterface
     public interface Follower {
         void applied(RouteView before, List<RouteChange> changes, RouteView after);
@@ -88,13 +88,14 @@ public final class InMemoryLog implements Proposer {
         publisher = node::applied;
     }
 
-    /** Applies an entry at once, past all that waits. */
+    /** Applies an entry at once, ahead of all waiting proposals. */
     public Outcome append(Command command) {
         return append(new CommandEntry(command, Origin.NONE));
     }
 
     public Outcome append(CommandEntry entry) {
-        if (entry.command() instanceof ChangeFailoverGroup) { // the whole row is the command, so nothing may get lost
+        // The command holds the whole row, so the codec must keep every field.
+        if (entry.command() instanceof ChangeFailoverGroup) {
             assertThat(CommandCodec.decode(ByteBuffer.wrap(CommandCodec.encode(entry.command())))
                             .command())
                     .isEqualTo(entry.command());
@@ -115,7 +116,7 @@ public final class InMemoryLog implements Proposer {
         paused = true;
     }
 
-    /** How many wait. */
+    /** Returns how many proposals are waiting. */
     public int waiting() {
         return waiting.size();
     }
@@ -133,12 +134,12 @@ public final class InMemoryLog implements Proposer {
         answersInstead.add(outcome);
     }
 
-    /** An entry that gets into the log just before the next proposal; given several times, one before each of the next ones. */
+    /** Adds an entry that is applied just before the next proposal. Each further call adds one for a later proposal. */
     public void goesBeforeNext(Command command) {
         goingFirst.add(command);
     }
 
-    /** An entry that is applied right after the next proposal, before the word on that is out. */
+    /** Adds an entry that is applied right after the next proposal, before that proposal's outcome is reported. */
     public void goesAfterNext(Command command) {
         goingAfter.add(command);
     }

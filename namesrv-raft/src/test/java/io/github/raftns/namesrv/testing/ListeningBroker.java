@@ -57,7 +57,7 @@ public final class ListeningBroker implements AutoCloseable {
         acceptor = daemon(this::accept);
     }
 
-    /** From now on the question whether it lives is not counted among what was said. */
+    /** Makes the broker leave probes out of the requests that it records. */
     public ListeningBroker deafToProbes() {
         deafToProbes = true;
         return this;
@@ -76,7 +76,7 @@ public final class ListeningBroker implements AutoCloseable {
         return this;
     }
 
-    /** As it registers it. */
+    /** Returns the address in the form in which a broker registers it. */
     public String address() {
         return listener.getInetAddress().getHostAddress() + ":" + listener.getLocalPort();
     }
@@ -95,17 +95,17 @@ public final class ListeningBroker implements AutoCloseable {
         }
     }
 
-    /** What was said and not yet asked for with {@link #next}. */
+    /** Returns the received requests that {@link #next} has not returned yet. */
     public List<String> pending() {
         return List.copyOf(heard);
     }
 
-    /** So far, closed ones too. */
+    /** Returns how many connections it has accepted, including closed ones. */
     public int connections() {
         return taken.size();
     }
 
-    /** Those whose other end has not hung up. */
+    /** Returns how many connections are still open. */
     public int open() {
         return open.get();
     }
@@ -163,7 +163,7 @@ public final class ListeningBroker implements AutoCloseable {
                 heard.add(plain ? header : "type " + frame.type() + ", body of " + bodyBytes + " bytes");
             }
         } catch (IOException ended) {
-            // by either side
+            // either side has closed the connection
         } finally {
             open.decrementAndGet();
         }
@@ -176,7 +176,7 @@ public final class ListeningBroker implements AutoCloseable {
         return thread;
     }
 
-    /** Once it has returned the port refuses connections, and nobody is answered. */
+    /** Closes the port and all connections. Once this has returned, the port refuses connections. */
     @Override
     public void close() throws IOException {
         listener.close();

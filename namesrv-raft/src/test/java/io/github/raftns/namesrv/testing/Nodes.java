@@ -15,12 +15,12 @@ public final class Nodes {
 
     private Nodes() {}
 
-    /** As the node itself believes that leads. */
+    /** Returns the leadership as the leader itself sees it. */
     public static Leadership leads(Member self, long term) {
         return new Leadership(Leadership.Role.LEADER, new Term(term), Optional.of(self));
     }
 
-    /** As any other node believes. */
+    /** Returns the leadership as a follower sees it. */
     public static Leadership follows(Member leader, long term) {
         return new Leadership(Leadership.Role.FOLLOWER, new Term(term), Optional.of(leader));
     }

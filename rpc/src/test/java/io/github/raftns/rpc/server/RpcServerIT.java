@@ -257,7 +257,7 @@ class RpcServerIT {
         assertThat(handler.closed).containsExactly(false);
         assertThat(log.messages()).hasSize(1);
         assertThat(log.messages().get(0)).contains("cannot be encoded");
-        server.close(); // would wait for a request that still counts
+        server.close(); // this would hang if the request still counted as pending
     }
 
     @ParameterizedTest
@@ -305,7 +305,7 @@ class RpcServerIT {
         }
         await().until(() -> handler.closed.size() == 15);
 
-        // this server does no TLS, so the last of them is one that begins wrongly as well
+        // This server has no TLS, so it logs the TLS handshake as a bad beginning too.
         assertThat(log.messages()).hasSize(2);
     }
 

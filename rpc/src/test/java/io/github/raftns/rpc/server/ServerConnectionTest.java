@@ -207,7 +207,7 @@ class ServerConnectionTest {
         }
     }
 
-    /** As a socket does it: the write fails, and the channel closes without another word. */
+    /** Fails each write and then closes the channel without a further event, as a socket does. */
     private static final class Failing extends ChannelOutboundHandlerAdapter {
         private final IOException failure;
 
@@ -216,7 +216,7 @@ class ServerConnectionTest {
         }
 
         @Override
-        @SuppressWarnings("FutureReturnValueIgnored") // of a close
+        @SuppressWarnings("FutureReturnValueIgnored") // the close needs no callback
         public void write(ChannelHandlerContext context, Object message, ChannelPromise promise) {
             ReferenceCountUtil.release(message);
             promise.setFailure(failure);

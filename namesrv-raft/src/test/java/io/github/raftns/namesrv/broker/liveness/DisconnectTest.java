@@ -143,10 +143,10 @@ class DisconnectTest {
         connected();
         world.behaves("a", ProbeResult.REFUSED);
         world.service.closed(1, CloseKind.COUNTED);
-        world.membersReply(0, false, 2_600); // heard 0.6 s before it was asked
+        world.membersReply(0, false, 2_600); // the members heard the broker 0.6 s before the query
         world.pass(2_100);
         assertThat(world.forwarder.inquired()).isNotEmpty();
-        world.pass(800); // and so it would date from 0.2 s after the end
+        world.pass(800); // counted from the reply, that heartbeat would seem to follow the close by 0.2 s
 
         world.passAnswering(300);
 
@@ -407,7 +407,7 @@ class DisconnectTest {
     @Test
     void theLeaderAcceptsAMembersReportAndProbesTheBroker() {
         Epoch epoch = connected();
-        world.service.closed(1, CloseKind.IGNORED); // its channel here went before
+        world.service.closed(1, CloseKind.IGNORED); // the broker's channel to this node closed earlier
         world.behaves("a", ProbeResult.REFUSED);
 
         world.service.handleReport(new HeartbeatReport(
@@ -419,7 +419,7 @@ class DisconnectTest {
 
     @Test
     void aBrokerThatDiesRightAfterItRegisteredGoesAsSoon() {
-        Epoch epoch = world.registered("a"); // and no tick has seen it
+        Epoch epoch = world.registered("a"); // no tick has seen this registration yet
         world.service.opened(a, epoch, 1, LivenessWorld.UNUSABLE_CHANNEL);
         world.heartbeat("a", epoch);
         world.service.closed(1, CloseKind.COUNTED);
@@ -446,7 +446,7 @@ class DisconnectTest {
     void oneThatComesBackByAnotherNodeJustBeforeTheEvictionStays() {
         Epoch epoch = connected();
         world.behaves("a", ProbeResult.SILENT);
-        world.membersReply(0, false, -1); // whoever has it again has not been told so yet
+        world.membersReply(0, false, -1); // no member knows of the broker's new channel yet
         world.service.closed(1, CloseKind.COUNTED);
         world.passAnswering(1_900);
 

@@ -42,7 +42,7 @@ import java.util.function.Consumer;
  * addresses. Time passes when the test says so. For one thread.
  */
 final class LivenessWorld {
-    /** A channel on which nothing can be asked. */
+    /** A channel on which every probe is inconclusive. */
     static final ChannelProbe UNUSABLE_CHANNEL =
             timeout -> CompletableFuture.completedStage(ChannelProbe.Result.UNKNOWN);
 
@@ -116,7 +116,7 @@ final class LivenessWorld {
         return new Epoch(log.views().view().at().index().value());
     }
 
-    /** The same, at an address that has answered this node. */
+    /** Registers a broker whose address has answered this node. */
     Epoch proven(String name) {
         return proven(of(name));
     }
@@ -186,7 +186,7 @@ final class LivenessWorld {
         return log.views().view().replica(of(name).identity().key()) != null;
     }
 
-    /** What this node says of that broker when a leader has it dialled, which takes a second. */
+    /** Returns this node's reply to a leader's query that asks it to probe the broker. One second passes. */
     List<LivenessReply.Observation> observe(String name, Epoch epoch) {
         LivenessQuery.Suspect suspect =
                 new LivenessQuery.Suspect(of(name).identity().key(), epoch, true);
@@ -201,7 +201,7 @@ final class LivenessWorld {
         return log.views().view().replica(of(name).identity().key()).isFenced();
     }
 
-    /** Every member says the same of whoever it is asked about next. */
+    /** Makes every member give this reply about each broker in the next queries. */
     void membersReply(int channels, boolean answers, long heardAgeMillis) {
         forwarder.delayQueries(true);
         answer = inquired -> inquired.word()
@@ -213,7 +213,7 @@ final class LivenessWorld {
                                 .toList())));
     }
 
-    /** No member can be asked. */
+    /** Makes every later query of a member go unanswered. */
     void membersAreGone() {
         forwarder.delayQueries(true);
         answer = inquired -> inquired.word().complete(Optional.empty());

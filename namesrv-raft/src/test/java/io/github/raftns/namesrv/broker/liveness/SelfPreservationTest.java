@@ -163,7 +163,7 @@ class SelfPreservationTest {
         assertThat(world.livenessCommands()).isEmpty();
 
         world.heartbeat("a", a);
-        world.pass(15_000); // b goes, a has a new lease
+        world.pass(15_000); // b expires, and a gets a new lease
         assertThat(world.livenessCommands()).hasSize(1);
         Epoch b = world.registered(LivenessWorld.of("b").timeout(20_000).in("pair"));
         world.heartbeat("a", a);

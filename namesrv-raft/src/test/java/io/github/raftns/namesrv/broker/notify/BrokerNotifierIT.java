@@ -109,7 +109,7 @@ class BrokerNotifierIT {
             come(8, "127.0.0.1:1");
             assertThat(broker.next()).contains("\"minBrokerId\":\"8\"");
             broker.hangUp();
-            // what is written into a connection that the other end has closed is lost, and nobody says so
+            // a notice that is written to a connection which the broker has closed is lost without an error
             for (int id = 7; broker.connections() < 2; id--) {
                 come(id, "127.0.0.1:1");
                 settled();
@@ -126,7 +126,8 @@ class BrokerNotifierIT {
             come(7, broker.address());
             come(6, "127.0.0.1:1");
             assertThat(broker.next()).contains("\"minBrokerId\":\"6\"");
-            await().untilAsserted(() -> assertThat(count("failed")).isEqualTo(5)); // 9 three times, 8 twice
+            // Three notices to id 9, and two to id 8.
+            await().untilAsserted(() -> assertThat(count("failed")).isEqualTo(5));
             assertThat(count("sent")).isEqualTo(1);
         }
     }
@@ -161,7 +162,7 @@ class BrokerNotifierIT {
         notifier = notifier(new NoticeLimits(1, 10, AGE_MAX));
         come(9, "127.0.0.1:1");
         come(8, "127.0.0.1:2");
-        come(7, "127.0.0.1:3"); // two to be told, with one place
+        come(7, "127.0.0.1:3"); // two recipients, but the limit is one
         assertThat(count("dropped")).isEqualTo(2);
         settled();
     }

@@ -81,7 +81,7 @@ class BrokerProbeIT {
         return asked.orTimeout(30, TimeUnit.SECONDS).join();
     }
 
-    /** Asks, and lets the time for it pass once the probe has arrived. */
+    /** Sends a probe, and lets it time out once it has arrived. */
     private void askInVain() {
         CompletableFuture<ProbeResult> asked = ask();
         broker.next();
@@ -138,8 +138,8 @@ class BrokerProbeIT {
 
         try (ServerSocket stopped = new ServerSocket(0, 50, InetAddress.getLoopbackAddress())) {
             CompletableFuture<ProbeResult> asked = ask("127.0.0.1:" + stopped.getLocalPort(), TIMEOUT);
-            await().until(() -> probe.size() == 2); // by the host, as for a process that was stopped
-            await().until(() -> time.pending() == 1); // the dial ended, the probe was asked
+            await().until(() -> probe.size() == 2); // the kernel accepts, as it does for a paused process
+            await().until(() -> time.pending() == 1); // the connection is made, and the probe is sent
             time.advance(TIMEOUT);
             assertThat(result(asked)).isEqualTo(ProbeResult.SILENT);
         }
@@ -159,7 +159,7 @@ class BrokerProbeIT {
 
     @Test
     void aHostThatComesBackIsFoundByTheNextDialOfTheSameProbe() {
-        // again when the first dial came to its end by the real clock, before the test moved its own
+        // Repeats if the first dial has timed out by the real clock before the test advanced its own.
         await().until(() -> resultOfTwoDials() == ProbeResult.SILENT);
     }
 
@@ -238,7 +238,7 @@ class BrokerProbeIT {
         askInVain();
         CompletableFuture<ProbeResult> asked = ask();
         broker.next();
-        broker.hangUp(); // the kept connection, which says nothing of the present
+        broker.hangUp(); // a close of the reused connection shows nothing about the broker's present state
         broker.next();
         broker.hangUp();
         await().until(() -> broker.connections() == 3);

@@ -52,7 +52,7 @@ class AdminCommandProcessorTest {
         assertThat(log.entries()).hasSize(2);
     }
 
-    /** A node that lags may forward what others know to be done. */
+    /** A node that lags may forward a write that the leader has applied already. */
     @Test
     void aRepeatedWriteOfASessionMakesNoEntry() {
         SessionId session = new SessionId(

@@ -57,8 +57,9 @@ import net.jqwik.api.Property;
 import net.jqwik.api.lifecycle.BeforeTry;
 
 /**
- * Random histories of a few brokers that share names, ids and addresses, through the leader into one log and as
- * whole tables into another. Marks fill up whichever log is shorter, so that both number alike.
+ * Compares two logs after random histories of a few brokers that share names, ids and addresses. One log gets the
+ * registrations through the leader, and the other gets them as whole tables. Marks fill up the shorter log, so that
+ * both have the same indexes.
  */
 class DifferenceMatchesStateMachineTest {
 
@@ -92,7 +93,7 @@ class DifferenceMatchesStateMachineTest {
         }
     }
 
-    /** An outcome that never occurs would agree with anything. */
+    /** Checks that the random histories cause both refusals, since the comparison would otherwise not cover them. */
     @Example
     void theHistoriesReachBothRefusals() {
         for (long seed = 1; seed <= 20; seed++) {
@@ -198,7 +199,8 @@ class DifferenceMatchesStateMachineTest {
                 topics.add(Brokers.topic("t" + topic, 4 + random.nextInt(2)));
             }
         }
-        int counter = random.nextInt(3); // the timestamp falls as it grows, so that no table counts as delayed
+        // The timestamp falls as the counter grows, so that no table counts as delayed.
+        int counter = random.nextInt(3);
         return Brokers.broker("b" + random.nextInt(2), random.nextInt(3))
                 .in("c" + random.nextInt(8) / 7)
                 .at("address" + random.nextInt(3) + ":1")

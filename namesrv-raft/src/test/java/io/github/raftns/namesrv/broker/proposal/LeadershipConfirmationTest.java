@@ -174,7 +174,7 @@ class LeadershipConfirmationTest {
         return proposals.handle(new LeaderRequest.Direct(command)).toCompletableFuture();
     }
 
-    /** Answers when the test says so. */
+    /** Fakes liveness, and completes a confirmation only when the test says so. */
     private static final class AskedLiveness implements LeaderLiveness {
         private final List<LeaderRequest.Confirm> asked = new ArrayList<>();
         private final List<LeaderRequest.Confirm> heartbeats = new ArrayList<>();

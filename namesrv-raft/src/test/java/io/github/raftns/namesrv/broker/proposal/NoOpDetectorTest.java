@@ -54,7 +54,7 @@ class NoOpDetectorTest {
             settings(false, false),
             settings(false, true));
 
-    /** What makes states for them to meet. */
+    /** The commands that build the states against which the admin commands are checked. */
     private static final List<Command> BROKERS = List.of(
             registers(broker("a").with("s", "t")),
             registers(broker("a").versioned(2).with("s", "t")),

@@ -108,7 +108,7 @@ class ProposalManagerTest {
         assertThat(update(broker("b").at("elsewhere:1").versioned(2).with("t3"), new Epoch(1)))
                 .satisfies(ProposalManagerTest::isStale);
 
-        // gone between the evaluation and the entry
+        // The broker unregisters between the evaluation and the entry.
         log.goesBeforeNext(new UnregisterBroker(broker("b").identity(), new Epoch(1)));
         assertThat(update(broker("b").versioned(2).with("t3"), new Epoch(1))).satisfies(ProposalManagerTest::isStale);
 
@@ -128,7 +128,7 @@ class ProposalManagerTest {
         assertThat(log.entries()).hasSize(entries);
     }
 
-    /** Without a base the machine would make a registration of the part, should the other have gone. */
+    /** Without a base, the state machine would store the update as a new registration if the broker had gone. */
     @Test
     void anUpdateWhoseBaseKeepsMovingIsPutOffAndNeverGoesWithoutOne() {
         register(broker("b").with("t1"));
@@ -404,7 +404,7 @@ class ProposalManagerTest {
         log.pause();
         CompletableFuture<Outcome> first = submit(broker("b").versioned(2).with("t1"));
         CompletableFuture<Outcome> comesBack = submit(broker("b").versioned(2).with("t1"));
-        // an unregister is applied before the first has its outcome; the other one came after it
+        // An unregistration is applied before the first registration has its outcome, and so before the second.
         log.goesAfterNext(new UnregisterBroker(broker("b").identity(), new Epoch(1)));
 
         log.resume();
@@ -456,7 +456,10 @@ class ProposalManagerTest {
                 .isEqualTo(broker("b").versioned(2).with("t1", "t2").registration());
     }
 
-    /** Each deletion moves the base, until the full table is proposed; and its node retries, as it has no response. */
+    /**
+     * Each deletion moves the base, until the leader proposes the whole table. The forwarding node has no response yet,
+     * and so repeats the registration.
+     */
     @Test
     void noDeletionIsUndoneByATableThatGoesWholeNorByItsRepeat() {
         register(broker("b").with("t1", "t2", "t3", "t4", "t5"));
@@ -588,7 +591,7 @@ class ProposalManagerTest {
         assertThat(register(broker("b", 1))).isInstanceOf(Outcome.Applied.class);
     }
 
-    /** Its broker was told that others are before it, and may have unregistered since. */
+    /** The broker has stopped waiting for the reply, and may have unregistered since. */
     @Test
     void aRegistrationQueuedBeyondTheBrokersTimeoutIsNotApplied() {
         log.pause();

@@ -26,7 +26,7 @@ class AbsurdRegistrationsTest {
     private final TestNode node = new TestNode();
     private Response saneRoute;
 
-    /** @param shown what routes must show of it, as it came */
+    /** @param shown the text that routes must show for the absurd value, unchanged */
     private record Absurd(Brokers broker, String shown) {
         @Override
         public String toString() {
@@ -42,7 +42,7 @@ class AbsurdRegistrationsTest {
                 new Absurd(broker("b").at("10.0.0.1:99999"), "0:10.0.0.1:99999"),
                 new Absurd(broker("b").at("10.0.0.1:-1"), "0:10.0.0.1:-1"),
                 new Absurd(broker("b").at("no address at all"), "0:no address at all"),
-                // a replica beside sane ones, in front of and behind them
+                // replicas whose ids sort before and after those of normal ones
                 new Absurd(broker("sane", -1).versioned(7), "-1:sane--1:10911"),
                 new Absurd(broker("sane", Long.MAX_VALUE).versioned(7), "9223372036854775807:"));
     }

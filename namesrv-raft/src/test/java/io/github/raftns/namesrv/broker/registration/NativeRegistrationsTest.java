@@ -69,7 +69,7 @@ class NativeRegistrationsTest {
         "1, 0, 5000",
         "10000, 0, 5000",
         "20000, 0, 10000",
-        "1000000, 0, 40000", // a third of what a broker is granted that asks for nothing
+        "1000000, 0, 40000", // a third of the lease of a broker that announces no timeout
         "1, 9000, 3000",
         "100000, 30000, 10000",
         "1, 2, 1"
@@ -189,7 +189,7 @@ class NativeRegistrationsTest {
                 .containsEntry("changed", "false");
     }
 
-    /** Those of some stock releases count up by themselves, and are not always written down. */
+    /** Some stock releases raise their data version without a change, and the nodes do not always store that. */
     @Test
     void theDataVersionOfANativeBrokerIsKeptHoweverOftenItMoves() {
         for (int version = 1; version < 10; version++) {
@@ -201,7 +201,7 @@ class NativeRegistrationsTest {
         }
     }
 
-    /** It has the two topics that every whole table has, and comes twice, as when its answer was lost. */
+    /** The part has the two topics that every whole table has, and it is repeated, as after a lost reply. */
     @Test
     void aPartIsNeverTakenForTheWholeTableHoweverItLooks() {
         node.log.append(new ChangeSettings(
@@ -222,7 +222,7 @@ class NativeRegistrationsTest {
         assertThat(update(BROKER.versioned(2).with("t3"), 1).code()).isEqualTo(ResponseCode.UNKNOWN_EPOCH);
         assertThat(node.log.views().view().brokerCount()).isZero();
 
-        // somebody else registered the very same: no difference, and yet another registration
+        // Another process registers the same table. Nothing differs, but the registration has a new epoch.
         node.log.append(new RegisterBroker(BROKER.registration(), null, true, 0));
         assertThat(update(BROKER, 1).code()).isEqualTo(ResponseCode.UNKNOWN_EPOCH);
     }

@@ -105,7 +105,7 @@ class StaticTopicsTest {
         assertThat(node.log.views().view().topic(new BrokerName("b"), TOPIC)).isNull();
     }
 
-    /** A chunk with the mappings of other chunks' topics is a chunk, whatever else it holds. */
+    /** A report that has mappings of topics that it lacks is a chunk, even if it looks like a whole table otherwise. */
     @Test
     void aChunkWithMappingsOfOthersDropsNoTopic() {
         node.log.append(new ChangeSettings(
@@ -147,7 +147,7 @@ class StaticTopicsTest {
         maps(broker("b").versioned(version).with("static"), mappingEpoch);
     }
 
-    /** A registration that has the static topic's mapping, whether it has the topic or not. */
+    /** Sends a registration with the static topic's mapping, whether or not it has the topic. */
     private void maps(Brokers broker, int mappingEpoch) {
         String body = TestNode.body(broker, 0)
                 .replace(

@@ -149,7 +149,7 @@ class UnregisterBrokerHandlerTest {
         RecordedCall register = node.register(broker("b"));
         node.log.append(new RegisterBroker(broker("b").registration(), null, true, 1)); // it is applied all the same
         RecordedCall unregister = unregister(broker("b"), node.peer);
-        node.leadership.publish(Nodes.noLeader(2)); // nobody to ask again
+        node.leadership.publish(Nodes.noLeader(2)); // without a leader, the request cannot be retried
         node.time.advance(Duration.ofSeconds(5));
         node.leadership.publish(Nodes.leads(Nodes.N1, 1));
         node.time.advance(Duration.ofSeconds(5));

@@ -565,7 +565,7 @@ class ConfigFileTest {
                 .hasMessageContaining("much");
     }
 
-    /** What is more is told from TLS by nothing: both begin with the byte 22. */
+    /** A longer frame could not be told from a TLS handshake, because both would begin with the byte 22. */
     @Test
     void aFrameLimitOfTheStockServerIsTakenAsFarAsItCanBe() throws Exception {
         String property = "com.rocketmq.remoting.frameMaxLength";

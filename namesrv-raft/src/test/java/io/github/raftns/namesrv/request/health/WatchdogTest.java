@@ -66,7 +66,7 @@ class WatchdogTest {
         AppenderBase<ILoggingEvent> blocked = new AppenderBase<>() {
             @Override
             protected void append(ILoggingEvent line) {
-                whenLogged.add(watchdog.health()); // where nobody reads the log, it would go no further
+                whenLogged.add(watchdog.health()); // a log that is not read would block the watchdog here
             }
         };
         blocked.start();
@@ -149,7 +149,7 @@ class WatchdogTest {
         watchdog.watch("event loop 1", HealthCheck.echo(loop::add));
         for (int i = 0; i < 5; i++) {
             section.enter();
-            time.advance(TICK); // the echo is out, the work begun, when everything stops
+            time.advance(TICK); // the check's task is queued and the work has begun when the process freezes
             time.freeze(Duration.ofMinutes(5));
             section.leave();
             loop.forEach(Runnable::run);

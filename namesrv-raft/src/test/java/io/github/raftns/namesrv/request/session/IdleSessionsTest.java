@@ -25,7 +25,7 @@ import org.junit.jupiter.api.Test;
 class IdleSessionsTest {
     private static final Duration IDLE = Duration.ofMinutes(1);
     private static final Duration LOOK = Duration.ofSeconds(1);
-    /** One look before it is seen, and one after it is due. */
+    /** The idle time and two checks: one until the session is first seen, and one after it is due. */
     private static final Duration SOON = IDLE.plus(LOOK.multipliedBy(2));
 
     private final InMemoryLog log = new InMemoryLog();

@@ -105,7 +105,7 @@ class SessionWritesTest {
         assertThat(item()).isEqualTo("of somebody else");
     }
 
-    /** Else a repeat that comes late would undo what was written since. */
+    /** Without the entry, a late repeat of the write would undo what was written since. */
     @Test
     void aWriteThatChangesNothingIsAnEntryAllTheSame() {
         SessionId session = open();
@@ -220,7 +220,7 @@ class SessionWritesTest {
         close(session);
         assertExpired(new WriteNumber(session, 2, 2));
         assertThat(node.log.entries()).hasSize(entries + 1);
-        assertExpired(new WriteNumber(new SessionId(1_000), 1, 1)); // which this node may only not have seen yet
+        assertExpired(new WriteNumber(new SessionId(1_000), 1, 1)); // this node might only lag behind that session
         assertThat(item()).isEqualTo("v");
     }
 

@@ -104,7 +104,7 @@ class WatchManagerTest {
         assertThat(watcher.waiting()).isZero();
     }
 
-    /** Answers to each of a few changes would cost the node as much again, and say nothing that the next one does not. */
+    /** An answer to every small change would double the node's work, and would show no more than a later answer. */
     @Test
     void mostSmallPushesAreOnewayButFewWaitForAStalledWatcher() {
         node.register(broker("b").with("T"));
@@ -131,7 +131,7 @@ class WatchManagerTest {
         assertHearsTheRest();
     }
 
-    /** A question that cannot be put says that the peer is behind with reading. */
+    /** If a request that needs an answer cannot be sent, the watcher is behind with reading. */
     @Test
     void onewayPushesAreBoundedWhileAWatcherCannotBeAskedForAnAnswer() {
         node.register(broker("b").with("T"));
@@ -223,7 +223,7 @@ class WatchManagerTest {
                 .noneMatch(RoutesChanged::getMore);
     }
 
-    /** Whoever goes on at another node would miss the others. */
+    /** A watcher that resumed from an earlier message's index at another node would miss the remaining topics. */
     @Test
     void anIndexIsToldWithTheLastOfAllThatChangedUpToIt() {
         String[] topics = names(WatchLimits.DEFAULT.topicsOfMessage() * 2);
@@ -493,7 +493,7 @@ class WatchManagerTest {
         assertThat(small.watches.weight()).isEqualTo(1_025 + 3);
     }
 
-    /** Whoever begins and ends watches in a loop delays nobody who waits to be told. */
+    /** A client that begins and ends watches in a loop must not delay the notifications of other watchers. */
     @Test
     void eventsRunBeforeRequests() {
         node.register(broker("b").with("T"));
@@ -514,7 +514,7 @@ class WatchManagerTest {
                 .isEqualTo(4);
     }
 
-    /** The topic has so many queues from now on, and whoever is to hear of it was told. */
+    /** Gives the topic this many queues, and lets the node notify its watchers. */
     private void change(int queues) {
         node.register(broker("b").with(List.of(Brokers.topic("T", queues))).versioned(queues));
         node.settle();

@@ -18,7 +18,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** A machine, its view and its watch manager, on manual time. */
+/** Runs a state machine, its view and its watch manager on manual time. */
 final class WatchedNode {
     final InMemoryLog log = new InMemoryLog();
     final ManualTime time = new ManualTime();
@@ -52,12 +52,12 @@ final class WatchedNode {
         }
     }
 
-    /** Whether this and the next entry are of one batch. */
+    /** Sets whether appended entries are in one batch with the entry that follows them. */
     void batching(boolean on) {
         batching = on;
     }
 
-    /** What is true now. */
+    /** Returns the present route tag of each topic. */
     Map<String, String> tags() {
         Map<String, String> tags = new TreeMap<>();
         view().routedTopics().forEach(topic -> tags.put(topic.value(), view().routeTag(topic)));
@@ -82,7 +82,7 @@ final class WatchedNode {
         append(new RegisterBroker(broker.registration(), null, true, 0));
     }
 
-    /** Another snapshot was loaded. */
+    /** Tells the watch manager that the state was replaced, as by a snapshot. */
     void reset() {
         watches.reset(view());
         pass(Duration.ZERO);
@@ -92,7 +92,7 @@ final class WatchedNode {
         time.advance(by);
     }
 
-    /** Long enough for any pause between two rounds. */
+    /** Advances the time by more than any pause between two rounds of notifications. */
     void settle() {
         pass(Duration.ofMillis(200));
     }

@@ -23,7 +23,7 @@ import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 
-/** Somebody who watches, on the test's thread: what he was told, what he believes, and when he answers. */
+/** Fakes a watching client on the test's thread. It records its notifications, and the test decides when it answers. */
 final class Watcher implements Peer {
     static final long NUMBER = 1;
 
@@ -46,16 +46,16 @@ final class Watcher implements Peer {
         this.id = id;
     }
 
-    // --- what he does
+    // --- actions
 
-    /** Watches some topics, or all when none is named, from where he stopped. */
+    /** Watches these topics, or all if none is named, from the last index that this watcher knows. */
     Watcher watch(WatchManager manager, String... topics) {
         snapshotInProgress = false;
         manager.watch(this, NUMBER, names(topics), index, 0, replies::add);
         return this;
     }
 
-    /** His connection breaks, and what is on its way is lost, or said before the node knows; he goes on at another. */
+    /** Closes the connection to one node, loses the messages in flight, and resumes the watch at another node. */
     void move(WatchedNode from, WatchedNode to, String... topics) {
         from.watches.closed(this);
         from.pass(Duration.ZERO);
@@ -71,18 +71,18 @@ final class Watcher implements Peer {
         return topics.length == 0 ? null : names;
     }
 
-    /** From now on he answers only when told to. */
+    /** Makes the watcher answer only when the test tells it to. */
     Watcher slow() {
         prompt = false;
         return this;
     }
 
-    /** From now on nothing can be sent to him. */
+    /** Sets whether sends to this watcher fail. */
     void deaf(boolean now) {
         deaf = now;
     }
 
-    /** Hears and answers the oldest message that waits for it; false when none does. */
+    /** Receives and answers the oldest waiting message. Returns false if there is none. */
     boolean answer() {
         Question question = questions.poll();
         if (question == null) {
@@ -93,7 +93,7 @@ final class Watcher implements Peer {
         return true;
     }
 
-    /** The oldest message that waits is never answered in time. One that wants no answer arrives all the same. */
+    /** Ends the oldest waiting message with this result instead of an answer. A oneway message still arrives. */
     void stay(PeerAnswer instead) {
         if (questions.element().request().oneway()) {
             answer();
@@ -102,7 +102,7 @@ final class Watcher implements Peer {
         }
     }
 
-    /** He heard it, but his answer was lost. */
+    /** Receives the oldest waiting message, and loses the answer to it. */
     void answerInVain() {
         Question question = questions.remove();
         hear(question.message());
@@ -134,15 +134,16 @@ final class Watcher implements Peer {
             snapshotInProgress = false;
             tags.clear();
             tags.putAll(snapshot);
-            index = message.getIndex(); // of another history, perhaps
+            index = message.getIndex(); // may be lower, if the snapshot is of another history
         } else {
-            index = Math.max(index, message.getIndex()); // less, where a message comes again as its answer was lost
+            // A message that is repeated after a lost answer may have a lower index.
+            index = Math.max(index, message.getIndex());
         }
     }
 
-    // --- what he knows
+    // --- what the watcher has received
 
-    /** Every message so far that he heard. */
+    /** Returns every message that the watcher has received. */
     List<RoutesChanged> told() {
         return told;
     }
@@ -151,12 +152,12 @@ final class Watcher implements Peer {
         return told.get(told.size() - 1);
     }
 
-    /** Topics of the last message he heard. */
+    /** Returns the topics of the last message that the watcher has received. */
     List<String> lastTopics() {
         return last().getChangesList().stream().map(TopicChange::getTopic).toList();
     }
 
-    /** Tags by topic, as he believes them. */
+    /** Returns the route tag that the watcher knows for each topic. */
     Map<String, String> tags() {
         return tags;
     }
@@ -182,7 +183,7 @@ final class Watcher implements Peer {
         return replies.size();
     }
 
-    /** The bytes of the last message that was sent to him, as an object. */
+    /** Returns the last request that was sent to the watcher. */
     OutgoingRequest lastRequest() {
         return requests.get(requests.size() - 1);
     }

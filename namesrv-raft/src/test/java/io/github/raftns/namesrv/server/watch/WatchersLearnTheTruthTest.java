@@ -35,9 +35,9 @@ import net.jqwik.api.Property;
 import net.jqwik.api.Tag;
 
 /**
- * Two nodes apply the same log in different batches, one of them late; watchers of few, of many and of all topics answer
- * when they like, lose messages and answers, and go from node to node. In the end each knows what is true, and nobody
- * was ever told an index that he could not go on from.
+ * Checks that every watcher ends up with the true routes, and is never sent an index from which it could not resume.
+ * Two nodes apply the same log in different batches, and one of them lags. Watchers of few, many or all topics answer
+ * at random times, lose messages and answers, and move between the nodes.
  */
 class WatchersLearnTheTruthTest {
     private static final List<String> BROKERS = List.of("b1", "b2", "b3");
@@ -128,7 +128,7 @@ class WatchersLearnTheTruthTest {
         }
     }
 
-    /** All that the other node has applied, in one batch or in several. */
+    /** Applies all that the other node has applied, in one batch or in several. */
     private static void catchUp(WatchedNode node, List<Command> late, Random random) {
         for (int i = 0; i < late.size(); i++) {
             node.batching(i < late.size() - 1 && random.nextInt(4) > 0);

@@ -51,7 +51,7 @@ final class Golden {
         return queues;
     }
 
-    /** The switches of format 1, against their defaults; one that is added later is not of these bytes. */
+    /** Returns the switches of format 1, each opposite to its default. Later switches are not part of these bytes. */
     private static SortedMap<ClusterSetting, Boolean> settings() {
         SortedMap<ClusterSetting, Boolean> values = new TreeMap<>();
         values.put(ClusterSetting.ORDER_MESSAGE_ENABLE, true);

@@ -732,7 +732,7 @@ class StateMachineTest {
         assertThat(items).isEqualTo(KvRows.BYTES_MAX / (KvValue.LENGTH_MAX + 10));
         SortedMap<String, String> rows = node.rows();
 
-        // word for word: sessions keep it in the state
+        // The text must stay exactly the same, because sessions store it in the state.
         assertThat(put("n", "one-more", value))
                 .isEqualTo(
                         new Outcome.Refused(

@@ -84,10 +84,9 @@ class FencedAnswersTest {
     }
 
     /**
-     * The world goes on around what is fenced. Two things are left out, in which a fence keeps more than a removal
-     * does, as it must: the last live replica of a name neither leaves nor is fenced (topics, mask and tombstones stay
-     * with those that are fenced), and no topic is deleted (its tombstone covers what a fenced broker will report
-     * again).
+     * Applies random writes to both logs. Two kinds are left out, because a fence must keep more than a removal does.
+     * The last live replica of a name neither leaves nor is fenced, since topics, mask and tombstones stay with fenced
+     * replicas. And no topic is deleted, since its tombstone covers what a fenced broker will report again.
      */
     @Property(tries = 150)
     @Tag(Group.SLOW)
@@ -123,7 +122,7 @@ class FencedAnswersTest {
         }
     }
 
-    /** Two equal answers that no fence ever changes would prove nothing. */
+    /** Checks that fences change each kind of answer, since the comparison would otherwise prove nothing. */
     @Example
     void thereAreFencesThatChangeEachKindOfAnswer() {
         for (long seed = 1; seed <= 60; seed++) {
