@@ -1,5 +1,6 @@
 package io.github.raftns.client.cli;
 
+import io.github.raftns.rpc.inspect.OuterAddressText;
 import com.fasterxml.jackson.core.JsonGenerator;
 import io.github.raftns.client.ClientOptions;
 import io.github.raftns.client.NameServer;
@@ -22,7 +23,7 @@ import java.util.stream.Stream;
 
 /** Checks, makes and reports the changes that the commands under {@code ns address} ask for. */
 final class AddressChanges {
-    /** The exit code that tells a script to wait for the former broker. The JVM has 3. */
+    /** The exit code that tells a script to wait for the former broker. It is not 3, which is the JVM's code when memory runs out. */
     private static final int FORMER_IS_LIVE = 4;
 
     private final NsMain ns;
@@ -49,9 +50,20 @@ final class AddressChanges {
             plan.warnings().forEach(this::warn);
             if (!dryRun) {
                 excludeVipChannel(noVipChannel, nodes, present.nodes());
-                new AddressWriter(cluster, nodes.progress(ns), plan.changes()).write(present.vipChannel());
+                new AddressWriter(cluster, nodes.progress(ns), plan.changes()).write();
+ requireInForce(plan.changes(), AddressTable.read(ns, cluster));
             }
             report(plan.changes(), plan.warnings(), dryRun, present.nodes());
+        }
+    }
+
+    /** Another command may have taken one of the addresses since the check, or allowed the VIP channel again. */
+    private static void requireInForce(List<AddressPlan.Change> changes, AddressTable written) throws CliFailure {
+        Map<String, String> ignored = written.addresses().ignored();
+        for (AddressPlan.Change change : changes) {
+            if (ignored.containsKey(change.key())) {
+                throw new CliFailure(OuterAddressText.ignored(change.key(), ignored.get(change.key())));
+            }
         }
     }
 
@@ -84,7 +96,7 @@ final class AddressChanges {
         try (Nodes nodes = ns.connect()) {
             Survey survey = Survey.take(nodes, ns.addresses());
             CliFailure.requireNone(
-                    OuterPorts.whyAtNode(survey, mapping).stream().toList());
+                    OuterPorts.nodePortProblem(survey, mapping).stream().toList());
             excludeVipChannel(noVipChannel, nodes, survey);
             ReplaceAddressRequest request = ReplaceAddressRequest.newBuilder()
                     .setBroker(mapping.broker().value())
@@ -99,7 +111,7 @@ final class AddressChanges {
                 return reply.getFormerIsLive() ? FORMER_IS_LIVE : 1;
             }
             List<String> warnings = new ArrayList<>();
-            OuterPorts.whyLikeNode(survey, mapping).ifPresent(warnings::add);
+            OuterPorts.outerPortNumberProblem(survey, mapping).ifPresent(warnings::add);
             if (!reply.getBrokerIsLive()) {
                 warnings.add(mapping.broker() + " has no live broker at " + mapping.registered() + " yet");
             }

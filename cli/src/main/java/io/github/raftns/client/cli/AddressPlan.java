@@ -48,12 +48,12 @@ record AddressPlan(List<Change> changes, List<String> problems, List<String> war
             String former = present.stored().get(mapping.key());
             whyNoBroker(present, mapping, !force && former == null)
                     .ifPresent(why -> (force || former != null ? warnings : problems).add(each.place() + why));
-            Optional<String> refusal = OuterPorts.whyAtNode(present.nodes(), mapping)
+            Optional<String> refusal = OuterPorts.nodePortProblem(present.nodes(), mapping)
                     .or(() -> clash(result, mapping, all))
                     .or(() -> formerOwner(stored, mapping));
             refusal.ifPresent(why -> problems.add(each.place() + why));
             if (refusal.isEmpty() && !mapping.outer().toString().equals(former)) {
-                OuterPorts.whyLikeNode(present.nodes(), mapping)
+                OuterPorts.outerPortNumberProblem(present.nodes(), mapping)
                         .ifPresent(why -> (force ? warnings : problems)
                                 .add(each.place() + why + (force ? "" : ", or add --force if this is it")));
             }

@@ -31,16 +31,9 @@ final class AddressWriter {
         this.changes = changes;
     }
 
-    void write(boolean vipChannel) throws CliFailure {
+    void write() throws CliFailure {
         writeAll(changes.stream().filter(change -> change.outer().isEmpty()).toList());
         writeAll(changes.stream().filter(change -> change.outer().isPresent()).toList());
-        // Another command may have taken one of the addresses since the check.
-        Map<String, String> ignored = new OuterAddresses(cluster.kv(NAMESPACE).value(), vipChannel).ignored();
-        for (AddressPlan.Change change : changes) {
-            if (ignored.containsKey(change.key())) {
-                throw new CliFailure(OuterAddressText.ignored(change.key(), ignored.get(change.key())));
-            }
-        }
     }
 
     private void writeAll(List<AddressPlan.Change> part) throws CliFailure {

@@ -30,7 +30,7 @@ final class OuterPorts {
     }
 
     /** Says so if a mapping would send outer clients to a port of a node. */
-    static Optional<String> whyAtNode(Survey survey, OuterAddressMapping mapping) {
+    static Optional<String> nodePortProblem(Survey survey, OuterAddressMapping mapping) {
         return survey.present().stream()
                 .filter(node -> portsOf(node).anyMatch(mapping::leadsTo))
                 .findFirst()
@@ -38,7 +38,7 @@ final class OuterPorts {
     }
 
     /** No name is resolved, so under a node's public name only the number shows its outer port. */
-    static Optional<String> whyLikeNode(Survey survey, OuterAddressMapping mapping) {
+    static Optional<String> outerPortNumberProblem(Survey survey, OuterAddressMapping mapping) {
         return survey.present().stream()
                 .filter(node -> node.status().getOuterPort() == mapping.outer().port())
                 .findFirst()

@@ -141,9 +141,7 @@ public final class NodeConnection implements AutoCloseable {
 
     /** Moves an outer address, judging by the latest state. It may be repeated at any node. */
     public CompletableFuture<ReplaceAddressReply> replaceAddress(ReplaceAddressRequest request) {
-        SortedMap<String, String> fields = new TreeMap<>();
-        ReadFreshness.linearizable(ReadFreshness.DEFAULT_TIMEOUT).addTo(fields);
-        return ask(RequestCode.REPLACE_OUTER_ADDRESS, fields, body(request), timeout, ReplaceAddressReply.parser());
+        return ask(RequestCode.REPLACE_OUTER_ADDRESS, body(request), timeout, ReplaceAddressReply.parser());
     }
 
     /** Lists failover groups or changes one. The reply's own code says whether the cluster agreed. */
@@ -355,12 +353,7 @@ public final class NodeConnection implements AutoCloseable {
 
     private <T extends MessageLite> CompletableFuture<T> ask(
             int code, EncodedBody body, Duration within, Parser<T> parser) {
-        return ask(code, new TreeMap<>(), body, within, parser);
-    }
-
-    private <T extends MessageLite> CompletableFuture<T> ask(
-            int code, SortedMap<String, String> fields, EncodedBody body, Duration within, Parser<T> parser) {
-        return send(code, fields, body, within, response -> {
+        return send(code, new TreeMap<>(), body, within, response -> {
             if (!response.isSuccess()) {
                 return CompletableFuture.failedFuture(CallFailed.of(response));
             }

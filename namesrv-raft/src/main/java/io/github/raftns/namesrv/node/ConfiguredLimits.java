@@ -84,6 +84,7 @@ final class ConfiguredLimits {
     static ServerLimits outerServer(NodeConfig config) {
         ServerLimits main = server(config);
         return main.withUnreadBytesMax(main.unreadBytesMax() / 4)
+                .withReadBytesMax(4 << 10)
                 .withFrame(main.frame().withUnfinishedBytesMax(config.frameBytesMax()));
     }
 

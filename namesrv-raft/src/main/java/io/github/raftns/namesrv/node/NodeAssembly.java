@@ -125,6 +125,9 @@ final class NodeAssembly {
     /** Separate, so that outer clients delay no broker. Neither the watchdog nor the measure of lag looks at them. */
     final Optional<EventLoops> outerLoops;
 
+    /** Separate, so that no registration waits for the listings of outer clients. */
+    private final Optional<WorkerPool> outerWorker;
+
     /** The servers of the ports that {@link RemotingPort} has opened. */
     final Map<Port, RpcServer> servers = new ConcurrentHashMap<>();
 
@@ -180,6 +183,9 @@ final class NodeAssembly {
         proposalTime = new SystemTime("raftns-controller");
         metrics = new NodeMetrics(registry.registry());
         loops = EventLoops.start("raftns", config.sockets().selectorThreads());
+        outerWorker = config.outer().isOn()
+                ? Optional.of(new WorkerPool("raftns-outer-worker", 1, WORKER_QUEUE_CAPACITY))
+                : Optional.empty();
         outerLoops = config.outer().isOn()
                 ? Optional.of(EventLoops.start(
                         "raftns-outer", Math.max(1, config.sockets().selectorThreads() / LOOPS_PER_OUTER_LOOP)))
@@ -321,7 +327,7 @@ final class NodeAssembly {
         return RpcServer.bind(
                 new InetSocketAddress(
                         config.outer().bindAddress(), config.outer().port()),
-                core.outerRouter(administration(security.access)),
+                core.outerRouter(administration(security.access), outerWorker.orElseThrow()),
                 ConfiguredLimits.outerServer(config),
                 outerLoops.orElseThrow(),
                 security.remoting,
@@ -452,6 +458,7 @@ final class NodeAssembly {
                 loops::close,
                 () -> outerLoops.ifPresent(EventLoops::close),
                 workers::close,
+                () -> outerWorker.ifPresent(WorkerPool::close),
                 brokerClient::close,
                 probeClient::close,
                 memberClient::close,

@@ -346,20 +346,20 @@ public final class NodeCore {
                 : config.admission().withoutOuterShare();
         AdmissionControl admission = new AdmissionControl(limits, requestMetrics);
         return HandlerWiring.createRouter(
-                dependencies(administration, admission, requestMetrics), config.handlers(), clients);
+                dependencies(administration, admission, threads.workers(), requestMetrics), config.handlers(), clients);
     }
 
-    /** The outer port has its own handlers, and its own share of the limits on the requests in flight. */
-    public RequestRouter outerRouter(Administration administration) {
+    /** The outer port has its own handlers and workers, and its own share of the limits on the requests in flight. */
+    public RequestRouter outerRouter(Administration administration, Executor workers) {
         AdmissionControl admission = new AdmissionControl(config.admission().outerShare(), metrics::outerSheds);
         return HandlerWiring.createOuterRouter(
-                dependencies(administration, admission, metrics), config.handlers(), clients);
+                dependencies(administration, admission, workers, metrics), config.handlers(), clients);
     }
 
     public RequestHandler controllerRouter(Administration administration) {
         AdmissionControl admission = new AdmissionControl(config.admission(), metrics);
         return HandlerWiring.createControllerRouter(
-                dependencies(administration, admission, metrics), config.handlers());
+                dependencies(administration, admission, threads.workers(), metrics), config.handlers());
     }
 
     public LivenessService liveness() {
@@ -408,7 +408,7 @@ public final class NodeCore {
     }
 
     private HandlerDependencies dependencies(
-            Administration administration, AdmissionControl admission, NodeMetrics requestMetrics) {
+            Administration administration, AdmissionControl admission, Executor workers, NodeMetrics requestMetrics) {
         return new HandlerDependencies(
                 config.node(),
                 administration,
@@ -430,7 +430,7 @@ public final class NodeCore {
                 admission,
                 threads.clock(),
                 threads.timer(),
-                threads.workers(),
+                workers,
                 requestMetrics,
                 provisional,
                 addresses,

@@ -2,6 +2,8 @@ package io.github.raftns.namesrv.it;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.github.raftns.rpc.wire.Event;
+import io.github.raftns.rpc.wire.EventQuery;
 import io.github.raftns.namesrv.request.access.Role;
 import io.github.raftns.namesrv.state.cluster.Membership;
 import io.github.raftns.namesrv.state.view.Configuration;
@@ -240,10 +242,14 @@ class OuterAddressesIT {
                 .matches(result -> result.code() == 4 && result.output().contains("a is still live at " + A));
 
         brokerA.unregister(1);
-        long before = cluster.status(cluster.leader()).getAppliedIndex();
         assertThat(operator.run(replace)).contains("removed a@" + A, "set a@" + moved, "no live broker at " + moved);
         assertThat(operator.run(replace)).contains("nothing changes");
-        assertThat(cluster.status(cluster.leader()).getAppliedIndex()).isEqualTo(before + 1);
+        List<Event> events = cluster.ask(cluster.leader(), node -> node.events(EventQuery.newBuilder().setNewest(true).setLimit(100).build()))
+                .getEventsList().stream()
+                .filter(event -> event.getKind().startsWith("kv-"))
+                .toList();
+        assertThat(events).map(Event::getKind).containsExactly("kv-put", "kv-deleted", "kv-put");
+        assertThat(events.get(1).getIndex()).isEqualTo(events.get(2).getIndex());
 
         register("a", moved);
         for (int node : cluster.numbers()) {
@@ -285,6 +291,13 @@ class OuterAddressesIT {
         assertThat(operator.fail("kv", "put", "raftns-outer-addresses", "a@" + A, "mq.example:9", mapper))
                 .contains("the role operator is needed");
         awaitOuterReplies(List.of(1), inner -> inner.replace(A, "mq.example:1").replace(B, "mq.example:9"));
+
+        Path many = Files.write(
+                directory.resolve("addresses.txt"),
+                IntStream.range(1, 32).mapToObj(i -> "a in" + i + ":1 mq" + i + ":1").toList());
+        operator.run("address", "import", many.toString(), "--force", "--credentials=" + files.credentials(Role.OPERATOR));
+        assertThat(operator.fail("address", "set", "--replace", "a", "in:1", "mq:1", mapper)).contains("32 outer addresses already");
+        operator.run("address", "set", "--replace", "a", "in:1", "mq1:1", mapper);
 
         operator.run("address", "remove", "a", A, mapper);
         awaitOuterReplies(List.of(1), inner -> inner.replace(B, "mq.example:9"));

@@ -98,6 +98,7 @@ public final class RpcServer implements AutoCloseable {
                                 budget,
                                 limits.idleMax(),
                                 loops.turnsOf(channel.eventLoop()));
+                        FramePipeline.limitReads(channel, limits.readBytesMax());
                         channel.pipeline().addLast(connection);
                     }
                 });

@@ -17,6 +17,7 @@ import java.util.function.Consumer;
  * @param writeBufferHighBytes above this it is not read
  * @param unreadBytesMax bytes waiting to be sent to all channels; beyond that, those that have waited longest are
  *     closed
+ * @param readBytesMax bytes of one read, which a channel keeps while it waits for its turn or is not read
  * @param backlog connections the kernel may hold before they are accepted
  * @param idleMax a channel that neither sent nor got a byte for so long is closed
  * @param drainMax how long a channel that is to close after its replies may wait for them
@@ -31,6 +32,7 @@ public record ServerLimits(
         int writeBufferLowBytes,
         int writeBufferHighBytes,
         long unreadBytesMax,
+        int readBytesMax,
         int backlog,
         Duration idleMax,
         Duration drainMax,
@@ -44,6 +46,7 @@ public record ServerLimits(
             256 << 10,
             1 << 20,
             512L << 20,
+            64 << 10,
             1_024,
             Duration.ofMinutes(2),
             Duration.ofSeconds(5),
@@ -109,6 +112,10 @@ public record ServerLimits(
         return with(copy -> copy.unreadBytesMax = bytes);
     }
 
+    public ServerLimits withReadBytesMax(int bytes) {
+        return with(copy -> copy.readBytesMax = bytes);
+    }
+
     public ServerLimits withHostSharePercent(int percent) {
         return with(copy -> copy.hostSharePercent = percent);
     }
@@ -124,6 +131,7 @@ public record ServerLimits(
                 copy.writeBufferLowBytes,
                 copy.writeBufferHighBytes,
                 copy.unreadBytesMax,
+                copy.readBytesMax,
                 copy.backlog,
                 copy.idleMax,
                 copy.drainMax,
@@ -140,6 +148,7 @@ public record ServerLimits(
         private int writeBufferLowBytes = writeBufferLowBytes();
         private int writeBufferHighBytes = writeBufferHighBytes();
         private long unreadBytesMax = unreadBytesMax();
+        private int readBytesMax = readBytesMax();
         private int backlog = backlog();
         private Duration idleMax = idleMax();
         private Duration drainMax = drainMax();

@@ -27,6 +27,10 @@ public final class FramePipeline {
      */
     private static final int READS_PER_TURN = 2;
 
+    private static final int READ_BYTES_MIN = 64;
+    private static final int READ_BYTES_FIRST = 2 << 10;
+    private static final int READ_BYTES_MAX = 64 << 10;
+
     private FramePipeline() {}
 
     /** Installs the handlers without a bound on turns, so that a client gets every reply that precedes a close. */
@@ -37,11 +41,16 @@ public final class FramePipeline {
     /** @param turns those of the channel's event loop */
     public static void install(
             ChannelPipeline pipeline, FrameLimits limits, ReceiveBudget budget, Duration idleMax, Turns turns) {
-        pipeline.channel()
-                .config()
-                .setRecvByteBufAllocator(new AdaptiveRecvByteBufAllocator().maxMessagesPerRead(READS_PER_TURN));
+        limitReads(pipeline.channel(), READ_BYTES_MAX);
         pipeline.addLast(new IdleWatch(idleMax));
         pipeline.addLast(new FrameSplitter(new FrameParser(limits), budget, turns));
+    }
+
+    /** Bounds the size of one read. Call it before the first. */
+    public static void limitReads(Channel channel, int bytesMax) {
+        channel.config()
+                .setRecvByteBufAllocator(new AdaptiveRecvByteBufAllocator(READ_BYTES_MIN, READ_BYTES_FIRST, bytesMax)
+                        .maxMessagesPerRead(READS_PER_TURN));
     }
 
     /** Returns whether what the peer sends now is read. Call it on the channel's event loop. */

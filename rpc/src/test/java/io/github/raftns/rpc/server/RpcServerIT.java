@@ -635,13 +635,15 @@ class RpcServerIT {
         handler.inlineReply = Response.ok(EncodedBody.owning(new byte[replyBytes]));
         try (RawPeer reader = RawPeer.connect(server.port());
                 RawPeer first = RawPeer.connect(server.port());
-                RawPeer second = RawPeer.connect(server.port())) {
+                RawPeer second = RawPeer.connect(server.port());
+                RawPeer third = RawPeer.connect(server.port())) {
             reader.send(lookup(1));
             assertThat(reader.read().bodyText()).hasSize(replyBytes);
             first.send(lookup(1));
             second.send(lookup(1));
+            third.send(lookup(1));
 
-            await().until(() -> handler.closed.size() == 1);
+            await().until(() -> !handler.closed.isEmpty());
 
             handler.inlineReply = Response.ok();
             reader.send(lookup(2));

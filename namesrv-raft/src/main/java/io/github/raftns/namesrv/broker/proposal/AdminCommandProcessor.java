@@ -56,7 +56,7 @@ final class AdminCommandProcessor {
         if (!(command instanceof ChangeSettings change) || change.values().getOrDefault(setting, true)) {
             return Optional.empty();
         }
-        List<String> mappings = view.configuration().mappingsThatExcludeVipChannel();
+        List<String> mappings = view.configuration().mappingsTwoPortsApart();
         return mappings.stream()
                 .findFirst()
                 .map(first -> new Outcome.Refused(

@@ -70,6 +70,11 @@ final class FreshReads {
                 answer);
     }
 
+    /** Runs a check that must see all that is committed, whatever the request asks for. */
+    void whenLatest(RequestContext context, Runnable check) {
+        whenFresh(context, ReadFreshness.linearizable(ReadFreshness.DEFAULT_TIMEOUT), check);
+    }
+
     private void whenFresh(RequestContext context, ReadFreshness asked, Runnable read) {
         if (isFreshEnough(context.view(), asked)) {
             read.run();

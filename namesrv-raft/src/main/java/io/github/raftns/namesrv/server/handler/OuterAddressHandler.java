@@ -25,10 +25,13 @@ import java.util.TreeMap;
 
 /**
  * Handles {@code REPLACE_OUTER_ADDRESS}, which moves an outer address to another registered address of its broker name.
- * The node checks for clashes, and not the sender: a clash puts both mappings out of force, and a {@code mapper} must
- * not be able to do that to another name. Called on event loops.
+ * A clash puts both mappings out of force, so the node checks for one, and does not trust a {@code mapper} to. Two writes
+ * of one address at the same moment can still clash, and the later one then reports that. Called on event loops.
  */
 final class OuterAddressHandler {
+    /** Far more than a broker name has replicas. It keeps a mapper from filling the key-value items. */
+    private static final int MAPPINGS_OF_NAME_MAX = 32;
+
     private final AdminWrites writes;
 
     OuterAddressHandler(AdminWrites writes) {
@@ -55,6 +58,11 @@ final class OuterAddressHandler {
             }
             replaced.put(other.key(), view.configuration().value(item(other)));
         }
+        if (replaced.isEmpty() && othersOfName(before, wanted) >= MAPPINGS_OF_NAME_MAX) {
+            context.reply(ok(problem(wanted.broker() + " has " + MAPPINGS_OF_NAME_MAX
+                    + " outer addresses already; remove those that 'ns address list' shows as absent")));
+            return;
+        }
         String outer = wanted.outer().toString();
         OuterAddresses after = before.with(Map.of(wanted.key(), outer), replaced.keySet());
         Optional<String> taken =
@@ -74,6 +82,12 @@ final class OuterAddressHandler {
                 context,
                 new ReplaceKv(new PutKv(item(wanted), new KvValue(outer)), replaced),
                 (written, outcome) -> ok(reply.setProblem(whyIgnored(written, wanted))));
+    }
+
+    private static long othersOfName(OuterAddresses addresses, OuterAddressMapping mapping) {
+        return addresses.mappings().values().stream()
+                .filter(other -> other.broker().equals(mapping.broker()) && !other.registered().equals(mapping.registered()))
+                .count();
     }
 
     /** Another write may have taken the address since the check. */

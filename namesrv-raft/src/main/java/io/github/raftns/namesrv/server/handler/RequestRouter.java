@@ -281,13 +281,14 @@ public final class RequestRouter implements RequestHandler {
             switch (request.code()) {
                 case RequestCode.LOOKUP_TOPICS ->
                     reads.whenFresh(context, () -> handlers.nativeLookups().lookUpMany(context, request));
+                case RequestCode.REPLACE_OUTER_ADDRESS ->
+                    reads.whenLatest(context, () -> handlers.nativeCodes().handle(context, request));
                 case RequestCode.DIGEST_AT,
                         RequestCode.BROKER_TABLE,
                         RequestCode.RECOUNT,
                         RequestCode.RECOUNT_BUCKET,
                         RequestCode.EXPLAIN_TOPIC,
                         RequestCode.LIST_EVENTS,
-                        RequestCode.REPLACE_OUTER_ADDRESS,
                         RequestCode.KV_NAMESPACES ->
                     reads.whenFresh(context, () -> handlers.nativeCodes().handle(context, request));
                 // The other codes never wait. For example, a client asks for the status to learn how fresh the node is.

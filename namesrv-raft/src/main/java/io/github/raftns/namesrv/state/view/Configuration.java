@@ -147,7 +147,7 @@ public final class Configuration {
     }
 
     /** Returns the keys of the outer addresses that are in force only because no outer client uses the VIP channel. */
-    public List<String> mappingsThatExcludeVipChannel() {
+    public List<String> mappingsTwoPortsApart() {
         return new OuterAddresses(texts(namespaces.get(OuterAddressMapping.NAMESPACE)), true)
                 .ignored().keySet().stream()
                         .filter(key -> !outerAddresses.ignored().containsKey(key))
