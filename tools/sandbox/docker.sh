@@ -7,6 +7,8 @@ start_docker() {
   serve dockerd --containerd /run/containerd/containerd.sock --group root --storage-driver overlay2 \
     --exec-opt native.cgroupdriver=cgroupfs --oom-score-adjust 0
   await Docker docker version
+  # Containers in an internal network stand for clients outside Kubernetes: they reach its node ports, but no pod.
+  iptables --insert DOCKER-USER --match conntrack --ctstate DNAT --jump ACCEPT
   mkdir -p ~/.docker/cli-plugins
   ln -s "$DOWNLOADS/conda/bin/docker-compose" ~/.docker/cli-plugins
 }

@@ -15,7 +15,7 @@ final class Namespace {
                 .isEmpty();
         shell.atClose("""
         kubectl -n %1$s get pods,pvc -o wide
-        kubectl -n %1$s get pods -o name | xargs -rn 1 kubectl -n %1$s logs --prefix --tail=200 || true
+        kubectl -n %1$s get pods -o name | xargs -rn 1 kubectl -n %1$s logs --all-containers --prefix --tail=200 || true
         kubectl delete namespace %1$s --ignore-not-found
         """.formatted(name));
     }

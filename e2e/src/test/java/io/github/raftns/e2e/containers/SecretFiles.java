@@ -6,6 +6,7 @@ import io.github.raftns.rpc.tls.TemporaryAuthority;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.security.GeneralSecurityException;
 import java.time.Duration;
 import java.time.Instant;
@@ -17,6 +18,8 @@ import java.util.stream.Stream;
 final class SecretFiles {
     private static final String PODS = "*.raftns-headless.mq.svc.cluster.local";
     private static final Credentials ADMIN = new Credentials("admin", "secret-of-the-admin");
+    private static final Credentials BROKER = new Credentials("broker", "secret-of-the-brokers");
+    private static final Credentials MAPPER = new Credentials("mapper", "secret-of-the-mapper");
     private static final String POLICY = """
         mode=%s
         anonymous=reader
@@ -24,7 +27,7 @@ final class SecretFiles {
         key.nodes.role=operator
         key.nodes.secret=secret-of-the-nodes
         key.broker.role=broker
-        key.broker.secret=secret-of-the-brokers
+        key.broker.secret=%s
         key.admin.role=admin
         key.admin.secret=%s
         """;
@@ -33,11 +36,26 @@ final class SecretFiles {
 
     static void write(Shell shell, String policyMode) throws IOException, GeneralSecurityException {
         Files.writeString(
-                directory(shell, "policy").resolve("access.properties"), POLICY.formatted(policyMode, ADMIN.secret()));
+                directory(shell, "policy").resolve("access.properties"),
+                POLICY.formatted(policyMode, BROKER.secret(), ADMIN.secret()));
         StockCredentials.write(ADMIN, directory(shell, "ns").resolve("tools.yml"));
         issue(directory(shell, "raft-tls"), List.of(PODS));
         Stream<String> services = IntStream.range(0, 5).mapToObj(pod -> "raftns-" + pod + ".mq.svc.cluster.local");
         issue(directory(shell, "tls"), Stream.concat(Stream.of(PODS), services).toList());
+    }
+
+    /** Adds the keys of the example's broker pods to what {@link #write} has written. */
+    static void addBrokerAndMapper(Shell shell) throws IOException {
+        Files.writeString(
+                shell.file("policy/access.properties"), """
+            key.mapper.role=mapper
+            key.mapper.brokerNames=broker-a
+            key.mapper.secret=%s
+            """.formatted(MAPPER.secret()), StandardOpenOption.APPEND);
+        StockCredentials.write(MAPPER, directory(shell, "mapper").resolve("tools.yml"));
+        Files.writeString(
+                directory(shell, "broker").resolve("key.conf"),
+                "innerClientAuthenticationCredentials=" + StockCredentials.json(BROKER) + "\n");
     }
 
     private static Path directory(Shell shell, String name) throws IOException {

@@ -35,7 +35,7 @@ final class Shell implements AutoCloseable {
         run("""
         copy=$PWD && cd "$1"
         cp -R --parents Dockerfile .dockerignore dist/target/*.tar.gz agent/target/*.jar deploy "$copy"
-        cp -R --parents examples/compose.yaml etc/monitoring "$copy"
+        cp -R --parents examples/compose.yaml examples/kubernetes etc/monitoring "$copy"
         cp e2e/src/test/resources/containers/* "$copy"
         """, TestJvm.projectDirectory());
     }
