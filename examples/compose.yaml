@@ -68,7 +68,7 @@ services:
 
   create-topic:
     image: *rocketmq
-    # mqadmin exits with 0 even when it fails. The proxy needs the message type.
+    # mqadmin can time out while the brokers start, and exits with 0 even then. The proxy needs the message type.
     command:
       - sh
       - -ec
