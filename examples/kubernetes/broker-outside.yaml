@@ -84,8 +84,7 @@ spec:
               }
               # Bash handles a signal at once only while it is in "wait".
               trap 'exit 0' TERM
-              move_address &
-              sleep infinity &
+              while true; do move_address; sleep 60; done & # This also restores a mapping that was removed.
               wait
           resources:
             requests: {cpu: 50m, memory: 128Mi}
