@@ -89,6 +89,7 @@
   "RAFTNS_LISTEN_PORT" $fixed
   "RAFTNS_BIND_ADDRESS" $fixed
   "RAFTNS_RAFT_BIND_ADDRESS" $fixed
+  "RAFTNS_RAFT_OUTER_BIND_ADDRESS" $fixed
   "RAFTNS_RAFT_HTTP_PORT" $fixed -}}
 {{- range $name, $_ := include "raftns.securityVariables" . | fromJson -}}
   {{- $_ := set $reasons $name "it follows from the Secrets in security" -}}

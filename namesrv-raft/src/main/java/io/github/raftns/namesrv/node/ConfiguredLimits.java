@@ -34,7 +34,8 @@ final class ConfiguredLimits {
                         ProcessHandle.current().pid(),
                         RunningBuild.VERSION,
                         config.members(),
-                        config.outer().port()),
+                        config.outer().port(),
+                        config.httpPort()),
                 config.failover().isOn()
                         ? Optional.of(new HostPort(
                                 config.self().remoting().host(),
@@ -83,6 +84,7 @@ final class ConfiguredLimits {
     static ServerLimits outerServer(NodeConfig config) {
         ServerLimits main = server(config);
         return main.withUnreadBytesMax(main.unreadBytesMax() / 4)
+                .withReadBytesMax(4 << 10)
                 .withFrame(main.frame().withUnfinishedBytesMax(config.frameBytesMax()));
     }
 

@@ -27,6 +27,10 @@ public final class FramePipeline {
      */
     private static final int READS_PER_TURN = 2;
 
+    private static final int READ_BYTES_MIN = 64;
+    private static final int READ_BYTES_FIRST = 2 << 10;
+    private static final int READ_BYTES_MAX = 64 << 10;
+
     private FramePipeline() {}
 
     /** Installs the handlers without a bound on turns, so that a client gets every reply that precedes a close. */
@@ -37,11 +41,16 @@ public final class FramePipeline {
     /** @param turns those of the channel's event loop */
     public static void install(
             ChannelPipeline pipeline, FrameLimits limits, ReceiveBudget budget, Duration idleMax, Turns turns) {
-        pipeline.channel()
-                .config()
-                .setRecvByteBufAllocator(new AdaptiveRecvByteBufAllocator().maxMessagesPerRead(READS_PER_TURN));
+        limitReads(pipeline.channel(), READ_BYTES_MAX);
         pipeline.addLast(new IdleWatch(idleMax));
         pipeline.addLast(new FrameSplitter(new FrameParser(limits), budget, turns));
+    }
+
+    /** Bounds the size of one read. Call it before the first. */
+    public static void limitReads(Channel channel, int bytesMax) {
+        channel.config()
+                .setRecvByteBufAllocator(new AdaptiveRecvByteBufAllocator(READ_BYTES_MIN, READ_BYTES_FIRST, bytesMax)
+                        .maxMessagesPerRead(READS_PER_TURN));
     }
 
     /** Returns whether what the peer sends now is read. Call it on the channel's event loop. */
@@ -50,13 +59,16 @@ public final class FramePipeline {
         return channel.config().isAutoRead() && splitter != null && !splitter.holdsReadingBack();
     }
 
-    /** Whoever reads a long answer slowly is not idle. */
+    /** Detects idle connections. A peer that is slowly reading a long reply does not count as idle. */
     private static final class IdleWatch extends IdleStateHandler {
         IdleWatch(Duration idleMax) {
             super(true, 0, 0, idleMax.toNanos(), TimeUnit.NANOSECONDS);
         }
 
-        /** The first event comes whatever is being sent; those after it only when nothing of that has moved. */
+        /**
+         * Ignores the first idle event while bytes are unsent. Netty fires that one even if the output makes progress,
+         * and later ones only if it makes none.
+         */
         @Override
         protected void channelIdle(ChannelHandlerContext context, IdleStateEvent event) throws Exception {
             ChannelOutboundBuffer unsent = context.channel().unsafe().outboundBuffer();

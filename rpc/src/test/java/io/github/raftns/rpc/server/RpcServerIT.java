@@ -257,7 +257,7 @@ class RpcServerIT {
         assertThat(handler.closed).containsExactly(false);
         assertThat(log.messages()).hasSize(1);
         assertThat(log.messages().get(0)).contains("cannot be encoded");
-        server.close(); // would wait for a request that still counts
+        server.close(); // this would hang if the request still counted as pending
     }
 
     @ParameterizedTest
@@ -305,7 +305,7 @@ class RpcServerIT {
         }
         await().until(() -> handler.closed.size() == 15);
 
-        // this server does no TLS, so the last of them is one that begins wrongly as well
+        // This server has no TLS, so it logs the TLS handshake as a bad beginning too.
         assertThat(log.messages()).hasSize(2);
     }
 
@@ -623,6 +623,31 @@ class RpcServerIT {
             for (RawPeer peer : silent) {
                 peer.close();
             }
+        }
+    }
+
+    @Test
+    void unreadRepliesCountAlsoBelowTheLimitOfTheirConnection() throws IOException {
+        int replyBytes = 12 << 20; // more than a socket holds
+        start(ServerLimits.defaults()
+                .withWriteBuffer(replyBytes, 2 * replyBytes)
+                .withUnreadBytesMax(replyBytes + (1 << 20)));
+        handler.inlineReply = Response.ok(EncodedBody.owning(new byte[replyBytes]));
+        try (RawPeer reader = RawPeer.connect(server.port());
+                RawPeer first = RawPeer.connect(server.port());
+                RawPeer second = RawPeer.connect(server.port());
+                RawPeer third = RawPeer.connect(server.port())) {
+            reader.send(lookup(1));
+            assertThat(reader.read().bodyText()).hasSize(replyBytes);
+            first.send(lookup(1));
+            second.send(lookup(1));
+            third.send(lookup(1));
+
+            await().until(() -> !handler.closed.isEmpty());
+
+            handler.inlineReply = Response.ok();
+            reader.send(lookup(2));
+            assertThat(reader.read().headerText()).contains("\"opaque\":2");
         }
     }
 

@@ -281,16 +281,17 @@ public final class RequestRouter implements RequestHandler {
             switch (request.code()) {
                 case RequestCode.LOOKUP_TOPICS ->
                     reads.whenFresh(context, () -> handlers.nativeLookups().lookUpMany(context, request));
+                case RequestCode.REPLACE_OUTER_ADDRESS ->
+                    reads.whenLatest(context, () -> handlers.nativeCodes().handle(context, request));
                 case RequestCode.DIGEST_AT,
                         RequestCode.BROKER_TABLE,
                         RequestCode.RECOUNT,
                         RequestCode.RECOUNT_BUCKET,
                         RequestCode.EXPLAIN_TOPIC,
                         RequestCode.LIST_EVENTS,
-                        RequestCode.REPLACE_OUTER_ADDRESS,
                         RequestCode.KV_NAMESPACES ->
                     reads.whenFresh(context, () -> handlers.nativeCodes().handle(context, request));
-                // The rest never waits. A node's status, for one, is requested to learn how up to date the node is.
+                // The other codes never wait. For example, a client asks for the status to learn how fresh the node is.
                 default -> handlers.nativeCodes().handle(context, request);
             }
             return null;
