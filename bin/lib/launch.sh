@@ -48,7 +48,7 @@ else
   source "$RAFTNS_HOME/bin/lib/release.sh"
 fi
 
-NS_MAIN=io.github.raftns.client.cli.NsMain
+NS_MAIN=io.github.raftns.cli.NsMain
 
 # ns_command: sets NS to the command line that runs ns.
 ns_command() {

@@ -85,13 +85,13 @@ class ArchitectureTest {
             new Library("io.netty..", "the HTTP port", in("namesrv.server.http")),
             new Library("com.fasterxml.jackson..", "the remoting protocol", in("rpc.codec")),
             new Library("com.fasterxml.jackson..", "the HTTP port", in("namesrv.server.[http|console]")),
-            new Library("com.fasterxml.jackson..", "files and output", in("namesrv.node", "client.[cli|json]")),
+            new Library("com.fasterxml.jackson..", "files and output", in("namesrv.node", "cli..")),
             new Library("io.micrometer..", "the node's metrics", in("namesrv.metrics")),
             new Library("io.micrometer..", "the client's metrics", in("client.observe")),
             new Library("io.prometheus..", "the node's metrics", in("namesrv.metrics")),
             new Library("ch.qos.logback..", "the log of a process", in("namesrv.node", "rpc.log")),
-            new Library("org.yaml.snakeyaml..", "key files", in("client.cli")),
-            new Library("picocli..", "command lines", in("namesrv.node", "client.cli")));
+            new Library("org.yaml.snakeyaml..", "key files", in("cli.command")),
+            new Library("picocli..", "command lines", in("namesrv.node", "cli", "cli.command..")));
 
     @Test
     void everyClassOfTheNodeIsInALayerAndUsesNoneAboveIt() {
@@ -198,7 +198,7 @@ class ArchitectureTest {
 
     @Test
     void onlyTheCodecsKnowTheMessagesOfTheLogAndTheRaftPort() {
-        only(in("namesrv.state.[command|machine]", "namesrv.replication.[peer|disk]"), in("namesrv.wire"));
+        only(in("namesrv.state.[codec|machine]", "namesrv.replication.[peer|disk]"), in("namesrv.wire"));
     }
 
     @Test
@@ -240,8 +240,8 @@ class ArchitectureTest {
     @Test
     void theCommandLineUsesOnlyThePublicPackagesOfTheClient() {
         forbid(
-                in("client.[cli|node|json|topics]"),
-                in("client..").and(not(in("client", "client.[api|proxy|cli|node|json|topics]"))));
+                in("cli.."),
+                in("client..").and(not(in("client", "client.[api|proxy]"))));
     }
 
     @Test
@@ -262,7 +262,7 @@ class ArchitectureTest {
     void machineAndCommandAreDeterministic() {
         ArchRule rule = noClasses()
                 .that()
-                .resideInAnyPackage(ROOT + "namesrv.state.machine", ROOT + "namesrv.state.command")
+                .resideInAnyPackage(ROOT + "namesrv.state.machine", ROOT + "namesrv.state.[command|row|outcome|request|codec]")
                 .should()
                 .dependOnClassesThat(resideInAnyPackage(
                                 "java.time..",
@@ -292,7 +292,7 @@ class ArchitectureTest {
     void machineCallsNoSaltedFactory() {
         ArchRule rule = noClasses()
                 .that()
-                .resideInAnyPackage(ROOT + "namesrv.state.machine", ROOT + "namesrv.state.command")
+                .resideInAnyPackage(ROOT + "namesrv.state.machine", ROOT + "namesrv.state.[command|row|outcome|request|codec]")
                 .should()
                 .callMethodWhere(describe("a collection factory with a salted order", call -> {
                     String owner = call.getTargetOwner().getName();
@@ -332,7 +332,7 @@ class ArchitectureTest {
         ArchRule rule = noClasses()
                 .that()
                 .resideOutsideOfPackages(
-                        ROOT + "namesrv.node", ROOT + "client.cli", ROOT + "bench..", ROOT + "lab..", ROOT + "testkit")
+                        ROOT + "namesrv.node", ROOT + "cli", ROOT + "cli.command..", ROOT + "bench..", ROOT + "lab..", ROOT + "testkit")
                 .and(not(RAFT)) // JRaft and bolt are configured by system properties
                 .should()
                 .callMethodWhere(describe("the process's environment", call -> {
@@ -355,7 +355,7 @@ class ArchitectureTest {
     void messagesAndCommandsAreImmutable() {
         ArchRule rule = classes()
                 .that()
-                .resideInAnyPackage(ROOT + "rpc.model", ROOT + "rpc.message", ROOT + "namesrv.state.command")
+                .resideInAnyPackage(ROOT + "rpc.model", ROOT + "rpc.message", ROOT + "namesrv.state.[command|row|outcome|request|codec]")
                 .and()
                 .areNotAnonymousClasses()
                 .and()

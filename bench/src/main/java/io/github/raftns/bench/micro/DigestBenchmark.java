@@ -1,7 +1,7 @@
 package io.github.raftns.bench.micro;
 
 import io.github.raftns.bench.load.BrokerTable;
-import io.github.raftns.namesrv.state.command.StateDigest;
+import io.github.raftns.namesrv.state.row.StateDigest;
 import io.github.raftns.namesrv.state.machine.StateRows;
 import java.util.concurrent.TimeUnit;
 import org.openjdk.jmh.annotations.Benchmark;

@@ -1,12 +1,12 @@
 package io.github.raftns.e2e.agent;
 
-import static io.github.raftns.it.AgentScenario.assertStartedOnce;
-import static io.github.raftns.it.AgentScenario.startReady;
+import static io.github.raftns.e2e.it.AgentScenario.assertStartedOnce;
+import static io.github.raftns.e2e.it.AgentScenario.startReady;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.github.raftns.e2e.Figures;
-import io.github.raftns.it.BrokerScenario;
+import io.github.raftns.e2e.it.BrokerScenario;
 import io.github.raftns.lab.network.LabNetwork;
 import io.github.raftns.lab.network.RootAccess;
 import io.github.raftns.lab.network.TcpRelay;

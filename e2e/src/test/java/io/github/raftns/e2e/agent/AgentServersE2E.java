@@ -1,15 +1,15 @@
 package io.github.raftns.e2e.agent;
 
-import static io.github.raftns.it.AgentScenario.MOVE_TIME;
-import static io.github.raftns.it.AgentScenario.TIMEOUT;
-import static io.github.raftns.it.AgentScenario.assertStartedOnce;
-import static io.github.raftns.it.AgentScenario.awaitAllConsumed;
-import static io.github.raftns.it.AgentScenario.awaitLeft;
-import static io.github.raftns.it.AgentScenario.awaitSendsTo;
-import static io.github.raftns.it.AgentScenario.awaitState;
-import static io.github.raftns.it.AgentScenario.awaitWithin;
-import static io.github.raftns.it.AgentScenario.startReady;
-import static io.github.raftns.it.BrokerScenario.createTopic;
+import static io.github.raftns.e2e.it.AgentScenario.MOVE_TIME;
+import static io.github.raftns.e2e.it.AgentScenario.TIMEOUT;
+import static io.github.raftns.e2e.it.AgentScenario.assertStartedOnce;
+import static io.github.raftns.e2e.it.AgentScenario.awaitAllConsumed;
+import static io.github.raftns.e2e.it.AgentScenario.awaitLeft;
+import static io.github.raftns.e2e.it.AgentScenario.awaitSendsTo;
+import static io.github.raftns.e2e.it.AgentScenario.awaitState;
+import static io.github.raftns.e2e.it.AgentScenario.awaitWithin;
+import static io.github.raftns.e2e.it.AgentScenario.startReady;
+import static io.github.raftns.e2e.it.BrokerScenario.createTopic;
 import static org.awaitility.Awaitility.await;
 
 import io.github.raftns.e2e.Jdks;

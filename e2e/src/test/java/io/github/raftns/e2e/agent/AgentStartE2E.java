@@ -1,18 +1,18 @@
 package io.github.raftns.e2e.agent;
 
-import static io.github.raftns.it.AgentScenario.assertStartedOnce;
-import static io.github.raftns.it.AgentScenario.awaitAllConsumed;
-import static io.github.raftns.it.AgentScenario.awaitSendsTo;
-import static io.github.raftns.it.AgentScenario.awaitState;
-import static io.github.raftns.it.AgentScenario.awaitWithin;
-import static io.github.raftns.it.AgentScenario.startReady;
-import static io.github.raftns.it.BrokerScenario.createTopic;
+import static io.github.raftns.e2e.it.AgentScenario.assertStartedOnce;
+import static io.github.raftns.e2e.it.AgentScenario.awaitAllConsumed;
+import static io.github.raftns.e2e.it.AgentScenario.awaitSendsTo;
+import static io.github.raftns.e2e.it.AgentScenario.awaitState;
+import static io.github.raftns.e2e.it.AgentScenario.awaitWithin;
+import static io.github.raftns.e2e.it.AgentScenario.startReady;
+import static io.github.raftns.e2e.it.BrokerScenario.createTopic;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.github.raftns.e2e.Jdks;
 import io.github.raftns.e2e.Rounds;
-import io.github.raftns.it.AgentScenario;
+import io.github.raftns.e2e.it.AgentScenario;
 import io.github.raftns.lab.node.Ns;
 import io.github.raftns.lab.node.RaftnsNode;
 import io.github.raftns.lab.process.Lab;

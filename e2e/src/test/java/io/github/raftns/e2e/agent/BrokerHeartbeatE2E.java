@@ -1,16 +1,16 @@
 package io.github.raftns.e2e.agent;
 
-import static io.github.raftns.it.AgentScenario.TIMEOUT;
-import static io.github.raftns.it.AgentScenario.assertStartedOnce;
-import static io.github.raftns.it.AgentScenario.awaitAllConsumed;
-import static io.github.raftns.it.AgentScenario.awaitSendsTo;
-import static io.github.raftns.it.AgentScenario.startReady;
-import static io.github.raftns.it.BrokerScenario.createTopic;
+import static io.github.raftns.e2e.it.AgentScenario.TIMEOUT;
+import static io.github.raftns.e2e.it.AgentScenario.assertStartedOnce;
+import static io.github.raftns.e2e.it.AgentScenario.awaitAllConsumed;
+import static io.github.raftns.e2e.it.AgentScenario.awaitSendsTo;
+import static io.github.raftns.e2e.it.AgentScenario.startReady;
+import static io.github.raftns.e2e.it.BrokerScenario.createTopic;
 import static io.github.raftns.lab.rocketmq.UpdateTopicRequest.READ_AND_WRITE;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.github.raftns.it.BrokerScenario;
+import io.github.raftns.e2e.it.BrokerScenario;
 import io.github.raftns.lab.process.Lab;
 import io.github.raftns.lab.rocketmq.ApplicationSpec;
 import io.github.raftns.lab.rocketmq.BrokerSpec;

@@ -1,14 +1,14 @@
 package io.github.raftns.e2e.agent;
 
-import static io.github.raftns.it.AgentScenario.assertStartedOnce;
-import static io.github.raftns.it.AgentScenario.awaitAllConsumed;
-import static io.github.raftns.it.AgentScenario.awaitSendsTo;
-import static io.github.raftns.it.AgentScenario.sendsSince;
-import static io.github.raftns.it.AgentScenario.startReady;
+import static io.github.raftns.e2e.it.AgentScenario.assertStartedOnce;
+import static io.github.raftns.e2e.it.AgentScenario.awaitAllConsumed;
+import static io.github.raftns.e2e.it.AgentScenario.awaitSendsTo;
+import static io.github.raftns.e2e.it.AgentScenario.sendsSince;
+import static io.github.raftns.e2e.it.AgentScenario.startReady;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.github.raftns.e2e.Rounds;
-import io.github.raftns.it.SendClock;
+import io.github.raftns.e2e.it.SendClock;
 import io.github.raftns.lab.comparison.BrokerPair;
 import io.github.raftns.lab.network.TcpRelay;
 import io.github.raftns.lab.node.RaftnsCluster;

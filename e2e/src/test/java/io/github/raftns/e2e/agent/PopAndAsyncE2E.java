@@ -1,10 +1,10 @@
 package io.github.raftns.e2e.agent;
 
-import static io.github.raftns.it.AgentScenario.TIMEOUT;
-import static io.github.raftns.it.AgentScenario.awaitNothingLost;
-import static io.github.raftns.it.AgentScenario.awaitSendsTo;
-import static io.github.raftns.it.AgentScenario.sendsSince;
-import static io.github.raftns.it.AgentScenario.startReady;
+import static io.github.raftns.e2e.it.AgentScenario.TIMEOUT;
+import static io.github.raftns.e2e.it.AgentScenario.awaitNothingLost;
+import static io.github.raftns.e2e.it.AgentScenario.awaitSendsTo;
+import static io.github.raftns.e2e.it.AgentScenario.sendsSince;
+import static io.github.raftns.e2e.it.AgentScenario.startReady;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.github.raftns.lab.process.Lab;

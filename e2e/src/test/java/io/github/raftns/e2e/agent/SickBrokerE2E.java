@@ -1,17 +1,17 @@
 package io.github.raftns.e2e.agent;
 
-import static io.github.raftns.it.AgentScenario.TIMEOUT;
-import static io.github.raftns.it.AgentScenario.assertStartedOnce;
-import static io.github.raftns.it.AgentScenario.awaitAllConsumed;
-import static io.github.raftns.it.AgentScenario.awaitSendsTo;
-import static io.github.raftns.it.AgentScenario.awaitState;
-import static io.github.raftns.it.AgentScenario.sendsSince;
-import static io.github.raftns.it.AgentScenario.startReady;
+import static io.github.raftns.e2e.it.AgentScenario.TIMEOUT;
+import static io.github.raftns.e2e.it.AgentScenario.assertStartedOnce;
+import static io.github.raftns.e2e.it.AgentScenario.awaitAllConsumed;
+import static io.github.raftns.e2e.it.AgentScenario.awaitSendsTo;
+import static io.github.raftns.e2e.it.AgentScenario.awaitState;
+import static io.github.raftns.e2e.it.AgentScenario.sendsSince;
+import static io.github.raftns.e2e.it.AgentScenario.startReady;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.github.raftns.e2e.Jdks;
-import io.github.raftns.it.BrokerScenario;
-import io.github.raftns.it.SendClock;
+import io.github.raftns.e2e.it.BrokerScenario;
+import io.github.raftns.e2e.it.SendClock;
 import io.github.raftns.lab.comparison.Traffic;
 import io.github.raftns.lab.node.Ns;
 import io.github.raftns.lab.process.FormerRelease;

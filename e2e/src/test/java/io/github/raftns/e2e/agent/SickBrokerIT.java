@@ -1,12 +1,12 @@
 package io.github.raftns.e2e.agent;
 
-import static io.github.raftns.it.AgentScenario.TIMEOUT;
-import static io.github.raftns.it.AgentScenario.assertStartedOnce;
-import static io.github.raftns.it.AgentScenario.awaitSendsTo;
-import static io.github.raftns.it.AgentScenario.awaitState;
-import static io.github.raftns.it.AgentScenario.sendsSince;
-import static io.github.raftns.it.AgentScenario.startReady;
-import static io.github.raftns.it.BrokerScenario.TOPIC;
+import static io.github.raftns.e2e.it.AgentScenario.TIMEOUT;
+import static io.github.raftns.e2e.it.AgentScenario.assertStartedOnce;
+import static io.github.raftns.e2e.it.AgentScenario.awaitSendsTo;
+import static io.github.raftns.e2e.it.AgentScenario.awaitState;
+import static io.github.raftns.e2e.it.AgentScenario.sendsSince;
+import static io.github.raftns.e2e.it.AgentScenario.startReady;
+import static io.github.raftns.e2e.it.BrokerScenario.TOPIC;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 

@@ -1,7 +1,7 @@
 package io.github.raftns.e2e.agent;
 
-import static io.github.raftns.it.AgentScenario.TIMEOUT;
-import static io.github.raftns.it.BrokerScenario.createTopic;
+import static io.github.raftns.e2e.it.AgentScenario.TIMEOUT;
+import static io.github.raftns.e2e.it.BrokerScenario.createTopic;
 
 import io.github.raftns.lab.process.ChildProcess;
 import io.github.raftns.lab.process.JavaProgram;

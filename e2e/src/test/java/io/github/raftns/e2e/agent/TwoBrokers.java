@@ -1,11 +1,11 @@
 package io.github.raftns.e2e.agent;
 
-import static io.github.raftns.it.AgentScenario.awaitSendsTo;
-import static io.github.raftns.it.BrokerScenario.createTopic;
+import static io.github.raftns.e2e.it.AgentScenario.awaitSendsTo;
+import static io.github.raftns.e2e.it.BrokerScenario.createTopic;
 import static org.awaitility.Awaitility.await;
 
-import io.github.raftns.it.AgentScenario;
-import io.github.raftns.it.BrokerScenario;
+import io.github.raftns.e2e.it.AgentScenario;
+import io.github.raftns.e2e.it.BrokerScenario;
 import io.github.raftns.lab.comparison.BrokerPair;
 import io.github.raftns.lab.comparison.NameServerSpec;
 import io.github.raftns.lab.node.RaftnsCluster;

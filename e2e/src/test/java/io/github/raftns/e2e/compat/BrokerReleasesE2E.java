@@ -1,7 +1,7 @@
 package io.github.raftns.e2e.compat;
 
-import static io.github.raftns.it.BrokerScenario.client;
-import static io.github.raftns.it.BrokerScenario.exchangeMessages;
+import static io.github.raftns.e2e.it.BrokerScenario.client;
+import static io.github.raftns.e2e.it.BrokerScenario.exchangeMessages;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 

@@ -1,8 +1,8 @@
 package io.github.raftns.e2e.compat;
 
-import static io.github.raftns.it.BrokerScenario.SENDS_PER_SECOND;
-import static io.github.raftns.it.BrokerScenario.client;
-import static io.github.raftns.it.BrokerScenario.startProducer;
+import static io.github.raftns.e2e.it.BrokerScenario.SENDS_PER_SECOND;
+import static io.github.raftns.e2e.it.BrokerScenario.client;
+import static io.github.raftns.e2e.it.BrokerScenario.startProducer;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 

@@ -1,14 +1,14 @@
 package io.github.raftns.e2e.compat;
 
-import static io.github.raftns.it.AgentScenario.awaitNothingLost;
-import static io.github.raftns.it.AgentScenario.startReady;
-import static io.github.raftns.it.BrokerScenario.SENDS_PER_SECOND;
-import static io.github.raftns.it.BrokerScenario.client;
-import static io.github.raftns.it.BrokerScenario.startProducer;
+import static io.github.raftns.e2e.it.AgentScenario.awaitNothingLost;
+import static io.github.raftns.e2e.it.AgentScenario.startReady;
+import static io.github.raftns.e2e.it.BrokerScenario.SENDS_PER_SECOND;
+import static io.github.raftns.e2e.it.BrokerScenario.client;
+import static io.github.raftns.e2e.it.BrokerScenario.startProducer;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.github.raftns.it.AgentScenario;
+import io.github.raftns.e2e.it.AgentScenario;
 import io.github.raftns.lab.node.RaftnsCluster;
 import io.github.raftns.lab.node.RaftnsNode;
 import io.github.raftns.lab.node.ReadyzLeaderLookup;

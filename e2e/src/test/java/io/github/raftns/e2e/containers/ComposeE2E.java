@@ -1,8 +1,8 @@
 package io.github.raftns.e2e.containers;
 
 import static io.github.raftns.e2e.containers.Shell.eventually;
-import static io.github.raftns.it.AgentScenario.awaitNothingLost;
-import static io.github.raftns.it.AgentScenario.awaitSendsTo;
+import static io.github.raftns.e2e.it.AgentScenario.awaitNothingLost;
+import static io.github.raftns.e2e.it.AgentScenario.awaitSendsTo;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.github.raftns.e2e.agent.SpringExample;

@@ -1,7 +1,7 @@
 package io.github.raftns.e2e.containers;
 
 import static io.github.raftns.e2e.containers.Shell.eventually;
-import static io.github.raftns.it.AgentScenario.awaitNothingLost;
+import static io.github.raftns.e2e.it.AgentScenario.awaitNothingLost;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.github.raftns.e2e.kubernetes.YamlNode;

@@ -2,7 +2,7 @@ package io.github.raftns.e2e.failover;
 
 import static io.github.raftns.e2e.Lifecycle.PATIENCE;
 
-import io.github.raftns.it.AgentScenario;
+import io.github.raftns.e2e.it.AgentScenario;
 import io.github.raftns.lab.node.RaftnsCluster;
 import io.github.raftns.lab.node.RaftnsNode;
 import io.github.raftns.lab.node.ReadyzLeaderLookup;

@@ -2,7 +2,7 @@ package io.github.raftns.e2e.failover;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.github.raftns.it.AgentScenario;
+import io.github.raftns.e2e.it.AgentScenario;
 import io.github.raftns.lab.node.RaftnsCluster;
 import io.github.raftns.lab.process.Lab;
 import io.github.raftns.lab.rocketmq.BrokerSpec;

@@ -16,7 +16,7 @@ import io.github.raftns.lab.process.TestJvm;
 import io.github.raftns.lab.rocketmq.RocketmqVersion;
 import io.github.raftns.lab.traffic.OpenLoopRequests;
 import io.github.raftns.lab.traffic.RequestResults.Summary;
-import io.github.raftns.linearizability.History;
+import io.github.raftns.e2e.linearizability.History;
 import io.github.raftns.rpc.model.HostPort;
 import io.github.raftns.testkit.Group;
 import java.io.IOException;

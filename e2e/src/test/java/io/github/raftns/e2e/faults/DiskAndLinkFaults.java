@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.github.raftns.e2e.Lifecycle;
-import io.github.raftns.it.BrokerScenario;
+import io.github.raftns.e2e.it.BrokerScenario;
 import io.github.raftns.lab.network.SmallDisk;
 import io.github.raftns.lab.network.TcpRelay;
 import io.github.raftns.lab.node.RaftnsCluster;

@@ -1,14 +1,14 @@
 package io.github.raftns.e2e.faults;
 
-import static io.github.raftns.linearizability.Operation.perhapsWritten;
-import static io.github.raftns.linearizability.Operation.read;
-import static io.github.raftns.linearizability.Operation.written;
+import static io.github.raftns.e2e.linearizability.Operation.perhapsWritten;
+import static io.github.raftns.e2e.linearizability.Operation.read;
+import static io.github.raftns.e2e.linearizability.Operation.written;
 
 import io.github.raftns.client.AsyncNameServer;
 import io.github.raftns.client.NameServerClient;
 import io.github.raftns.client.api.Freshness;
 import io.github.raftns.client.api.NameServerException;
-import io.github.raftns.linearizability.History;
+import io.github.raftns.e2e.linearizability.History;
 import io.github.raftns.rpc.time.Futures;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;

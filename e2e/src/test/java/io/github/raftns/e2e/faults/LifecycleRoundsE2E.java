@@ -1,14 +1,14 @@
 package io.github.raftns.e2e.faults;
 
 import static io.github.raftns.e2e.Lifecycle.PATIENCE;
-import static io.github.raftns.it.BrokerScenario.TOPIC;
-import static io.github.raftns.it.BrokerScenario.client;
-import static io.github.raftns.it.BrokerScenario.startProducer;
+import static io.github.raftns.e2e.it.BrokerScenario.TOPIC;
+import static io.github.raftns.e2e.it.BrokerScenario.client;
+import static io.github.raftns.e2e.it.BrokerScenario.startProducer;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.github.raftns.e2e.Figures;
 import io.github.raftns.e2e.Lifecycle;
-import io.github.raftns.it.BrokerScenario;
+import io.github.raftns.e2e.it.BrokerScenario;
 import io.github.raftns.lab.node.RaftnsNode;
 import io.github.raftns.lab.process.Lab;
 import io.github.raftns.lab.process.TestJvm;

@@ -1,7 +1,7 @@
 package io.github.raftns.e2e.faults;
 
 import static io.github.raftns.e2e.Rounds.assertWithinPromise;
-import static io.github.raftns.it.BrokerScenario.createTopic;
+import static io.github.raftns.e2e.it.BrokerScenario.createTopic;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 

@@ -1,14 +1,14 @@
 package io.github.raftns.e2e.faults;
 
 import static io.github.raftns.e2e.Lifecycle.PATIENCE;
-import static io.github.raftns.it.BrokerScenario.TOPIC;
+import static io.github.raftns.e2e.it.BrokerScenario.TOPIC;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.github.raftns.e2e.Figures;
 import io.github.raftns.e2e.Lifecycle;
-import io.github.raftns.it.AgentScenario;
-import io.github.raftns.it.BrokerScenario;
+import io.github.raftns.e2e.it.AgentScenario;
+import io.github.raftns.e2e.it.BrokerScenario;
 import io.github.raftns.lab.node.Ns;
 import io.github.raftns.lab.node.RaftnsCluster;
 import io.github.raftns.lab.node.RaftnsNode;

@@ -1,18 +1,18 @@
 package io.github.raftns.e2e.faults;
 
-import static io.github.raftns.it.AgentScenario.awaitNothingLost;
-import static io.github.raftns.it.AgentScenario.startReady;
-import static io.github.raftns.it.BrokerScenario.NODES;
-import static io.github.raftns.it.BrokerScenario.SENDS_PER_SECOND;
-import static io.github.raftns.it.BrokerScenario.TOPIC;
-import static io.github.raftns.it.BrokerScenario.allNodesHoldTheSame;
-import static io.github.raftns.it.BrokerScenario.awaitRegistered;
-import static io.github.raftns.it.BrokerScenario.awaitTopic;
-import static io.github.raftns.it.BrokerScenario.client;
-import static io.github.raftns.it.BrokerScenario.everyNodeHasTheRoute;
-import static io.github.raftns.it.BrokerScenario.killLeader;
-import static io.github.raftns.it.BrokerScenario.spec;
-import static io.github.raftns.it.BrokerScenario.startProducer;
+import static io.github.raftns.e2e.it.AgentScenario.awaitNothingLost;
+import static io.github.raftns.e2e.it.AgentScenario.startReady;
+import static io.github.raftns.e2e.it.BrokerScenario.NODES;
+import static io.github.raftns.e2e.it.BrokerScenario.SENDS_PER_SECOND;
+import static io.github.raftns.e2e.it.BrokerScenario.TOPIC;
+import static io.github.raftns.e2e.it.BrokerScenario.allNodesHoldTheSame;
+import static io.github.raftns.e2e.it.BrokerScenario.awaitRegistered;
+import static io.github.raftns.e2e.it.BrokerScenario.awaitTopic;
+import static io.github.raftns.e2e.it.BrokerScenario.client;
+import static io.github.raftns.e2e.it.BrokerScenario.everyNodeHasTheRoute;
+import static io.github.raftns.e2e.it.BrokerScenario.killLeader;
+import static io.github.raftns.e2e.it.BrokerScenario.spec;
+import static io.github.raftns.e2e.it.BrokerScenario.startProducer;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 

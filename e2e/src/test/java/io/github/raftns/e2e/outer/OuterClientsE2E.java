@@ -1,15 +1,15 @@
 package io.github.raftns.e2e.outer;
 
-import static io.github.raftns.it.AgentScenario.awaitNothingLost;
-import static io.github.raftns.it.AgentScenario.awaitSendsTo;
-import static io.github.raftns.it.AgentScenario.awaitState;
-import static io.github.raftns.it.AgentScenario.startReady;
+import static io.github.raftns.e2e.it.AgentScenario.awaitNothingLost;
+import static io.github.raftns.e2e.it.AgentScenario.awaitSendsTo;
+import static io.github.raftns.e2e.it.AgentScenario.awaitState;
+import static io.github.raftns.e2e.it.AgentScenario.startReady;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.github.raftns.e2e.Lifecycle;
-import io.github.raftns.it.AgentScenario;
-import io.github.raftns.it.BrokerScenario;
+import io.github.raftns.e2e.it.AgentScenario;
+import io.github.raftns.e2e.it.BrokerScenario;
 import io.github.raftns.lab.comparison.Traffic;
 import io.github.raftns.lab.node.RaftnsCluster;
 import io.github.raftns.lab.node.RaftnsNode;

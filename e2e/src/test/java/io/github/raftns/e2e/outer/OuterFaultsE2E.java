@@ -1,16 +1,16 @@
 package io.github.raftns.e2e.outer;
 
-import static io.github.raftns.it.AgentScenario.awaitLeft;
-import static io.github.raftns.it.AgentScenario.awaitNothingLost;
-import static io.github.raftns.it.AgentScenario.awaitSendsTo;
-import static io.github.raftns.it.AgentScenario.awaitState;
-import static io.github.raftns.it.AgentScenario.sendsSince;
+import static io.github.raftns.e2e.it.AgentScenario.awaitLeft;
+import static io.github.raftns.e2e.it.AgentScenario.awaitNothingLost;
+import static io.github.raftns.e2e.it.AgentScenario.awaitSendsTo;
+import static io.github.raftns.e2e.it.AgentScenario.awaitState;
+import static io.github.raftns.e2e.it.AgentScenario.sendsSince;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.github.raftns.e2e.Lifecycle;
-import io.github.raftns.it.AgentScenario;
-import io.github.raftns.it.BrokerScenario;
+import io.github.raftns.e2e.it.AgentScenario;
+import io.github.raftns.e2e.it.BrokerScenario;
 import io.github.raftns.lab.node.RaftnsCluster;
 import io.github.raftns.lab.node.RaftnsNode;
 import io.github.raftns.lab.node.ReadyzLeaderLookup;

@@ -1,7 +1,7 @@
 package io.github.raftns.e2e.outer;
 
 import io.github.raftns.e2e.Lifecycle;
-import io.github.raftns.it.BrokerScenario;
+import io.github.raftns.e2e.it.BrokerScenario;
 import io.github.raftns.lab.network.Haproxy;
 import io.github.raftns.lab.network.LabNetwork;
 import io.github.raftns.lab.network.RootAccess;

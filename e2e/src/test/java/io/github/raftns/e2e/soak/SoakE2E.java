@@ -6,7 +6,7 @@ import static org.awaitility.Awaitility.await;
 
 import io.github.raftns.client.NameServerClient;
 import io.github.raftns.e2e.Lifecycle;
-import io.github.raftns.it.AgentScenario;
+import io.github.raftns.e2e.it.AgentScenario;
 import io.github.raftns.lab.node.RaftnsCluster;
 import io.github.raftns.lab.node.RaftnsNode;
 import io.github.raftns.lab.node.ScrapedMetrics;

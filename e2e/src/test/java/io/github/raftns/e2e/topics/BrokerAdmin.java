@@ -2,8 +2,8 @@ package io.github.raftns.e2e.topics;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.github.raftns.client.json.JsonObject;
-import io.github.raftns.it.AgentScenario;
+import io.github.raftns.cli.json.JsonObject;
+import io.github.raftns.e2e.it.AgentScenario;
 import io.github.raftns.lab.rocketmq.SendRequest;
 import io.github.raftns.lab.rocketmq.StockBroker;
 import io.github.raftns.lab.rocketmq.UpdateTopicRequest;

@@ -1,14 +1,14 @@
 package io.github.raftns.e2e.topics;
 
-import static io.github.raftns.it.AgentScenario.awaitNothingLost;
-import static io.github.raftns.it.AgentScenario.awaitSendsTo;
-import static io.github.raftns.it.AgentScenario.awaitState;
-import static io.github.raftns.it.AgentScenario.startReady;
+import static io.github.raftns.e2e.it.AgentScenario.awaitNothingLost;
+import static io.github.raftns.e2e.it.AgentScenario.awaitSendsTo;
+import static io.github.raftns.e2e.it.AgentScenario.awaitState;
+import static io.github.raftns.e2e.it.AgentScenario.startReady;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.github.raftns.client.json.JsonObject;
-import io.github.raftns.it.BrokerScenario;
+import io.github.raftns.cli.json.JsonObject;
+import io.github.raftns.e2e.it.BrokerScenario;
 import io.github.raftns.lab.node.RaftnsNode;
 import io.github.raftns.lab.process.ChildProcess;
 import io.github.raftns.lab.process.Command;

@@ -1,6 +1,6 @@
 package io.github.raftns.e2e.topics;
 
-import static io.github.raftns.it.AgentScenario.sendsSince;
+import static io.github.raftns.e2e.it.AgentScenario.sendsSince;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.github.raftns.lab.node.Ns;

@@ -3,7 +3,7 @@ package io.github.raftns.e2e.topics;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.github.raftns.client.json.JsonObject;
+import io.github.raftns.cli.json.JsonObject;
 import io.github.raftns.lab.process.ChildProcess;
 import io.github.raftns.lab.process.Lab;
 import io.github.raftns.lab.rocketmq.OtherRelease;

@@ -2,7 +2,7 @@ package io.github.raftns.e2e.topics;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.github.raftns.client.json.JsonObject;
+import io.github.raftns.cli.json.JsonObject;
 import io.github.raftns.lab.process.Lab;
 import io.github.raftns.lab.rocketmq.BrokerSpec;
 import io.github.raftns.lab.rocketmq.OtherRelease;

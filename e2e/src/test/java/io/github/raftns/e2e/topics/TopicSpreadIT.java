@@ -1,8 +1,8 @@
 package io.github.raftns.e2e.topics;
 
-import static io.github.raftns.it.AgentScenario.awaitSendsTo;
-import static io.github.raftns.it.AgentScenario.awaitState;
-import static io.github.raftns.it.AgentScenario.startReady;
+import static io.github.raftns.e2e.it.AgentScenario.awaitSendsTo;
+import static io.github.raftns.e2e.it.AgentScenario.awaitState;
+import static io.github.raftns.e2e.it.AgentScenario.startReady;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.github.raftns.lab.process.ChildProcess;

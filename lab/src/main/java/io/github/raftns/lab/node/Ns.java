@@ -14,7 +14,7 @@ import java.util.stream.Collectors;
 
 /** Runs the administration tool {@code ns} in a process of its own. Owned by the test thread. */
 public final class Ns {
-    private static final String MAIN = "io.github.raftns.client.cli.NsMain";
+    private static final String MAIN = "io.github.raftns.cli.NsMain";
     /** Longer than the tool itself waits for a change, so that it can say what it waited for. */
     private static final Duration TIMEOUT = Duration.ofSeconds(90);
 

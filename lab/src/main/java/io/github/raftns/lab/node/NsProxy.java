@@ -41,7 +41,7 @@ public final class NsProxy {
         JavaProgram program = new JavaProgram(
                 TestJvm.classPath(),
                 List.of("-Xmx128m", "-XX:+UseSerialGC", "-Duser.home=" + home),
-                "io.github.raftns.client.cli.NsMain",
+                "io.github.raftns.cli.NsMain",
                 words);
         return new NsProxy(address, new RestartableProcess(lab, "ns-proxy", home, program, Map.of()));
     }

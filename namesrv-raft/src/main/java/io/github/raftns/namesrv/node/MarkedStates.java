@@ -2,8 +2,8 @@ package io.github.raftns.namesrv.node;
 
 import io.github.raftns.namesrv.replication.apply.DigestHistory;
 import io.github.raftns.namesrv.replication.leadership.StateAudit;
-import io.github.raftns.namesrv.state.command.AppliedPoint;
-import io.github.raftns.namesrv.state.command.StateDigest;
+import io.github.raftns.namesrv.state.row.AppliedPoint;
+import io.github.raftns.namesrv.state.row.StateDigest;
 import io.github.raftns.namesrv.state.machine.StateRows;
 import io.github.raftns.namesrv.state.view.RouteView;
 import io.github.raftns.namesrv.state.view.RowSource;

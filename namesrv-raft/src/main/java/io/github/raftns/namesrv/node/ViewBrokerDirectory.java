@@ -1,7 +1,7 @@
 package io.github.raftns.namesrv.node;
 
 import io.github.raftns.namesrv.broker.liveness.BrokerDirectory;
-import io.github.raftns.namesrv.state.command.ReplicaRecord;
+import io.github.raftns.namesrv.state.row.ReplicaRecord;
 import io.github.raftns.namesrv.state.view.RouteView;
 import io.github.raftns.namesrv.state.view.RouteViewHolder;
 import io.github.raftns.rpc.model.BrokerKey;

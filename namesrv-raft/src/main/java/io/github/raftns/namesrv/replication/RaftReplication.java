@@ -41,7 +41,7 @@ import io.github.raftns.namesrv.replication.peer.ThreadPools;
 import io.github.raftns.namesrv.state.cluster.FeatureGate;
 import io.github.raftns.namesrv.state.cluster.Member;
 import io.github.raftns.namesrv.state.cluster.Peer;
-import io.github.raftns.namesrv.state.command.AppliedPoint;
+import io.github.raftns.namesrv.state.row.AppliedPoint;
 import io.github.raftns.namesrv.state.command.Proposer;
 import io.github.raftns.namesrv.state.machine.StateFault;
 import io.github.raftns.namesrv.state.machine.StateRows;

@@ -1,6 +1,6 @@
 package io.github.raftns.namesrv.request;
 
-import io.github.raftns.namesrv.state.command.Outcome;
+import io.github.raftns.namesrv.state.outcome.Outcome;
 import io.github.raftns.rpc.model.BrokerIdentity;
 import io.github.raftns.rpc.model.BrokerKey;
 import io.github.raftns.rpc.model.BrokerName;

@@ -1,8 +1,8 @@
 package io.github.raftns.namesrv.request;
 
 import io.github.raftns.namesrv.request.access.Decision;
-import io.github.raftns.namesrv.state.command.Outcome;
-import io.github.raftns.namesrv.state.command.ReplicaRecord;
+import io.github.raftns.namesrv.state.outcome.Outcome;
+import io.github.raftns.namesrv.state.row.ReplicaRecord;
 import io.github.raftns.namesrv.state.view.AddressView;
 import io.github.raftns.namesrv.state.view.RouteView;
 import io.github.raftns.rpc.message.RequestHeader;

@@ -3,8 +3,8 @@ package io.github.raftns.namesrv.it;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.github.raftns.client.node.NodeConnection;
-import io.github.raftns.client.node.NodeConnector;
+import io.github.raftns.cli.node.NodeConnection;
+import io.github.raftns.cli.node.NodeConnector;
 import io.github.raftns.namesrv.node.NameServerNode;
 import io.github.raftns.namesrv.node.StartRefused;
 import io.github.raftns.namesrv.node.TestNodes;

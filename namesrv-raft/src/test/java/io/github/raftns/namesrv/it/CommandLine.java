@@ -1,6 +1,6 @@
 package io.github.raftns.namesrv.it;
 
-import io.github.raftns.client.cli.NsMain;
+import io.github.raftns.cli.NsMain;
 import io.github.raftns.testkit.Processes;
 import java.io.IOException;
 import java.io.PrintWriter;

@@ -2,7 +2,7 @@ package io.github.raftns.namesrv.it;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.github.raftns.client.cli.NsMain;
+import io.github.raftns.cli.NsMain;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;

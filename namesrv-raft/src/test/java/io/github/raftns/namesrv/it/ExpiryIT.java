@@ -2,7 +2,7 @@ package io.github.raftns.namesrv.it;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.github.raftns.client.node.NodeConnection;
+import io.github.raftns.cli.node.NodeConnection;
 import io.github.raftns.rpc.message.ResponseCode;
 import io.github.raftns.rpc.time.Timers;
 import io.github.raftns.rpc.wire.BrokerRow;

@@ -9,7 +9,7 @@ import io.github.raftns.client.cluster.ClusterLimits;
 import io.github.raftns.client.cluster.Dialer;
 import io.github.raftns.client.cluster.Transport;
 import io.github.raftns.client.leader.AddressSource;
-import io.github.raftns.client.node.NodeConnection;
+import io.github.raftns.cli.node.NodeConnection;
 import io.github.raftns.client.registration.BrokerProfile;
 import io.github.raftns.client.registration.BrokerRegistration;
 import io.github.raftns.client.registration.Farewell;

@@ -3,7 +3,7 @@ package io.github.raftns.namesrv.it;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 
-import io.github.raftns.client.node.NodeConnection;
+import io.github.raftns.cli.node.NodeConnection;
 import io.github.raftns.namesrv.testing.ListeningBroker;
 import io.github.raftns.rpc.message.ExtensionFields;
 import io.github.raftns.rpc.message.ResponseCode;

@@ -2,7 +2,7 @@ package io.github.raftns.namesrv.it;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.github.raftns.client.node.NodeConnector;
+import io.github.raftns.cli.node.NodeConnector;
 import io.github.raftns.namesrv.node.TestNodes;
 import io.github.raftns.namesrv.request.access.Role;
 import io.github.raftns.namesrv.server.watch.WatchLimits;

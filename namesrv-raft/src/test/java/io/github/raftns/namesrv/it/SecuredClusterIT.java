@@ -7,7 +7,7 @@ import io.github.raftns.client.ClientOptions;
 import io.github.raftns.client.NameServerClient;
 import io.github.raftns.client.api.Freshness;
 import io.github.raftns.client.api.NameServerException;
-import io.github.raftns.client.node.NodeConnector;
+import io.github.raftns.cli.node.NodeConnector;
 import io.github.raftns.client.proxy.NameServerProxy;
 import io.github.raftns.namesrv.request.access.Role;
 import io.github.raftns.rpc.auth.Credentials;

@@ -1,7 +1,7 @@
 package io.github.raftns.namesrv.it;
 
 import com.google.protobuf.InvalidProtocolBufferException;
-import io.github.raftns.namesrv.state.command.StateDigest;
+import io.github.raftns.namesrv.state.row.StateDigest;
 import io.github.raftns.namesrv.state.machine.StateRows;
 import io.github.raftns.namesrv.wire.RowWire;
 import io.github.raftns.rpc.model.ReportedTopic;

@@ -10,7 +10,7 @@ import io.github.raftns.namesrv.node.config.NodeConfig;
 import io.github.raftns.namesrv.replication.FailingStores;
 import io.github.raftns.namesrv.replication.peer.LinkFilter;
 import io.github.raftns.namesrv.state.cluster.Membership;
-import io.github.raftns.namesrv.state.command.Origin;
+import io.github.raftns.namesrv.state.row.Origin;
 import io.github.raftns.namesrv.state.command.PutKv;
 import io.github.raftns.namesrv.testing.DatagramReceiver;
 import io.github.raftns.rpc.message.RequestCode;

@@ -1,8 +1,8 @@
 package io.github.raftns.namesrv.simulation;
 
 import io.github.raftns.namesrv.state.command.Command;
-import io.github.raftns.namesrv.state.command.Outcome;
-import io.github.raftns.namesrv.state.command.ReplicaRecord;
+import io.github.raftns.namesrv.state.outcome.Outcome;
+import io.github.raftns.namesrv.state.row.ReplicaRecord;
 import io.github.raftns.namesrv.state.command.UnregisterBroker;
 import io.github.raftns.namesrv.state.view.RouteView;
 import io.github.raftns.rpc.model.Term;

@@ -2,7 +2,7 @@ package io.github.raftns.namesrv.simulation;
 
 import io.github.raftns.namesrv.metrics.Transition;
 import io.github.raftns.namesrv.state.command.Command;
-import io.github.raftns.namesrv.state.command.Refusal;
+import io.github.raftns.namesrv.state.outcome.Refusal;
 import java.util.EnumMap;
 import java.util.Locale;
 import java.util.Map;

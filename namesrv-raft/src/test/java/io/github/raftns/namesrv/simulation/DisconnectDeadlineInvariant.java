@@ -1,7 +1,7 @@
 package io.github.raftns.namesrv.simulation;
 
 import io.github.raftns.namesrv.broker.liveness.ProbePath;
-import io.github.raftns.namesrv.state.command.ReplicaRecord;
+import io.github.raftns.namesrv.state.row.ReplicaRecord;
 import io.github.raftns.namesrv.state.view.GroupView;
 import java.util.NavigableSet;
 import java.util.TreeSet;

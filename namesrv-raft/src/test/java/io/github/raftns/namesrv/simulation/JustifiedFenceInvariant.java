@@ -2,9 +2,9 @@ package io.github.raftns.namesrv.simulation;
 
 import io.github.raftns.namesrv.state.command.Command;
 import io.github.raftns.namesrv.state.command.FenceBroker;
-import io.github.raftns.namesrv.state.command.FenceCause;
-import io.github.raftns.namesrv.state.command.Outcome;
-import io.github.raftns.namesrv.state.command.ReplicaRecord;
+import io.github.raftns.namesrv.state.row.FenceCause;
+import io.github.raftns.namesrv.state.outcome.Outcome;
+import io.github.raftns.namesrv.state.row.ReplicaRecord;
 import java.util.HashMap;
 import java.util.Map;
 

@@ -2,7 +2,7 @@ package io.github.raftns.namesrv.simulation;
 
 import io.github.raftns.namesrv.state.command.Command;
 import io.github.raftns.namesrv.state.command.ExpireBroker;
-import io.github.raftns.namesrv.state.command.ReplicaRecord;
+import io.github.raftns.namesrv.state.row.ReplicaRecord;
 import io.github.raftns.rpc.model.BrokerIdentity;
 import io.github.raftns.rpc.model.BrokerKey;
 import io.github.raftns.rpc.model.Epoch;

@@ -1,7 +1,7 @@
 package io.github.raftns.namesrv.simulation;
 
 import io.github.raftns.namesrv.state.command.RegisterBroker;
-import io.github.raftns.namesrv.state.command.ReplicaRecord;
+import io.github.raftns.namesrv.state.row.ReplicaRecord;
 import io.github.raftns.rpc.model.BrokerIdentity;
 
 /** Checks that a repeated registration which a node has delayed does not take id 0 from a master that was just elected. */

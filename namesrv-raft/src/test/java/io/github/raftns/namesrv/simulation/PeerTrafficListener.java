@@ -2,7 +2,7 @@ package io.github.raftns.namesrv.simulation;
 
 import io.github.raftns.namesrv.replication.leadership.LivenessQuery;
 import io.github.raftns.namesrv.state.cluster.Member;
-import io.github.raftns.namesrv.state.command.LeaderRequest;
+import io.github.raftns.namesrv.state.request.LeaderRequest;
 
 /** Observes the messages that nodes send each other. */
 public interface PeerTrafficListener {

@@ -1,8 +1,8 @@
 package io.github.raftns.namesrv.simulation;
 
 import io.github.raftns.namesrv.state.command.Command;
-import io.github.raftns.namesrv.state.command.Origin;
-import io.github.raftns.namesrv.state.command.ReplicaRecord;
+import io.github.raftns.namesrv.state.row.Origin;
+import io.github.raftns.namesrv.state.row.ReplicaRecord;
 import io.github.raftns.rpc.model.BrokerIdentity;
 import io.github.raftns.rpc.model.Epoch;
 import java.util.List;

@@ -1,6 +1,6 @@
 package io.github.raftns.namesrv.simulation;
 
-import io.github.raftns.namesrv.state.command.LeaderRequest;
+import io.github.raftns.namesrv.state.request.LeaderRequest;
 import io.github.raftns.rpc.model.BrokerName;
 import java.util.HashMap;
 import java.util.Map;

@@ -1,7 +1,7 @@
 package io.github.raftns.namesrv.simulation;
 
 import io.github.raftns.namesrv.state.command.DeleteTopic;
-import io.github.raftns.namesrv.state.command.ReplicaRecord;
+import io.github.raftns.namesrv.state.row.ReplicaRecord;
 import io.github.raftns.namesrv.state.view.GroupView;
 import io.github.raftns.rpc.model.TopicName;
 

@@ -3,10 +3,10 @@ package io.github.raftns.namesrv.broker.failover;
 import static io.github.raftns.namesrv.broker.failover.RequestResult.changed;
 import static io.github.raftns.namesrv.broker.failover.RequestResult.refused;
 
-import io.github.raftns.namesrv.state.command.EventKind;
-import io.github.raftns.namesrv.state.command.FailoverGroup;
-import io.github.raftns.namesrv.state.command.FailoverGroup.Roles;
-import io.github.raftns.namesrv.state.command.ReplicaRecord;
+import io.github.raftns.namesrv.state.row.EventKind;
+import io.github.raftns.namesrv.state.row.FailoverGroup;
+import io.github.raftns.namesrv.state.row.FailoverGroup.Roles;
+import io.github.raftns.namesrv.state.row.ReplicaRecord;
 import io.github.raftns.rpc.message.ControllerCode;
 import io.github.raftns.rpc.message.ResponseCode;
 import io.github.raftns.rpc.model.BrokerAddress;

@@ -2,7 +2,7 @@ package io.github.raftns.namesrv.broker.failover;
 
 import io.github.raftns.namesrv.broker.address.BoundedMap;
 import io.github.raftns.namesrv.state.cluster.NodeId;
-import io.github.raftns.namesrv.state.command.FailoverGroup;
+import io.github.raftns.namesrv.state.row.FailoverGroup;
 import io.github.raftns.rpc.model.BrokerAddress;
 import io.github.raftns.rpc.model.BrokerName;
 import io.github.raftns.rpc.time.MonotonicClock;

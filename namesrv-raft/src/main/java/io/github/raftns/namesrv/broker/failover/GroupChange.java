@@ -1,7 +1,7 @@
 package io.github.raftns.namesrv.broker.failover;
 
-import io.github.raftns.namesrv.state.command.EventKind;
-import io.github.raftns.namesrv.state.command.FailoverGroup;
+import io.github.raftns.namesrv.state.row.EventKind;
+import io.github.raftns.namesrv.state.row.FailoverGroup;
 
 /**
  * Describes a change of a group that the rules have decided on.

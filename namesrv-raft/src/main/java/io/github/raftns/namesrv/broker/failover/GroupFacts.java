@@ -2,8 +2,8 @@ package io.github.raftns.namesrv.broker.failover;
 
 import io.github.raftns.namesrv.broker.address.Sender;
 import io.github.raftns.namesrv.broker.failover.StartingReplicas.Start;
-import io.github.raftns.namesrv.state.command.FailoverGroup;
-import io.github.raftns.namesrv.state.command.ReplicaRecord;
+import io.github.raftns.namesrv.state.row.FailoverGroup;
+import io.github.raftns.namesrv.state.row.ReplicaRecord;
 import io.github.raftns.rpc.codec.ControllerRequests;
 import io.github.raftns.rpc.model.BrokerAddress;
 import io.github.raftns.rpc.wire.FailoverStatus;

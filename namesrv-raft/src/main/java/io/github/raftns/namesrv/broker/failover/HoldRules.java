@@ -1,8 +1,8 @@
 package io.github.raftns.namesrv.broker.failover;
 
-import io.github.raftns.namesrv.state.command.EventKind;
-import io.github.raftns.namesrv.state.command.FailoverGroup;
-import io.github.raftns.namesrv.state.command.ReplicaRecord;
+import io.github.raftns.namesrv.state.row.EventKind;
+import io.github.raftns.namesrv.state.row.FailoverGroup;
+import io.github.raftns.namesrv.state.row.ReplicaRecord;
 import io.github.raftns.rpc.inspect.HeldGroupText;
 import java.util.Optional;
 import java.util.regex.Pattern;

@@ -1,6 +1,6 @@
 package io.github.raftns.namesrv.broker.failover;
 
-import io.github.raftns.namesrv.state.command.FailoverGroup;
+import io.github.raftns.namesrv.state.row.FailoverGroup;
 import java.util.Optional;
 import java.util.stream.Stream;
 

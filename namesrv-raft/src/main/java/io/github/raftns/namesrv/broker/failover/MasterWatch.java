@@ -2,7 +2,7 @@ package io.github.raftns.namesrv.broker.failover;
 
 import io.github.raftns.namesrv.broker.failover.MasterFailure.Probe;
 import io.github.raftns.namesrv.replication.leadership.Leadership;
-import io.github.raftns.namesrv.state.command.FailoverGroup;
+import io.github.raftns.namesrv.state.row.FailoverGroup;
 import io.github.raftns.rpc.model.BrokerName;
 import io.github.raftns.rpc.model.Term;
 import java.util.HashSet;

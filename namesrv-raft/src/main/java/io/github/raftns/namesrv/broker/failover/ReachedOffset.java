@@ -1,6 +1,6 @@
 package io.github.raftns.namesrv.broker.failover;
 
-import io.github.raftns.namesrv.state.command.FailoverGroup.Roles;
+import io.github.raftns.namesrv.state.row.FailoverGroup.Roles;
 import io.github.raftns.rpc.wire.FailoverHeartbeat;
 import java.util.Optional;
 import java.util.stream.LongStream;

@@ -2,7 +2,7 @@ package io.github.raftns.namesrv.broker.failover;
 
 import io.github.raftns.namesrv.broker.address.BoundedMap;
 import io.github.raftns.namesrv.request.BrokerSender;
-import io.github.raftns.namesrv.state.command.FailoverGroup;
+import io.github.raftns.namesrv.state.row.FailoverGroup;
 import io.github.raftns.namesrv.state.view.RouteView;
 import io.github.raftns.rpc.model.Term;
 import java.util.function.Supplier;

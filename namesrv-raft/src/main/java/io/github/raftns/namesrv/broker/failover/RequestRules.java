@@ -4,9 +4,9 @@ import static io.github.raftns.namesrv.broker.failover.RequestResult.changed;
 import static io.github.raftns.namesrv.broker.failover.RequestResult.refused;
 import static io.github.raftns.namesrv.broker.failover.RequestResult.unchanged;
 
-import io.github.raftns.namesrv.state.command.EventKind;
-import io.github.raftns.namesrv.state.command.FailoverGroup;
-import io.github.raftns.namesrv.state.command.FailoverGroup.Roles;
+import io.github.raftns.namesrv.state.row.EventKind;
+import io.github.raftns.namesrv.state.row.FailoverGroup;
+import io.github.raftns.namesrv.state.row.FailoverGroup.Roles;
 import io.github.raftns.rpc.message.ControllerCode;
 import io.github.raftns.rpc.model.BrokerAddress;
 import io.github.raftns.rpc.model.ClusterName;

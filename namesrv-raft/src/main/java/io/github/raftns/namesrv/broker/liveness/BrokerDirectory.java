@@ -1,6 +1,6 @@
 package io.github.raftns.namesrv.broker.liveness;
 
-import io.github.raftns.namesrv.state.command.FenceCause;
+import io.github.raftns.namesrv.state.row.FenceCause;
 import io.github.raftns.rpc.model.BrokerAddress;
 import io.github.raftns.rpc.model.BrokerKey;
 import io.github.raftns.rpc.model.ClusterName;

@@ -1,6 +1,6 @@
 package io.github.raftns.namesrv.broker.liveness;
 
-import io.github.raftns.namesrv.state.command.FenceCause;
+import io.github.raftns.namesrv.state.row.FenceCause;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.OptionalLong;

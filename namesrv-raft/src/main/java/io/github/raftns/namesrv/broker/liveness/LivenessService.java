@@ -20,7 +20,7 @@ import io.github.raftns.namesrv.request.health.EventLoopLag;
 import io.github.raftns.namesrv.request.health.ThreadPauseDetector;
 import io.github.raftns.namesrv.state.cluster.Member;
 import io.github.raftns.namesrv.state.cluster.NodeId;
-import io.github.raftns.namesrv.state.command.Outcome;
+import io.github.raftns.namesrv.state.outcome.Outcome;
 import io.github.raftns.namesrv.state.command.Proposer;
 import io.github.raftns.rpc.model.BrokerIdentity;
 import io.github.raftns.rpc.model.BrokerKey;

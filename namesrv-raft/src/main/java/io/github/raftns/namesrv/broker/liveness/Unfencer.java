@@ -1,7 +1,7 @@
 package io.github.raftns.namesrv.broker.liveness;
 
-import io.github.raftns.namesrv.state.command.Origin;
-import io.github.raftns.namesrv.state.command.Outcome;
+import io.github.raftns.namesrv.state.row.Origin;
+import io.github.raftns.namesrv.state.outcome.Outcome;
 import io.github.raftns.namesrv.state.command.UnfenceBroker;
 import io.github.raftns.rpc.model.BrokerKey;
 import io.github.raftns.rpc.model.Term;

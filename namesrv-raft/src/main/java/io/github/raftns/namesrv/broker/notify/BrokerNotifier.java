@@ -3,7 +3,7 @@ package io.github.raftns.namesrv.broker.notify;
 import io.github.raftns.namesrv.metrics.NodeMetrics;
 import io.github.raftns.namesrv.metrics.NoticeResult;
 import io.github.raftns.namesrv.replication.leadership.LeadershipWatch;
-import io.github.raftns.namesrv.state.command.RouteChange;
+import io.github.raftns.namesrv.state.row.RouteChange;
 import io.github.raftns.namesrv.state.view.RouteView;
 import io.github.raftns.rpc.client.RpcClient;
 import io.github.raftns.rpc.message.IncomingResponse;

@@ -1,8 +1,8 @@
 package io.github.raftns.namesrv.broker.notify;
 
-import io.github.raftns.namesrv.state.command.ClusterSetting;
-import io.github.raftns.namesrv.state.command.ReplicaRecord;
-import io.github.raftns.namesrv.state.command.RouteChange;
+import io.github.raftns.namesrv.state.row.ClusterSetting;
+import io.github.raftns.namesrv.state.row.ReplicaRecord;
+import io.github.raftns.namesrv.state.row.RouteChange;
 import io.github.raftns.namesrv.state.view.GroupView;
 import io.github.raftns.namesrv.state.view.RouteView;
 import io.github.raftns.rpc.model.ActingMaster;

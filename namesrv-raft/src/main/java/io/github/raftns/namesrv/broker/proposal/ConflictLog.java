@@ -2,7 +2,7 @@ package io.github.raftns.namesrv.broker.proposal;
 
 import io.github.raftns.namesrv.metrics.ConflictResult;
 import io.github.raftns.namesrv.metrics.NodeMetrics;
-import io.github.raftns.namesrv.state.command.Outcome;
+import io.github.raftns.namesrv.state.outcome.Outcome;
 import io.github.raftns.rpc.model.BrokerIdentity;
 import io.github.raftns.rpc.model.Printable;
 import io.github.raftns.rpc.time.MonotonicClock;

@@ -2,7 +2,7 @@ package io.github.raftns.namesrv.broker.proposal;
 
 import io.github.raftns.namesrv.state.command.ChangePermission;
 import io.github.raftns.namesrv.state.command.ChangeSettings;
-import io.github.raftns.namesrv.state.command.ClusterSettings;
+import io.github.raftns.namesrv.state.row.ClusterSettings;
 import io.github.raftns.namesrv.state.command.Command;
 import io.github.raftns.namesrv.state.command.DeleteKv;
 import io.github.raftns.namesrv.state.command.DeleteTopic;

@@ -1,6 +1,6 @@
 package io.github.raftns.namesrv.broker.proposal;
 
-import io.github.raftns.namesrv.state.command.LeaderRequest;
+import io.github.raftns.namesrv.state.request.LeaderRequest;
 import io.github.raftns.rpc.model.LogIndex;
 import io.github.raftns.rpc.time.Timers;
 import java.time.Duration;

@@ -1,9 +1,9 @@
 package io.github.raftns.namesrv.broker.proposal;
 
-import io.github.raftns.namesrv.state.command.Arrival;
+import io.github.raftns.namesrv.state.request.Arrival;
 import io.github.raftns.namesrv.state.command.Base;
-import io.github.raftns.namesrv.state.command.ReplicaRecord;
-import io.github.raftns.namesrv.state.command.SentAfter;
+import io.github.raftns.namesrv.state.row.ReplicaRecord;
+import io.github.raftns.namesrv.state.row.SentAfter;
 import io.github.raftns.namesrv.state.view.GroupView;
 import io.github.raftns.namesrv.state.view.RouteView;
 import io.github.raftns.rpc.model.BrokerIdentity;

@@ -3,7 +3,7 @@ package io.github.raftns.namesrv.broker.proposal;
 import io.github.raftns.namesrv.replication.leadership.Leadership;
 import io.github.raftns.namesrv.replication.leadership.LeadershipWatch;
 import io.github.raftns.namesrv.state.cluster.Membership;
-import io.github.raftns.namesrv.state.command.Origin;
+import io.github.raftns.namesrv.state.row.Origin;
 import io.github.raftns.namesrv.state.command.Proposer;
 import io.github.raftns.namesrv.state.command.PurgeRows;
 import io.github.raftns.namesrv.state.view.GroupView;

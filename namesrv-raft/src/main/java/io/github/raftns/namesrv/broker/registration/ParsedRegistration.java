@@ -1,10 +1,10 @@
 package io.github.raftns.namesrv.broker.registration;
 
 import io.github.raftns.namesrv.broker.proposal.RegistrationDifference;
-import io.github.raftns.namesrv.state.command.Arrival;
+import io.github.raftns.namesrv.state.request.Arrival;
 import io.github.raftns.namesrv.state.command.MarkLevels;
-import io.github.raftns.namesrv.state.command.ReplicaRecord;
-import io.github.raftns.namesrv.state.command.SentAfter;
+import io.github.raftns.namesrv.state.row.ReplicaRecord;
+import io.github.raftns.namesrv.state.row.SentAfter;
 import io.github.raftns.namesrv.state.view.RouteView;
 import io.github.raftns.rpc.codec.BodyException;
 import io.github.raftns.rpc.codec.RegistrationBody;

@@ -2,7 +2,7 @@ package io.github.raftns.namesrv.broker.registration;
 
 import io.github.raftns.namesrv.request.RequestContext;
 import io.github.raftns.namesrv.request.admission.GrowingPermit;
-import io.github.raftns.namesrv.state.command.Arrival;
+import io.github.raftns.namesrv.state.request.Arrival;
 import io.github.raftns.rpc.codec.RegistrationFingerprint;
 import io.github.raftns.rpc.message.RegisterBrokerRequest;
 import io.github.raftns.rpc.message.RequestHeader;

@@ -8,7 +8,7 @@ import io.github.raftns.namesrv.request.OutcomeReply;
 import io.github.raftns.namesrv.request.RequestContext;
 import io.github.raftns.namesrv.request.admission.AdmissionControl;
 import io.github.raftns.namesrv.request.admission.GrowingPermit;
-import io.github.raftns.namesrv.state.command.Outcome;
+import io.github.raftns.namesrv.state.outcome.Outcome;
 import io.github.raftns.namesrv.state.view.RouteView;
 import io.github.raftns.rpc.codec.BodyException;
 import io.github.raftns.rpc.codec.RegistrationBody;

@@ -3,7 +3,7 @@ package io.github.raftns.namesrv.broker.registration;
 import io.github.raftns.namesrv.request.BrokerConnection;
 import io.github.raftns.namesrv.request.RequestContext;
 import io.github.raftns.namesrv.request.health.PauseDetector;
-import io.github.raftns.namesrv.state.command.Outcome;
+import io.github.raftns.namesrv.state.outcome.Outcome;
 import io.github.raftns.rpc.message.OutgoingRequest;
 import io.github.raftns.rpc.message.Response;
 import io.github.raftns.rpc.server.Peer;

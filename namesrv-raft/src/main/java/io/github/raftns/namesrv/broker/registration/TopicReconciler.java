@@ -3,7 +3,7 @@ package io.github.raftns.namesrv.broker.registration;
 import io.github.raftns.namesrv.broker.proposal.RegistrationDifference;
 import io.github.raftns.namesrv.request.BrokerSender;
 import io.github.raftns.namesrv.request.RequestContext;
-import io.github.raftns.namesrv.state.command.ClusterSetting;
+import io.github.raftns.namesrv.state.row.ClusterSetting;
 import io.github.raftns.namesrv.state.view.GroupView;
 import io.github.raftns.namesrv.state.view.RouteView;
 import io.github.raftns.rpc.codec.RegistrationFingerprint;

@@ -1,7 +1,7 @@
 package io.github.raftns.namesrv.replication.apply;
 
-import io.github.raftns.namesrv.state.command.AppliedPoint;
-import io.github.raftns.namesrv.state.command.Outcome;
+import io.github.raftns.namesrv.state.row.AppliedPoint;
+import io.github.raftns.namesrv.state.outcome.Outcome;
 import io.github.raftns.namesrv.state.machine.AppliedBatch;
 import io.github.raftns.store.Reads;
 import io.github.raftns.store.StoreSnapshot;

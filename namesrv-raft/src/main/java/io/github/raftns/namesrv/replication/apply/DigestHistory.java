@@ -1,8 +1,8 @@
 package io.github.raftns.namesrv.replication.apply;
 
 import io.github.raftns.namesrv.replication.leadership.StateAudit;
-import io.github.raftns.namesrv.state.command.AppliedPoint;
-import io.github.raftns.namesrv.state.command.StateDigest;
+import io.github.raftns.namesrv.state.row.AppliedPoint;
+import io.github.raftns.namesrv.state.row.StateDigest;
 import io.github.raftns.rpc.model.LogIndex;
 import java.util.Map;
 import java.util.NavigableMap;

@@ -1,6 +1,6 @@
 package io.github.raftns.namesrv.replication.apply;
 
-import io.github.raftns.namesrv.state.command.AppliedPoint;
+import io.github.raftns.namesrv.state.row.AppliedPoint;
 import io.github.raftns.rpc.model.LogIndex;
 import io.github.raftns.rpc.model.Term;
 

@@ -1,7 +1,7 @@
 package io.github.raftns.namesrv.replication.apply;
 
-import io.github.raftns.namesrv.state.command.AppliedPoint;
-import io.github.raftns.namesrv.state.command.StateDigest;
+import io.github.raftns.namesrv.state.row.AppliedPoint;
+import io.github.raftns.namesrv.state.row.StateDigest;
 import io.github.raftns.namesrv.state.machine.Batch;
 import io.github.raftns.namesrv.state.machine.StateFault;
 import io.github.raftns.namesrv.state.machine.StateMachine;

@@ -1,8 +1,8 @@
 package io.github.raftns.namesrv.replication.apply;
 
-import io.github.raftns.namesrv.state.command.AppliedPoint;
-import io.github.raftns.namesrv.state.command.Event;
-import io.github.raftns.namesrv.state.command.RouteChange;
+import io.github.raftns.namesrv.state.row.AppliedPoint;
+import io.github.raftns.namesrv.state.row.Event;
+import io.github.raftns.namesrv.state.row.RouteChange;
 import io.github.raftns.store.Reads;
 import io.github.raftns.store.StoreSnapshot;
 import java.util.List;

@@ -1,7 +1,7 @@
 package io.github.raftns.namesrv.replication.backup;
 
-import io.github.raftns.namesrv.state.command.AppliedPoint;
-import io.github.raftns.namesrv.state.command.StateDigest;
+import io.github.raftns.namesrv.state.row.AppliedPoint;
+import io.github.raftns.namesrv.state.row.StateDigest;
 import io.github.raftns.namesrv.state.machine.StateRows;
 import io.github.raftns.store.Reads;
 import java.io.BufferedInputStream;

@@ -1,6 +1,6 @@
 package io.github.raftns.namesrv.replication.backup;
 
-import io.github.raftns.namesrv.state.command.StateDigest;
+import io.github.raftns.namesrv.state.row.StateDigest;
 import java.time.Instant;
 import java.util.UUID;
 

@@ -4,7 +4,7 @@ import com.alipay.sofa.jraft.entity.LogEntry;
 import com.alipay.sofa.jraft.entity.PeerId;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.InvalidProtocolBufferException;
-import io.github.raftns.namesrv.state.command.CommandFormatException;
+import io.github.raftns.namesrv.state.codec.CommandFormatException;
 import io.github.raftns.rpc.offline.DirectorySummary.LogRange;
 import io.github.raftns.rpc.offline.OfflineDirectory.Entry;
 import java.util.LinkedHashMap;

@@ -5,7 +5,7 @@ import io.github.raftns.namesrv.replication.backup.BackupFile;
 import io.github.raftns.namesrv.replication.backup.BackupHeader;
 import io.github.raftns.namesrv.replication.backup.BackupUnreadable;
 import io.github.raftns.namesrv.state.cluster.LogPosition;
-import io.github.raftns.namesrv.state.command.AppliedPoint;
+import io.github.raftns.namesrv.state.row.AppliedPoint;
 import io.github.raftns.namesrv.state.machine.StateFault;
 import io.github.raftns.namesrv.state.machine.StateRows;
 import io.github.raftns.rpc.model.LogIndex;

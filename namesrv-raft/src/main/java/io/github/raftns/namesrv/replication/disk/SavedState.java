@@ -1,6 +1,6 @@
 package io.github.raftns.namesrv.replication.disk;
 
-import io.github.raftns.namesrv.state.command.AppliedPoint;
+import io.github.raftns.namesrv.state.row.AppliedPoint;
 import io.github.raftns.namesrv.state.machine.FirstState;
 import io.github.raftns.namesrv.state.machine.StateRows;
 import io.github.raftns.store.Disk;

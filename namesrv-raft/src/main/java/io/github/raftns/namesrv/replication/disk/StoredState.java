@@ -2,8 +2,8 @@ package io.github.raftns.namesrv.replication.disk;
 
 import io.github.raftns.namesrv.state.cluster.LogPosition;
 import io.github.raftns.namesrv.state.cluster.Membership;
-import io.github.raftns.namesrv.state.command.AppliedPoint;
-import io.github.raftns.namesrv.state.command.StateDigest;
+import io.github.raftns.namesrv.state.row.AppliedPoint;
+import io.github.raftns.namesrv.state.row.StateDigest;
 import io.github.raftns.namesrv.state.machine.StateFault;
 import io.github.raftns.namesrv.state.machine.StateRows;
 import io.github.raftns.store.Reads;

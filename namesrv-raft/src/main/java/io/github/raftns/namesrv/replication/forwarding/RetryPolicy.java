@@ -4,7 +4,7 @@ import io.github.raftns.namesrv.state.command.ChangeMembership;
 import io.github.raftns.namesrv.state.command.ChangeSettings;
 import io.github.raftns.namesrv.state.command.CloseSession;
 import io.github.raftns.namesrv.state.command.Command;
-import io.github.raftns.namesrv.state.command.LeaderRequest;
+import io.github.raftns.namesrv.state.request.LeaderRequest;
 import io.github.raftns.namesrv.state.command.MarkState;
 import io.github.raftns.namesrv.state.command.OpenSession;
 import io.github.raftns.namesrv.state.command.SequencedWrite;

@@ -2,7 +2,7 @@ package io.github.raftns.namesrv.replication.lifecycle;
 
 import io.github.raftns.namesrv.state.cluster.History;
 import io.github.raftns.namesrv.state.cluster.Peer;
-import io.github.raftns.namesrv.state.command.StateDigest;
+import io.github.raftns.namesrv.state.row.StateDigest;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;

@@ -2,7 +2,7 @@ package io.github.raftns.namesrv.replication.lifecycle;
 
 import io.github.raftns.namesrv.state.cluster.FeatureGated;
 import io.github.raftns.namesrv.state.cluster.Membership;
-import io.github.raftns.namesrv.state.command.StateDigest;
+import io.github.raftns.namesrv.state.row.StateDigest;
 import java.util.Optional;
 
 /**

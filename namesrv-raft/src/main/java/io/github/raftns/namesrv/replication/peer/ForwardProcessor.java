@@ -1,9 +1,9 @@
 package io.github.raftns.namesrv.replication.peer;
 
 import io.github.raftns.namesrv.replication.leadership.LeaderApi;
-import io.github.raftns.namesrv.state.command.LeaderRequestCodec;
-import io.github.raftns.namesrv.state.command.Outcome;
-import io.github.raftns.namesrv.state.command.OutcomeCodec;
+import io.github.raftns.namesrv.state.codec.LeaderRequestCodec;
+import io.github.raftns.namesrv.state.outcome.Outcome;
+import io.github.raftns.namesrv.state.codec.OutcomeCodec;
 import java.nio.ByteBuffer;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;

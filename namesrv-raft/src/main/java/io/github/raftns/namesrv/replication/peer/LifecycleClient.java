@@ -6,7 +6,7 @@ import io.github.raftns.namesrv.replication.lifecycle.Hello;
 import io.github.raftns.namesrv.replication.lifecycle.HelloReply;
 import io.github.raftns.namesrv.replication.lifecycle.PeerCalls;
 import io.github.raftns.namesrv.state.cluster.FeatureGate;
-import io.github.raftns.namesrv.state.command.CommandFormatException;
+import io.github.raftns.namesrv.state.codec.CommandFormatException;
 import io.github.raftns.namesrv.wire.PeerMessages;
 import io.github.raftns.rpc.model.HostPort;
 import io.github.raftns.rpc.model.Printable;

@@ -2,7 +2,7 @@ package io.github.raftns.namesrv.replication.peer;
 
 import com.alipay.sofa.jraft.rpc.RpcContext;
 import com.alipay.sofa.jraft.rpc.RpcProcessor;
-import io.github.raftns.namesrv.state.command.CommandFormatException;
+import io.github.raftns.namesrv.state.codec.CommandFormatException;
 import io.github.raftns.rpc.model.Printable;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;

@@ -1,7 +1,7 @@
 package io.github.raftns.namesrv.server.console;
 
-import io.github.raftns.namesrv.state.command.ReplicaRecord;
-import io.github.raftns.namesrv.state.command.FailoverGroup;
+import io.github.raftns.namesrv.state.row.ReplicaRecord;
+import io.github.raftns.namesrv.state.row.FailoverGroup;
 import io.github.raftns.rpc.model.ClusterName;
 import java.util.stream.Stream;
 import java.util.Set;
@@ -17,7 +17,7 @@ import io.github.raftns.namesrv.server.http.RequestFailed;
 import io.github.raftns.namesrv.server.http.Response;
 import io.github.raftns.namesrv.server.http.Route;
 import io.github.raftns.namesrv.state.cluster.Member;
-import io.github.raftns.namesrv.state.command.EventHistory;
+import io.github.raftns.namesrv.state.row.EventHistory;
 import io.github.raftns.namesrv.state.inspect.LostBrokers;
 import io.github.raftns.namesrv.state.inspect.UnroutedTopics;
 import io.github.raftns.namesrv.state.view.RouteView;

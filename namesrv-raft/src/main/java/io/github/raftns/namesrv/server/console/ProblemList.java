@@ -4,7 +4,7 @@ import io.github.raftns.rpc.inspect.BrokerState;
 import java.util.Set;
 import java.util.stream.Collectors;
 import com.fasterxml.jackson.core.JsonGenerator;
-import io.github.raftns.namesrv.state.command.FailoverGroup;
+import io.github.raftns.namesrv.state.row.FailoverGroup;
 import io.github.raftns.namesrv.state.inspect.LostBrokers;
 import io.github.raftns.namesrv.state.inspect.MissingTopics;
 import io.github.raftns.namesrv.state.inspect.OuterAddressReport;

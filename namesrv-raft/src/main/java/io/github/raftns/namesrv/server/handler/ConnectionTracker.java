@@ -7,7 +7,7 @@ import io.github.raftns.namesrv.request.health.EventLoopLagMonitor;
 import io.github.raftns.namesrv.request.health.IsolationMonitor;
 import io.github.raftns.namesrv.request.health.PauseDetector;
 import io.github.raftns.namesrv.server.watch.WatchManager;
-import io.github.raftns.namesrv.state.command.ReplicaRecord;
+import io.github.raftns.namesrv.state.row.ReplicaRecord;
 import io.github.raftns.namesrv.state.view.RouteViewHolder;
 import io.github.raftns.rpc.server.Ending;
 import io.github.raftns.rpc.server.Peer;

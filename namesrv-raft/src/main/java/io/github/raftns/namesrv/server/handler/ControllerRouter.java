@@ -7,7 +7,7 @@ import io.github.raftns.namesrv.request.access.AccessControl;
 import io.github.raftns.namesrv.request.access.Decision;
 import io.github.raftns.namesrv.request.access.Privilege;
 import io.github.raftns.namesrv.state.cluster.Member;
-import io.github.raftns.namesrv.state.command.FailoverGroup;
+import io.github.raftns.namesrv.state.row.FailoverGroup;
 import io.github.raftns.namesrv.state.view.RouteView;
 import io.github.raftns.rpc.codec.BodyException;
 import io.github.raftns.rpc.codec.ControllerReplies;

@@ -3,7 +3,7 @@ package io.github.raftns.namesrv.server.handler;
 import com.google.protobuf.InvalidProtocolBufferException;
 import io.github.raftns.namesrv.request.RequestContext;
 import io.github.raftns.namesrv.state.command.ChangePermission;
-import io.github.raftns.namesrv.state.command.Outcome;
+import io.github.raftns.namesrv.state.outcome.Outcome;
 import io.github.raftns.namesrv.state.inspect.OrderConfiguration;
 import io.github.raftns.namesrv.state.view.GroupView;
 import io.github.raftns.namesrv.state.view.RouteView;

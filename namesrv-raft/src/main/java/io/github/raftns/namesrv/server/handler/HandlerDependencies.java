@@ -17,7 +17,7 @@ import io.github.raftns.namesrv.request.health.EventLoopLagMonitor;
 import io.github.raftns.namesrv.request.health.IsolationMonitor;
 import io.github.raftns.namesrv.request.health.PauseDetector;
 import io.github.raftns.namesrv.server.watch.WatchManager;
-import io.github.raftns.namesrv.state.command.EventHistory;
+import io.github.raftns.namesrv.state.row.EventHistory;
 import io.github.raftns.namesrv.state.inspect.RefusedReports;
 import io.github.raftns.namesrv.state.view.RouteViewHolder;
 import io.github.raftns.rpc.codec.RegistrationBodyDecoder;

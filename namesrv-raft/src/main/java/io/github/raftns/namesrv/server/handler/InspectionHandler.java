@@ -8,7 +8,7 @@ import io.github.raftns.namesrv.replication.leadership.LeadershipWatch;
 import io.github.raftns.namesrv.request.RequestContext;
 import io.github.raftns.namesrv.request.admission.Permit;
 import io.github.raftns.namesrv.request.health.IsolationMonitor;
-import io.github.raftns.namesrv.state.command.EventHistory;
+import io.github.raftns.namesrv.state.row.EventHistory;
 import io.github.raftns.namesrv.state.inspect.ClientSearch;
 import io.github.raftns.namesrv.state.inspect.EventSearch;
 import io.github.raftns.namesrv.state.inspect.RefusedReports;

@@ -4,7 +4,7 @@ import io.github.raftns.namesrv.request.OutcomeReply;
 import io.github.raftns.namesrv.request.RequestContext;
 import io.github.raftns.namesrv.request.admission.AdmissionControl;
 import io.github.raftns.namesrv.request.admission.Permit;
-import io.github.raftns.namesrv.state.command.ClusterSetting;
+import io.github.raftns.namesrv.state.row.ClusterSetting;
 import io.github.raftns.namesrv.state.view.RouteView;
 import io.github.raftns.rpc.message.ClusterTopicsRequest;
 import io.github.raftns.rpc.message.Response;

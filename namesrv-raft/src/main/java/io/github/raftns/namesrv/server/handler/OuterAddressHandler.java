@@ -4,7 +4,7 @@ import com.google.protobuf.InvalidProtocolBufferException;
 import io.github.raftns.namesrv.request.RequestContext;
 import io.github.raftns.namesrv.state.command.PutKv;
 import io.github.raftns.namesrv.state.command.ReplaceKv;
-import io.github.raftns.namesrv.state.command.ReplicaRecord;
+import io.github.raftns.namesrv.state.row.ReplicaRecord;
 import io.github.raftns.namesrv.state.inspect.OuterAddressReport;
 import io.github.raftns.namesrv.state.view.AddressView;
 import io.github.raftns.namesrv.state.view.RouteView;

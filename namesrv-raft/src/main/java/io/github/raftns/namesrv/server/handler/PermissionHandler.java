@@ -2,7 +2,7 @@ package io.github.raftns.namesrv.server.handler;
 
 import io.github.raftns.namesrv.request.RequestContext;
 import io.github.raftns.namesrv.state.command.ChangePermission;
-import io.github.raftns.namesrv.state.command.Outcome;
+import io.github.raftns.namesrv.state.outcome.Outcome;
 import io.github.raftns.namesrv.state.view.GroupView;
 import io.github.raftns.namesrv.state.view.RouteView;
 import io.github.raftns.rpc.message.ChangePermissionRequest;

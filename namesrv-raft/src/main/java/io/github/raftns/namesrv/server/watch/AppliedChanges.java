@@ -1,6 +1,6 @@
 package io.github.raftns.namesrv.server.watch;
 
-import io.github.raftns.namesrv.state.command.RouteChange;
+import io.github.raftns.namesrv.state.row.RouteChange;
 import io.github.raftns.namesrv.state.view.RouteView;
 import java.util.ArrayList;
 import java.util.List;

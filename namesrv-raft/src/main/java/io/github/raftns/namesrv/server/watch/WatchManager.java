@@ -2,7 +2,7 @@ package io.github.raftns.namesrv.server.watch;
 
 import io.github.raftns.namesrv.metrics.NodeMetrics;
 import io.github.raftns.namesrv.metrics.WatchMessage;
-import io.github.raftns.namesrv.state.command.RouteChange;
+import io.github.raftns.namesrv.state.row.RouteChange;
 import io.github.raftns.namesrv.state.view.RouteView;
 import io.github.raftns.namesrv.state.view.TouchedTopics;
 import io.github.raftns.rpc.message.FrameworkReplies;

@@ -22,12 +22,12 @@ public enum BrokerProcess {
         return this != SAME;
     }
 
-    int number() {
+    public int number() {
         return number;
     }
 
     /** @throws IllegalArgumentException for a number that no release writes */
-    static BrokerProcess ofNew(int number) {
+    public static BrokerProcess ofNew(int number) {
         for (BrokerProcess process : values()) {
             if (process.number == number && process.isNew()) {
                 return process;

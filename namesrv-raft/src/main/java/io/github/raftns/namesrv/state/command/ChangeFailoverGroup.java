@@ -1,5 +1,7 @@
 package io.github.raftns.namesrv.state.command;
 
+import io.github.raftns.namesrv.state.row.EventKind;
+import io.github.raftns.namesrv.state.row.FailoverGroup;
 import io.github.raftns.rpc.model.Term;
 
 /**

@@ -1,5 +1,6 @@
 package io.github.raftns.namesrv.state.command;
 
+import io.github.raftns.namesrv.state.row.Origin;
 import java.util.Objects;
 
 /** Holds what one entry of the Raft log says. */

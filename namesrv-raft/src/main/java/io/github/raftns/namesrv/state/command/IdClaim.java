@@ -1,5 +1,8 @@
 package io.github.raftns.namesrv.state.command;
 
+import io.github.raftns.namesrv.state.outcome.Outcome;
+import io.github.raftns.namesrv.state.outcome.Refusal;
+import io.github.raftns.namesrv.state.row.ReplicaRecord;
 import io.github.raftns.rpc.model.BrokerId;
 import io.github.raftns.rpc.model.BrokerIdentity;
 import io.github.raftns.rpc.model.ClusterName;

@@ -1,5 +1,7 @@
 package io.github.raftns.namesrv.state.command;
 
+import io.github.raftns.namesrv.state.outcome.Outcome;
+import io.github.raftns.namesrv.state.row.Origin;
 import io.github.raftns.rpc.model.Term;
 import java.util.concurrent.CompletionStage;
 

@@ -1,5 +1,6 @@
 package io.github.raftns.namesrv.state.command;
 
+import io.github.raftns.namesrv.state.row.SentAfter;
 import io.github.raftns.rpc.model.LogIndex;
 import io.github.raftns.rpc.model.Registration;
 import java.util.Objects;
@@ -58,7 +59,7 @@ public record RegisterBroker(
         return levelOf(registration);
     }
 
-    static int levelOf(Registration registration) {
+    public static int levelOf(Registration registration) {
         return MarkLevels.requiredBy(registration.table().topics());
     }
 }

@@ -1,7 +1,7 @@
 package io.github.raftns.namesrv.state.inspect;
 
-import io.github.raftns.namesrv.state.command.Event;
-import io.github.raftns.namesrv.state.command.EventHistory;
+import io.github.raftns.namesrv.state.row.Event;
+import io.github.raftns.namesrv.state.row.EventHistory;
 import io.github.raftns.namesrv.state.view.RouteView;
 import io.github.raftns.rpc.inspect.EventPages;
 import io.github.raftns.rpc.model.BrokerName;

@@ -1,6 +1,6 @@
 package io.github.raftns.namesrv.state.inspect;
 
-import io.github.raftns.namesrv.state.command.Event;
+import io.github.raftns.namesrv.state.row.Event;
 import io.github.raftns.rpc.model.BrokerName;
 import io.github.raftns.rpc.model.Printable;
 import io.github.raftns.rpc.model.TopicName;

@@ -1,8 +1,8 @@
 package io.github.raftns.namesrv.state.inspect;
 
-import io.github.raftns.namesrv.state.command.EventHistory;
-import io.github.raftns.namesrv.state.command.EventKind;
-import io.github.raftns.namesrv.state.command.ReplicaRecord;
+import io.github.raftns.namesrv.state.row.EventHistory;
+import io.github.raftns.namesrv.state.row.EventKind;
+import io.github.raftns.namesrv.state.row.ReplicaRecord;
 import io.github.raftns.namesrv.state.view.RouteView;
 import io.github.raftns.rpc.model.LogIndex;
 import java.util.Comparator;

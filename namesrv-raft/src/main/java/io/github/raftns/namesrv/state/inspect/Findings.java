@@ -1,11 +1,11 @@
 package io.github.raftns.namesrv.state.inspect;
 
-import io.github.raftns.namesrv.state.command.Event;
-import io.github.raftns.namesrv.state.command.EventKind;
-import io.github.raftns.namesrv.state.command.FailoverGroup;
-import io.github.raftns.namesrv.state.command.GroupRecord;
-import io.github.raftns.namesrv.state.command.Origin;
-import io.github.raftns.namesrv.state.command.ReplicaRecord;
+import io.github.raftns.namesrv.state.row.Event;
+import io.github.raftns.namesrv.state.row.EventKind;
+import io.github.raftns.namesrv.state.row.FailoverGroup;
+import io.github.raftns.namesrv.state.row.GroupRecord;
+import io.github.raftns.namesrv.state.row.Origin;
+import io.github.raftns.namesrv.state.row.ReplicaRecord;
 import io.github.raftns.namesrv.state.view.GroupView;
 import io.github.raftns.rpc.codec.SkippedTopic;
 import io.github.raftns.rpc.inspect.GroupFinding;

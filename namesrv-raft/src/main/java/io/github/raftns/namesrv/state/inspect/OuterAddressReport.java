@@ -1,6 +1,6 @@
 package io.github.raftns.namesrv.state.inspect;
 
-import io.github.raftns.namesrv.state.command.ReplicaRecord;
+import io.github.raftns.namesrv.state.row.ReplicaRecord;
 import io.github.raftns.namesrv.state.view.AddressView;
 import io.github.raftns.namesrv.state.view.RouteView;
 import io.github.raftns.rpc.inspect.OuterAddressText;

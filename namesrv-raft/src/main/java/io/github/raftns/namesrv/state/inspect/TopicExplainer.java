@@ -1,8 +1,8 @@
 package io.github.raftns.namesrv.state.inspect;
 
-import io.github.raftns.namesrv.state.command.Event;
-import io.github.raftns.namesrv.state.command.ReplicaRecord;
-import io.github.raftns.namesrv.state.command.Tombstone;
+import io.github.raftns.namesrv.state.row.Event;
+import io.github.raftns.namesrv.state.row.ReplicaRecord;
+import io.github.raftns.namesrv.state.row.Tombstone;
 import io.github.raftns.namesrv.state.view.GroupView;
 import io.github.raftns.namesrv.state.view.RouteView;
 import io.github.raftns.rpc.inspect.GroupFinding;

@@ -1,9 +1,9 @@
 package io.github.raftns.namesrv.state.machine;
 
-import io.github.raftns.namesrv.state.command.AppliedPoint;
-import io.github.raftns.namesrv.state.command.Event;
-import io.github.raftns.namesrv.state.command.RouteChange;
-import io.github.raftns.namesrv.state.command.StateDigest;
+import io.github.raftns.namesrv.state.row.AppliedPoint;
+import io.github.raftns.namesrv.state.row.Event;
+import io.github.raftns.namesrv.state.row.RouteChange;
+import io.github.raftns.namesrv.state.row.StateDigest;
 import io.github.raftns.rpc.model.LogIndex;
 import java.util.ArrayList;
 import java.util.Collections;

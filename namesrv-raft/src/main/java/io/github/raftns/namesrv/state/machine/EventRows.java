@@ -1,7 +1,7 @@
 package io.github.raftns.namesrv.state.machine;
 
-import io.github.raftns.namesrv.state.command.Event;
-import io.github.raftns.namesrv.state.command.Origin;
+import io.github.raftns.namesrv.state.row.Event;
+import io.github.raftns.namesrv.state.row.Origin;
 import io.github.raftns.store.Reads;
 
 /**

@@ -1,10 +1,10 @@
 package io.github.raftns.namesrv.state.machine;
 
-import io.github.raftns.namesrv.state.command.Event;
-import io.github.raftns.namesrv.state.command.EventKind;
-import io.github.raftns.namesrv.state.command.OriginCodec;
-import io.github.raftns.namesrv.state.command.StrictWire;
-import io.github.raftns.namesrv.state.command.TopicHashes;
+import io.github.raftns.namesrv.state.row.Event;
+import io.github.raftns.namesrv.state.row.EventKind;
+import io.github.raftns.namesrv.state.codec.OriginCodec;
+import io.github.raftns.namesrv.state.codec.StrictWire;
+import io.github.raftns.namesrv.state.row.TopicHashes;
 import io.github.raftns.namesrv.wire.RowWire;
 import io.github.raftns.rpc.model.BrokerAddress;
 import io.github.raftns.rpc.model.BrokerId;

@@ -1,9 +1,9 @@
 package io.github.raftns.namesrv.state.machine;
 
-import io.github.raftns.namesrv.state.command.GroupRecord;
-import io.github.raftns.namesrv.state.command.ReplicaRecord;
-import io.github.raftns.namesrv.state.command.RouteChange;
-import io.github.raftns.namesrv.state.command.Tombstone;
+import io.github.raftns.namesrv.state.row.GroupRecord;
+import io.github.raftns.namesrv.state.row.ReplicaRecord;
+import io.github.raftns.namesrv.state.row.RouteChange;
+import io.github.raftns.namesrv.state.row.Tombstone;
 import io.github.raftns.rpc.model.BrokerAddress;
 import io.github.raftns.rpc.model.BrokerId;
 import io.github.raftns.rpc.model.BrokerKey;

@@ -1,7 +1,7 @@
 package io.github.raftns.namesrv.state.machine;
 
-import io.github.raftns.namesrv.state.command.CommandFormatException;
-import io.github.raftns.namesrv.state.command.StrictWire;
+import io.github.raftns.namesrv.state.codec.CommandFormatException;
+import io.github.raftns.namesrv.state.codec.StrictWire;
 import java.nio.ByteBuffer;
 import java.nio.charset.CharacterCodingException;
 import java.nio.charset.CodingErrorAction;

@@ -1,11 +1,11 @@
 package io.github.raftns.namesrv.state.machine;
 
 import io.github.raftns.namesrv.state.command.DeleteKv;
-import io.github.raftns.namesrv.state.command.Outcome;
+import io.github.raftns.namesrv.state.outcome.Outcome;
 import io.github.raftns.namesrv.state.command.PutKv;
-import io.github.raftns.namesrv.state.command.Refusal;
+import io.github.raftns.namesrv.state.outcome.Refusal;
 import io.github.raftns.namesrv.state.command.ReplaceKv;
-import io.github.raftns.namesrv.state.command.RouteChange;
+import io.github.raftns.namesrv.state.row.RouteChange;
 import io.github.raftns.rpc.model.KvKey;
 import io.github.raftns.store.Reads;
 import java.util.Arrays;

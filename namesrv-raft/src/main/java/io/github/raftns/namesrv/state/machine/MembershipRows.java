@@ -2,9 +2,9 @@ package io.github.raftns.namesrv.state.machine;
 
 import io.github.raftns.namesrv.state.cluster.Membership;
 import io.github.raftns.namesrv.state.command.ChangeMembership;
-import io.github.raftns.namesrv.state.command.Outcome;
-import io.github.raftns.namesrv.state.command.Refusal;
-import io.github.raftns.namesrv.state.command.RouteChange;
+import io.github.raftns.namesrv.state.outcome.Outcome;
+import io.github.raftns.namesrv.state.outcome.Refusal;
+import io.github.raftns.namesrv.state.row.RouteChange;
 import io.github.raftns.store.Reads;
 
 /** Applies changes to the row that holds the cluster's membership. Called by {@link CommandApplier}; stateless. */

@@ -1,6 +1,6 @@
 package io.github.raftns.namesrv.state.machine;
 
-import io.github.raftns.namesrv.state.command.RouteChange;
+import io.github.raftns.namesrv.state.row.RouteChange;
 
 /** Converts a {@link RouteChange} to the row that it writes, and a stored row back to a change. Stateless. */
 final class RowChange {

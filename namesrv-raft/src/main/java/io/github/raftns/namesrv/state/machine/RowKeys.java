@@ -1,7 +1,7 @@
 package io.github.raftns.namesrv.state.machine;
 
-import io.github.raftns.namesrv.state.command.ClusterSetting;
-import io.github.raftns.namesrv.state.command.UnregisterRecord;
+import io.github.raftns.namesrv.state.row.ClusterSetting;
+import io.github.raftns.namesrv.state.row.UnregisterRecord;
 import io.github.raftns.rpc.model.BrokerId;
 import io.github.raftns.rpc.model.BrokerKey;
 import io.github.raftns.rpc.model.BrokerName;

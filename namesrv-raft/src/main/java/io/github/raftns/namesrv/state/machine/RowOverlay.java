@@ -1,6 +1,6 @@
 package io.github.raftns.namesrv.state.machine;
 
-import io.github.raftns.namesrv.state.command.StateDigest;
+import io.github.raftns.namesrv.state.row.StateDigest;
 import io.github.raftns.store.Reads;
 import io.github.raftns.store.WriteBatch;
 import java.util.Arrays;

@@ -3,11 +3,11 @@ package io.github.raftns.namesrv.state.machine;
 import io.github.raftns.namesrv.state.command.CloseSession;
 import io.github.raftns.namesrv.state.command.CommandHandler;
 import io.github.raftns.namesrv.state.command.EvictSession;
-import io.github.raftns.namesrv.state.command.Outcome;
-import io.github.raftns.namesrv.state.command.Refusal;
-import io.github.raftns.namesrv.state.command.RouteChange;
+import io.github.raftns.namesrv.state.outcome.Outcome;
+import io.github.raftns.namesrv.state.outcome.Refusal;
+import io.github.raftns.namesrv.state.row.RouteChange;
 import io.github.raftns.namesrv.state.command.SequencedWrite;
-import io.github.raftns.namesrv.state.command.SessionRecord;
+import io.github.raftns.namesrv.state.row.SessionRecord;
 import io.github.raftns.rpc.model.SessionId;
 import java.util.Optional;
 

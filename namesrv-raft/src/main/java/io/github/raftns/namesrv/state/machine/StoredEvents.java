@@ -1,7 +1,7 @@
 package io.github.raftns.namesrv.state.machine;
 
-import io.github.raftns.namesrv.state.command.Event;
-import io.github.raftns.namesrv.state.command.EventHistory;
+import io.github.raftns.namesrv.state.row.Event;
+import io.github.raftns.namesrv.state.row.EventHistory;
 import io.github.raftns.rpc.model.LogIndex;
 import io.github.raftns.store.StoreSnapshot;
 import java.util.stream.LongStream;

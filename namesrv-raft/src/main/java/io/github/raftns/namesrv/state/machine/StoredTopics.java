@@ -1,6 +1,6 @@
 package io.github.raftns.namesrv.state.machine;
 
-import io.github.raftns.namesrv.state.command.RouteChange;
+import io.github.raftns.namesrv.state.row.RouteChange;
 import io.github.raftns.rpc.model.BrokerName;
 import io.github.raftns.rpc.model.ReportedTopic;
 import io.github.raftns.rpc.model.TopicChunk;

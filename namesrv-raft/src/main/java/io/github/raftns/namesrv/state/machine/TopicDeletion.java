@@ -1,8 +1,8 @@
 package io.github.raftns.namesrv.state.machine;
 
 import io.github.raftns.namesrv.state.command.DeleteTopic;
-import io.github.raftns.namesrv.state.command.Outcome;
-import io.github.raftns.namesrv.state.command.Tombstone;
+import io.github.raftns.namesrv.state.outcome.Outcome;
+import io.github.raftns.namesrv.state.row.Tombstone;
 import io.github.raftns.rpc.model.BrokerId;
 import io.github.raftns.rpc.model.BrokerName;
 import io.github.raftns.rpc.model.DataVersion;

@@ -1,7 +1,7 @@
 package io.github.raftns.namesrv.state.machine;
 
 import io.github.raftns.namesrv.state.cluster.Membership;
-import io.github.raftns.namesrv.state.command.Tombstone;
+import io.github.raftns.namesrv.state.row.Tombstone;
 import io.github.raftns.rpc.model.ActingMaster;
 import io.github.raftns.rpc.model.BrokerId;
 import io.github.raftns.rpc.model.LogIndex;

@@ -1,7 +1,7 @@
 package io.github.raftns.namesrv.state.view;
 
-import io.github.raftns.namesrv.state.command.GroupRecord;
-import io.github.raftns.namesrv.state.command.ReplicaRecord;
+import io.github.raftns.namesrv.state.row.GroupRecord;
+import io.github.raftns.namesrv.state.row.ReplicaRecord;
 import io.github.raftns.rpc.message.RouteGroup;
 import io.github.raftns.rpc.model.ActingMaster;
 import io.github.raftns.rpc.model.BrokerAddress;

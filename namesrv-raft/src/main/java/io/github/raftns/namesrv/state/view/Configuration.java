@@ -1,9 +1,9 @@
 package io.github.raftns.namesrv.state.view;
 
 import io.github.raftns.namesrv.state.cluster.Membership;
-import io.github.raftns.namesrv.state.command.ClusterSetting;
-import io.github.raftns.namesrv.state.command.ClusterSettings;
-import io.github.raftns.namesrv.state.command.RouteChange;
+import io.github.raftns.namesrv.state.row.ClusterSetting;
+import io.github.raftns.namesrv.state.row.ClusterSettings;
+import io.github.raftns.namesrv.state.row.RouteChange;
 import io.github.raftns.rpc.message.OuterAddresses;
 import io.github.raftns.rpc.model.EncodedBody;
 import io.github.raftns.rpc.model.KvKey;

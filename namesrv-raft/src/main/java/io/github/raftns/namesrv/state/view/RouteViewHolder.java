@@ -1,7 +1,7 @@
 package io.github.raftns.namesrv.state.view;
 
-import io.github.raftns.namesrv.state.command.AppliedPoint;
-import io.github.raftns.namesrv.state.command.RouteChange;
+import io.github.raftns.namesrv.state.row.AppliedPoint;
+import io.github.raftns.namesrv.state.row.RouteChange;
 import java.util.List;
 
 /**

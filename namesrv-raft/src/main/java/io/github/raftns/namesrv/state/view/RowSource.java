@@ -1,6 +1,6 @@
 package io.github.raftns.namesrv.state.view;
 
-import io.github.raftns.namesrv.state.command.RouteChange;
+import io.github.raftns.namesrv.state.row.RouteChange;
 import java.util.function.Consumer;
 
 /**

@@ -1,11 +1,11 @@
 package io.github.raftns.namesrv.state.view;
 
-import io.github.raftns.namesrv.state.command.AppliedPoint;
-import io.github.raftns.namesrv.state.command.FailoverGroup;
-import io.github.raftns.namesrv.state.command.RouteChange;
-import io.github.raftns.namesrv.state.command.SessionRecord;
-import io.github.raftns.namesrv.state.command.Tombstone;
-import io.github.raftns.namesrv.state.command.UnregisterRecord;
+import io.github.raftns.namesrv.state.row.AppliedPoint;
+import io.github.raftns.namesrv.state.row.FailoverGroup;
+import io.github.raftns.namesrv.state.row.RouteChange;
+import io.github.raftns.namesrv.state.row.SessionRecord;
+import io.github.raftns.namesrv.state.row.Tombstone;
+import io.github.raftns.namesrv.state.row.UnregisterRecord;
 import io.github.raftns.rpc.model.BrokerName;
 import io.github.raftns.rpc.model.SessionId;
 import io.github.raftns.rpc.model.TopicChunk;

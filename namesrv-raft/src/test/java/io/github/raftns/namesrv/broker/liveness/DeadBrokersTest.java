@@ -7,7 +7,7 @@ import io.github.raftns.namesrv.metrics.Transition;
 import io.github.raftns.namesrv.replication.leadership.HeartbeatReport;
 import io.github.raftns.namesrv.request.CloseKind;
 import io.github.raftns.namesrv.state.command.FenceBroker;
-import io.github.raftns.namesrv.state.command.FenceCause;
+import io.github.raftns.namesrv.state.row.FenceCause;
 import io.github.raftns.namesrv.testing.Nodes;
 import io.github.raftns.rpc.model.Epoch;
 import java.util.List;

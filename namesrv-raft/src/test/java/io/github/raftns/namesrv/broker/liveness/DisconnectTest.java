@@ -9,7 +9,7 @@ import io.github.raftns.namesrv.replication.leadership.HeartbeatReportResult;
 import io.github.raftns.namesrv.request.BrokerSender;
 import io.github.raftns.namesrv.request.CloseKind;
 import io.github.raftns.namesrv.state.command.ExpireBroker;
-import io.github.raftns.namesrv.state.command.Outcome;
+import io.github.raftns.namesrv.state.outcome.Outcome;
 import io.github.raftns.namesrv.state.command.UnregisterBroker;
 import io.github.raftns.namesrv.testing.Nodes;
 import io.github.raftns.rpc.model.BrokerKey;

@@ -3,8 +3,8 @@ package io.github.raftns.namesrv.broker.liveness;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.github.raftns.namesrv.metrics.NodeMetrics;
-import io.github.raftns.namesrv.state.command.Outcome;
-import io.github.raftns.namesrv.state.command.Refusal;
+import io.github.raftns.namesrv.state.outcome.Outcome;
+import io.github.raftns.namesrv.state.outcome.Refusal;
 import io.github.raftns.namesrv.testing.Brokers;
 import io.github.raftns.rpc.model.BrokerIdentity;
 import io.github.raftns.rpc.model.DataVersion;

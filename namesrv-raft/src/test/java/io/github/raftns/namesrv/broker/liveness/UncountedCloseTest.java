@@ -6,7 +6,7 @@ import io.github.raftns.namesrv.broker.probe.ProbeResult;
 import io.github.raftns.namesrv.replication.leadership.HeartbeatReport;
 import io.github.raftns.namesrv.request.CloseKind;
 import io.github.raftns.namesrv.state.command.FenceBroker;
-import io.github.raftns.namesrv.state.command.FenceCause;
+import io.github.raftns.namesrv.state.row.FenceCause;
 import io.github.raftns.namesrv.testing.Nodes;
 import io.github.raftns.rpc.model.BrokerKey;
 import io.github.raftns.rpc.model.Epoch;

@@ -6,7 +6,7 @@ import static org.awaitility.Awaitility.await;
 import io.github.raftns.namesrv.metrics.NodeMetrics;
 import io.github.raftns.namesrv.replication.leadership.LeadershipWatch;
 import io.github.raftns.namesrv.state.command.ChangeSettings;
-import io.github.raftns.namesrv.state.command.ClusterSetting;
+import io.github.raftns.namesrv.state.row.ClusterSetting;
 import io.github.raftns.namesrv.state.command.Command;
 import io.github.raftns.namesrv.state.command.RegisterBroker;
 import io.github.raftns.namesrv.state.machine.AppliedBatch;

@@ -1,8 +1,8 @@
 package io.github.raftns.namesrv.broker.proposal;
 
-import io.github.raftns.namesrv.state.command.AppliedPoint;
+import io.github.raftns.namesrv.state.row.AppliedPoint;
 import io.github.raftns.namesrv.state.command.RegisterBroker;
-import io.github.raftns.namesrv.state.command.RouteChange;
+import io.github.raftns.namesrv.state.row.RouteChange;
 import io.github.raftns.namesrv.state.machine.DifferenceContract;
 import io.github.raftns.namesrv.state.machine.RegistrationDiffer;
 import io.github.raftns.namesrv.state.view.RouteViewHolder;

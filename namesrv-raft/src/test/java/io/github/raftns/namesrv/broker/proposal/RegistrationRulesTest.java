@@ -11,7 +11,7 @@ import io.github.raftns.namesrv.broker.proposal.RegistrationRules.Decision;
 import io.github.raftns.namesrv.broker.proposal.RegistrationRules.Propose;
 import io.github.raftns.namesrv.broker.proposal.RegistrationRules.RefuseClaim;
 import io.github.raftns.namesrv.broker.proposal.RegistrationRules.Shed;
-import io.github.raftns.namesrv.state.command.Arrival;
+import io.github.raftns.namesrv.state.request.Arrival;
 import io.github.raftns.namesrv.state.command.BrokerProcess;
 import io.github.raftns.namesrv.state.command.RegisterBroker;
 import io.github.raftns.namesrv.state.view.RouteView;

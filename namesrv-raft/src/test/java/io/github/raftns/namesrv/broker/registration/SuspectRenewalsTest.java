@@ -3,13 +3,13 @@ package io.github.raftns.namesrv.broker.registration;
 import static io.github.raftns.namesrv.testing.Brokers.broker;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.github.raftns.namesrv.state.command.Arrival;
+import io.github.raftns.namesrv.state.request.Arrival;
 import io.github.raftns.namesrv.state.command.Base;
 import io.github.raftns.namesrv.state.command.FenceBroker;
-import io.github.raftns.namesrv.state.command.FenceCause;
-import io.github.raftns.namesrv.state.command.LeaderRequest;
-import io.github.raftns.namesrv.state.command.Outcome;
-import io.github.raftns.namesrv.state.command.Refusal;
+import io.github.raftns.namesrv.state.row.FenceCause;
+import io.github.raftns.namesrv.state.request.LeaderRequest;
+import io.github.raftns.namesrv.state.outcome.Outcome;
+import io.github.raftns.namesrv.state.outcome.Refusal;
 import io.github.raftns.namesrv.state.command.RegisterBroker;
 import io.github.raftns.namesrv.state.command.UnregisterBroker;
 import io.github.raftns.namesrv.testing.Brokers;

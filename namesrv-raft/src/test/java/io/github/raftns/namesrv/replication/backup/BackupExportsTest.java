@@ -7,7 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.github.raftns.namesrv.replication.leadership.ReadBarrier;
 import io.github.raftns.namesrv.replication.leadership.ReadNotPossible;
 import io.github.raftns.namesrv.replication.leadership.ReadPolicy;
-import io.github.raftns.namesrv.state.command.AppliedPoint;
+import io.github.raftns.namesrv.state.row.AppliedPoint;
 import io.github.raftns.namesrv.state.machine.StateRows;
 import io.github.raftns.rpc.testing.ManualTime;
 import io.github.raftns.rpc.wire.AdminReply;

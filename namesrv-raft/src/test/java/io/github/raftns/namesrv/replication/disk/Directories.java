@@ -7,7 +7,7 @@ import io.github.raftns.namesrv.state.cluster.History;
 import io.github.raftns.namesrv.state.cluster.Member;
 import io.github.raftns.namesrv.state.cluster.MemberRole;
 import io.github.raftns.namesrv.state.cluster.NodeId;
-import io.github.raftns.namesrv.state.command.ClusterSetting;
+import io.github.raftns.namesrv.state.row.ClusterSetting;
 import io.github.raftns.namesrv.state.machine.StateRows;
 import io.github.raftns.namesrv.testing.ZippedDirectory;
 import io.github.raftns.rpc.model.HostPort;

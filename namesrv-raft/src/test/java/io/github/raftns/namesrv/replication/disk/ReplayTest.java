@@ -13,7 +13,7 @@ import com.alipay.sofa.jraft.storage.LogStorage;
 import io.github.raftns.namesrv.replication.Brokers;
 import io.github.raftns.namesrv.state.cluster.LogPosition;
 import io.github.raftns.namesrv.state.command.Command;
-import io.github.raftns.namesrv.state.command.CommandCodec;
+import io.github.raftns.namesrv.state.codec.CommandCodec;
 import io.github.raftns.namesrv.state.machine.FirstState;
 import io.github.raftns.namesrv.state.machine.ForwardingStore;
 import io.github.raftns.namesrv.state.machine.StateRows;

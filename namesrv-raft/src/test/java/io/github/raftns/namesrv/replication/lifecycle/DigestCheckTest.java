@@ -4,7 +4,7 @@ import static io.github.raftns.namesrv.replication.lifecycle.TestNode.follower;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.github.raftns.namesrv.state.cluster.History;
-import io.github.raftns.namesrv.state.command.StateDigest;
+import io.github.raftns.namesrv.state.row.StateDigest;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;

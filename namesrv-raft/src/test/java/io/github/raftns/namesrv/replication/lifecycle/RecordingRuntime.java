@@ -1,6 +1,6 @@
 package io.github.raftns.namesrv.replication.lifecycle;
 
-import io.github.raftns.namesrv.state.command.Outcome;
+import io.github.raftns.namesrv.state.outcome.Outcome;
 import io.github.raftns.rpc.model.LogIndex;
 import java.lang.reflect.Proxy;
 import java.util.ArrayList;

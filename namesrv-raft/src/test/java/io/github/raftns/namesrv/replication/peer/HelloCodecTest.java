@@ -16,7 +16,7 @@ import io.github.raftns.namesrv.state.cluster.Member;
 import io.github.raftns.namesrv.state.cluster.NodeId;
 import io.github.raftns.namesrv.state.cluster.Peer;
 import io.github.raftns.namesrv.state.cluster.RaftConfiguration;
-import io.github.raftns.namesrv.state.command.StateDigest;
+import io.github.raftns.namesrv.state.row.StateDigest;
 import io.github.raftns.namesrv.testing.Memberships;
 import io.github.raftns.namesrv.wire.PeerMessages;
 import java.util.List;

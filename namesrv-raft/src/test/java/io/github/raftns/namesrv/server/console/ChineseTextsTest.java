@@ -2,7 +2,7 @@ package io.github.raftns.namesrv.server.console;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.github.raftns.namesrv.state.command.EventKind;
+import io.github.raftns.namesrv.state.row.EventKind;
 import io.github.raftns.rpc.inspect.BrokerState;
 import io.github.raftns.rpc.inspect.GroupFinding;
 import java.io.IOException;

@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.github.raftns.namesrv.request.OutcomeReply;
 import io.github.raftns.namesrv.request.admission.AdmissionLimits;
 import io.github.raftns.namesrv.state.command.ChangeSettings;
-import io.github.raftns.namesrv.state.command.ClusterSetting;
+import io.github.raftns.namesrv.state.row.ClusterSetting;
 import io.github.raftns.namesrv.state.command.DeleteTopic;
 import io.github.raftns.namesrv.state.view.RouteView;
 import io.github.raftns.namesrv.testing.Brokers;

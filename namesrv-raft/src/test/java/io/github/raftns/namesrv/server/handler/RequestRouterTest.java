@@ -5,7 +5,7 @@ import static io.github.raftns.namesrv.testing.Brokers.version;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.github.raftns.namesrv.state.command.FenceBroker;
-import io.github.raftns.namesrv.state.command.FenceCause;
+import io.github.raftns.namesrv.state.row.FenceCause;
 import io.github.raftns.namesrv.testing.RecordedCall;
 import io.github.raftns.namesrv.testing.TestNode;
 import io.github.raftns.namesrv.testing.TestPeer;

@@ -8,7 +8,7 @@ import io.github.raftns.namesrv.state.command.ChangePermission;
 import io.github.raftns.namesrv.state.command.CloseSession;
 import io.github.raftns.namesrv.state.command.Command;
 import io.github.raftns.namesrv.state.command.OpenSession;
-import io.github.raftns.namesrv.state.command.Outcome;
+import io.github.raftns.namesrv.state.outcome.Outcome;
 import io.github.raftns.namesrv.state.command.PutKv;
 import io.github.raftns.namesrv.state.command.SequencedWrite;
 import io.github.raftns.namesrv.testing.Nodes;

@@ -2,10 +2,10 @@ package io.github.raftns.namesrv.server.watch;
 
 import io.github.raftns.namesrv.metrics.NodeMetrics;
 import io.github.raftns.namesrv.state.command.ChangeSettings;
-import io.github.raftns.namesrv.state.command.ClusterSetting;
+import io.github.raftns.namesrv.state.row.ClusterSetting;
 import io.github.raftns.namesrv.state.command.Command;
 import io.github.raftns.namesrv.state.command.RegisterBroker;
-import io.github.raftns.namesrv.state.command.RouteChange;
+import io.github.raftns.namesrv.state.row.RouteChange;
 import io.github.raftns.namesrv.state.view.RouteView;
 import io.github.raftns.namesrv.testing.Brokers;
 import io.github.raftns.namesrv.testing.InMemoryLog;

@@ -4,7 +4,7 @@ import static io.github.raftns.namesrv.simulation.failover.FailoverWorld.request
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.github.raftns.namesrv.simulation.failover.ModelBroker.State;
-import io.github.raftns.namesrv.state.command.FailoverGroup;
+import io.github.raftns.namesrv.state.row.FailoverGroup;
 import io.github.raftns.namesrv.state.view.RouteView;
 import io.github.raftns.rpc.model.BrokerName;
 import io.github.raftns.rpc.wire.FailoverRequest;

@@ -1,6 +1,6 @@
 package io.github.raftns.namesrv.simulation.failover;
 
-import io.github.raftns.namesrv.state.command.FailoverGroup;
+import io.github.raftns.namesrv.state.row.FailoverGroup;
 import io.github.raftns.namesrv.state.view.GroupView;
 import io.github.raftns.rpc.model.BrokerName;
 import io.github.raftns.rpc.model.TopicName;

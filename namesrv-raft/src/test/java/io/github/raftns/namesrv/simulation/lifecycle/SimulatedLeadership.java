@@ -3,7 +3,7 @@ package io.github.raftns.namesrv.simulation.lifecycle;
 import io.github.raftns.namesrv.state.cluster.Membership;
 import io.github.raftns.namesrv.state.cluster.Peer;
 import io.github.raftns.namesrv.state.cluster.RaftConfiguration;
-import io.github.raftns.namesrv.state.command.Outcome;
+import io.github.raftns.namesrv.state.outcome.Outcome;
 import io.github.raftns.rpc.model.LogIndex;
 import java.util.ArrayDeque;
 import java.util.Collections;

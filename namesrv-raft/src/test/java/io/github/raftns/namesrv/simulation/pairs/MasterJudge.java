@@ -4,7 +4,7 @@ import io.github.raftns.namesrv.simulation.failover.ModelBroker;
 import io.github.raftns.namesrv.simulation.failover.ModelGroup;
 import io.github.raftns.namesrv.simulation.pairs.Finding.Circumstance;
 import io.github.raftns.namesrv.simulation.pairs.Finding.Kind;
-import io.github.raftns.namesrv.state.command.FailoverGroup;
+import io.github.raftns.namesrv.state.row.FailoverGroup;
 import io.github.raftns.namesrv.state.view.RouteView;
 import java.util.LinkedHashMap;
 import java.util.List;

@@ -4,7 +4,7 @@ import static io.github.raftns.namesrv.state.inspect.InspectedNode.topics;
 import static io.github.raftns.namesrv.testing.Brokers.broker;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.github.raftns.namesrv.state.command.EventHistory;
+import io.github.raftns.namesrv.state.row.EventHistory;
 import io.github.raftns.namesrv.testing.Brokers;
 import io.github.raftns.rpc.message.DeleteKvRequest;
 import io.github.raftns.rpc.message.PutKvRequest;

@@ -2,8 +2,8 @@ package io.github.raftns.namesrv.state.inspect;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.github.raftns.namesrv.state.command.Event;
-import io.github.raftns.namesrv.state.command.EventHistory;
+import io.github.raftns.namesrv.state.row.Event;
+import io.github.raftns.namesrv.state.row.EventHistory;
 import io.github.raftns.namesrv.testing.Brokers;
 import io.github.raftns.rpc.model.TopicName;
 import org.junit.jupiter.api.BeforeEach;

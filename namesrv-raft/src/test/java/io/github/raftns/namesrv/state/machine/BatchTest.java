@@ -8,7 +8,7 @@ import static io.github.raftns.namesrv.state.machine.SmallWorld.whole;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.github.raftns.namesrv.state.command.AppliedPoint;
+import io.github.raftns.namesrv.state.row.AppliedPoint;
 import io.github.raftns.namesrv.state.command.Command;
 import io.github.raftns.namesrv.state.command.DeleteTopic;
 import io.github.raftns.namesrv.state.command.MarkState;
@@ -59,7 +59,7 @@ class BatchTest {
         batch.apply(at(1), TERM, REGISTER);
 
         assertThat(batch.apply(at(2), TERM, new DeleteTopic(new TopicName("t1"), null)))
-                .isEqualTo(new io.github.raftns.namesrv.state.command.Outcome.Applied(at(2), 1));
+                .isEqualTo(new io.github.raftns.namesrv.state.outcome.Outcome.Applied(at(2), 1));
     }
 
     @Test

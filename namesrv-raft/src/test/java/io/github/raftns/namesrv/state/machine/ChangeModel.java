@@ -2,7 +2,7 @@ package io.github.raftns.namesrv.state.machine;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.github.raftns.namesrv.state.command.RouteChange;
+import io.github.raftns.namesrv.state.row.RouteChange;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.SortedMap;

@@ -2,16 +2,16 @@ package io.github.raftns.namesrv.state.machine;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.github.raftns.namesrv.state.command.CommandCodec;
+import io.github.raftns.namesrv.state.codec.CommandCodec;
 import io.github.raftns.namesrv.state.command.CommandEntry;
-import io.github.raftns.namesrv.state.command.Event;
-import io.github.raftns.namesrv.state.command.EventHistory;
-import io.github.raftns.namesrv.state.command.EventKind;
+import io.github.raftns.namesrv.state.row.Event;
+import io.github.raftns.namesrv.state.row.EventHistory;
+import io.github.raftns.namesrv.state.row.EventKind;
 import io.github.raftns.namesrv.state.command.MarkState;
-import io.github.raftns.namesrv.state.command.Origin;
-import io.github.raftns.namesrv.state.command.OriginCodec;
+import io.github.raftns.namesrv.state.row.Origin;
+import io.github.raftns.namesrv.state.codec.OriginCodec;
 import io.github.raftns.namesrv.state.command.PutKv;
-import io.github.raftns.namesrv.state.command.TopicHashes;
+import io.github.raftns.namesrv.state.row.TopicHashes;
 import io.github.raftns.rpc.model.BrokerAddress;
 import io.github.raftns.rpc.model.BrokerId;
 import io.github.raftns.rpc.model.BrokerName;

@@ -1,7 +1,7 @@
 package io.github.raftns.namesrv.state.machine;
 
 import io.github.raftns.namesrv.state.command.RegisterBroker;
-import io.github.raftns.namesrv.state.command.RouteChange;
+import io.github.raftns.namesrv.state.row.RouteChange;
 import io.github.raftns.rpc.model.Registration;
 import java.util.List;
 import java.util.Optional;

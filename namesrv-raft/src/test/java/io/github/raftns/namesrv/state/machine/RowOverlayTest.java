@@ -2,7 +2,7 @@ package io.github.raftns.namesrv.state.machine;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.github.raftns.namesrv.state.command.StateDigest;
+import io.github.raftns.namesrv.state.row.StateDigest;
 import io.github.raftns.store.WriteBatch;
 import io.github.raftns.store.memory.MemoryStore;
 import java.util.ArrayList;

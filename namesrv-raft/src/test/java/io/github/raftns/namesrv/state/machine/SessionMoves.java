@@ -4,7 +4,7 @@ import io.github.raftns.namesrv.state.command.CloseSession;
 import io.github.raftns.namesrv.state.command.EvictSession;
 import io.github.raftns.namesrv.state.command.OpenSession;
 import io.github.raftns.namesrv.state.command.SequencedWrite;
-import io.github.raftns.namesrv.state.command.SessionRecord;
+import io.github.raftns.namesrv.state.row.SessionRecord;
 import io.github.raftns.namesrv.state.command.Write;
 import io.github.raftns.rpc.model.LogIndex;
 import io.github.raftns.rpc.model.SessionId;

@@ -8,7 +8,7 @@ import static io.github.raftns.namesrv.state.view.Rows.replicaGone;
 import static io.github.raftns.namesrv.state.view.Rows.topic;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.github.raftns.namesrv.state.command.RouteChange;
+import io.github.raftns.namesrv.state.row.RouteChange;
 import io.github.raftns.rpc.message.UnitTopicsRequest;
 import io.github.raftns.rpc.model.ClusterName;
 import io.github.raftns.rpc.model.EncodedBody;

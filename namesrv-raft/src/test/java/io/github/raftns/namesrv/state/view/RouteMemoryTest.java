@@ -3,7 +3,7 @@ package io.github.raftns.namesrv.state.view;
 import static io.github.raftns.namesrv.testing.RetainedSize.longestName;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.github.raftns.namesrv.state.command.RouteChange;
+import io.github.raftns.namesrv.state.row.RouteChange;
 import io.github.raftns.namesrv.testing.RetainedSize;
 import io.github.raftns.rpc.model.KvKey;
 import io.github.raftns.rpc.model.KvNamespace;

@@ -2,7 +2,7 @@ package io.github.raftns.namesrv.state.view;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.github.raftns.namesrv.state.command.RouteChange;
+import io.github.raftns.namesrv.state.row.RouteChange;
 import io.github.raftns.rpc.model.EncodedBody;
 import io.github.raftns.rpc.model.TopicName;
 import java.util.ArrayList;

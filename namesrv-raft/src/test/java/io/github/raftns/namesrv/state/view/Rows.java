@@ -1,12 +1,12 @@
 package io.github.raftns.namesrv.state.view;
 
-import io.github.raftns.namesrv.state.command.AppliedPoint;
-import io.github.raftns.namesrv.state.command.ClusterSetting;
-import io.github.raftns.namesrv.state.command.GroupRecord;
-import io.github.raftns.namesrv.state.command.ReplicaRecord;
-import io.github.raftns.namesrv.state.command.RouteChange;
-import io.github.raftns.namesrv.state.command.StateDigest;
-import io.github.raftns.namesrv.state.command.Tombstone;
+import io.github.raftns.namesrv.state.row.AppliedPoint;
+import io.github.raftns.namesrv.state.row.ClusterSetting;
+import io.github.raftns.namesrv.state.row.GroupRecord;
+import io.github.raftns.namesrv.state.row.ReplicaRecord;
+import io.github.raftns.namesrv.state.row.RouteChange;
+import io.github.raftns.namesrv.state.row.StateDigest;
+import io.github.raftns.namesrv.state.row.Tombstone;
 import io.github.raftns.rpc.model.ActingMaster;
 import io.github.raftns.rpc.model.BrokerAddress;
 import io.github.raftns.rpc.model.BrokerId;

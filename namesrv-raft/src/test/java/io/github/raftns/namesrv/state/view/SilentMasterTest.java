@@ -2,11 +2,11 @@ package io.github.raftns.namesrv.state.view;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.github.raftns.namesrv.state.command.ClusterSetting;
-import io.github.raftns.namesrv.state.command.FailoverGroup;
-import io.github.raftns.namesrv.state.command.FenceCause;
-import io.github.raftns.namesrv.state.command.ReplicaRecord;
-import io.github.raftns.namesrv.state.command.RouteChange;
+import io.github.raftns.namesrv.state.row.ClusterSetting;
+import io.github.raftns.namesrv.state.row.FailoverGroup;
+import io.github.raftns.namesrv.state.row.FenceCause;
+import io.github.raftns.namesrv.state.row.ReplicaRecord;
+import io.github.raftns.namesrv.state.row.RouteChange;
 import io.github.raftns.rpc.codec.BodyDialect;
 import io.github.raftns.rpc.codec.RouteBody;
 import io.github.raftns.rpc.message.TopicRoute;

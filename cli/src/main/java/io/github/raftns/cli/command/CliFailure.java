@@ -1,0 +1,35 @@
+package io.github.raftns.cli.command;
+
+import java.util.List;
+
+/** Ends a command with exit code 1; the message is the last line that the user sees, and mostly the only one. */
+public final class CliFailure extends Exception {
+    private static final long serialVersionUID = 1L;
+
+    @SuppressWarnings("serial") // never serialized
+    private final List<String> details;
+
+    public CliFailure(String message) {
+        this(message, List.of());
+    }
+
+    private CliFailure(String message, List<String> details) {
+        super(message);
+        this.details = List.copyOf(details);
+    }
+
+    /** Reports all problems that a check before the first write has found, if there are any. */
+    public static void requireNone(List<String> problems) throws CliFailure {
+        if (problems.size() == 1) {
+            throw new CliFailure(problems.get(0));
+        }
+        if (!problems.isEmpty()) {
+            throw new CliFailure("nothing was changed, because of these " + problems.size() + " problems", problems);
+        }
+    }
+
+    /** Returns the lines that come before the message. */
+    public List<String> details() {
+        return details;
+    }
+}

@@ -1,0 +1,72 @@
+package io.github.raftns.cli.command;
+
+import io.github.raftns.rpc.model.HostPort;
+import io.github.raftns.rpc.wire.NodeStatus;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Collectors;
+
+/** Tells at which of the nodes that answered broker failover is on. Nodes of releases before 0.4.0 do not say. */
+public final class ControllerPorts {
+    private static final String HOW_TO_TURN_ON = "set enableControllerInNamesrv=true and raft.controllerPort";
+
+    private final List<NodeStatus> on;
+    private final List<NodeStatus> off;
+    private final boolean allSay;
+
+    public ControllerPorts(Survey survey) {
+        List<NodeStatus> saying = survey.present().stream()
+                .map(Survey.Present::status)
+                .filter(NodeStatus::hasControllerPort)
+                .toList();
+        on = saying.stream().filter(node -> node.getControllerPort() != 0).toList();
+        off = saying.stream().filter(node -> node.getControllerPort() == 0).toList();
+        allSay = saying.size() == survey.present().size();
+    }
+
+    public boolean isOnAnywhere() {
+        return !on.isEmpty();
+    }
+
+    boolean isOff() {
+        return allSay && on.isEmpty();
+    }
+
+    /** Says so when failover is off, or on at only some nodes. */
+    public Optional<String> warning() {
+        if (isOff()) {
+            return Optional.of("failover is off; to turn it on, " + HOW_TO_TURN_ON + " at every node");
+        }
+        return on.isEmpty() || off.isEmpty()
+                ? Optional.empty()
+                : Optional.of("failover is on at " + named(on) + ", but off at " + named(off) + "; " + HOW_TO_TURN_ON
+                        + " there too");
+    }
+
+    /** Returns what to print when there is no group. */
+    public String whyNoGroups() {
+        String none = "no broker in controller mode has joined";
+        if (on.isEmpty()) {
+            return allSay ? none : none + ", or failover is off, which nodes before 0.4.0 do not tell";
+        }
+        return none + "; the controller ports are "
+                + on.stream().map(ControllerPorts::address).collect(Collectors.joining(";"));
+    }
+
+    /** Returns the cell of a node in the table of {@code ns status}. */
+    public static String text(NodeStatus node) {
+        if (!node.hasControllerPort()) {
+            return "";
+        }
+        return node.getControllerPort() == 0 ? "off" : Integer.toString(node.getControllerPort());
+    }
+
+    private static String address(NodeStatus node) {
+        return new HostPort(HostPort.parse(node.getRemotingAddress()).host(), node.getControllerPort()).toString();
+    }
+
+    private static String named(List<NodeStatus> nodes) {
+        return (nodes.size() == 1 ? "node " : "nodes ")
+                + nodes.stream().map(NodeStatus::getNodeId).collect(Collectors.joining(", "));
+    }
+}

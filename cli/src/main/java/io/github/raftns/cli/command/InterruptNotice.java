@@ -1,0 +1,22 @@
+package io.github.raftns.cli.command;
+
+import io.github.raftns.rpc.time.DaemonThreads;
+
+/** Tells the user what a command leaves behind if Ctrl-C or another signal ends the process before it is closed. */
+public final class InterruptNotice implements AutoCloseable {
+    private volatile boolean isDue = true;
+
+    public InterruptNotice(NsContext ns, String leftBehind) {
+        Runtime.getRuntime()
+                .addShutdownHook(DaemonThreads.named("raftns-interrupted").newThread(() -> {
+                    if (isDue) {
+                        ns.note("interrupted. " + leftBehind);
+                    }
+                }));
+    }
+
+    @Override
+    public void close() {
+        isDue = false;
+    }
+}

@@ -1,0 +1,119 @@
+package io.github.raftns.cli.command;
+
+import com.fasterxml.jackson.core.JsonFactory;
+import com.fasterxml.jackson.core.JsonGenerator;
+import com.fasterxml.jackson.core.JsonLocation;
+import com.fasterxml.jackson.core.JsonProcessingException;
+import com.google.protobuf.Message;
+import io.github.raftns.rpc.codec.MessageJson;
+import io.github.raftns.rpc.model.EncodedBody;
+import io.github.raftns.rpc.model.Printable;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.io.UncheckedIOException;
+import java.io.Writer;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.regex.Pattern;
+
+/** Writes one JSON document as one line, or one that came as it came. No character in it steers a terminal. */
+public final class Json {
+    private static final JsonFactory FACTORY = new JsonFactory();
+
+    /** A place in a document as Jackson says it, with details of its source that mean nothing to a reader. */
+    private static final Pattern JACKSONS_PLACE = Pattern.compile("\\[Source: [^;]*; ([^\\]]*)\\]");
+
+    private Json() {}
+
+    public interface Writing {
+        void to(JsonGenerator json) throws IOException;
+    }
+
+    /** Prints the document while it is being written, so it need not fit the heap. */
+    public static void print(PrintWriter out, Writing writing) {
+        try (JsonGenerator json = FACTORY.createGenerator(new PrintableWriter(out))) {
+            writing.to(json);
+        } catch (IOException impossible) {
+            throw new UncheckedIOException("the JSON is malformed, since a PrintWriter never fails", impossible);
+        }
+        out.println();
+    }
+
+    /** Escapes what would steer a terminal. It leaves the output open. */
+    private static final class PrintableWriter extends Writer {
+        private final PrintWriter out;
+
+        PrintableWriter(PrintWriter out) {
+            this.out = out;
+        }
+
+        @Override
+        public void write(char[] text, int from, int length) {
+            out.write(printable(new String(text, from, length)));
+        }
+
+        @Override
+        public void flush() {
+            out.flush();
+        }
+
+        @Override
+        public void close() {
+            flush();
+        }
+    }
+
+    /** Prints the reply to a native request, in the form that the HTTP port gives it. */
+    public static void print(PrintWriter out, Message reply) {
+        out.println(printable(MessageJson.text(reply)));
+    }
+
+    /** A document that a node sent. */
+    public static void print(PrintWriter out, EncodedBody document) {
+        out.println(printable(text(document)));
+    }
+
+    /** Writes a text field, or null for an empty text. */
+    public static void textOrNull(JsonGenerator json, String name, String text) throws IOException {
+        json.writeStringField(name, text.isEmpty() ? null : text);
+    }
+
+    public static void texts(JsonGenerator json, String name, List<String> texts) throws IOException {
+        json.writeArrayFieldStart(name);
+        for (String text : texts) {
+            json.writeString(text);
+        }
+        json.writeEndArray();
+    }
+
+    /** What is wrong with a document, and where in it; of other faults, what they say. */
+    public static String problem(IOException unreadable) {
+        if (unreadable instanceof JsonProcessingException wrong && wrong.getLocation() != null) {
+            JsonLocation place = wrong.getLocation();
+            return JACKSONS_PLACE.matcher(wrong.getOriginalMessage()).replaceAll("$1") + ", at line "
+                    + place.getLineNr() + ", column " + place.getColumnNr();
+        }
+        return unreadable.getMessage();
+    }
+
+    public static String text(EncodedBody document) {
+        return new String(document.toByteArray(), StandardCharsets.UTF_8);
+    }
+
+    /**
+     * JSON has no such characters outside of texts but line breaks and tabs, and in a text an escape means the same.
+     */
+    private static String printable(String json) {
+        StringBuilder printable = new StringBuilder(json.length());
+        for (int i = 0; i < json.length(); i++) {
+            char c = json.charAt(i);
+            boolean blank = c == '\n' || c == '\r' || c == '\t';
+            if (Printable.isSteering(c) && !blank) {
+                printable.append(Printable.escape(c));
+            } else {
+                printable.append(c);
+            }
+        }
+        return printable.toString();
+    }
+}

@@ -1,0 +1,55 @@
+package io.github.raftns.cli.command;
+
+import io.github.raftns.rpc.model.ShellText;
+import io.github.raftns.rpc.wire.BrokerRow;
+import io.github.raftns.rpc.wire.BrokerTable;
+import io.github.raftns.rpc.wire.WriteMask;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+
+/** Formats a write mask, which is a wipe or a drain. A mask is easily forgotten, so its age is always shown. */
+public final class Masks {
+    private Masks() {}
+
+    /** {@code wiped 3 h ago (2026-01-01 08:00:00+08:00)}; empty when there is none. */
+    public static String text(WriteMask mask, long now) {
+        long since = mask.getSinceMillis();
+        return since == 0
+                ? ""
+                : (mask.getDrained() ? "drained " : "wiped ") + Ages.ago(since, now) + " (" + Ages.localTime(since)
+                        + ")";
+    }
+
+    /**
+     * Returns the mask of a broker, whose time is 0 if it has none. Only the list of brokers says whether it is a
+     * drain.
+     */
+    public static WriteMask of(BrokerRow row, BrokerTable table) {
+        return table.getMasksList().stream()
+                .filter(mask -> mask.getBrokerName().equals(row.getName()))
+                .findFirst()
+                .orElseGet(() -> WriteMask.newBuilder()
+                        .setSinceMillis(row.getMaskSinceMillis())
+                        .build());
+    }
+
+    public static String undrainCommand(String broker) {
+        return ShellText.command("ns undrain", broker);
+    }
+
+    /** Of names that have no broker at the moment: a mask waits for one. */
+    public static List<WriteMask> withoutBroker(BrokerTable table) {
+        Set<String> present = new HashSet<>();
+        table.getBrokersList().forEach(row -> present.add(row.getName()));
+        return table.getMasksList().stream()
+                .filter(mask -> !present.contains(mask.getBrokerName()))
+                .toList();
+    }
+
+    public static String since(long sinceMillis) {
+        return Instant.ofEpochMilli(sinceMillis).truncatedTo(ChronoUnit.SECONDS).toString();
+    }
+}

@@ -1,0 +1,95 @@
+package io.github.raftns.cli.command;
+
+import io.github.raftns.client.api.NameServerException;
+import io.github.raftns.cli.node.CallFailed;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
+
+/** Holds the reason why the node at an address has not served a request. */
+public record NodeFailure(String address, CallFailed.Kind kind, String problem) {
+    public static final String HOW_TO_IDENTIFY = "see the options --credentials and --tls-ca";
+    private static final String SEE_STATUS = "; to see why, run: ns status";
+
+    public static NodeFailure of(Answer<?> failed) {
+        return new NodeFailure(failed.address().toString(), failed.failure().kind(), failed.problem());
+    }
+
+    /** Returns the failure of a read that no node has served. */
+    public static CliFailure ofRead(List<NodeFailure> failures) {
+        return new CliFailure(describe(failures));
+    }
+
+    /** Does the same for a change that can be repeated, and says whether it may still take effect. */
+    static CliFailure ofChange(List<NodeFailure> failures) {
+        String uncertain = failures.stream()
+                .filter(NodeFailure::mayHaveExecuted)
+                .map(NodeFailure::address)
+                .collect(Collectors.joining(", "));
+        return new CliFailure(
+                uncertain.isEmpty()
+                        ? describe(failures)
+                        : "the request to " + uncertain + " may still take effect, and the command can be repeated: "
+                                + reasons(failures));
+    }
+
+    /** Says why a call of the native client has failed. */
+    public static String describe(NameServerException failure) {
+        return failure.attempts().stream()
+                .filter(attempt ->
+                        !failure.mayHaveBeenApplied() && attempt.outcome().startsWith("no permission"))
+                .findFirst()
+                .map(attempt -> of(new Answer<>(attempt.node(), null, CallFailed.notPermitted(attempt.outcome()))))
+                .map(NodeFailure::asRefusal)
+                .orElse(failure.getMessage()
+                        + (failure.reason() == NameServerException.Reason.NO_ANSWER ? SEE_STATUS : ""));
+    }
+
+    /** Says why no node has served a request. */
+    public static String describe(List<NodeFailure> failures) {
+        List<NodeFailure> sent = sent(failures);
+        if (!sent.isEmpty() && sent.stream().allMatch(NodeFailure::refused)) {
+            return sent.get(0).asRefusal();
+        }
+        boolean someAnswered = sent.stream().anyMatch(failure -> failure.kind() != CallFailed.Kind.NO_ANSWER);
+        boolean unavailable = sent.stream().anyMatch(failure -> failure.kind() == CallFailed.Kind.UNAVAILABLE);
+        return (someAnswered ? "no node can serve this: " : "no node answers: ")
+                + reasons(failures)
+                + (unavailable ? SEE_STATUS : "");
+    }
+
+    /** Gives each reason once, after the addresses that share it. */
+    public static String reasons(List<NodeFailure> failures) {
+        Map<String, String> addressesByProblem = new LinkedHashMap<>();
+        failures.forEach(failure -> addressesByProblem.merge(
+                failure.problem(), failure.address(), (earlier, next) -> earlier + ", " + next));
+        return addressesByProblem.entrySet().stream()
+                .map(problem -> problem.getValue() + ": " + problem.getKey())
+                .collect(Collectors.joining("; "));
+    }
+
+    private boolean mayHaveExecuted() {
+        return kind == CallFailed.Kind.NO_ANSWER || kind == CallFailed.Kind.BAD_ANSWER;
+    }
+
+    private static List<NodeFailure> sent(List<NodeFailure> failures) {
+        return failures.stream()
+                .filter(failure -> failure.kind() != CallFailed.Kind.UNREACHABLE)
+                .toList();
+    }
+
+    /** Returns whether the node's access policy has refused the request. */
+    public boolean refused() {
+        return kind == CallFailed.Kind.NOT_PERMITTED;
+    }
+
+    public String asRefusal() {
+        return address + " denies access: " + problem + "; " + HOW_TO_IDENTIFY;
+    }
+
+    @Override
+    public String toString() {
+        return address + ": " + problem;
+    }
+}

@@ -1,0 +1,190 @@
+package io.github.raftns.cli.command;
+
+import io.github.raftns.client.ClientOptions;
+import io.github.raftns.client.NameServerClient;
+import io.github.raftns.client.api.NameServerException;
+import io.github.raftns.client.api.NodeView;
+import io.github.raftns.cli.node.NodeConnection;
+import io.github.raftns.cli.node.NodeConnector;
+import io.github.raftns.cli.topics.TopicsFailure;
+import io.github.raftns.rpc.model.BrokerAddress;
+import io.github.raftns.rpc.model.BrokerName;
+import io.github.raftns.rpc.model.HostPort;
+import io.github.raftns.rpc.model.KvNamespace;
+import io.github.raftns.rpc.model.KvValue;
+import io.github.raftns.rpc.model.Printable;
+import io.github.raftns.rpc.model.TopicName;
+import io.github.raftns.rpc.offline.DirectorySummary.StoreKind;
+import java.io.PrintWriter;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import picocli.CommandLine;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Model.OptionSpec;
+import picocli.CommandLine.Model.UsageMessageSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.ScopeType;
+import picocli.CommandLine.Spec;
+
+/** Holds the options that every command has, and gives a command its connections and its output. */
+public class NsContext {
+    /** A call of the native client may try this many nodes, each for as long as {@code --timeout} allows. */
+    private static final int TIMEOUTS_PER_CALL = 3;
+
+    @Option(
+            names = {"-n", "--address", "--namesrvAddr"},
+            scope = ScopeType.INHERIT,
+            paramLabel = "host:port",
+            converter = ListConverter.AddressArguments.class,
+            defaultValue = "${env:NAMESRV_ADDR:-127.0.0.1:9876;127.0.0.1:9877;127.0.0.1:9878}",
+            description = "Some nodes, separated by commas or semicolons; the default port is 9876, and the other nodes"
+                    + " are discovered. Or one source of"
+                    + " addresses:%ndns:///name:port, or%nhttp://host:port/path of a page with such a list."
+                    + "%nDefault: NAMESRV_ADDR, or else the local cluster:%n127.0.0.1:9876, 9877 and 9878")
+    private List<AddressArgument> places;
+
+    @Option(names = "--json", scope = ScopeType.INHERIT, description = "Print JSON instead of a table.")
+    private boolean json;
+
+    @Option(
+            names = "--timeout",
+            scope = ScopeType.INHERIT,
+            paramLabel = "time",
+            defaultValue = "3s",
+            description = "Timeout of one request to one node, such as 3s or 500ms. Default: ${DEFAULT-VALUE}")
+    private Duration timeout;
+
+    @Mixin
+    private SecurityOptions security;
+
+    @Spec
+    private CommandSpec spec;
+
+    private List<HostPort> addresses = List.of();
+
+    protected NsContext() {}
+
+    /**
+     * Returns the given nodes, each once. A DNS name or a page is looked up at the first call.
+     *
+     * @throws CliFailure when none is found
+     */
+    public List<HostPort> addresses() throws CliFailure {
+        if (addresses.isEmpty()) {
+            Optional<String> discoveryAddress = discoveryAddress();
+            addresses = discoveryAddress.isPresent()
+                    ? lookUp(discoveryAddress.get())
+                    : places.stream()
+                            .flatMap(place -> place.node().stream())
+                            .distinct()
+                            .toList();
+        }
+        return addresses;
+    }
+
+    /** Asks the DNS name or the page again. If that fails, {@link #addresses} stays as it was. */
+    public void lookUpAgain() throws CliFailure {
+        Optional<String> discoveryAddress = discoveryAddress();
+        if (discoveryAddress.isPresent()) {
+            addresses = lookUp(discoveryAddress.get());
+        }
+    }
+
+    /**
+     * Returns the DNS name or the page that lists the nodes, or nothing if the nodes themselves are given.
+     *
+     * @throws CliFailure when another address is given beside it
+     */
+    public Optional<String> discoveryAddress() throws CliFailure {
+        Optional<AddressArgument> named =
+                places.stream().filter(place -> place.node().isEmpty()).findFirst();
+        if (named.isPresent() && places.size() > 1) {
+            throw new CliFailure(
+                    "'" + named.get().text() + "' names all nodes; no other address can be given beside it");
+        }
+        return named.map(AddressArgument::text);
+    }
+
+    private List<HostPort> lookUp(String place) throws CliFailure {
+        try (NameServerClient client = NameServerClient.start(
+                security().applyTo(ClientOptions.of(place).withTimeout(timeout)))) {
+            String problem = probe(client).orElse("it names none");
+            List<HostPort> found =
+                    client.cluster().nodes().stream().map(NodeView::address).toList();
+            if (found.isEmpty()) {
+                throw new CliFailure("no node is found at " + place + ": " + problem);
+            }
+            return found;
+        }
+    }
+
+    /** Sends any read to the cluster. Returns why no node answers, or nothing if one does. */
+    public static Optional<String> probe(NameServerClient client) {
+        try {
+            client.kv("raftns", "anybody");
+            return Optional.empty();
+        } catch (NameServerException nobody) {
+            return Optional.of(nobody.getMessage())
+                    .filter(problem -> nobody.reason() != NameServerException.Reason.REFUSED);
+        }
+    }
+
+    public Duration timeout() {
+        return timeout;
+    }
+
+    public boolean json() {
+        return json;
+    }
+
+    public SecurityOptions.Loaded security() throws CliFailure {
+        return security.load();
+    }
+
+    public Nodes connect() throws CliFailure {
+        return new Nodes(new NodeConnector(timeout, security().tls(), security().credentials()));
+    }
+
+    /**
+     * Returns the options of a native client for the cluster.
+     *
+     * @throws CliFailure when no node answers now, which the client would report only after all its retries
+     */
+    public ClientOptions clientOptions() throws CliFailure {
+        try (Nodes nodes = connect()) {
+            FirstAnswer.of(this, nodes, addresses(), NodeConnection::status);
+        }
+        String listed = addresses().stream().map(HostPort::toString).collect(Collectors.joining(","));
+        return security()
+                .applyTo(ClientOptions.of(discoveryAddress().orElse(listed))
+                        .withTimeout(timeout.multipliedBy(TIMEOUTS_PER_CALL)));
+    }
+
+    /** Returns whether a write to the output has failed, as it does once the reader of a pipe has gone. */
+    public boolean outputClosed() {
+        return out().checkError();
+    }
+
+    /** Returns the output, for text that is escaped already, such as a {@link Table} or JSON. */
+    public PrintWriter out() {
+        return spec.commandLine().getOut();
+    }
+
+    /** Prints one line of output, with control characters as escapes. */
+    public void print(String line) {
+        out().println(Printable.of(line));
+    }
+
+    /** Prints a message to standard error, in the same way. */
+    public void note(String line) {
+        spec.commandLine().getErr().println("ns: " + Printable.of(line));
+    }
+}

@@ -1,0 +1,73 @@
+package io.github.raftns.cli.command;
+
+import io.github.raftns.rpc.model.HostPort;
+import io.github.raftns.rpc.model.OuterAddressMapping;
+import io.github.raftns.rpc.wire.NodeStatus;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/** Tells what the nodes that answered say of their outer ports. */
+public final class OuterPorts {
+    private static final String GIVE_BROKER = "; give the address at which outer clients reach the broker itself";
+
+    private OuterPorts() {}
+
+    public static boolean isOnAnywhere(Survey survey) {
+        return survey.present().stream().anyMatch(node -> node.status().getOuterPort() != 0);
+    }
+
+    /** Returns whether outer clients may use the VIP channel, by the newest state of any node. */
+    public static boolean haveVipChannel(Survey survey) throws CliFailure {
+        survey.requireAnswer();
+        return !survey.present().stream()
+                .map(Survey.Present::status)
+                .max(Comparator.comparingLong(NodeStatus::getAppliedIndex))
+                .orElseThrow()
+                .getOuterWithoutVipChannel();
+    }
+
+    /** Says so if a mapping would send outer clients to a port of a node. */
+    public static Optional<String> nodePortProblem(Survey survey, OuterAddressMapping mapping) {
+        return survey.present().stream()
+                .filter(node -> portsOf(node).anyMatch(mapping::leadsTo))
+                .findFirst()
+                .map(node -> mapping.outer() + " is a port of node " + node.id() + GIVE_BROKER);
+    }
+
+    /** No name is resolved, so under a node's public name only the number shows its outer port. */
+    public static Optional<String> outerPortNumberProblem(Survey survey, OuterAddressMapping mapping) {
+        return survey.present().stream()
+                .filter(node -> node.status().getOuterPort() == mapping.outer().port())
+                .findFirst()
+                .map(node -> mapping.outer() + " has the raft.outerPort of node " + node.id() + GIVE_BROKER);
+    }
+
+    private static Stream<HostPort> portsOf(Survey.Present node) {
+        NodeStatus status = node.status();
+        HostPort remoting = HostPort.parse(status.getRemotingAddress());
+        int[] ports = {
+            remoting.port(),
+            HostPort.parse(status.getRaftAddress()).port(),
+            status.getOuterPort(),
+            status.getHttpPort(),
+            status.getControllerPort()
+        };
+        return Stream.of(remoting.host(), node.address().host())
+                .flatMap(host ->
+                        IntStream.of(ports).filter(port -> port != 0).mapToObj(port -> new HostPort(host, port)));
+    }
+
+    public static void warnUnlessOnEverywhere(NsContext ns, Survey survey) {
+        List<String> off = survey.present().stream()
+                .filter(node -> node.status().getOuterPort() == 0)
+                .map(Survey.Present::id)
+                .toList();
+        if (!off.isEmpty()) {
+            ns.note("warning: the outer port is off at " + (off.size() == 1 ? "node " : "nodes ")
+                    + String.join(", ", off) + "; to serve outer clients there, set raft.outerPort and restart");
+        }
+    }
+}

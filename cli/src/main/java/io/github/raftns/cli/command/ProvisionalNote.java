@@ -1,0 +1,21 @@
+package io.github.raftns.cli.command;
+
+import io.github.raftns.rpc.model.HostPort;
+import io.github.raftns.rpc.wire.NodeStatus;
+
+/** Tells the operator when stock clients get other routes from a node than the committed ones that a command shows. */
+public final class ProvisionalNote {
+
+    private ProvisionalNote() {}
+
+    public static void print(NsContext ns, Survey survey) {
+        survey.present().forEach(node -> print(ns, node.address(), node.status()));
+    }
+
+    public static void print(NsContext ns, HostPort address, NodeStatus status) {
+        if (status.getProvisionalRoutes()) {
+            ns.note("this is the committed state; stock clients of " + address
+                    + " get provisional routes, which 'ns explain TOPIC' shows");
+        }
+    }
+}

@@ -1,0 +1,49 @@
+package io.github.raftns.cli.command;
+
+import java.util.Optional;
+import java.util.function.Predicate;
+import picocli.CommandLine;
+import io.github.raftns.rpc.model.NearNames;
+import java.util.Collection;
+import java.util.List;
+import java.util.stream.Stream;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.ParameterException;
+
+/** Words the messages about mistyped names, with what may have been meant. */
+public final class Suggestions {
+    private static final int SHOWN_MAX = 3;
+
+    private Suggestions() {}
+
+    /** Returns what accepts the wanted name, or every name if none is wanted. It fails if that name is unknown. */
+    static Predicate<String> filter(String kind, Optional<String> wanted, Stream<String> known) throws CliFailure {
+        if (wanted.isEmpty()) {
+            return any -> true;
+        }
+        List<String> names = known.distinct().toList();
+        if (!names.contains(wanted.get())) {
+            throw new CliFailure("there is no " + kind + " '" + wanted.get() + "'" + question(wanted.get(), names));
+        }
+        return wanted.get()::equals;
+    }
+
+    /** Returns the end of a message about an unknown name, which is empty if no known name is near. */
+    public static String question(String typed, Collection<String> known) {
+        return question(near(typed, known));
+    }
+
+    /** Returns the end of a message that offers these names, which is empty if there are none. */
+    public static String question(List<String> names) {
+        return names.isEmpty() ? "" : "; did you mean '" + String.join("' or '", names) + "'?";
+    }
+
+    public static List<String> near(String typed, Collection<String> known) {
+        return Stream.concat(
+                        NearNames.of(typed, known.stream(), SHOWN_MAX).stream(),
+                        known.stream().filter(name -> !typed.isEmpty() && name.startsWith(typed)))
+                .distinct()
+                .limit(SHOWN_MAX)
+                .toList();
+    }
+}

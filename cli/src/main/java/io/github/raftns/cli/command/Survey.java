@@ -1,0 +1,310 @@
+package io.github.raftns.cli.command;
+
+import io.github.raftns.cli.node.CallFailed;
+import io.github.raftns.cli.node.NodeConnection;
+import io.github.raftns.rpc.model.HostPort;
+import io.github.raftns.rpc.wire.NodeMember;
+import io.github.raftns.rpc.wire.NodeStatus;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.Function;
+import java.util.stream.Stream;
+
+/**
+ * Collects the status of all nodes of the cluster: those at the given addresses, and the members that they report.
+ *
+ * @param present by node id, each node once even if it was reached by two addresses
+ * @param absent members that did not answer; as long as nobody answers, all that were asked
+ * @param nonMembers given addresses without an answer that no node names as a member's: the name of one of them, or
+ *     nobody's
+ */
+public record Survey(List<Present> present, List<Absent> absent, List<Absent> nonMembers) {
+    /** Ids are mostly numbers: 2 comes before 10. */
+    public static final Comparator<String> BY_ID =
+            Comparator.comparingInt(String::length).thenComparing(Comparator.naturalOrder());
+
+    /** The prefix that {@code native.proto} gives such troubles. */
+    private static final String CONFIGURATION_ERROR = "configuration error: ";
+
+    /** A node that answered. */
+    public record Present(HostPort address, NodeStatus status) {
+        public String id() {
+            return status.getNodeId();
+        }
+
+        /** The value of {@code raft.clusterId}. A release without histories sends it as {@code cluster_id}. */
+        public String clusterId() {
+            return status.getConfiguredClusterId().isEmpty() ? status.getClusterId() : status.getConfiguredClusterId();
+        }
+
+        /** Empty for a release without histories. */
+        public String historyId() {
+            return status.getConfiguredClusterId().isEmpty() ? "" : status.getClusterId();
+        }
+
+        public boolean learner() {
+            return status.getRole().equals("LEARNER");
+        }
+
+        /** Whether the node counts towards a majority, by its own account. */
+        public boolean voter() {
+            return !learner()
+                    && status.getMembersList().stream()
+                            .noneMatch(member -> member.getNodeId().equals(id()) && member.getNonVoter());
+        }
+
+        /** How the node is called in messages. */
+        public String name() {
+            return "node " + id() + " (" + address + ")";
+        }
+    }
+
+    /**
+     * A node that did not.
+     *
+     * @param id empty when no other node could tell it
+     */
+    public record Absent(String id, NodeFailure failure) {
+        public String address() {
+            return failure.address();
+        }
+
+        public boolean isAmong(List<HostPort> addresses) {
+            return addresses.stream().map(HostPort::toString).anyMatch(address()::equals);
+        }
+
+        public String problem() {
+            return failure.problem();
+        }
+
+        public String name() {
+            return id.isEmpty() ? "the node at " + address() : "node " + id + " (" + address() + ")";
+        }
+    }
+
+    public static Survey take(Nodes nodes, List<HostPort> addresses) {
+        return take(addresses, asked -> nodes.askAll(asked, NodeConnection::status));
+    }
+
+    /** The leader's status then also says what is wrong with failover groups. */
+    public static Survey takeWithGroups(Nodes nodes, List<HostPort> addresses) {
+        return take(addresses, asked -> nodes.askAll(asked, NodeConnection::statusWithGroups));
+    }
+
+    private static Survey take(List<HostPort> addresses, Function<List<HostPort>, List<Answer<NodeStatus>>> ask) {
+        Map<String, Present> present = new LinkedHashMap<>();
+        Map<String, NodeFailure> problems = new LinkedHashMap<>();
+        collect(ask.apply(addresses), present, problems);
+
+        List<HostPort> further = new ArrayList<>();
+        for (String address : missing(present).keySet()) {
+            if (!problems.containsKey(address)) {
+                try {
+                    further.add(HostPort.parse(address));
+                } catch (IllegalArgumentException notAnAddress) {
+                    problems.put(
+                            address, new NodeFailure(address, CallFailed.Kind.UNREACHABLE, notAnAddress.getMessage()));
+                }
+            }
+        }
+        collect(ask.apply(further), present, problems);
+
+        List<Present> answered = new ArrayList<>(present.values());
+        answered.sort(Comparator.comparing(Present::id, BY_ID)
+                .thenComparing(node -> node.address().toString()));
+        Map<String, String> missing = missing(present);
+        List<Absent> absent = new ArrayList<>();
+        List<Absent> nonMembers = new ArrayList<>();
+        problems.forEach((address, problem) -> {
+            Absent silent = new Absent(missing.getOrDefault(address, ""), problem);
+            (missing.containsKey(address) || present.isEmpty() ? absent : nonMembers).add(silent);
+        });
+        absent.sort(Comparator.comparing(Absent::id, BY_ID).thenComparing(Absent::address));
+        return new Survey(List.copyOf(answered), List.copyOf(absent), List.copyOf(nonMembers));
+    }
+
+    /** Ids by address of the members that are named by those who answered, and did not answer themselves. */
+    private static Map<String, String> missing(Map<String, Present> present) {
+        Map<String, String> missing = new LinkedHashMap<>();
+        for (Present node : present.values()) {
+            for (NodeMember member : node.status().getMembersList()) {
+                if (!present.containsKey(key(node.status().getClusterId(), member.getNodeId()))) {
+                    missing.put(member.getRemotingAddress(), member.getNodeId());
+                }
+            }
+        }
+        return missing;
+    }
+
+    /** The one that leads; of two that say so, the one in the later term. */
+    public Optional<Present> leader() {
+        return present.stream()
+                .filter(node -> node.status().getRole().equals("LEADER"))
+                .max(Comparator.comparingLong(node -> node.status().getTerm()));
+    }
+
+    public List<HostPort> addresses() {
+        return present.stream().map(Present::address).toList();
+    }
+
+    public List<NodeFailure> failures() {
+        return absent.stream().map(Absent::failure).toList();
+    }
+
+    /** @throws CliFailure when no node has answered, with every reason */
+    public void requireAnswer() throws CliFailure {
+        if (present.isEmpty()) {
+            throw NodeFailure.ofRead(failures());
+        }
+    }
+
+    /**
+     * Returns the addresses of the nodes that answered, with the leader's first.
+     *
+     * @throws CliFailure when none did, with every reason
+     */
+    public List<HostPort> leaderFirst() throws CliFailure {
+        requireAnswer();
+        return Stream.concat(leader().stream(), present.stream())
+                .map(Present::address)
+                .distinct()
+                .toList();
+    }
+
+    /** What is wrong with the cluster or with a node of it, one line each; empty when nothing is. */
+    public List<String> findings() {
+        List<String> findings = new ArrayList<>();
+        int all = present.size() + absent.size();
+        long refusing = failures().stream().filter(NodeFailure::refused).count();
+        if (absent.size() > refusing) {
+            findings.add((absent.size() - refusing) + " of " + all + " nodes cannot be reached");
+        }
+        if (refusing > 0) {
+            findings.add(refusing + " of " + all + " nodes refuse this caller; " + NodeFailure.HOW_TO_IDENTIFY);
+        }
+        mixedClusters().ifPresent(findings::add);
+        if (!present.isEmpty() && leader().isEmpty()) {
+            findings.add(absent.stream()
+                    .filter(node -> present.stream()
+                            .anyMatch(other -> other.status().getLeaderId().equals(node.id())))
+                    .findFirst()
+                    .map(leader -> "the leader, " + leader.name() + ", does not answer this command")
+                    .orElseGet(this::whyNoLeader));
+        }
+        for (Present node : present) {
+            node.status().getTroublesList().forEach(trouble -> findings.add("node " + node.id() + ": " + trouble));
+        }
+        return findings;
+    }
+
+    private String whyNoLeader() {
+        NodeStatus newest = present.stream()
+                .map(Present::status)
+                .max(Comparator.comparingLong(NodeStatus::getAppliedIndex))
+                .orElseThrow();
+        List<String> voters = newest.getMembersList().stream()
+                .filter(member -> !member.getNonVoter())
+                .map(NodeMember::getNodeId)
+                .toList();
+        long missing = absent.stream()
+                .filter(node -> !node.failure().refused() && voters.contains(node.id()))
+                .count();
+        int quorum = voters.size() / 2 + 1;
+        return missing > 0 && voters.size() - missing < quorum
+                ? "no node leads; a quorum needs " + quorum + " of the " + voters.size()
+                        + " voters, and this command reaches " + (voters.size() - missing)
+                        + "; start the missing nodes, or if their data is lost for good, see docs/operations/recovery.md"
+                : "no node leads; if that lasts, check that the nodes reach each other's Raft ports,"
+                        + " and run: ns member list";
+    }
+
+    /** Returns whether a node reports a configuration error, or the nodes are not one cluster. */
+    public boolean isMisconfigured() {
+        return mixedClusters().isPresent()
+                || present.stream()
+                        .flatMap(node -> node.status().getTroublesList().stream())
+                        .anyMatch(trouble -> trouble.startsWith(CONFIGURATION_ERROR));
+    }
+
+    /** What the nodes ask the operator to look at although they are well, one line each. */
+    public List<String> warnings() {
+        return present.stream()
+                .flatMap(node -> node.status().getWarningsList().stream()
+                        .map(warning -> "warning: node " + node.id() + ": " + warning))
+                .toList();
+    }
+
+    /** Says so when the nodes have different access policies, since a caller can choose the most lenient one. */
+    public Optional<String> mixedPoliciesNote() {
+        return present.stream()
+                                .map(node -> node.status().getAccessPolicyDigest())
+                                .distinct()
+                                .count()
+                        > 1
+                ? Optional.of("warning: the nodes have different access policies; give all the same file")
+                : Optional.empty();
+    }
+
+    /** Says so when the leader has fenced brokers. */
+    public Optional<String> fencedBrokersNote() {
+        return leader().map(Present::status)
+                .filter(status -> status.getFencedBrokers() > 0)
+                .map(status -> "warning: " + status.getFencedBrokers() + " of " + status.getBrokers()
+                        + " brokers fenced; to see which, run: ns brokers");
+    }
+
+    /** One line for each address that was asked in vain and is none of the cluster's. */
+    public List<String> nonMemberNotes() {
+        return nonMembers.stream()
+                .map(address -> address.address() + " is not counted, because no node lists it as a member: "
+                        + address.problem())
+                .toList();
+    }
+
+    /** Says so when nodes of more than one cluster, or of more than one history of a cluster, answered. */
+    public Optional<String> mixedClusters() {
+        Set<String> clusters = new TreeSet<>();
+        Map<String, List<String>> nodesByHistory = new LinkedHashMap<>();
+        for (Present node : present) {
+            clusters.add(node.clusterId());
+            nodesByHistory
+                    .computeIfAbsent(node.historyId(), history -> new ArrayList<>())
+                    .add(node.id());
+        }
+        if (clusters.size() > 1) {
+            return Optional.of("the nodes belong to different clusters: " + String.join(", ", clusters));
+        }
+        if (nodesByHistory.size() <= 1) {
+            return Optional.empty();
+        }
+        List<String> histories = new ArrayList<>();
+        nodesByHistory.forEach((history, ids) -> histories.add((history.isEmpty() ? "an older release" : history)
+                + (ids.size() == 1 ? " on node " : " on nodes ")
+                + String.join(", ", ids)));
+        return Optional.of("the nodes belong to different histories and do not share their state: "
+                + String.join("; ", histories) + "; their logs say why");
+    }
+
+    private static void collect(
+            List<Answer<NodeStatus>> answers, Map<String, Present> present, Map<String, NodeFailure> problems) {
+        for (Answer<NodeStatus> answer : answers) {
+            if (answer.given()) {
+                NodeStatus status = answer.value();
+                present.putIfAbsent(
+                        key(status.getClusterId(), status.getNodeId()), new Present(answer.address(), status));
+            } else {
+                problems.put(answer.address().toString(), NodeFailure.of(answer));
+            }
+        }
+    }
+
+    private static String key(String clusterId, String nodeId) {
+        return clusterId + '/' + nodeId;
+    }
+}

@@ -1,0 +1,54 @@
+package io.github.raftns.cli.command;
+
+import io.github.raftns.rpc.model.FileText;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+
+/** Reads a text file that a user has written, in every encoding that a node accepts. No message repeats its content. */
+public final class TextFile {
+    public static final String NOT_UNICODE = "has other characters than ASCII, and the file is not UTF-8; save it as UTF-8";
+
+    private TextFile() {}
+
+    /**
+     * Returns the text without a byte-order mark. The caller must refuse a value that is not {@linkplain
+     * FileText#isCertain certain}.
+     *
+     * @param kind such as "credentials file"
+     * @param advice ends the message about a file that is too large
+     */
+    public static FileText read(Path file, String kind, int bytesMax, String advice) throws CliFailure {
+        try (InputStream in = Files.newInputStream(file)) {
+            return read(in, file.toString(), kind, bytesMax, advice);
+        } catch (IOException unreadable) {
+            throw unreadable(file.toString(), kind, unreadable);
+        }
+    }
+
+    /** Does the same for a stream, which messages call {@code file}. */
+    public static FileText read(InputStream in, String file, String kind, int bytesMax, String advice) throws CliFailure {
+        byte[] content;
+        try {
+            content = in.readNBytes(bytesMax + 1);
+        } catch (IOException unreadable) {
+            throw unreadable(file, kind, unreadable);
+        }
+        if (content.length > bytesMax) {
+            throw new CliFailure(file + " is too large for the " + kind + "; " + advice);
+        }
+        return decode(content, file);
+    }
+
+    public static FileText decode(byte[] content, String file) throws CliFailure {
+        FileText decoded = FileText.decode(content).orElseThrow(() -> new CliFailure(file + " is not text; save it as UTF-8"));
+        // A byte of an unknown encoding must not count as a blank, the end of a line or a control character.
+        String text = decoded.unicode() ? decoded.text() : decoded.text().replaceAll("\\P{ASCII}", "\ufffd");
+        return new FileText(text.replaceFirst("^\\x{feff}", ""), decoded.unicode());
+    }
+
+    private static CliFailure unreadable(String file, String kind, IOException cause) {
+        return new CliFailure("cannot read the " + kind + " " + file + ": " + FileProblems.text(cause));
+    }
+}

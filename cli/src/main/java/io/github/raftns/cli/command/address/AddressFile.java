@@ -1,0 +1,134 @@
+package io.github.raftns.cli.command.address;
+
+import io.github.raftns.cli.command.CliFailure;
+import io.github.raftns.cli.command.Json;
+import io.github.raftns.cli.command.TextFile;
+import java.nio.file.Files;
+import io.github.raftns.rpc.model.FileText;
+import io.github.raftns.cli.json.JsonObject;
+import io.github.raftns.rpc.model.OuterAddressMapping;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
+
+/**
+ * Reads the input of {@code ns address import}: lines with the arguments of {@code ns address set}, or either output of
+ * {@code ns address list}. It collects the problems of all lines.
+ */
+final class AddressFile {
+    /** The listing of as many mappings as a cluster can store. */
+    private static final int BYTES_MAX = 16 << 20;
+
+    private static final String KIND = "address file";
+    private static final String FORM = "NAME REGISTERED OUTER, such as: broker-a 10.0.0.5:10911 mq.example.com:30911";
+    private static final Pattern COMMENT = Pattern.compile("(?s)(^|\\h)#.*");
+
+    /** Files that were joined can have a byte-order mark or an end-of-file mark on any line. */
+    private static final Pattern WORD = Pattern.compile("[^\\h\\v\\x{feff}\\x1a]+");
+
+    private static final Pattern LISTED_ID = Pattern.compile("-?\\d+|" + AddressListCommand.ABSENT);
+
+    private final String name;
+    private final FileText text;
+    private final List<AddressPlan.Wanted> wanted = new ArrayList<>();
+    private final List<String> problems = new ArrayList<>();
+    private final Map<String, Integer> numberOfKey = new HashMap<>();
+
+    private AddressFile(String name, FileText text) {
+        this.name = name;
+        this.text = text;
+    }
+
+    /** @param file {@code -} stands for the standard input */
+    static AddressFile read(Path file) throws CliFailure {
+        boolean isPiped = file.toString().equals("-");
+        String name = isPiped ? "the standard input" : file.toString();
+        String advice = "give one with lines of " + FORM;
+        FileText decoded = isPiped
+                ? TextFile.read(System.in, name, KIND, BYTES_MAX, advice)
+                : TextFile.read(file, KIND, BYTES_MAX, advice);
+        AddressFile content = new AddressFile(name, decoded);
+        if (decoded.text().stripLeading().startsWith("{")) {
+            content.addJson();
+        } else {
+            content.addLines(decoded.text().lines().toList());
+        }
+        if (content.wanted.isEmpty()) {
+            CliFailure.requireNone(content.problems);
+            throw new CliFailure(content.name + " has no mappings; write lines of " + FORM);
+        }
+        return content;
+    }
+
+    /** Returns the mappings of the lines that have no problem. */
+    List<AddressPlan.Wanted> wanted() {
+        return wanted;
+    }
+
+    List<String> problems() {
+        return problems;
+    }
+
+    private void addLines(List<String> lines) {
+        for (int number = 1; number <= lines.size(); number++) {
+            String content = COMMENT.matcher(lines.get(number - 1)).replaceFirst("");
+            List<String> words =
+                    WORD.matcher(content).results().map(MatchResult::group).toList();
+            String place = name + ":" + number + ": ";
+            boolean isListed =
+                    words.size() > 3 && LISTED_ID.matcher(words.get(1)).matches();
+            boolean hasNoMapping = words.isEmpty()
+                    || words.equals(AddressListCommand.COLUMNS)
+                    || (isListed && words.get(3).equals(AddressListCommand.NONE));
+            if (words.size() == 3) {
+                add(words, place, "on line ", number);
+            } else if (isListed && words.size() == 4 && !hasNoMapping) {
+                add(List.of(words.get(0), words.get(2), words.get(3)), place, "on line ", number);
+            } else if (!hasNoMapping) {
+                problems.add(place + "expected " + FORM);
+            }
+        }
+    }
+
+    private void addJson() throws CliFailure {
+        List<JsonObject> brokers;
+        try {
+            brokers = JsonObject.parse(text.text().getBytes(StandardCharsets.UTF_8)).list("brokers");
+        } catch (IOException malformed) {
+            throw new CliFailure(name + " is not the JSON of 'ns address list': " + Json.problem(malformed));
+        }
+        for (int number = 1; number <= brokers.size(); number++) {
+            JsonObject broker = brokers.get(number - 1);
+            // Only an explicit null means no mapping, so that --prune removes none because of a misspelt field.
+            if (!broker.fields().containsKey("outer") || broker.fields().get("outer") != null) {
+                List<String> words = List.of(broker.text("name"), broker.text("registered"), broker.text("outer"));
+                add(words, name + ", entry " + number + ": ", "in entry ", number);
+            }
+        }
+    }
+
+    private void add(List<String> words, String place, String beforeNumber, int number) {
+        if (!words.stream().allMatch(text::isCertain)) {
+            problems.add(place + "the mapping " + TextFile.NOT_UNICODE);
+            return;
+        }
+        try {
+            OuterAddressMapping mapping = OuterAddressMapping.parse(words.get(0), words.get(1), words.get(2));
+            Integer earlier = numberOfKey.putIfAbsent(mapping.key(), number);
+            if (earlier == null) {
+                wanted.add(new AddressPlan.Wanted(mapping, place));
+            } else {
+                problems.add(place + mapping.broker() + " at " + mapping.registered() + " is also " + beforeNumber
+                        + earlier + "; remove one of them");
+            }
+        } catch (IllegalArgumentException malformed) {
+            problems.add(place + malformed.getMessage());
+        }
+    }
+}

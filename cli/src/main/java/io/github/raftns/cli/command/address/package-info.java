@@ -1,0 +1,2 @@
+/** Implements {@code ns address}. */
+package io.github.raftns.cli.command.address;

@@ -1,0 +1,124 @@
+package io.github.raftns.cli.command.brokers;
+
+import io.github.raftns.cli.command.Json;
+import io.github.raftns.cli.command.Masks;
+import io.github.raftns.cli.command.NsContext;
+import io.github.raftns.cli.command.Table;
+import com.fasterxml.jackson.core.JsonGenerator;
+import io.github.raftns.cli.topics.DrainWait.Count;
+import io.github.raftns.cli.topics.Phrases;
+import io.github.raftns.cli.topics.Remainder;
+import io.github.raftns.cli.topics.Remainder.Effect;
+import io.github.raftns.rpc.model.BrokerName;
+import java.io.IOException;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+/** Prints what {@code ns drain --wait} finds on a broker, and whether that may stop. */
+final class BacklogPrinter {
+    /** The JVM exits with 3 when it runs out of memory. */
+    static final int CANNOT_TELL = 4;
+
+    private static final int ROWS_OF_A_KIND_MAX = 10;
+
+    private final NsContext ns;
+    private final BrokerName broker;
+    private final Set<Remainder.Kind> explained = EnumSet.noneOf(Remainder.Kind.class);
+
+    BacklogPrinter(NsContext ns, BrokerName broker) {
+        this.ns = ns;
+        this.broker = broker;
+    }
+
+    /** Prints the table whenever it has a kind that the user has not seen yet. */
+    void printNews(Count count) {
+        if (!explained.containsAll(kindsOf(count.left()))) {
+            printTable(count.left());
+        }
+    }
+
+    private void printTable(List<Remainder> left) {
+        if (ns.json() || left.isEmpty()) {
+            return;
+        }
+        Table table = new Table("KIND", "MESSAGES", "TOPIC", "GROUP");
+        for (Remainder.Kind kind : kindsOf(left)) {
+            List<Remainder> rows =
+                    left.stream().filter(each -> each.kind() == kind).toList();
+            rows.stream()
+                    .limit(ROWS_OF_A_KIND_MAX)
+                    .forEach(each -> table.row(
+                            kind,
+                            kind.effect == Effect.COUNTED ? each.messages() : "unknown",
+                            each.topic(),
+                            each.group()));
+            if (rows.size() > ROWS_OF_A_KIND_MAX) {
+                table.row(kind, "", "(" + (rows.size() - ROWS_OF_A_KIND_MAX) + " more rows; --json lists all)", "");
+            }
+        }
+        table.printTo(ns.out());
+        if (!explained.containsAll(kindsOf(left))) {
+            kindsOf(left).stream().filter(explained::add).forEach(kind -> ns.print(kind + ": " + kind.advice + "."));
+            ns.print("To accept the loss of a kind, add --ignore KIND.");
+        }
+    }
+
+    /** Returns the exit code. */
+    int printEnd(Count count) {
+        printTable(count.left());
+        if (!count.waived().isEmpty()) {
+            ns.note("left out by your options: "
+                    + Phrases.some(
+                            count.waived().stream().map(Remainder::describe).toList()));
+        }
+        if (count.mayStop()) {
+            if (!ns.json()) {
+                ns.print(broker + " may stop. Afterwards, run: " + Masks.undrainCommand(broker.value()));
+            }
+            return 0;
+        }
+        if (!count.isFinal()) {
+            ns.note(broker + " may not stop yet, because "
+                    + (count.has(Effect.COUNTED) ? "messages are left on it" : "the quiet time is not over")
+                    + ". It stays drained; to wait longer, run this again");
+            return 1;
+        }
+        String kinds = kindsOf(count.left()).stream()
+                .filter(kind -> kind.effect != Effect.COUNTED)
+                .map(Remainder.Kind::toString)
+                .collect(Collectors.joining(","));
+        ns.note((count.has(Effect.STAYS_OPEN)
+                        ? "producers can still send to " + broker + ", so it may not stop. Mend that"
+                        : "no counted message is left on " + broker
+                                + ", but it cannot know of all. Check the rest yourself")
+                + "; to accept the risk, add --ignore " + kinds);
+        return CANNOT_TELL;
+    }
+
+    private static Set<Remainder.Kind> kindsOf(List<Remainder> remainders) {
+        return remainders.stream()
+                .map(Remainder::kind)
+                .collect(Collectors.toCollection(() -> EnumSet.noneOf(Remainder.Kind.class)));
+    }
+
+    static void writeFields(JsonGenerator json, Count count) throws IOException {
+        json.writeBooleanField("mayStop", count.mayStop());
+        write(json, "left", count.left());
+        write(json, "waived", count.waived());
+    }
+
+    private static void write(JsonGenerator json, String name, List<Remainder> remainders) throws IOException {
+        json.writeArrayFieldStart(name);
+        for (Remainder each : remainders) {
+            json.writeStartObject();
+            json.writeStringField("kind", each.kind().toString());
+            json.writeObjectField("messages", each.kind().effect == Effect.COUNTED ? each.messages() : null);
+            Json.textOrNull(json, "topic", each.topic());
+            Json.textOrNull(json, "group", each.group());
+            json.writeEndObject();
+        }
+        json.writeEndArray();
+    }
+}

@@ -1,0 +1,117 @@
+package io.github.raftns.cli.command.brokers;
+
+import io.github.raftns.cli.command.Json;
+import io.github.raftns.cli.command.Masks;
+import io.github.raftns.cli.command.NsContext;
+import io.github.raftns.cli.command.events.EventPrinter;
+import com.fasterxml.jackson.core.JsonGenerator;
+import io.github.raftns.rpc.codec.MessageJson;
+import io.github.raftns.rpc.inspect.BrokerState;
+import io.github.raftns.rpc.inspect.GroupReplica;
+import io.github.raftns.rpc.model.BrokerId;
+import io.github.raftns.rpc.wire.BrokerRow;
+import io.github.raftns.rpc.wire.BrokerTable;
+import io.github.raftns.rpc.wire.Event;
+import io.github.raftns.rpc.wire.WriteMask;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+
+/**
+ * Holds and prints what {@code ns brokers NAME} shows of one broker name.
+ *
+ * @param table only the replicas, the mask and the failover group of this name
+ * @param events its latest, oldest first
+ */
+record BrokerDetails(String name, BrokerTable table, List<Event> events) {
+    static final int EVENTS_SHOWN = 10;
+
+    static BrokerDetails of(String name, BrokerTable all, List<Event> events) {
+        BrokerTable.Builder own = BrokerTable.newBuilder();
+        all.getBrokersList().stream().filter(row -> row.getName().equals(name)).forEach(own::addBrokers);
+        all.getMasksList().stream()
+                .filter(mask -> mask.getBrokerName().equals(name))
+                .forEach(own::addMasks);
+        all.getGroupsList().stream()
+                .filter(group -> group.getName().equals(name))
+                .forEach(own::addGroups);
+        return new BrokerDetails(name, own.build(), events);
+    }
+
+    boolean exists() {
+        return table.getBrokersCount() > 0 || table.getMasksCount() > 0 || table.getGroupsCount() > 0;
+    }
+
+    /** Returns whether only the replicas of a failover group are left of the name. */
+    boolean isUnregistered() {
+        return table.getBrokersCount() == 0 && table.getMasksCount() == 0;
+    }
+
+    void print(NsContext ns, long now) {
+        ns.print("broker name: " + name);
+        ns.print("state: " + String.join(", ", states()));
+        ns.print("topics: " + topics());
+        ns.print("write mask: "
+                + mask().map(mask -> Masks.text(mask, now) + "; to end it, run: " + Masks.undrainCommand(name))
+                        .orElse("none"));
+        if (table.getBrokersCount() > 0 || table.getGroupsCount() > 0) {
+            ns.print("");
+            BrokerRows.print(ns, table, now);
+        }
+        if (!events.isEmpty()) {
+            ns.print("");
+            new EventPrinter(ns).print(events);
+        }
+    }
+
+    void write(JsonGenerator json, long now) throws IOException {
+        json.writeStartObject();
+        json.writeStringField("name", name);
+        Json.texts(json, "states", states());
+        json.writeNumberField("topics", topics());
+        BrokerRows.writeMask(json, mask().orElse(WriteMask.getDefaultInstance()), now);
+        json.writeArrayFieldStart("members");
+        BrokerRows.writeReplicas(json, table, now);
+        json.writeEndArray();
+        json.writeArrayFieldStart("events");
+        for (Event event : events) {
+            MessageJson.write(json, event);
+        }
+        json.writeEndArray();
+        json.writeEndObject();
+    }
+
+    private Optional<WriteMask> mask() {
+        return table.getMasksList().stream().findFirst();
+    }
+
+    private int topics() {
+        return table.getBrokersList().stream()
+                .mapToInt(BrokerRow::getTopics)
+                .max()
+                .orElse(0);
+    }
+
+    /** A name has the states of its master, or of a slave if the master is fenced or gone. */
+    private List<String> states() {
+        Optional<BrokerRow> registered = table.getBrokersList().stream()
+                .min(Comparator.comparing(BrokerRow::getFenced).thenComparingLong(BrokerRow::getId));
+        Set<BrokerState> states = BrokerState.of(registered, mask());
+        List<String> words = new ArrayList<>();
+        if (registered.isPresent()
+                && !registered.get().getFenced()
+                && !new BrokerId(registered.get().getId()).isMaster()) {
+            words.add("no-master");
+            states.remove(BrokerState.LIVE);
+        }
+        if (registered.isEmpty() && table.getGroupsCount() > 0) {
+            states.remove(BrokerState.ABSENT);
+            GroupReplica.of(table).forEach(replica -> states.add(replica.state()));
+        }
+        states.forEach(state -> words.add(state.toString()));
+        return words;
+    }
+}

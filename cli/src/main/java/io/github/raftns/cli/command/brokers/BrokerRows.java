@@ -1,0 +1,195 @@
+package io.github.raftns.cli.command.brokers;
+
+import io.github.raftns.cli.command.Ages;
+import io.github.raftns.cli.command.Masks;
+import io.github.raftns.cli.command.NsContext;
+import io.github.raftns.cli.command.Table;
+import com.fasterxml.jackson.core.JsonGenerator;
+import io.github.raftns.rpc.inspect.GroupReplica;
+import io.github.raftns.rpc.wire.BrokerRow;
+import io.github.raftns.rpc.wire.BrokerTable;
+import io.github.raftns.rpc.wire.WriteMask;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Prints the rows of a list of brokers, as text or JSON. */
+final class BrokerRows {
+    private BrokerRows() {}
+
+    static void print(NsContext ns, BrokerTable brokers, long now) {
+        List<String> headers = new ArrayList<>(List.of(
+                "CLUSTER",
+                "BROKER",
+                "ID",
+                "REPLICA",
+                "ADDRESS",
+                "INDEX",
+                "TOPICS",
+                "LEASE LEFT",
+                "HEARD",
+                "BY",
+                "PATH",
+                "FENCE",
+                "WRITE MASK",
+                "WHY"));
+        Map<BrokerRow, Long> replicaIds = GroupReplica.ids(brokers);
+        List<Map<String, Object>> rows = new ArrayList<>();
+        for (BrokerRow row : brokers.getBrokersList()) {
+            Map<String, Object> cells = cells(row, brokers, now);
+            cells.put("REPLICA", Objects.toString(replicaIds.get(row), ""));
+            rows.add(cells);
+        }
+        GroupReplica.unregistered(brokers).forEach(replica -> rows.add(cells(replica)));
+        // The sort is stable, so a name's replicas that are not registered follow its brokers.
+        rows.sort(Comparator.comparing(cells -> cells.get("BROKER").toString()));
+        for (WriteMask mask : Masks.withoutBroker(brokers)) {
+            rows.add(Map.of("BROKER", mask.getBrokerName(), "WRITE MASK", Masks.text(mask, now)));
+        }
+        if (brokers.getGroupsCount() == 0) {
+            headers.remove("REPLICA");
+        }
+        Table table = new Table(headers);
+        for (Map<String, Object> cells : rows) {
+            table.row(headers.stream()
+                    .map(header -> cells.getOrDefault(header, ""))
+                    .toList());
+        }
+        table.printTo(ns.out());
+        BrokerSkippedTopics.print(ns, brokers);
+    }
+
+    private static Map<String, Object> cells(BrokerRow row, BrokerTable brokers, long now) {
+        Map<String, Object> cells = new HashMap<>();
+        cells.put("CLUSTER", row.getCluster());
+        cells.put("BROKER", row.getName());
+        cells.put("ID", row.getId());
+        cells.put("ADDRESS", row.getAddress());
+        cells.put("INDEX", row.getEpoch());
+        cells.put("TOPICS", row.getTopics());
+        cells.put("LEASE LEFT", row.getLeaseLeftMillis() < 0 ? "" : Ages.text(row.getLeaseLeftMillis()));
+        cells.put("HEARD", Ages.text(row.getHeardAgeMillis()));
+        cells.put("BY", row.getHeardBy());
+        cells.put("PATH", path(row));
+        cells.put("FENCE", fence(row, now));
+        cells.put("WRITE MASK", Masks.text(Masks.of(row, brokers), now));
+        cells.put("WHY", why(row));
+        return cells;
+    }
+
+    private static Map<String, Object> cells(GroupReplica unregistered) {
+        return Map.of(
+                "CLUSTER", unregistered.group().getCluster(),
+                "BROKER", unregistered.group().getName(),
+                "REPLICA", unregistered.replica().getId(),
+                "ADDRESS", unregistered.replica().getAddress(),
+                "WHY", unregistered.state() + ", not registered");
+    }
+
+    /** Why the broker is fenced, what the leader suspects, and why it could not fence the broker early. */
+    private static String why(BrokerRow row) {
+        return Stream.of(
+                        row.getFenceReason().isEmpty() ? "" : "fenced because " + row.getFenceReason(),
+                        row.getNotes(),
+                        row.getNoFenceReason().isEmpty() ? "" : "cannot be fenced early: " + row.getNoFenceReason())
+                .filter(part -> !part.isEmpty())
+                .collect(Collectors.joining("; "));
+    }
+
+    /** Where the broker answers probes. */
+    private static String path(BrokerRow row) {
+        if (row.getPathProven()) {
+            return "proven";
+        }
+        return row.getAnswersOnChannel() ? "channel" : "-";
+    }
+
+    /** {@code -} for a broker that routes show. */
+    private static String fence(BrokerRow row, long now) {
+        return row.getFenced() ? row.getFenceCause() + " " + Ages.ago(row.getFencedSinceMillis(), now) : "-";
+    }
+
+    static void write(JsonGenerator json, BrokerTable brokers, long now) throws IOException {
+        json.writeStartArray();
+        writeReplicas(json, brokers, now);
+        for (WriteMask mask : Masks.withoutBroker(brokers)) {
+            json.writeStartObject();
+            json.writeStringField("name", mask.getBrokerName());
+            writeMask(json, mask, now);
+            json.writeEndObject();
+        }
+        json.writeEndArray();
+    }
+
+    /** Writes an object for each registered broker, and then for each replica that is not registered. */
+    static void writeReplicas(JsonGenerator json, BrokerTable brokers, long now) throws IOException {
+        Map<BrokerRow, Long> replicaIds = GroupReplica.ids(brokers);
+        for (BrokerRow row : brokers.getBrokersList()) {
+            json.writeStartObject();
+            writeFields(json, row, brokers, now);
+            if (replicaIds.containsKey(row)) {
+                json.writeNumberField("replica", replicaIds.get(row));
+            }
+            json.writeEndObject();
+        }
+        for (GroupReplica unregistered : GroupReplica.unregistered(brokers)) {
+            json.writeStartObject();
+            json.writeStringField("cluster", unregistered.group().getCluster());
+            json.writeStringField("name", unregistered.group().getName());
+            json.writeStringField("replicaAddress", unregistered.replica().getAddress());
+            json.writeNumberField("replica", unregistered.replica().getId());
+            json.writeStringField("state", unregistered.state().toString());
+            json.writeEndObject();
+        }
+    }
+
+    private static void writeFields(JsonGenerator json, BrokerRow row, BrokerTable brokers, long now)
+            throws IOException {
+        json.writeStringField("cluster", row.getCluster());
+        json.writeStringField("name", row.getName());
+        json.writeNumberField("id", row.getId());
+        json.writeStringField("address", row.getAddress());
+        json.writeNumberField("epoch", row.getEpoch());
+        json.writeObjectFieldStart("dataVersion");
+        json.writeNumberField("stateVersion", row.getDataStateVersion());
+        json.writeNumberField("timestamp", row.getDataTimestamp());
+        json.writeNumberField("counter", row.getDataCounter());
+        json.writeEndObject();
+        json.writeStringField("haAddress", row.getHaAddress());
+        json.writeNumberField("heartbeatTimeoutMillis", row.getHeartbeatTimeoutMillis());
+        json.writeStringField("zone", row.getZone());
+        json.writeBooleanField("actingMaster", row.getActingMaster());
+        json.writeNumberField("topics", row.getTopics());
+        BrokerSkippedTopics.write(json, row);
+        json.writeNumberField("leaseLeftMillis", row.getLeaseLeftMillis());
+        json.writeNumberField("heardAgeMillis", row.getHeardAgeMillis());
+        json.writeStringField("heardBy", row.getHeardBy());
+        json.writeBooleanField("pathProven", row.getPathProven());
+        json.writeBooleanField("answersOnChannel", row.getAnswersOnChannel());
+        json.writeStringField("notes", row.getNotes());
+        json.writeBooleanField("fenced", row.getFenced());
+        if (row.getFenced()) {
+            json.writeNumberField("fencedSinceMillis", row.getFencedSinceMillis());
+            json.writeStringField("fenceCause", row.getFenceCause());
+            json.writeStringField("fenceReason", row.getFenceReason());
+        }
+        json.writeStringField("noFenceReason", row.getNoFenceReason());
+        writeMask(json, Masks.of(row, brokers), now);
+    }
+
+    static void writeMask(JsonGenerator json, WriteMask mask, long now) throws IOException {
+        long sinceMillis = mask.getSinceMillis();
+        json.writeNumberField("maskSinceMillis", sinceMillis);
+        if (sinceMillis != 0) {
+            json.writeStringField("maskSince", Masks.since(sinceMillis));
+            json.writeNumberField("maskAgeMillis", Ages.of(sinceMillis, now));
+        }
+        json.writeBooleanField("drained", mask.getDrained());
+    }
+}

@@ -1,0 +1,62 @@
+package io.github.raftns.cli.command.brokers;
+
+import io.github.raftns.cli.command.Answer;
+import io.github.raftns.cli.command.NsContext;
+import io.github.raftns.cli.command.Table;
+import com.fasterxml.jackson.core.JsonGenerator;
+import io.github.raftns.rpc.wire.BrokerRow;
+import io.github.raftns.rpc.wire.BrokerTable;
+import io.github.raftns.rpc.wire.SkippedTopicRow;
+import java.io.IOException;
+import java.util.List;
+
+/** Collects and prints, for {@code ns brokers}, the topics that brokers report but that cannot be stored. */
+final class BrokerSkippedTopics {
+    private BrokerSkippedTopics() {}
+
+    /** Adds what the other nodes know. Only a node that has parsed a registration knows what it skipped. */
+    static BrokerTable merge(BrokerTable table, List<Answer<BrokerTable>> others) {
+        List<BrokerRow> elsewhere = others.stream()
+                .filter(Answer::given)
+                .flatMap(answer -> answer.value().getBrokersList().stream())
+                .filter(row -> row.getSkippedTopicsCount() > 0)
+                .toList();
+        BrokerTable.Builder merged = table.toBuilder();
+        for (BrokerRow.Builder row : merged.getBrokersBuilderList()) {
+            elsewhere.stream()
+                    .filter(other -> other.getEpoch() == row.getEpoch()
+                            && other.getAddress().equals(row.getAddress()))
+                    .flatMap(other -> other.getSkippedTopicsList().stream())
+                    .distinct()
+                    .filter(topic -> !row.getSkippedTopicsList().contains(topic))
+                    .forEach(row::addSkippedTopics);
+        }
+        return merged.build();
+    }
+
+    /** Prints a table of them after an empty line, or nothing if there are none. */
+    static void print(NsContext ns, BrokerTable brokers) {
+        if (brokers.getBrokersList().stream().allMatch(row -> row.getSkippedTopicsCount() == 0)) {
+            return;
+        }
+        Table table = new Table("BROKER", "ID", "SKIPPED TOPIC", "WHY");
+        for (BrokerRow row : brokers.getBrokersList()) {
+            for (SkippedTopicRow topic : row.getSkippedTopicsList()) {
+                table.row(row.getName(), row.getId(), '"' + topic.getName() + '"', topic.getReason());
+            }
+        }
+        ns.print("");
+        table.printTo(ns.out());
+    }
+
+    static void write(JsonGenerator json, BrokerRow row) throws IOException {
+        json.writeArrayFieldStart("skippedTopics");
+        for (SkippedTopicRow topic : row.getSkippedTopicsList()) {
+            json.writeStartObject();
+            json.writeStringField("name", topic.getName());
+            json.writeStringField("reason", topic.getReason());
+            json.writeEndObject();
+        }
+        json.writeEndArray();
+    }
+}

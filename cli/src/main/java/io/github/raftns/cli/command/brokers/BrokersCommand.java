@@ -1,0 +1,125 @@
+package io.github.raftns.cli.command.brokers;
+
+import io.github.raftns.cli.command.Answer;
+import io.github.raftns.cli.command.BrokerArgument;
+import io.github.raftns.cli.command.CliFailure;
+import io.github.raftns.cli.command.ClusterFilter;
+import io.github.raftns.cli.command.FirstAnswer;
+import io.github.raftns.cli.command.Json;
+import io.github.raftns.cli.command.Nodes;
+import io.github.raftns.cli.command.NsContext;
+import io.github.raftns.cli.command.ProvisionalNote;
+import io.github.raftns.cli.command.Suggestions;
+import io.github.raftns.cli.command.Survey;
+import io.github.raftns.rpc.inspect.BrokerTables;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine;
+import io.github.raftns.cli.node.NodeConnection;
+import io.github.raftns.rpc.model.BrokerName;
+import io.github.raftns.rpc.model.HostPort;
+import io.github.raftns.rpc.wire.BrokerTable;
+import io.github.raftns.rpc.wire.Event;
+import io.github.raftns.rpc.wire.EventPage;
+import io.github.raftns.rpc.wire.EventQuery;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.SortedSet;
+import java.util.TreeSet;
+import java.util.concurrent.Callable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Parameters;
+import picocli.CommandLine.ParentCommand;
+
+/** Implements {@code ns brokers}, which lists all brokers with their liveness, or shows one broker name in detail. */
+@Command(
+        name = "brokers",
+        description = {
+            "Lists every broker with its lease, fence and write mask, as the leader knows them, and the replicas of"
+                    + " failover groups that are not registered.",
+            "With a name, shows that broker name with its latest events, and exits with 1 when there is none."
+        },
+        footer = {"  ns brokers", "  ns brokers broker-a", "  ns brokers -c DefaultCluster"})
+public final class BrokersCommand implements Callable<Integer> {
+    @ParentCommand
+    private NsContext ns;
+
+    @Mixin
+    private BrokerArgument argument;
+
+    @Mixin
+    private ClusterFilter cluster;
+
+    /** Null if all are listed. */
+    private BrokerName name;
+
+    BrokersCommand() {}
+
+    @Override
+    public Integer call() throws CliFailure {
+        name = argument.ifGiven().orElse(null);
+        try (Nodes nodes = ns.connect()) {
+            Survey survey = Survey.take(nodes, ns.addresses());
+            Answer<BrokerTable> answer = FirstAnswer.of(ns, nodes, survey.leaderFirst(), NodeConnection::brokers);
+            List<HostPort> others = new ArrayList<>(survey.addresses());
+            others.remove(answer.address());
+            BrokerTable brokers =
+                    ofCluster(BrokerSkippedTopics.merge(answer.value(), nodes.askAll(others, NodeConnection::brokers)));
+            long now = nodes.wallMillis();
+            ProvisionalNote.print(ns, survey);
+            if (survey.leader()
+                    .filter(leader -> leader.address().equals(answer.address()))
+                    .isEmpty()) {
+                ns.note("leases are not shown, because the answer is not from a leader but from " + answer.address());
+            }
+            if (name != null) {
+                printOne(brokers, events(nodes, answer.address()), now);
+            } else if (ns.json()) {
+                Json.print(ns.out(), json -> BrokerRows.write(json, brokers, now));
+            } else {
+                BrokerRows.print(ns, brokers, now);
+            }
+        }
+        return 0;
+    }
+
+    private BrokerTable ofCluster(BrokerTable all) throws CliFailure {
+        return cluster.name().isEmpty() ? all : BrokerTables.ofCluster(all, cluster.among(BrokerTables.clusters(all)));
+    }
+
+    private List<Event> events(Nodes nodes, HostPort address) {
+        EventQuery query = EventQuery.newBuilder()
+                .setBroker(name.value())
+                .setNewest(true)
+                .setLimit(BrokerDetails.EVENTS_SHOWN)
+                .build();
+        Answer<EventPage> answer = nodes.ask(address, node -> node.events(query));
+        if (!answer.given()) {
+            ns.note("events are not shown: " + address + ": " + answer.problem());
+            return List.of();
+        }
+        return answer.value().getEventsList();
+    }
+
+    /** The events of a name that is gone are still shown, because they say where it went. */
+    private void printOne(BrokerTable brokers, List<Event> events, long now) throws CliFailure {
+        BrokerDetails details = BrokerDetails.of(name.value(), brokers, events);
+        if (details.exists() || !events.isEmpty()) {
+            if (ns.json()) {
+                Json.print(ns.out(), json -> details.write(json, now));
+            } else {
+                details.print(ns, now);
+            }
+        }
+        if (!details.exists()) {
+            SortedSet<String> known = new TreeSet<>();
+            brokers.getBrokersList().forEach(row -> known.add(row.getName()));
+            brokers.getMasksList().forEach(mask -> known.add(mask.getBrokerName()));
+            brokers.getGroupsList().forEach(group -> known.add(group.getName()));
+            throw new CliFailure("there is no broker name '" + name + "'" + cluster.name().map(only -> " in the cluster " + only).orElse("") + Suggestions.question(name.value(), known));
+        }
+        if (details.isUnregistered()) {
+            throw new CliFailure(
+                    "no broker of '" + name + "' is registered; for its replicas, run: ns failover status");
+        }
+    }
+}

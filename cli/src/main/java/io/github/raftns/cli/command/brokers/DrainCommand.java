@@ -1,0 +1,222 @@
+package io.github.raftns.cli.command.brokers;
+
+import io.github.raftns.cli.command.BrokerArgument;
+import io.github.raftns.cli.command.BrokerSecurityOptions;
+import io.github.raftns.cli.command.CliFailure;
+import io.github.raftns.cli.command.FirstAnswer;
+import io.github.raftns.cli.command.InterruptNotice;
+import io.github.raftns.cli.command.Json;
+import io.github.raftns.cli.command.Masks;
+import io.github.raftns.cli.command.Nodes;
+import io.github.raftns.cli.command.NsContext;
+import io.github.raftns.cli.command.Suggestions;
+import io.github.raftns.cli.command.Survey;
+import io.github.raftns.cli.node.BrokerConnector;
+import io.github.raftns.cli.topics.DrainWait;
+import io.github.raftns.cli.topics.NameServers;
+import io.github.raftns.cli.topics.Phrases;
+import io.github.raftns.cli.topics.Placement;
+import io.github.raftns.cli.topics.TopicsFailure;
+import io.github.raftns.rpc.codec.MessageJson;
+import io.github.raftns.rpc.inspect.TopicSpread;
+import io.github.raftns.rpc.model.BrokerName;
+import io.github.raftns.rpc.model.HostPort;
+import io.github.raftns.rpc.model.ShellText;
+import io.github.raftns.rpc.model.TopicName;
+import io.github.raftns.rpc.wire.DrainReply;
+import io.github.raftns.rpc.wire.DrainRequest;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.Callable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.ParameterException;
+import picocli.CommandLine.Parameters;
+import picocli.CommandLine.ParentCommand;
+import picocli.CommandLine.Spec;
+
+/** Implements {@code ns drain}, which takes a broker name's write permission, and can wait until the broker may stop. */
+@Command(
+        name = "drain",
+        description = {
+            "Takes the write permission of a broker name, so that producers stop sending to it.",
+            "Consumers go on reading. Unlike a wipe, a drain lasts over restarts and unregistrations of the broker.",
+            "With --wait, it also tells when the broker may stop. Each of --wait-max, --quiet-time, --ignore, --exclude-group and --absent-for implies it."
+        },
+        exitCodeList = {
+            "0:it is drained; with --wait, it may stop",
+            "1:it could not be done, or messages are left at --wait-max",
+            "2:wrong usage",
+            BacklogPrinter.CANNOT_TELL + ":with --wait, the broker cannot know of all messages, or a topic stays open"
+        },
+        footer = {"  ns drain broker-a --dry-run", "  ns drain broker-a", "  ns drain broker-a --wait --absent-for 2d"})
+public final class DrainCommand implements Callable<Integer> {
+    @ParentCommand
+    private NsContext ns;
+
+    @Spec
+    private CommandSpec spec;
+
+    @Mixin
+    private BrokerArgument argument;
+
+    private BrokerName broker;
+
+    @Option(
+            names = "--dry-run",
+            description =
+                    "Only list the topics that would lose their last writable broker. Exits with 1 if there are any.")
+    private boolean dryRun;
+
+    @Mixin
+    private DrainWaitOptions waiting;
+
+    @Mixin
+    private BrokerSecurityOptions security;
+
+    DrainCommand() {}
+
+    @Override
+    public Integer call() throws CliFailure {
+        broker = argument.required();
+        if (dryRun && waiting.isGiven()) {
+            throw new ParameterException(spec.commandLine(), "--dry-run does not drain, so it cannot wait");
+        }
+        try (Nodes nodes = ns.connect()) {
+            List<HostPort> leaderFirst = Survey.take(nodes, ns.addresses()).leaderFirst();
+            NameServers servers = nodes.nameServers(leaderFirst);
+            if (dryRun) {
+                return listLastWritable(Placement.read(servers, nodes.progress(ns)), servers);
+            }
+            if (!waiting.isGiven()) {
+                printJson(drain(nodes, leaderFirst, servers), Optional.empty());
+                return 0;
+            }
+            try (BrokerConnector brokers = security.patientConnector(ns.timeout())) {
+                Drained drained = drain(nodes, leaderFirst, servers);
+                return await(
+                        drained,
+                        new DrainWait(
+                                servers,
+                                brokers,
+                                broker,
+                                drained.reply().getOrderTopicsList(),
+                                waiting.options(),
+                                nodes.progress(ns)));
+            }
+        }
+    }
+
+    private int listLastWritable(Placement placement, NameServers servers) {
+        placement.master(broker, servers);
+        List<String> topics = lastWritable(placement);
+        if (ns.json()) {
+            Json.print(ns.out(), json -> {
+                json.writeStartObject();
+                Json.texts(json, "lastWritableTopics", topics);
+                json.writeEndObject();
+            });
+        } else if (topics.isEmpty()) {
+            ns.print("Each topic that " + broker + " takes messages for has another writable broker.");
+        } else {
+            topics.forEach(ns::print);
+            ns.note("a drain would fail the sends to these topics; to copy each first, run: " + copyCommand());
+        }
+        return topics.isEmpty() ? 0 : 1;
+    }
+
+    private List<String> lastWritable(Placement placement) {
+        return placement.writableOnlyAt(broker).stream().map(TopicName::value).toList();
+    }
+
+    private String copyCommand() {
+        return "ns topics spread" + TopicSpread.option("from", broker.value()) + " --to BROKER --topic TOPIC --apply";
+    }
+
+    private record Drained(DrainReply reply, List<String> lastWritableTopics, Optional<Placement> placement) {}
+
+    /** An operator may be draining a sick broker, so a failure to read the routes does not stop that. */
+    private Drained drain(Nodes nodes, List<HostPort> leaderFirst, NameServers servers) throws CliFailure {
+        Optional<Placement> placement = Optional.empty();
+        Optional<String> unread = Optional.empty();
+        try {
+            placement = Optional.of(Placement.read(servers, nodes.progress(ns)));
+        } catch (TopicsFailure failed) {
+            unread = Optional.of(failed.getMessage());
+        }
+        List<String> topics = placement.map(this::lastWritable).orElse(List.of());
+        if (!topics.isEmpty()) {
+            ns.note("warning: a drain fails the sends to " + String.join(", ", topics) + ", because " + broker
+                    + " is their last writable broker; to copy each, run: " + copyCommand());
+        }
+        DrainReply reply = send(ns, nodes, leaderFirst, broker, true);
+        if (!ns.json()) {
+            ns.print(broker + (reply.getChanged() ? " is drained (" : " was already drained (")
+                    + Phrases.count(reply.getTopics(), "topic") + "); to end the drain, run: "
+                    + Masks.undrainCommand(broker.value()));
+        }
+        unread.ifPresent(why -> ns.note("warning: topics may have lost their last writable broker, since the routes"
+                + " could not be read: " + why));
+        for (String topic : reply.getOrderTopicsList()) {
+            ns.note("warning: producers of " + topic + " still send to " + broker
+                    + ", because its order configuration names it; to stop them, run this without that name: "
+                    + ShellText.command("ns kv put ORDER_TOPIC_CONFIG", topic) + " 'BROKER:QUEUES;...'");
+        }
+        return new Drained(reply, topics, placement);
+    }
+
+    private int await(Drained drained, DrainWait wait) throws CliFailure {
+        BacklogPrinter printer = new BacklogPrinter(ns, broker);
+        InterruptNotice notice = new InterruptNotice(
+                ns,
+                broker + " stays drained, and may not stop yet; run this command again, or: "
+                        + Masks.undrainCommand(broker.value()));
+        try (notice) {
+            DrainWait.Count last = wait.await(drained.placement(), printer::printNews);
+            printJson(drained, Optional.of(last));
+            return printer.printEnd(last);
+        } catch (TopicsFailure failed) {
+            throw new CliFailure(failed.getMessage() + ". It is unknown whether messages are left");
+        }
+    }
+
+    private void printJson(Drained drained, Optional<DrainWait.Count> count) {
+        if (ns.json()) {
+            Json.print(ns.out(), json -> {
+                json.writeStartObject();
+                MessageJson.writeFields(json, drained.reply());
+                Json.texts(json, "lastWritableTopics", drained.lastWritableTopics());
+                if (count.isPresent()) {
+                    BacklogPrinter.writeFields(json, count.get());
+                }
+                json.writeEndObject();
+            });
+        }
+    }
+
+    /**
+     * Begins or ends a drain.
+     *
+     * @throws CliFailure if the name is unknown; with {@code --json}, it first prints the reply
+     */
+    static DrainReply send(NsContext ns, Nodes nodes, List<HostPort> leaderFirst, BrokerName broker, boolean drain)
+            throws CliFailure {
+        DrainRequest request = DrainRequest.newBuilder()
+                .setBroker(broker.value())
+                .setDrain(drain)
+                .build();
+        DrainReply reply = FirstAnswer.toChange(ns, nodes, leaderFirst, node -> node.drain(request))
+                .value();
+        if (!reply.getKnown()) {
+            if (ns.json()) {
+                Json.print(ns.out(), reply);
+            }
+            String question = Suggestions.question(reply.getNearNamesList());
+            throw new CliFailure("there is no broker name '" + broker + "'" + (question.isEmpty() ? "." : question)
+                    + " It may have left; to find out, run: ns events --broker " + ShellText.quoted(broker.value()));
+        }
+        return reply;
+    }
+}

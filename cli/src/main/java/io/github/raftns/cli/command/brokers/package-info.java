@@ -1,0 +1,2 @@
+/** Implements {@code ns brokers}, {@code ns drain} and {@code ns undrain}. */
+package io.github.raftns.cli.command.brokers;

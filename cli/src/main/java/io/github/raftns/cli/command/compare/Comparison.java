@@ -1,0 +1,305 @@
+package io.github.raftns.cli.command.compare;
+
+import io.github.raftns.cli.command.Answer;
+import io.github.raftns.cli.command.InFlight;
+import io.github.raftns.cli.command.Json;
+import io.github.raftns.cli.command.Masks;
+import io.github.raftns.cli.command.Nodes;
+import io.github.raftns.cli.node.NodeConnection;
+import io.github.raftns.rpc.model.EncodedBody;
+import io.github.raftns.rpc.model.HostPort;
+import io.github.raftns.rpc.model.KvNamespace;
+import io.github.raftns.rpc.wire.BrokerTable;
+import io.github.raftns.rpc.wire.WriteMask;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.SortedSet;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.concurrent.CompletableFuture;
+
+/**
+ * Finds the differences between one stock NameServer and one node of the cluster. A change reaches the two at different
+ * times, so a difference is checked again a moment later and reported only if it persists. Main thread only.
+ */
+final class Comparison {
+    /** On each side; a NameServer keeps thousands waiting. */
+    private static final int IN_FLIGHT_MAX = 64;
+    /** Requests without an answer, after which a side is taken to be out of order. */
+    private static final int FAILURES_MAX = 16;
+    /** A registration goes to all NameServers at once, and the slowest has seconds; a second covers all but trouble. */
+    private static final Duration BEFORE_ASKING_AGAIN = Duration.ofSeconds(1);
+
+    private static final String PERMISSION = " perm";
+
+    /** One pair of requests. */
+    private record Unit(Difference.Part part, String name) {}
+
+    private static final Unit TOPIC_LISTS = new Unit(Difference.Part.TOPIC, "");
+
+    /** Both answers. */
+    private record Pair(Answer<Optional<EncodedBody>> atStock, Answer<Optional<EncodedBody>> here) {}
+
+    /** What one walk over some units found. */
+    private static final class Walk {
+        private final List<Difference> differences = new ArrayList<>();
+        private final SortedMap<String, String> failures = new TreeMap<>();
+        private final List<Unit> again = new ArrayList<>();
+
+        boolean hasTooManyFailures() {
+            return failures.size() > FAILURES_MAX;
+        }
+    }
+
+    /**
+     * What came of it.
+     *
+     * @param topics how many were compared
+     * @param problems what could not be compared, one line each
+     */
+    record Result(List<Difference> differences, List<String> problems, int brokers, int topics) {}
+
+    private final Nodes nodes;
+    private final NodeConnection stock;
+    private final NodeConnection here;
+    private final QueueOrderCheck queueOrder;
+    private int brokers;
+
+    /** Over two open connections. */
+    Comparison(Nodes nodes, NodeConnection stock, NodeConnection here) {
+        this.nodes = nodes;
+        this.stock = stock;
+        this.here = here;
+        this.queueOrder = new QueueOrderCheck(stock.address());
+    }
+
+    /** Returns what {@link #run} has found that an operator should know but cannot change. */
+    Optional<String> warning() {
+        return queueOrder.warning();
+    }
+
+    Result run(List<KvNamespace> namespaces) {
+        List<Unit> general = new ArrayList<>();
+        general.add(new Unit(Difference.Part.BROKER, ""));
+        general.add(TOPIC_LISTS);
+        namespaces.forEach(namespace -> general.add(new Unit(Difference.Part.KV, namespace.value())));
+        general.add(new Unit(Difference.Part.SETTING, ""));
+        SortedSet<String> topics = new TreeSet<>();
+        Walk first = walk(general, topics);
+        if (first.again.contains(TOPIC_LISTS) && topics.isEmpty()) {
+            // without both lists nobody knows which routes to compare
+            return new Result(List.of(), List.copyOf(first.failures.values()), brokers, 0);
+        }
+        List<Unit> routes = topics.stream()
+                .map(topic -> new Unit(Difference.Part.ROUTE, topic))
+                .toList();
+        Walk firstRoutes = walk(routes, topics);
+        List<Unit> again = new ArrayList<>(first.again);
+        again.addAll(firstRoutes.again);
+        if (again.isEmpty()) {
+            return new Result(List.of(), List.of(), brokers, topics.size());
+        }
+        if (firstRoutes.hasTooManyFailures()) {
+            List<String> problems = new ArrayList<>(
+                    firstRoutes.failures.values().stream().limit(1).toList());
+            problems.add(givenUp());
+            return new Result(List.of(), problems, brokers, topics.size());
+        }
+        nodes.pause(BEFORE_ASKING_AGAIN);
+        Walk second = walk(again, new TreeSet<>());
+        List<Difference> lasting = lasting(first, firstRoutes, second);
+        List<String> problems = new ArrayList<>(second.failures.values());
+        if (second.hasTooManyFailures()) {
+            problems.add(givenUp());
+        }
+        return new Result(noted(withoutDuplicates(lasting)), problems, brokers, topics.size());
+    }
+
+    private String givenUp() {
+        return "the comparison with " + stock.address() + " was given up";
+    }
+
+    private Walk walk(Collection<Unit> units, SortedSet<String> topics) {
+        Walk walk = new Walk();
+        InFlight.ask(units, IN_FLIGHT_MAX, this::ask, (unit, pair) -> {
+            boolean silent = false;
+            for (Answer<Optional<EncodedBody>> side : List.of(pair.atStock(), pair.here())) {
+                if (!side.given()) {
+                    silent = true;
+                    walk.failures.put(
+                            side.address() + " " + unit,
+                            "cannot compare " + (unit.part() + " " + unit.name()).strip() + ": " + side.address() + ": "
+                                    + side.problem());
+                }
+            }
+            if (silent) {
+                walk.again.add(unit);
+                return !walk.hasTooManyFailures();
+            }
+            List<Difference> found = compare(unit, pair, topics, walk);
+            if (!found.isEmpty()) {
+                walk.again.add(unit);
+                walk.differences.addAll(found);
+            }
+            return true;
+        });
+        return walk;
+    }
+
+    private CompletableFuture<Pair> ask(Unit unit) {
+        return ask(unit, stock).thenCombine(ask(unit, here), Pair::new);
+    }
+
+    private static CompletableFuture<Answer<Optional<EncodedBody>>> ask(Unit unit, NodeConnection node) {
+        CompletableFuture<Optional<EncodedBody>> answer =
+                switch (unit.part()) {
+                    case BROKER -> node.clusterInfo().thenApply(Optional::of);
+                    case TOPIC -> node.topics().thenApply(Optional::of);
+                    case ROUTE -> node.route(unit.name());
+                    case KV -> node.kvTable(new KvNamespace(unit.name()));
+                    case SETTING -> node.configuration().thenApply(Optional::of);
+                };
+        return Nodes.settled(node.address(), answer);
+    }
+
+    private List<Difference> compare(Unit unit, Pair pair, SortedSet<String> topics, Walk walk) {
+        Optional<EncodedBody> atStock = pair.atStock().value();
+        Optional<EncodedBody> ours = pair.here().value();
+        if (unit.part() == Difference.Part.ROUTE && atStock.equals(ours)) {
+            return List.of();
+        }
+        Optional<Optional<Facts>> theirFacts = facts(unit, stock.address(), atStock, walk);
+        Optional<Optional<Facts>> ourFacts = facts(unit, here.address(), ours, walk);
+        if (theirFacts.isEmpty() || ourFacts.isEmpty()) {
+            walk.again.add(unit);
+            return List.of();
+        }
+        if (unit.part() == Difference.Part.ROUTE) {
+            return compareRoutes(unit.name(), theirFacts.get(), ourFacts.get());
+        }
+        Facts theirs = theirFacts.get().orElseGet(Facts::ofNoItems);
+        Facts own = ourFacts.get().orElseGet(Facts::ofNoItems);
+        if (unit.part() == Difference.Part.TOPIC) {
+            topics.addAll(theirs.things().keySet());
+            topics.addAll(own.things().keySet());
+        }
+        if (unit.part() == Difference.Part.BROKER) {
+            Set<String> names = new HashSet<>(theirs.things().keySet());
+            names.addAll(own.things().keySet());
+            names.removeIf(name -> name.startsWith(Facts.CLUSTER_PREFIX));
+            brokers = Math.max(brokers, names.size());
+        }
+        return Difference.ofThings(stock.address(), unit.part(), unit.name(), theirs, own);
+    }
+
+    private List<Difference> compareRoutes(String topic, Optional<Facts> atStock, Optional<Facts> ours) {
+        List<Difference> found = new ArrayList<>(Difference.ofRoutes(stock.address(), topic, atStock, ours));
+        if (atStock.isPresent() && ours.isPresent()) {
+            queueOrder
+                    .compare(topic, atStock.get().queueOrder(), ours.get().queueOrder())
+                    .ifPresent(found::add);
+        }
+        return found;
+    }
+
+    /** Empty, and a problem of the walk, when the answer cannot be read. */
+    private static Optional<Optional<Facts>> facts(Unit unit, HostPort from, Optional<EncodedBody> answer, Walk walk) {
+        if (answer.isEmpty()) {
+            return Optional.of(Optional.empty());
+        }
+        EncodedBody body = answer.get();
+        try {
+            return Optional.of(Optional.of(
+                    switch (unit.part()) {
+                        case BROKER -> Facts.ofClusterInfo(body);
+                        case TOPIC -> Facts.ofTopics(body);
+                        case ROUTE -> Facts.ofRoute(body);
+                        case KV -> Facts.ofKvTable(body);
+                        case SETTING -> Facts.ofConfiguration(body);
+                    }));
+        } catch (IOException unreadable) {
+            walk.failures.put(
+                    from + " " + unit,
+                    "cannot compare " + (unit.part() + " " + unit.name()).strip() + ": the answer of " + from
+                            + " cannot be read: " + Json.problem(unreadable));
+            return Optional.empty();
+        }
+    }
+
+    /** Those of the second walk that the first knew, or could not know because it got no answer. */
+    private static List<Difference> lasting(Walk first, Walk firstRoutes, Walk second) {
+        Set<String> before = new HashSet<>();
+        first.differences.forEach(difference -> before.add(difference.about()));
+        firstRoutes.differences.forEach(difference -> before.add(difference.about()));
+        Set<Unit> unknown = new HashSet<>();
+        for (Walk walk : List.of(first, firstRoutes)) {
+            unknown.addAll(walk.again);
+            walk.differences.forEach(difference -> unknown.remove(unit(difference)));
+        }
+        return second.differences.stream()
+                .filter(difference -> before.contains(difference.about()) || unknown.contains(unit(difference)))
+                .toList();
+    }
+
+    private static Unit unit(Difference difference) {
+        return switch (difference.part()) {
+            case BROKER, TOPIC, SETTING -> new Unit(difference.part(), "");
+            case ROUTE, KV -> new Unit(difference.part(), difference.subject());
+        };
+    }
+
+    /**
+     * Without the topics that are listed on one side only because they have a route on one side only: one line is
+     * enough.
+     */
+    private static List<Difference> withoutDuplicates(List<Difference> differences) {
+        Set<String> routes = new HashSet<>();
+        differences.stream()
+                .filter(difference -> difference.part() == Difference.Part.ROUTE)
+                .forEach(difference -> routes.add(difference.subject()));
+        return differences.stream()
+                .filter(difference ->
+                        difference.part() != Difference.Part.TOPIC || !routes.contains(difference.subject()))
+                .toList();
+    }
+
+    /** Says of permissions that they differ because of a mask. */
+    private List<Difference> noted(List<Difference> differences) {
+        boolean permissions = differences.stream().anyMatch(Comparison::isPermission);
+        if (!permissions) {
+            return differences;
+        }
+        Answer<BrokerTable> table =
+                Nodes.settled(here.address(), here.brokers()).join();
+        if (!table.given()) {
+            return differences;
+        }
+        SortedMap<String, WriteMask> masks = new TreeMap<>();
+        table.value().getMasksList().forEach(mask -> masks.put(mask.getBrokerName(), mask));
+        long now = nodes.wallMillis();
+        return differences.stream()
+                .map(difference -> {
+                    for (Map.Entry<String, WriteMask> mask : masks.entrySet()) {
+                        if (isPermission(difference) && difference.field().equals(mask.getKey() + PERMISSION)) {
+                            return difference.with("write permission of " + mask.getKey() + " "
+                                    + Masks.text(mask.getValue(), now)
+                                    + " here; stock forgets that at the broker's next registration");
+                        }
+                    }
+                    return difference;
+                })
+                .toList();
+    }
+
+    private static boolean isPermission(Difference difference) {
+        return difference.part() == Difference.Part.ROUTE && difference.field().endsWith(PERMISSION);
+    }
+}

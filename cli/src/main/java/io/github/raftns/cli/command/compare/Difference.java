@@ -1,0 +1,126 @@
+package io.github.raftns.cli.command.compare;
+
+import io.github.raftns.rpc.model.HostPort;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.SortedSet;
+import java.util.TreeMap;
+import java.util.TreeSet;
+
+/**
+ * Describes one difference between a stock NameServer and the cluster.
+ *
+ * @param subject what it is about: a broker name, a topic, an item, a switch
+ * @param field of the subject; empty when the subject itself is there on one side only, or has one value
+ * @param atStock empty when it is not there
+ * @param here empty when it is not there
+ * @param note why that may be so on purpose; empty when nothing is known
+ */
+record Difference(HostPort stock, Part part, String subject, String field, String atStock, String here, String note) {
+    /** What of a NameServer is compared. */
+    enum Part {
+        BROKER,
+        TOPIC,
+        ROUTE,
+        KV,
+        SETTING;
+
+        @Override
+        public String toString() {
+            return name().toLowerCase(Locale.ROOT);
+        }
+    }
+
+    Difference with(String other) {
+        return new Difference(stock, part, subject, field, atStock, here, other);
+    }
+
+    /** What it is about, whatever the values. */
+    String about() {
+        return stock + "\n" + part + "\n" + subject + "\n" + field;
+    }
+
+    /**
+     * The differences of two answers whose things are subjects.
+     *
+     * @param whole what the subject is called that is the whole answer
+     */
+    static List<Difference> ofThings(HostPort stock, Part part, String whole, Facts atStock, Facts here) {
+        List<Difference> found = new ArrayList<>();
+        for (String thing : union(atStock.things(), here.things())) {
+            compare(atStock.things().get(thing), here.things().get(thing))
+                    .forEach((field, values) -> found.add(new Difference(
+                            stock,
+                            part,
+                            thing.equals(Facts.WHOLE) ? whole : thing,
+                            field,
+                            values.atStock(),
+                            values.here(),
+                            "")));
+        }
+        return found;
+    }
+
+    /** The differences of two routes of one topic; empty ones are of a side that knows no such topic. */
+    static List<Difference> ofRoutes(HostPort stock, String topic, Optional<Facts> atStock, Optional<Facts> here) {
+        List<Difference> found = new ArrayList<>();
+        if (atStock.isEmpty() || here.isEmpty()) {
+            if (atStock.isPresent() || here.isPresent()) {
+                found.add(new Difference(stock, Part.ROUTE, topic, "", brokers(atStock), brokers(here), ""));
+            }
+            return found;
+        }
+        SortedMap<String, SortedMap<String, String>> theirs = atStock.get().things();
+        SortedMap<String, SortedMap<String, String>> ours = here.get().things();
+        for (String thing : union(theirs, ours)) {
+            // the topic itself is there on both sides, even where nothing is said of it
+            SortedMap<String, String> none = thing.equals(Facts.WHOLE) ? new TreeMap<>() : null;
+            compare(theirs.getOrDefault(thing, none), ours.getOrDefault(thing, none))
+                    .forEach((field, values) -> found.add(new Difference(
+                            stock,
+                            Part.ROUTE,
+                            topic,
+                            (thing + " " + field).strip(),
+                            values.atStock(),
+                            values.here(),
+                            "")));
+        }
+        return found;
+    }
+
+    private record Values(String atStock, String here) {}
+
+    /** By field; by the empty field when one side does not have the thing at all. */
+    private static SortedMap<String, Values> compare(Map<String, String> theirs, Map<String, String> ours) {
+        SortedMap<String, Values> found = new TreeMap<>();
+        if (theirs == null || ours == null) {
+            found.put(
+                    Facts.VALUE,
+                    new Values(theirs == null ? "" : Facts.describe(theirs), ours == null ? "" : Facts.describe(ours)));
+            return found;
+        }
+        for (String field : union(theirs, ours)) {
+            String atStock = theirs.getOrDefault(field, "");
+            String here = ours.getOrDefault(field, "");
+            if (!atStock.equals(here) || theirs.containsKey(field) != ours.containsKey(field)) {
+                found.put(field, new Values(atStock, here));
+            }
+        }
+        return found;
+    }
+
+    private static String brokers(Optional<Facts> route) {
+        return route.map(facts -> "on " + String.join(", ", facts.things().keySet()))
+                .orElse("");
+    }
+
+    private static SortedSet<String> union(Map<String, ?> one, Map<String, ?> other) {
+        SortedSet<String> all = new TreeSet<>(one.keySet());
+        all.addAll(other.keySet());
+        return all;
+    }
+}

@@ -1,0 +1,2 @@
+/** Implements {@code ns compare}. */
+package io.github.raftns.cli.command.compare;

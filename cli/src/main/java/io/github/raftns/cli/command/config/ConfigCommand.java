@@ -1,0 +1,151 @@
+package io.github.raftns.cli.command.config;
+
+import io.github.raftns.cli.command.Answer;
+import io.github.raftns.cli.command.CliFailure;
+import io.github.raftns.cli.command.FirstAnswer;
+import io.github.raftns.cli.command.Json;
+import io.github.raftns.cli.command.Nodes;
+import io.github.raftns.cli.command.NsContext;
+import io.github.raftns.cli.command.Suggestions;
+import io.github.raftns.cli.command.Survey;
+import io.github.raftns.cli.command.Table;
+import com.fasterxml.jackson.core.JsonGenerator;
+import io.github.raftns.cli.node.NodeConnection;
+import io.github.raftns.rpc.codec.BodyException;
+import io.github.raftns.rpc.codec.PropertiesBody;
+import io.github.raftns.rpc.model.EncodedBody;
+import java.io.IOException;
+import java.util.EnumMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.Callable;
+import java.util.stream.Stream;
+import picocli.CommandLine;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Parameters;
+import picocli.CommandLine.ParentCommand;
+
+/** Implements {@code ns config}, which shows and changes the cluster settings. */
+@Command(
+        name = "config",
+        description = "Lists the settings that hold for the whole cluster, with their meanings and defaults.",
+        synopsisSubcommandLabel = "[COMMAND]",
+        footer = {"  ns config", "  ns config set orderMessageEnable true"},
+        subcommands = {ConfigCommand.Get.class, ConfigCommand.Change.class})
+public final class ConfigCommand implements Callable<Integer> {
+    @ParentCommand
+    private NsContext ns;
+
+    ConfigCommand() {}
+
+    /** Reads the key of a cluster setting. */
+    static final class Key implements CommandLine.ITypeConverter<ClusterSwitch> {
+        @Override
+        public ClusterSwitch convert(String text) {
+            List<String> keys = Stream.of(ClusterSwitch.values()).map(ClusterSwitch::key).toList();
+            if (!keys.contains(text)) {
+                throw new CommandLine.TypeConversionException("'" + text
+                        + "' is none of the settings that 'ns config' lists, and any other key is set in a node's file"
+                        + Suggestions.question(text, keys));
+            }
+            return ClusterSwitch.values()[keys.indexOf(text)];
+        }
+    }
+
+    @Command(name = "get", description = "Prints the value of one cluster setting.", footer = "  ns config get orderMessageEnable")
+    static final class Get implements Callable<Integer> {
+        @ParentCommand
+        private ConfigCommand parent;
+
+        @Parameters(paramLabel = "KEY", converter = Key.class, description = "The setting's key.")
+        private ClusterSwitch setting;
+
+        @Override
+        public Integer call() throws CliFailure {
+            String value = parent.read().get(setting);
+            if (value == null) {
+                throw new CliFailure("the nodes do not know " + setting.key() + "; upgrade them first");
+            }
+            parent.print(setting, value, value);
+            return 0;
+        }
+    }
+
+    @Command(
+            name = "set",
+            description = "Changes one setting for the whole cluster, durably and at once.",
+            footer = "  ns config set orderMessageEnable true")
+    static final class Change implements Callable<Integer> {
+        @ParentCommand
+        private ConfigCommand parent;
+
+        @Parameters(index = "0", paramLabel = "KEY", converter = Key.class, description = "The setting's key.")
+        private ClusterSwitch setting;
+
+        @Parameters(index = "1", arity = "1", paramLabel = "VALUE", description = "true or false.")
+        private boolean on;
+
+        @Override
+        public Integer call() throws CliFailure {
+            NsContext ns = parent.ns;
+            String value = Boolean.toString(on);
+            try (Nodes nodes = ns.connect()) {
+                FirstAnswer.toChange(
+                        ns, nodes, Survey.take(nodes, ns.addresses()).leaderFirst(), node -> node.changeSetting(setting.key(), value));
+            }
+            parent.print(setting, value, "the cluster has " + setting.key() + "=" + value);
+            return 0;
+        }
+    }
+
+    @Override
+    public Integer call() throws CliFailure {
+        Map<ClusterSwitch, String> values = read();
+        if (ns.json()) {
+            Json.print(ns.out(), json -> {
+                json.writeStartArray();
+                for (Map.Entry<ClusterSwitch, String> value : values.entrySet()) {
+                    write(json, value.getKey(), value.getValue());
+                }
+                json.writeEndArray();
+            });
+        } else {
+            Table table = new Table("KEY", "VALUE", "DEFAULT", "MEANING WHEN TRUE");
+            values.forEach((setting, value) -> table.row(setting.key(), value, setting.defaultValue(), setting.meaning()));
+            table.printTo(ns.out());
+        }
+        return 0;
+    }
+
+    /** Leaves out the settings that nodes of an older release lack. */
+    private Map<ClusterSwitch, String> read() throws CliFailure {
+        try (Nodes nodes = ns.connect()) {
+            Answer<EncodedBody> answer = FirstAnswer.ofLeader(ns, nodes, NodeConnection::configuration);
+            Map<String, String> all = PropertiesBody.decode(answer.value().buffer());
+            Map<ClusterSwitch, String> values = new EnumMap<>(ClusterSwitch.class);
+            Stream.of(ClusterSwitch.values())
+                    .filter(setting -> all.containsKey(setting.key()))
+                    .forEach(setting -> values.put(setting, all.get(setting.key())));
+            return values;
+        } catch (BodyException unreadable) {
+            throw new CliFailure("the node's configuration cannot be read: " + unreadable.getMessage());
+        }
+    }
+
+    private void print(ClusterSwitch setting, String value, String line) {
+        if (ns.json()) {
+            Json.print(ns.out(), json -> write(json, setting, value));
+        } else {
+            ns.print(line);
+        }
+    }
+
+    private static void write(JsonGenerator json, ClusterSwitch setting, String value) throws IOException {
+        json.writeStartObject();
+        json.writeStringField("key", setting.key());
+        json.writeBooleanField("value", Boolean.parseBoolean(value));
+        json.writeBooleanField("default", Boolean.parseBoolean(setting.defaultValue()));
+        json.writeStringField("meaning", setting.meaning());
+        json.writeEndObject();
+    }
+}

@@ -1,0 +1,2 @@
+/** Implements {@code ns config}. */
+package io.github.raftns.cli.command.config;

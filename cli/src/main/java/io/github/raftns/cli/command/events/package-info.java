@@ -1,0 +1,2 @@
+/** Implements {@code ns events}. */
+package io.github.raftns.cli.command.events;

@@ -1,0 +1,182 @@
+package io.github.raftns.cli.command.failover;
+
+import io.github.raftns.cli.command.CliFailure;
+import io.github.raftns.cli.command.FirstAnswer;
+import io.github.raftns.cli.command.Json;
+import io.github.raftns.cli.command.Nodes;
+import io.github.raftns.cli.command.NsContext;
+import io.github.raftns.cli.command.Suggestions;
+import io.github.raftns.cli.command.Survey;
+import io.github.raftns.cli.command.Table;
+import io.github.raftns.cli.node.NodeConnection;
+import io.github.raftns.rpc.codec.MessageJson;
+import io.github.raftns.rpc.message.ControllerCode;
+import io.github.raftns.rpc.message.ResponseCode;
+import io.github.raftns.rpc.model.HostPort;
+import io.github.raftns.rpc.wire.FailoverReply;
+import io.github.raftns.rpc.wire.FailoverRequest;
+import io.github.raftns.rpc.wire.FailoverStatus;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
+
+/** Sends the requests of one {@code ns failover} command, and collects the groups and problems to print. */
+final class FailoverCaller {
+    private final NsContext ns;
+    private final Nodes nodes;
+    private final Survey survey;
+    private final List<HostPort> leaderFirst;
+    private final List<FailoverStatus> groups = new ArrayList<>();
+    private final List<String> problems = new ArrayList<>();
+    private final List<String> warnings = new ArrayList<>();
+    private String ifEmpty = "no broker in controller mode has joined";
+
+    FailoverCaller(NsContext ns, Nodes nodes) throws CliFailure {
+        this.ns = ns;
+        this.nodes = nodes;
+        this.survey = Survey.take(nodes, ns.addresses());
+        this.leaderFirst = survey.leaderFirst();
+    }
+
+    Survey survey() {
+        return survey;
+    }
+
+    Nodes nodes() {
+        return nodes;
+    }
+
+    <T> T read(Function<NodeConnection, CompletableFuture<T>> request) throws CliFailure {
+        return FirstAnswer.of(ns, nodes, leaderFirst, request).value();
+    }
+
+    List<FailoverStatus> list() throws CliFailure {
+        FailoverReply reply = read(node -> node.failover(FailoverRequest.newBuilder()
+                .setKind(FailoverRequest.Kind.LIST_ALL)
+                .build()));
+        if (reply.getCode() != ResponseCode.SUCCESS) {
+            throw new CliFailure(reply.getRemark());
+        }
+        return reply.getGroupsList();
+    }
+
+    /** A refusal does not keep the command from going on with other groups. */
+    FailoverReply change(FailoverRequest.Builder request) throws CliFailure {
+        FailoverReply reply = FirstAnswer.toChange(ns, nodes, leaderFirst, node -> node.failover(request.build()))
+                .value();
+        groups.addAll(reply.getGroupsList());
+        if (reply.getCode() != ResponseCode.SUCCESS && reply.getCode() != ControllerCode.MASTER_STILL_EXIST) {
+            fail(reply.getRemark() + hintIfUnknown(request.getBroker(), reply));
+        } else if (!reply.getRemark().isEmpty()) {
+            ns.note(reply.getRemark());
+        }
+        return reply;
+    }
+
+    /** Returns the end of the refusal of a name that has no group, and otherwise nothing. */
+    private String hintIfUnknown(String name, FailoverReply refusal) {
+        if (refusal.getCode() != ControllerCode.BROKER_NEED_TO_BE_REGISTERED
+                && refusal.getCode() != ControllerCode.BROKER_METADATA_NOT_EXIST) {
+            return "";
+        }
+        try {
+            String question = Suggestions.question(
+                    name,
+                    list().stream()
+                            .map(FailoverStatus::getName)
+                            .filter(other -> !other.equals(name))
+                            .toList());
+            return question.isEmpty() ? "; to list the groups, run: ns failover status" : question;
+        } catch (CliFailure unlisted) {
+            return "; the groups cannot be listed: " + unlisted.getMessage();
+        }
+    }
+
+    void show(FailoverStatus group) {
+        groups.add(group);
+    }
+
+    void fail(String problem) {
+        problems.add(problem);
+    }
+
+    void warn(String warning) {
+        warnings.add(warning);
+    }
+
+    void note(String line) {
+        ns.note(line);
+    }
+
+    void sayIfEmpty(String text) {
+        ifEmpty = text;
+    }
+
+    /** Returns the exit code. */
+    int print() {
+        if (ns.json()) {
+            Json.print(ns.out(), json -> {
+                json.writeStartObject();
+                json.writeArrayFieldStart("groups");
+                for (FailoverStatus group : groups) {
+                    MessageJson.write(json, group);
+                }
+                json.writeEndArray();
+                Json.texts(json, "problems", problems);
+                Json.texts(json, "warnings", warnings);
+                json.writeEndObject();
+            });
+        } else if (!groups.isEmpty()) {
+            printTable();
+        } else if (problems.isEmpty()) {
+            ns.print(ifEmpty);
+        }
+        problems.forEach(ns::note);
+        warnings.forEach(warning -> ns.note("warning: " + warning));
+        return problems.isEmpty() ? 0 : 1;
+    }
+
+    private void printTable() {
+        Table table = new Table(
+                "CLUSTER", "BROKER", "STATE", "EPOCH", "REPLICA", "ADDRESS", "ROLE", "SYNCSTATESET", "ALIVE", "LAG");
+        for (FailoverStatus group : groups) {
+            for (FailoverStatus.Replica replica : group.getReplicasList()) {
+                boolean master = replica.getId() == group.getMasterId();
+                table.row(
+                        group.getCluster(),
+                        group.getName(),
+                        state(group),
+                        group.getMasterEpoch(),
+                        replica.getId(),
+                        replica.getAddress(),
+                        master ? "master" : "slave",
+                        yesOrNo(replica.getInSync()),
+                        replica.getStarting() ? "starting" : yesOrNo(replica.getAlive()),
+                        replica.hasLagBytes() && !master ? replica.getLagBytes() + " B" : "");
+            }
+        }
+        table.printTo(ns.out());
+        groups.stream()
+                .filter(group -> !group.getReason().isEmpty())
+                .forEach(group -> ns.print(group.getName() + (group.getHeld() ? " is held" : " got its master")
+                        + " because " + group.getReason()));
+        for (FailoverStatus group : groups) {
+            group.getReplicasList().stream()
+                    .filter(replica -> replica.getLostBytes() > 0)
+                    .forEach(replica -> ns.print("The commit log of " + group.getName() + ", replica " + replica.getId()
+                            + ", is " + replica.getLostBytes() + " bytes shorter than it has been."));
+        }
+    }
+
+    private static String state(FailoverStatus group) {
+        if (group.getHeld()) {
+            return "held";
+        }
+        return group.getLacksMaster() ? "no-master" : "active";
+    }
+
+    private static String yesOrNo(boolean fact) {
+        return fact ? "yes" : "no";
+    }
+}

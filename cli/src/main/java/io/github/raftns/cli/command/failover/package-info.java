@@ -1,0 +1,2 @@
+/** Implements {@code ns failover}. */
+package io.github.raftns.cli.command.failover;

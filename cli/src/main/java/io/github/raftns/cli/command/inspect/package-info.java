@@ -1,0 +1,2 @@
+/** Implements {@code ns inspect}. */
+package io.github.raftns.cli.command.inspect;

@@ -1,0 +1,200 @@
+package io.github.raftns.cli.command.kv;
+
+import io.github.raftns.cli.command.CliFailure;
+import io.github.raftns.cli.command.Json;
+import io.github.raftns.cli.command.TextFile;
+import java.nio.charset.StandardCharsets;
+import java.util.Map;
+import io.github.raftns.rpc.model.FileText;
+import com.fasterxml.jackson.core.JsonLocation;
+import com.fasterxml.jackson.core.JsonParser;
+import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.core.JsonToken;
+import com.fasterxml.jackson.core.io.JsonEOFException;
+import io.github.raftns.cli.json.LenientJson;
+import io.github.raftns.rpc.model.KvKey;
+import io.github.raftns.rpc.model.KvNamespace;
+import io.github.raftns.rpc.model.KvValue;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.SortedMap;
+import java.util.TreeMap;
+
+/**
+ * Reads the {@code kvConfig.json} of a stock NameServer: {@code {"configTable":{"namespace":{"key":"value"}}}}. The
+ * whole file is validated, and one fault rejects it.
+ *
+ * @param items sorted, unmodifiable
+ * @param nulls items whose value is null: stock keeps them and answers as if they were not there
+ */
+record KvFile(SortedMap<KvKey, KvValue> items, List<String> nulls) {
+    private static final long BYTES_MAX = 64L << 20;
+    private static final String FORM = "{\"configTable\":{\"namespace\":{\"key\":\"value\"}}}";
+
+    KvFile {
+        items = Collections.unmodifiableSortedMap(new TreeMap<>(items));
+        nulls = List.copyOf(nulls);
+    }
+
+    /** @throws CliFailure that says what is wrong, where, and what was expected */
+    static KvFile read(Path file) throws CliFailure {
+        FileText text = TextFile.decode(bytes(file), file.toString());
+        try (JsonParser json = LenientJson.parser(text.text().getBytes(StandardCharsets.UTF_8))) {
+            return new Reading(json).file().requireCertain(text, file);
+        } catch (JsonEOFException end) {
+            throw new CliFailure(file + ": it ends in the middle, at " + place(end.getLocation())
+                    + "; was it cut off? Expected: " + FORM + olderCopy(file));
+        } catch (JsonProcessingException wrong) {
+            throw new CliFailure(file + ": " + Json.problem(wrong) + "; expected: " + FORM + olderCopy(file));
+        } catch (IOException unreadable) {
+            throw new CliFailure(file + ": cannot be read: " + unreadable.getMessage());
+        }
+    }
+
+    /** Whether this is what stock leaves beside the file each time it writes it anew. */
+    static boolean isOlderCopy(Path file) {
+        return String.valueOf(file.getFileName()).endsWith(".bak");
+    }
+
+    private static byte[] bytes(Path file) throws CliFailure {
+        try {
+            if (Files.isDirectory(file)) {
+                throw new CliFailure(file + ": a directory; expected the file kvConfig.json of a NameServer");
+            }
+            long size = Files.size(file);
+            if (size > BYTES_MAX) {
+                throw new CliFailure(file + ": " + size + " bytes; at most " + BYTES_MAX + " are read");
+            }
+            byte[] bytes = Files.readAllBytes(file);
+            if (bytes.length == 0) {
+                throw new CliFailure(file + ": it is empty; expected: " + FORM + olderCopy(file));
+            }
+            return bytes;
+        } catch (NoSuchFileException missing) {
+            throw new CliFailure(file + ": there is no such file" + olderCopy(file));
+        } catch (IOException unreadable) {
+            throw new CliFailure(file + ": cannot be read: " + unreadable.getMessage());
+        }
+    }
+
+    /**
+     * Stock writes without syncing, so a crash may leave a broken file beside a good copy of the state before the last
+     * change.
+     */
+    private static String olderCopy(Path file) {
+        Path copy = file.resolveSibling(file.getFileName() + ".bak");
+        return Files.isRegularFile(copy)
+                ? ". Beside it is " + copy + ", as it was before its last change; import that if it is all there is"
+                : "";
+    }
+
+    private KvFile requireCertain(FileText text, Path file) throws CliFailure {
+        for (Map.Entry<KvKey, KvValue> item : items.entrySet()) {
+            if (!text.isCertain(item.getKey().toString() + item.getValue().text())) {
+                throw new CliFailure(file + ": the item " + item.getKey() + " " + TextFile.NOT_UNICODE);
+            }
+        }
+        return this;
+    }
+
+    private static String place(JsonLocation location) {
+        return "line " + location.getLineNr() + ", column " + location.getColumnNr();
+    }
+
+    /** One walk through the document. */
+    private static final class Reading {
+        private final JsonParser json;
+        private final SortedMap<KvKey, KvValue> items = new TreeMap<>();
+        private final List<String> nulls = new ArrayList<>();
+
+        Reading(JsonParser json) {
+            this.json = json;
+        }
+
+        KvFile file() throws IOException {
+            boolean said = false;
+            expectObject(json.nextToken(), "the file");
+            while (json.nextToken() == JsonToken.FIELD_NAME) {
+                boolean table = json.currentName().equals("configTable");
+                JsonToken value = json.nextToken();
+                if (!table) {
+                    json.skipChildren();
+                } else if (value != JsonToken.VALUE_NULL) {
+                    expectObject(value, "'configTable'");
+                    namespaces();
+                }
+                said |= table;
+            }
+            if (!said) {
+                throw wrong("there is no 'configTable'");
+            }
+            if (json.nextToken() != null) {
+                throw wrong("more follows after the end");
+            }
+            return new KvFile(items, nulls);
+        }
+
+        private void namespaces() throws IOException {
+            while (json.nextToken() == JsonToken.FIELD_NAME) {
+                String namespace = json.currentName();
+                JsonToken value = json.nextToken();
+                if (value != JsonToken.VALUE_NULL) {
+                    expectObject(value, "namespace '" + namespace + "'");
+                    items(namespace);
+                }
+            }
+        }
+
+        private void items(String namespace) throws IOException {
+            while (json.nextToken() == JsonToken.FIELD_NAME) {
+                String key = json.currentName();
+                JsonToken value = json.nextToken();
+                if (value == JsonToken.VALUE_NULL) {
+                    nulls.add(namespace + "/" + key);
+                } else if (value.isScalarValue()) {
+                    item(namespace, key, json.getText());
+                } else {
+                    throw wrong("the value of '" + key + "' in namespace '" + namespace + "' is not a text");
+                }
+            }
+        }
+
+        private void item(String namespace, String key, String value) throws IOException {
+            try {
+                items.put(new KvKey(new KvNamespace(namespace), key), new KvValue(value));
+            } catch (IllegalArgumentException unfit) {
+                throw wrong("item '" + shortened(key) + "' in namespace '" + shortened(namespace) + "' cannot be kept: "
+                        + unfit.getMessage());
+            }
+        }
+
+        private void expectObject(JsonToken token, String what) throws JsonProcessingException {
+            if (token != JsonToken.START_OBJECT) {
+                throw wrong(what + (token == null ? " is blank" : " is not an object"));
+            }
+        }
+
+        private JsonProcessingException wrong(String message) {
+            return new Unfit(message, json.currentLocation());
+        }
+    }
+
+    static String shortened(String text) {
+        int max = 60;
+        return text.length() <= max ? text : text.substring(0, text.offsetByCodePoints(0, max / 2)) + "...";
+    }
+
+    /** JSON, but not what was expected. */
+    private static final class Unfit extends JsonProcessingException {
+        private static final long serialVersionUID = 1L;
+
+        Unfit(String message, JsonLocation where) {
+            super(message, where);
+        }
+    }
+}

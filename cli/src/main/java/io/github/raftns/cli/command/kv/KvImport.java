@@ -1,0 +1,140 @@
+package io.github.raftns.cli.command.kv;
+
+import io.github.raftns.cli.command.Answer;
+import io.github.raftns.cli.command.CliFailure;
+import io.github.raftns.cli.command.InFlight;
+import io.github.raftns.cli.command.Json;
+import io.github.raftns.cli.command.Nodes;
+import io.github.raftns.cli.command.compare.Facts;
+import io.github.raftns.cli.node.NodeConnection;
+import io.github.raftns.rpc.model.EncodedBody;
+import io.github.raftns.rpc.model.HostPort;
+import io.github.raftns.rpc.model.KvKey;
+import io.github.raftns.rpc.model.KvNamespace;
+import io.github.raftns.rpc.model.KvValue;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.SortedSet;
+import java.util.TreeMap;
+import java.util.TreeSet;
+
+/**
+ * Plans and performs the import of each item of a file, and records the outcomes. Repeating it is harmless, since equal
+ * items are not written. Main thread only.
+ */
+final class KvImport {
+    /** Each is an entry of the log; a node takes this many at once without turning one away. */
+    private static final int WRITES_AT_ONCE = 16;
+
+    /** What an item needs, and with a run that writes, what was done with it. */
+    enum Outcome {
+        NEW("to be written", "written"),
+        REPLACED("to be overwritten", "overwritten"),
+        EQUAL("equal", "equal"),
+        KEPT("differs", "not overwritten"),
+        FAILED("failed", "failed"),
+        NOT_TRIED("not tried", "not tried");
+
+        private final String plan;
+        private final String done;
+
+        Outcome(String plan, String done) {
+            this.plan = plan;
+            this.done = done;
+        }
+
+        String text(boolean dryRun) {
+            return dryRun ? plan : done;
+        }
+
+        private boolean isWrite() {
+            return this == NEW || this == REPLACED;
+        }
+    }
+
+    /**
+     * @param here what the cluster had; null when nothing
+     * @param problem why it failed; empty when it did not
+     */
+    record Item(KvKey key, KvValue value, String here, Outcome outcome, String problem) {
+        private Item with(Outcome other, String why) {
+            return new Item(key, value, here, other, why);
+        }
+    }
+
+    private final Map<KvKey, Item> items;
+
+    private KvImport(Map<KvKey, Item> items) {
+        this.items = items;
+    }
+
+    /** Looks what the cluster has of the file's namespaces; writes nothing. */
+    static KvImport plan(HostPort address, NodeConnection node, KvFile file, boolean overwrite) throws CliFailure {
+        SortedSet<KvNamespace> namespaces = new TreeSet<>();
+        file.items().keySet().forEach(key -> namespaces.add(key.namespace()));
+        SortedMap<KvNamespace, Facts> here = new TreeMap<>();
+        for (KvNamespace namespace : namespaces) {
+            here.put(namespace, table(address, node, namespace));
+        }
+        Map<KvKey, Item> items = new LinkedHashMap<>();
+        file.items().forEach((key, value) -> {
+            String has = here.get(key.namespace()).things().get(Facts.WHOLE).get(key.key());
+            Outcome outcome;
+            if (has == null) {
+                outcome = Outcome.NEW;
+            } else if (has.equals(value.text())) {
+                outcome = Outcome.EQUAL;
+            } else {
+                outcome = overwrite ? Outcome.REPLACED : Outcome.KEPT;
+            }
+            items.put(key, new Item(key, value, has, outcome, ""));
+        });
+        return new KvImport(items);
+    }
+
+    /** Writes what is to be written. After a failure nothing more is tried. */
+    void write(HostPort address, NodeConnection node) {
+        List<Item> writes = new ArrayList<>(items.values());
+        writes.removeIf(item -> !item.outcome().isWrite());
+        writes.forEach(item -> items.put(item.key(), item.with(Outcome.NOT_TRIED, "")));
+        InFlight.ask(
+                writes,
+                WRITES_AT_ONCE,
+                item -> Nodes.settled(address, node.putKv(item.key(), item.value())),
+                (item, answer) -> {
+                    items.put(item.key(), answer.given() ? item : item.with(Outcome.FAILED, answer.problem()));
+                    return answer.given();
+                });
+    }
+
+    List<Item> items() {
+        return List.copyOf(items.values());
+    }
+
+    long count(Outcome outcome) {
+        return items.values().stream().filter(item -> item.outcome() == outcome).count();
+    }
+
+    private static Facts table(HostPort address, NodeConnection node, KvNamespace namespace) throws CliFailure {
+        Answer<Optional<EncodedBody>> answer =
+                Nodes.settled(address, node.kvTable(namespace)).join();
+        if (!answer.given()) {
+            throw new CliFailure(
+                    address + ": its items of namespace '" + namespace + "' cannot be read: " + answer.problem());
+        }
+        if (answer.value().isEmpty()) {
+            return Facts.ofNoItems();
+        }
+        try {
+            return Facts.ofKvTable(answer.value().get());
+        } catch (IOException unreadable) {
+            throw new CliFailure(address + ": its answer about namespace '" + namespace + "' cannot be read: "
+                    + Json.problem(unreadable));
+        }
+    }
+}

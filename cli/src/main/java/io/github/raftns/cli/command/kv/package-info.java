@@ -1,0 +1,2 @@
+/** Implements {@code ns kv} and {@code ns import-kv}. */
+package io.github.raftns.cli.command.kv;

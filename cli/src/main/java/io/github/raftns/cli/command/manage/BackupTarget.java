@@ -1,0 +1,141 @@
+package io.github.raftns.cli.command.manage;
+
+import io.github.raftns.cli.command.CliFailure;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.channels.FileChannel;
+import java.nio.file.FileAlreadyExistsException;
+import java.nio.file.Files;
+import java.nio.file.LinkOption;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.nio.file.StandardOpenOption;
+import java.security.MessageDigest;
+import java.security.NoSuchAlgorithmException;
+
+/**
+ * Collects a backup in a temporary file beside its destination, and gives it its name once it is complete, verified and
+ * on disk. Closing removes the temporary file. Only the owner can read the backup.
+ */
+public final class BackupTarget implements AutoCloseable {
+    private static final int CHECKSUM_BYTES = 32;
+
+    private final Path file;
+    private final Path temporary;
+    private final FileChannel channel;
+    private final boolean replace;
+    private final MessageDigest sha256 = sha256();
+    private final ByteArrayOutputStream checksum = new ByteArrayOutputStream();
+    private long expectedBytes;
+    private long writtenBytes;
+
+    private BackupTarget(Path file, Path temporary, boolean replace) throws IOException {
+        this.file = file;
+        this.temporary = temporary;
+        this.replace = replace;
+        channel = FileChannel.open(temporary, StandardOpenOption.WRITE);
+    }
+
+    /** Fails if the backup could not be given this name. */
+    public static BackupTarget create(Path file, boolean replace) throws CliFailure, IOException {
+        if (Files.isDirectory(file)) {
+            throw new CliFailure(file + " is a directory; name a file");
+        }
+        if (Files.exists(file) && !Files.isRegularFile(file)) {
+            throw new CliFailure(file + " is not a regular file; name another");
+        }
+        if (!replace && Files.exists(file, LinkOption.NOFOLLOW_LINKS)) {
+            throw exists(file);
+        }
+        Path temporary = Files.createTempFile(file.toAbsolutePath().getParent(), ".ns-backup-", ".tmp");
+        // SIGINT and SIGTERM end the process without closing anything.
+        temporary.toFile().deleteOnExit();
+        return new BackupTarget(file, temporary, replace);
+    }
+
+    /** Discards what was written, and expects a backup of the given length. */
+    void begin(long bytes) throws IOException {
+        channel.truncate(0);
+        sha256.reset();
+        checksum.reset();
+        expectedBytes = bytes;
+        writtenBytes = 0;
+    }
+
+    long writtenBytes() {
+        return writtenBytes;
+    }
+
+    void append(byte[] chunk) throws CliFailure, IOException {
+        if (chunk.length > expectedBytes - writtenBytes) {
+            throw damaged("it is longer than the " + expectedBytes + " bytes that the node announced");
+        }
+        int content = (int) Math.max(0, Math.min(chunk.length, expectedBytes - CHECKSUM_BYTES - writtenBytes));
+        sha256.update(chunk, 0, content);
+        checksum.write(chunk, content, chunk.length - content);
+        ByteBuffer buffer = ByteBuffer.wrap(chunk);
+        while (buffer.hasRemaining()) {
+            writtenBytes += channel.write(buffer);
+        }
+    }
+
+    /** Verifies the length and the checksum, and moves the file to its name. */
+    void finish() throws CliFailure, IOException {
+        if (writtenBytes != expectedBytes) {
+            throw damaged("it ends after " + writtenBytes + " of " + expectedBytes + " bytes");
+        }
+        if (!MessageDigest.isEqual(sha256.digest(), checksum.toByteArray())) {
+            throw damaged("its SHA-256 checksum does not match");
+        }
+        publish();
+    }
+
+    /** Returns the temporary file, for a caller that writes and verifies it by itself. */
+    public Path temporary() {
+        return temporary;
+    }
+
+    /** Syncs the file, and moves it to its name. */
+    public void publish() throws CliFailure, IOException {
+        channel.force(true);
+        if (replace) {
+            Files.move(temporary, file, StandardCopyOption.ATOMIC_MOVE);
+        } else {
+            try {
+                Files.move(temporary, file);
+            } catch (FileAlreadyExistsException createdMeanwhile) {
+                throw exists(file);
+            }
+        }
+        try (FileChannel directory = FileChannel.open(temporary.getParent(), StandardOpenOption.READ)) {
+            directory.force(true);
+        }
+    }
+
+    @Override
+    public void close() throws IOException {
+        try {
+            channel.close();
+        } finally {
+            Files.deleteIfExists(temporary);
+        }
+    }
+
+    private CliFailure damaged(String reason) {
+        return new CliFailure("the downloaded backup is damaged: " + reason + "; " + file
+                + " was not written, so repeat the command");
+    }
+
+    private static CliFailure exists(Path file) {
+        return new CliFailure(file + " exists; name another file, or replace it with --force");
+    }
+
+    private static MessageDigest sha256() {
+        try {
+            return MessageDigest.getInstance("SHA-256");
+        } catch (NoSuchAlgorithmException impossible) {
+            throw new IllegalStateException("every Java platform has SHA-256", impossible);
+        }
+    }
+}

@@ -1,0 +1,2 @@
+/** Implements {@code ns proxy}. */
+package io.github.raftns.cli.command.proxy;

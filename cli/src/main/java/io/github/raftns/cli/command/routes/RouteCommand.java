@@ -1,0 +1,261 @@
+package io.github.raftns.cli.command.routes;
+
+import io.github.raftns.cli.command.Answer;
+import io.github.raftns.cli.command.CliFailure;
+import io.github.raftns.cli.command.FirstAnswer;
+import io.github.raftns.cli.command.Json;
+import io.github.raftns.cli.command.NodeFailure;
+import io.github.raftns.cli.command.Nodes;
+import io.github.raftns.cli.command.NsContext;
+import io.github.raftns.cli.command.OuterPorts;
+import io.github.raftns.cli.command.Permissions;
+import io.github.raftns.cli.command.ProvisionalNote;
+import io.github.raftns.cli.command.Survey;
+import io.github.raftns.cli.command.Table;
+import io.github.raftns.cli.command.TopicArgument;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine;
+import com.fasterxml.jackson.core.JsonGenerator;
+import io.github.raftns.cli.node.NodeConnection;
+import io.github.raftns.cli.node.NodeConnection.MarkedRoute;
+import io.github.raftns.rpc.codec.BodyException;
+import io.github.raftns.rpc.codec.RouteBody;
+import io.github.raftns.rpc.message.RouteGroup;
+import io.github.raftns.rpc.message.RouteQueues;
+import io.github.raftns.rpc.message.TopicRoute;
+import io.github.raftns.rpc.model.BrokerName;
+import io.github.raftns.rpc.model.EncodedBody;
+import io.github.raftns.rpc.model.HostPort;
+import io.github.raftns.rpc.model.ShellText;
+import io.github.raftns.rpc.wire.ExplainRequest;
+import io.github.raftns.rpc.wire.NodeStatus;
+import io.github.raftns.rpc.wire.RouteEntry;
+import io.github.raftns.rpc.wire.TopicExplanation;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.concurrent.Callable;
+import java.util.concurrent.CompletableFuture;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+import picocli.CommandLine.ParentCommand;
+
+/** Implements {@code ns route}, which shows a topic's route. */
+@Command(
+        name = "route",
+        description = {
+            "Shows a topic's route from the first reachable node (with --json: the reply body unchanged).",
+            "Exits with 1 when there is no such topic."
+        },
+        footer = {"  ns route TopicTest", "  ns route TopicTest --all"})
+public final class RouteCommand implements Callable<Integer> {
+    @ParentCommand
+    private NsContext ns;
+
+    @Mixin
+    private TopicArgument argument;
+
+    private String topic;
+
+    @Option(
+            names = "--all",
+            description = "Ask every node and say whether all answer the same bytes; exits with 1 when not.")
+    private boolean all;
+
+    @Option(names = "--outer", description = "Show the addresses that a client of the outer port gets.")
+    private boolean outer;
+
+    RouteCommand() {}
+
+    @Override
+    public Integer call() throws CliFailure {
+        topic = argument.required().value();
+        if (outer) {
+            try (Nodes nodes = ns.connect()) {
+                OuterPorts.warnUnlessOnEverywhere(ns, Survey.take(nodes, ns.addresses()));
+            }
+        }
+        return all ? askAll() : askOne();
+    }
+
+    private CompletableFuture<Optional<MarkedRoute>> lookUp(NodeConnection node) {
+        return outer ? node.outerRoute(topic) : node.markedRoute(topic);
+    }
+
+    private int askOne() throws CliFailure {
+        Answer<Optional<MarkedRoute>> answer;
+        try (Nodes nodes = ns.connect()) {
+            answer = FirstAnswer.of(ns, nodes, ns.addresses(), this::lookUp);
+            Answer<NodeStatus> status = nodes.ask(answer.address(), NodeConnection::status);
+            if (status.given()) {
+                ProvisionalNote.print(ns, answer.address(), status.value());
+                noteFencedMasters(nodes, answer.address(), status.value());
+            }
+        }
+        MarkedRoute route = answer.value()
+                .orElseThrow(
+                        () -> new CliFailure("no topic '" + topic + "' (asked " + answer.address() + ")" + hint()));
+        if (ns.json()) {
+            Json.print(ns.out(), route.body());
+        } else {
+            print(answer.address(), route.body());
+            ExplainCommand.printOrderMark(ns, route.orderMark());
+        }
+        return 0;
+    }
+
+    private int askAll() throws CliFailure {
+        Survey survey;
+        List<Answer<Optional<MarkedRoute>>> answers;
+        try (Nodes nodes = ns.connect()) {
+            survey = Survey.take(nodes, ns.addresses());
+            answers = nodes.askAll(survey.addresses(), this::lookUp);
+            survey.present().stream()
+                    .findFirst()
+                    .ifPresent(node -> noteFencedMasters(nodes, node.address(), node.status()));
+        }
+        List<NodeFailure> failures = new ArrayList<>(survey.failures());
+        List<String> silent = new ArrayList<>();
+        survey.absent().forEach(node -> silent.add(node.name() + ": " + node.problem()));
+        survey.nonMemberNotes().forEach(ns::note);
+        ProvisionalNote.print(ns, survey);
+        Map<Optional<EncodedBody>, List<HostPort>> groups = new LinkedHashMap<>();
+        Set<String> marks = new TreeSet<>();
+        for (Answer<Optional<MarkedRoute>> answer : answers) {
+            if (answer.given()) {
+                answer.value().map(MarkedRoute::orderMark).ifPresent(marks::add);
+                groups.computeIfAbsent(answer.value().map(MarkedRoute::body), body -> new ArrayList<>())
+                        .add(answer.address());
+            } else {
+                failures.add(NodeFailure.of(answer));
+                silent.add(answer.address() + ": " + answer.problem());
+            }
+        }
+        if (groups.isEmpty()) {
+            throw NodeFailure.ofRead(failures);
+        }
+        if (ns.json()) {
+            Json.print(ns.out(), json -> write(json, groups, silent));
+        } else {
+            print(groups);
+            printOrderMarks(marks);
+        }
+        silent.forEach(problem -> ns.note("not compared: " + problem));
+        if (groups.size() > 1) {
+            ns.note("the nodes answer differently");
+        } else if (groups.containsKey(Optional.empty())) {
+            ns.note("no topic '" + topic + "'" + hint());
+        }
+        return groups.size() == 1 && silent.isEmpty() && !groups.containsKey(Optional.empty()) ? 0 : 1;
+    }
+
+    private void printOrderMarks(Set<String> marks) {
+        if (marks.size() > 1) {
+            ns.note(
+                    "the nodes disagree on whether the topic is ordered; some may lag or run an older release, see: ns status");
+        } else {
+            marks.forEach(mark -> ExplainCommand.printOrderMark(ns, mark));
+        }
+    }
+
+    /** A route does not show fences, so the node is asked to explain it, unless it would explain a provisional one. */
+    private void noteFencedMasters(Nodes nodes, HostPort address, NodeStatus status) {
+        if (status.getFencedBrokers() == 0 || status.getProvisionalRoutes()) {
+            return;
+        }
+        ExplainRequest request = ExplainRequest.newBuilder().setTopic(topic).build();
+        Answer<TopicExplanation> explanation = nodes.ask(address, node -> node.explain(request));
+        if (explanation.given()) {
+            explanation.value().getRouteList().stream()
+                    .filter(RouteEntry::getMasterFenced)
+                    .forEach(entry ->
+                            ns.note("warning: the route leads to the fenced master of " + entry.getBroker() + hint()));
+        } else {
+            ns.note("warning: the route may lead to a fenced master, and " + address + " could not explain it: "
+                    + explanation.problem() + "; to see the fenced brokers, run: ns brokers");
+        }
+    }
+
+    private String hint() {
+        return "; to see why, run: " + ShellText.command("ns explain", topic);
+    }
+
+    private void print(Map<Optional<EncodedBody>, List<HostPort>> groups) throws CliFailure {
+        for (Map.Entry<Optional<EncodedBody>, List<HostPort>> group : groups.entrySet()) {
+            HostPort first = group.getValue().get(0);
+            String who = String.join(
+                    ", ", group.getValue().stream().map(HostPort::toString).toList());
+            if (group.getKey().isEmpty()) {
+                ns.print("no such topic on " + who);
+            } else {
+                EncodedBody body = group.getKey().get();
+                print(first, body);
+                ns.print(
+                        (groups.size() == 1 ? "identical bytes (" : "these bytes (") + body.length() + ") from " + who);
+            }
+        }
+    }
+
+    private void print(HostPort from, EncodedBody body) throws CliFailure {
+        TopicRoute route;
+        try {
+            route = RouteBody.decode(body);
+        } catch (BodyException unreadable) {
+            throw new CliFailure(from + ": its answer is not a route: " + unreadable.getMessage());
+        }
+        Table table = new Table("BROKER", "CLUSTER", "ID", "ADDRESS", "PERM", "READ", "WRITE");
+        Map<BrokerName, RouteQueues> byName = new HashMap<>();
+        route.queues().forEach(queues -> byName.put(queues.broker(), queues));
+        route.groups().stream().sorted(Comparator.comparing(RouteGroup::name)).forEach(broker -> {
+            RouteQueues queues = byName.get(broker.name());
+            broker.addresses()
+                    .forEach((id, address) -> table.row(
+                            broker.name().value(),
+                            broker.cluster().value(),
+                            id.value(),
+                            address.value(),
+                            queues == null ? "" : Permissions.text(queues.permission()),
+                            queues == null ? "" : queues.readQueues(),
+                            queues == null ? "" : queues.writeQueues()));
+        });
+        table.printTo(ns.out());
+    }
+
+    private static void write(
+            JsonGenerator json, Map<Optional<EncodedBody>, List<HostPort>> groups, List<String> silent)
+            throws IOException {
+        json.writeStartObject();
+        json.writeBooleanField("identical", groups.size() == 1 && silent.isEmpty());
+        json.writeArrayFieldStart("answers");
+        for (Map.Entry<Optional<EncodedBody>, List<HostPort>> group : groups.entrySet()) {
+            json.writeStartObject();
+            json.writeArrayFieldStart("addresses");
+            for (HostPort address : group.getValue()) {
+                json.writeString(address.toString());
+            }
+            json.writeEndArray();
+            json.writeFieldName("route");
+            if (group.getKey().isEmpty()) {
+                json.writeNull();
+            } else {
+                json.writeRawValue(Json.text(group.getKey().get()));
+            }
+            json.writeEndObject();
+        }
+        json.writeEndArray();
+        json.writeArrayFieldStart("problems");
+        for (String problem : silent) {
+            json.writeString(problem);
+        }
+        json.writeEndArray();
+        json.writeEndObject();
+    }
+}

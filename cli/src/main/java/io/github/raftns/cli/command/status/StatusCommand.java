@@ -1,0 +1,266 @@
+package io.github.raftns.cli.command.status;
+
+import io.github.raftns.cli.command.Ages;
+import io.github.raftns.cli.command.CliFailure;
+import io.github.raftns.cli.command.ControllerPorts;
+import io.github.raftns.cli.command.Converters;
+import io.github.raftns.cli.command.HttpFallback;
+import io.github.raftns.cli.command.Json;
+import io.github.raftns.cli.command.Nodes;
+import io.github.raftns.cli.command.NsContext;
+import io.github.raftns.cli.command.OuterPorts;
+import io.github.raftns.cli.command.Survey;
+import io.github.raftns.cli.command.Table;
+import io.github.raftns.cli.command.Timeouts;
+import com.fasterxml.jackson.core.JsonGenerator;
+import io.github.raftns.rpc.wire.NodeStatus;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.Callable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.ITypeConverter;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.ParentCommand;
+
+/** Implements {@code ns status}, which shows the status of every node. */
+@Command(
+        name = "status",
+        description = {
+            "Shows each node's role, term, applied index, state digest and version.",
+            "Exits with 1 when a node cannot be reached or refuses the caller, there is no leader, the nodes belong to"
+                    + " different histories, a node reports a problem, or a failover group is held or has no master."
+                    + " A warning does not change the exit code."
+        },
+        footer = {"  ns status", "  ns status -n ns-1:9876 --json", "  ns status --nodes-only --wait 120s"})
+public final class StatusCommand implements Callable<Integer> {
+    /** Enough to see by eye whether two are equal; 'verify' and --json show all 32. */
+    private static final int DIGEST_DIGITS_SHOWN = 16;
+
+    private static final int EXIT_MISCONFIGURED = 3;
+
+    @ParentCommand
+    private NsContext ns;
+
+    @Option(
+            names = "--nodes-only",
+            description = "Failover groups do not change the exit code. Use it to pace a rolling restart.")
+    private boolean nodesOnly;
+
+    @Option(
+            names = "--wait",
+            paramLabel = "time",
+            arity = "0..1",
+            fallbackValue = "60s",
+            converter = WaitTime.class,
+            description = "Wait this long for the condition of --until. Without a time: ${FALLBACK-VALUE}")
+    private Optional<Duration> wait = Optional.empty();
+
+    @Option(
+            names = "--until",
+            paramLabel = "condition",
+            description = {
+                "healthy (default): nothing is wrong, and every member has caught up with the leader.",
+                "ready: /readyz of each given node answers 200.",
+                "leader: they also give their status, and there is a leader.",
+                "Once ready or leader holds, the exit code is 0, or 3 for a configuration error or mixed clusters."
+            })
+    private Optional<StatusWait.Condition> until = Optional.empty();
+
+    @Mixin
+    private HttpFallback http;
+
+    /** Reads the time of {@code --wait}, which has no upper limit, because loading a large state has none. */
+    public static final class WaitTime implements ITypeConverter<Duration> {
+        @Override
+        public Duration convert(String text) {
+            return Converters.converted(text, Timeouts::parseAny);
+        }
+    }
+
+    StatusCommand() {}
+
+    @Override
+    public Integer call() throws CliFailure {
+        StatusWait.Condition condition = until.orElse(StatusWait.Condition.HEALTHY);
+        StatusWait.Result result;
+        try (Nodes nodes = ns.connect()) {
+            if (wait.isEmpty() && until.isEmpty()) {
+                return report(Survey.takeWithGroups(nodes, ns.addresses())) ? 0 : 1;
+            }
+            StatusWait waiting = new StatusWait(ns, nodes, wait.orElse(Duration.ZERO));
+            waiting.awaitAddresses();
+            result = switch (condition) {
+                case HEALTHY -> waiting.untilHealthy(nodesOnly);
+                case READY -> waiting.untilReady(http);
+                case LEADER -> waiting.untilLeader(http);
+            };
+        }
+        report(result.survey());
+        if (result.unmet().isPresent()) {
+            throw new CliFailure(result.unmet().get());
+        }
+        for (Survey.Absent node : result.survey().absent()) {
+            if (!node.isAmong(ns.addresses())) {
+                ns.note(node.name() + " is a member, but not one of the nodes that were waited for");
+            }
+        }
+        return result.survey().isMisconfigured() ? EXIT_MISCONFIGURED : 0;
+    }
+
+    /** Prints the status, and returns whether nothing is wrong. */
+    private boolean report(Survey survey) {
+        ControllerPorts ports = new ControllerPorts(survey);
+        if (ns.json()) {
+            Json.print(ns.out(), json -> write(json, survey));
+        } else {
+            print(survey, ports.isOnAnywhere());
+        }
+        survey.findings().forEach(ns::note);
+        NodeStatus leader = survey.leader().map(Survey.Present::status).orElse(NodeStatus.getDefaultInstance());
+        leader.getGroupProblemsList().forEach(problem -> ns.note(nodesOnly ? "warning: " + problem : problem));
+        survey.warnings().forEach(ns::note);
+        leader.getGroupWarningsList().forEach(warning -> ns.note("warning: " + warning));
+        if (ports.isOnAnywhere() || leader.getGroupProblemsCount() > 0) {
+            ports.warning().ifPresent(warning -> ns.note("warning: " + warning));
+        }
+        leader.getAddressWarningsList().forEach(warning -> ns.note("warning: " + warning));
+        survey.mixedPoliciesNote().ifPresent(ns::note);
+        survey.fencedBrokersNote().ifPresent(ns::note);
+        survey.nonMemberNotes().forEach(ns::note);
+        return survey.findings().isEmpty() && (nodesOnly || leader.getGroupProblemsCount() == 0);
+    }
+
+    private void print(Survey survey, boolean failover) {
+        List<String> headers = new ArrayList<>(List.of(
+                "NODE", "ADDRESS", "PROCESS", "ROLE", "TERM", "LEADER", "APPLIED", "DIGEST", "CONTACT", "BROKERS",
+                "TOPICS", "VERSION"));
+        boolean secured = survey.present().stream()
+                .map(Survey.Present::status)
+                .anyMatch(status -> !status.getAccessMode().isEmpty()
+                        || !status.getRaftTlsMode().isEmpty());
+        if (secured) {
+            headers.addAll(List.of("ACCESS", "POLICY", "RAFT-TLS"));
+        }
+        if (failover) {
+            headers.add("CONTROLLER");
+        }
+        boolean outer = OuterPorts.isOnAnywhere(survey);
+        if (outer) {
+            headers.add("OUTER");
+        }
+        boolean someAbsent = !survey.absent().isEmpty();
+        if (someAbsent) {
+            headers.add("PROBLEM");
+        }
+        Table table = new Table(headers);
+        for (Survey.Present node : survey.present()) {
+            NodeStatus status = node.status();
+            String digest = status.getDigest();
+            List<Object> row = new ArrayList<>(List.of(
+                    node.id(),
+                    node.address(),
+                    status.getProcessId(),
+                    node.learner() ? "REPLICA" : status.getRole(),
+                    status.getTerm(),
+                    status.getLeaderId(),
+                    status.getAppliedIndex(),
+                    digest.substring(0, Math.min(DIGEST_DIGITS_SHOWN, digest.length())),
+                    Ages.text(status.getLeaderAgeMillis()),
+                    status.getBrokers(),
+                    status.getTopics(),
+                    status.getVersion()));
+            if (secured) {
+                row.addAll(List.of(accessMode(status), status.getAccessPolicyDigest(), raftTlsMode(status)));
+            }
+            if (failover) {
+                row.add(ControllerPorts.text(status));
+            }
+            if (outer) {
+                row.add(status.getOuterPort() == 0 ? "off" : status.getOuterPort());
+            }
+            if (someAbsent) {
+                row.add("");
+            }
+            table.row(row);
+        }
+        for (Survey.Absent node : survey.absent()) {
+            List<Object> row = new ArrayList<>(
+                    List.of(node.id(), node.address(), "", node.failure().refused() ? "REFUSED" : "UNREACHABLE"));
+            row.addAll(Collections.nCopies(headers.size() - row.size() - 1, ""));
+            row.add(node.problem());
+            table.row(row);
+        }
+        table.printTo(ns.out());
+    }
+
+    private static String accessMode(NodeStatus status) {
+        return status.getAccessMode().isEmpty() ? "off" : status.getAccessMode();
+    }
+
+    private static String raftTlsMode(NodeStatus status) {
+        return status.getRaftTlsMode().isEmpty() ? "disabled" : status.getRaftTlsMode();
+    }
+
+    private static void write(JsonGenerator json, Survey survey) throws IOException {
+        json.writeStartArray();
+        for (Survey.Present node : survey.present()) {
+            NodeStatus status = node.status();
+            json.writeStartObject();
+            json.writeStringField("node", node.id());
+            json.writeStringField("address", node.address().toString());
+            json.writeBooleanField("reachable", true);
+            json.writeStringField("clusterId", node.clusterId());
+            Json.textOrNull(json, "historyId", node.historyId());
+            json.writeNumberField("processId", status.getProcessId());
+            json.writeStringField("version", status.getVersion());
+            json.writeStringField("role", status.getRole());
+            json.writeNumberField("term", status.getTerm());
+            if (status.getLeaderId().isEmpty()) {
+                json.writeNullField("leader");
+            } else {
+                json.writeStringField("leader", status.getLeaderId());
+            }
+            json.writeNumberField("appliedIndex", status.getAppliedIndex());
+            json.writeStringField("digest", status.getDigest());
+            json.writeNumberField("leaderAgeMillis", status.getLeaderAgeMillis());
+            json.writeNumberField("brokers", status.getBrokers());
+            json.writeNumberField("topics", status.getTopics());
+            json.writeBooleanField("voter", node.voter());
+            Json.texts(json, "troubles", status.getTroublesList());
+            Json.texts(json, "warnings", status.getWarningsList());
+            json.writeNumberField("fencedBrokers", status.getFencedBrokers());
+            json.writeStringField("accessMode", accessMode(status));
+            Json.textOrNull(json, "accessPolicyDigest", status.getAccessPolicyDigest());
+            json.writeStringField("raftTlsMode", raftTlsMode(status));
+            if (status.hasControllerPort()) {
+                json.writeNumberField("controllerPort", status.getControllerPort());
+            } else {
+                json.writeNullField("controllerPort");
+            }
+            Json.texts(json, "groupProblems", status.getGroupProblemsList());
+            Json.texts(json, "groupWarnings", status.getGroupWarningsList());
+            json.writeNumberField("outerPort", status.getOuterPort());
+            Json.texts(json, "addressWarnings", status.getAddressWarningsList());
+            json.writeEndObject();
+        }
+        for (Survey.Absent node : survey.absent()) {
+            json.writeStartObject();
+            if (node.id().isEmpty()) {
+                json.writeNullField("node");
+            } else {
+                json.writeStringField("node", node.id());
+            }
+            json.writeStringField("address", node.address());
+            json.writeBooleanField("reachable", false);
+            json.writeBooleanField("refused", node.failure().refused());
+            json.writeStringField("problem", node.problem());
+            json.writeEndObject();
+        }
+        json.writeEndArray();
+    }
+}

@@ -1,0 +1,120 @@
+package io.github.raftns.cli.command.topics;
+
+import io.github.raftns.cli.command.BrokerSecurityOptions;
+import io.github.raftns.cli.command.CliFailure;
+import io.github.raftns.cli.command.Nodes;
+import io.github.raftns.cli.command.NsContext;
+import io.github.raftns.cli.command.Suggestions;
+import io.github.raftns.cli.node.BrokerConnector;
+import io.github.raftns.cli.topics.NameServers;
+import io.github.raftns.cli.topics.Placement;
+import io.github.raftns.cli.topics.SettingsComparison;
+import io.github.raftns.cli.topics.TopicSelection;
+import io.github.raftns.rpc.message.RouteGroup;
+import io.github.raftns.rpc.model.BrokerName;
+import io.github.raftns.rpc.model.ClusterName;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.Callable;
+import java.util.stream.Collectors;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.ParentCommand;
+
+/** Implements {@code ns topics check}. */
+@Command(
+        name = "check",
+        description = {
+            "Lists the masters that lack topics of their cluster, also under stock NameServers.",
+            "If it can ask the masters, it also lists the settings that decide delivery and differ among them.",
+            "Exits with 1 when a master lacks a topic."
+        },
+        footer = {
+            "  ns topics check",
+            "  ns topics check --broker broker-c --all",
+            "  ns topics check --exclude audit --json"
+        })
+final class TopicsCheckCommand implements Callable<Integer> {
+    @ParentCommand
+    private TopicsCommand parent;
+
+    @Option(names = {"-c", "--cluster"}, paramLabel = "NAME", description = "Check only the masters of this cluster.")
+    private Optional<String> cluster = Optional.empty();
+
+    @Option(names = {"-b", "--broker"}, paramLabel = "NAME", description = "Check only this master.")
+    private Optional<BrokerName> broker = Optional.empty();
+
+    @Option(names = "--all", description = "Print a row for each missing topic, and all commands.")
+    private boolean all;
+
+    @Mixin
+    private TopicsCommand.Selection options;
+
+    @Mixin
+    private BrokerSecurityOptions security;
+
+    TopicsCheckCommand() {}
+
+    @Override
+    public Integer call() throws CliFailure {
+        NsContext ns = parent.ns();
+        TopicSelection selection = options.selection();
+        try (BrokerConnector brokers = security.connector(ns.timeout());
+                Nodes nodes = ns.connect()) {
+            NameServers servers = parent.nameServers(nodes);
+            Placement placement = Placement.read(servers, nodes.progress(ns));
+            selection.requireKnown("the cluster", placement.topics(), Set.of());
+            List<RouteGroup> chosen = choose(placement, servers);
+            List<RouteGroup> masters =
+                    chosen.stream().filter(RouteGroup::hasMaster).toList();
+            Set<ClusterName> clusters =
+                    masters.stream().map(RouteGroup::cluster).collect(Collectors.toSet());
+            SettingsComparison settings = SettingsComparison.read(
+                    brokers,
+                    placement.groups().stream()
+                            .filter(group -> group.hasMaster() && clusters.contains(group.cluster()))
+                            .toList(),
+                    options.ignoredSettings());
+            CheckPrinter printer = new CheckPrinter(ns, placement, selection, masters, settings);
+            printer.print(all, withoutMaster(chosen, servers));
+            return printer.hasMissingTopics() ? 1 : 0;
+        }
+    }
+
+    private List<RouteGroup> choose(Placement placement, NameServers servers) throws CliFailure {
+        List<RouteGroup> chosen = new ArrayList<>(placement.groups());
+        if (cluster.isPresent()) {
+            List<String> known = chosen.stream()
+                    .map(group -> group.cluster().value())
+                    .distinct()
+                    .toList();
+            if (!known.contains(cluster.get())) {
+                throw new CliFailure("no cluster '" + cluster.get() + "' is in the routes; correct --cluster"
+                        + Suggestions.question(cluster.get(), known));
+            }
+            chosen.removeIf(group -> !group.cluster().value().equals(cluster.get()));
+        }
+        if (broker.isPresent()) {
+            RouteGroup named = placement.master(broker.get(), servers);
+            if (!chosen.contains(named)) {
+                throw new CliFailure(named.name() + " is in the cluster " + named.cluster() + "; leave --cluster out");
+            }
+            return List.of(named);
+        }
+        return chosen;
+    }
+
+    /** A failover group without a master may be in no route at all. */
+    private List<String> withoutMaster(List<RouteGroup> chosen, NameServers servers) {
+        List<String> lines = new ArrayList<>(broker.isPresent() ? List.of() : servers.failoverProblems());
+        for (RouteGroup group : chosen) {
+            if (!group.hasMaster() && lines.stream().noneMatch(line -> line.startsWith(group.name() + " "))) {
+                lines.add(group.name() + " has no master, so it is not checked");
+            }
+        }
+        return lines;
+    }
+}

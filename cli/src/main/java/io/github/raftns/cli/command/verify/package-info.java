@@ -1,0 +1,2 @@
+/** Implements {@code ns verify}. */
+package io.github.raftns.cli.command.verify;

@@ -1,0 +1,100 @@
+package io.github.raftns.cli.json;
+
+import com.fasterxml.jackson.core.JsonFactory;
+import com.fasterxml.jackson.core.JsonGenerator;
+import java.io.IOException;
+import java.io.StringWriter;
+import java.io.UncheckedIOException;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.SortedMap;
+import java.util.TreeMap;
+
+/**
+ * Holds an object of a broker's JSON with all its fields, so that one of any release can be sent back as it came. A
+ * field that is absent or of another type reads as empty, zero or false.
+ */
+public record JsonObject(SortedMap<String, Object> fields) {
+    public static final JsonObject EMPTY = new JsonObject(Collections.emptySortedMap());
+
+    private static final JsonFactory FACTORY = new JsonFactory();
+
+    public static JsonObject parse(byte[] document) throws IOException {
+        return new JsonObject(LenientJson.typedObject(document));
+    }
+
+    public String text(String name) {
+        return fields.get(name) instanceof String text ? text : "";
+    }
+
+    public long number(String name) {
+        return fields.get(name) instanceof Number number ? number.longValue() : 0;
+    }
+
+    public boolean flag(String name) {
+        return Boolean.TRUE.equals(fields.get(name));
+    }
+
+    public JsonObject object(String name) {
+        return of(fields.get(name));
+    }
+
+    public List<JsonObject> list(String name) {
+        return fields.get(name) instanceof List<?> elements
+                ? elements.stream().map(JsonObject::of).toList()
+                : List.of();
+    }
+
+    /** Returns the objects that a field has by their names. */
+    public SortedMap<String, JsonObject> table(String name) {
+        SortedMap<String, JsonObject> table = new TreeMap<>();
+        object(name).fields.forEach((key, value) -> table.put(key, of(value)));
+        return table;
+    }
+
+    public JsonObject with(String name, Map<String, Object> value) {
+        SortedMap<String, Object> changed = new TreeMap<>(fields);
+        changed.put(name, value);
+        return new JsonObject(changed);
+    }
+
+    /** Returns it as standard JSON. */
+    @Override
+    public String toString() {
+        StringWriter text = new StringWriter();
+        try (JsonGenerator json = FACTORY.createGenerator(text)) {
+            write(json, fields);
+        } catch (IOException impossible) {
+            throw new UncheckedIOException("writing JSON to memory failed", impossible);
+        }
+        return text.toString();
+    }
+
+    private static void write(JsonGenerator json, Object value) throws IOException {
+        if (value instanceof Map<?, ?> object) {
+            json.writeStartObject();
+            for (Map.Entry<?, ?> field : object.entrySet()) {
+                json.writeFieldName(field.getKey().toString());
+                write(json, field.getValue());
+            }
+            json.writeEndObject();
+        } else if (value instanceof List<?> elements) {
+            json.writeStartArray();
+            for (Object element : elements) {
+                write(json, element);
+            }
+            json.writeEndArray();
+        } else {
+            json.writeObject(value);
+        }
+    }
+
+    private static JsonObject of(Object value) {
+        SortedMap<String, Object> fields = new TreeMap<>();
+        if (value instanceof Map<?, ?> object) {
+            object.forEach((name, field) -> fields.put(name.toString(), field));
+        }
+        return new JsonObject(fields);
+    }
+}

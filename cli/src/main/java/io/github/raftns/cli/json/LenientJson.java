@@ -1,0 +1,95 @@
+package io.github.raftns.cli.json;
+
+import com.fasterxml.jackson.core.JsonFactory;
+import com.fasterxml.jackson.core.JsonParser;
+import com.fasterxml.jackson.core.JsonToken;
+import com.fasterxml.jackson.core.StreamReadFeature;
+import com.fasterxml.jackson.core.json.JsonReadFeature;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.SortedMap;
+import java.util.TreeMap;
+
+/**
+ * Parses JSON as RocketMQ writes and reads it: keys may be bare words or numbers, and quotes may be single. A document
+ * becomes sorted maps, lists and strings; numbers and booleans become their text, and null stays null. Duplicate keys
+ * are rejected.
+ */
+public final class LenientJson {
+    /** What is read here nests a handful of levels; a reader that recurses needs a bound. */
+    private static final int DEPTH_MAX = 32;
+
+    private static final JsonFactory FACTORY = JsonFactory.builder()
+            .enable(JsonReadFeature.ALLOW_UNQUOTED_FIELD_NAMES)
+            .enable(JsonReadFeature.ALLOW_SINGLE_QUOTES)
+            .enable(JsonReadFeature.ALLOW_JAVA_COMMENTS)
+            .enable(JsonReadFeature.ALLOW_TRAILING_COMMA)
+            .enable(JsonReadFeature.ALLOW_UNESCAPED_CONTROL_CHARS)
+            .enable(JsonReadFeature.ALLOW_BACKSLASH_ESCAPING_ANY_CHARACTER)
+            .enable(StreamReadFeature.STRICT_DUPLICATE_DETECTION)
+            .build();
+
+    private LenientJson() {}
+
+    public static JsonParser parser(byte[] document) throws IOException {
+        return FACTORY.createParser(document);
+    }
+
+    /**
+     * Reads a whole document that is an object.
+     *
+     * @throws IOException when the bytes are no such JSON, with what is wrong and where
+     */
+    public static SortedMap<String, Object> object(byte[] document) throws IOException {
+        return object(document, false);
+    }
+
+    /** Does the same, but keeps numbers and booleans as such. */
+    static SortedMap<String, Object> typedObject(byte[] document) throws IOException {
+        return object(document, true);
+    }
+
+    private static SortedMap<String, Object> object(byte[] document, boolean typed) throws IOException {
+        try (JsonParser json = parser(document)) {
+            if (json.nextToken() != JsonToken.START_OBJECT) {
+                throw new IOException("an object was expected");
+            }
+            SortedMap<String, Object> object = object(json, 1, typed);
+            if (json.nextToken() != null) {
+                throw new IOException("more follows after the end of the object");
+            }
+            return object;
+        }
+    }
+
+    private static SortedMap<String, Object> object(JsonParser json, int depth, boolean typed) throws IOException {
+        SortedMap<String, Object> object = new TreeMap<>();
+        while (json.nextToken() == JsonToken.FIELD_NAME) {
+            String name = json.currentName();
+            json.nextToken();
+            object.put(name, value(json, depth + 1, typed));
+        }
+        return object;
+    }
+
+    private static Object value(JsonParser json, int depth, boolean typed) throws IOException {
+        if (depth > DEPTH_MAX) {
+            throw new IOException("nested more than " + DEPTH_MAX + " levels deep");
+        }
+        return switch (json.currentToken()) {
+            case START_OBJECT -> object(json, depth, typed);
+            case START_ARRAY -> {
+                List<Object> list = new ArrayList<>();
+                while (json.nextToken() != JsonToken.END_ARRAY) {
+                    list.add(value(json, depth + 1, typed));
+                }
+                yield list;
+            }
+            case VALUE_TRUE, VALUE_FALSE -> typed ? json.getBooleanValue() : json.getText();
+            case VALUE_NUMBER_INT, VALUE_NUMBER_FLOAT -> typed ? json.getNumberValue() : json.getText();
+            case VALUE_NULL -> null;
+            default -> json.getText();
+        };
+    }
+}

@@ -1,0 +1,2 @@
+/** Reads and writes the JSON of RocketMQ's servers and files. */
+package io.github.raftns.cli.json;

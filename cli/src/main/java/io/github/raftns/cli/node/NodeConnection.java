@@ -1,0 +1,408 @@
+package io.github.raftns.cli.node;
+
+import com.google.protobuf.InvalidProtocolBufferException;
+import com.google.protobuf.MessageLite;
+import com.google.protobuf.Parser;
+import io.github.raftns.rpc.client.RpcConnection;
+import io.github.raftns.rpc.codec.BodyDialect;
+import io.github.raftns.rpc.codec.BodyException;
+import io.github.raftns.rpc.codec.KvTableBody;
+import io.github.raftns.rpc.codec.PropertiesBody;
+import io.github.raftns.rpc.codec.RouteBody;
+import io.github.raftns.rpc.message.ExtensionFields;
+import io.github.raftns.rpc.message.IncomingResponse;
+import io.github.raftns.rpc.message.OuterAddresses;
+import io.github.raftns.rpc.message.OutgoingRequest;
+import io.github.raftns.rpc.message.ReadFreshness;
+import io.github.raftns.rpc.message.RequestCode;
+import io.github.raftns.rpc.message.RequestText;
+import io.github.raftns.rpc.message.ResponseCode;
+import io.github.raftns.rpc.model.EncodedBody;
+import io.github.raftns.rpc.model.HostPort;
+import io.github.raftns.rpc.model.KvKey;
+import io.github.raftns.rpc.model.KvNamespace;
+import io.github.raftns.rpc.model.KvValue;
+import io.github.raftns.rpc.model.OuterAddressMapping;
+import io.github.raftns.rpc.wire.AdminReply;
+import io.github.raftns.rpc.wire.AdminRequest;
+import io.github.raftns.rpc.wire.BrokerTable;
+import io.github.raftns.rpc.wire.BucketReply;
+import io.github.raftns.rpc.wire.BucketRequest;
+import io.github.raftns.rpc.wire.ClientList;
+import io.github.raftns.rpc.wire.ClientQuery;
+import io.github.raftns.rpc.wire.DigestReply;
+import io.github.raftns.rpc.wire.DigestRequest;
+import io.github.raftns.rpc.wire.DrainReply;
+import io.github.raftns.rpc.wire.DrainRequest;
+import io.github.raftns.rpc.wire.EventPage;
+import io.github.raftns.rpc.wire.EventQuery;
+import io.github.raftns.rpc.wire.ExplainRequest;
+import io.github.raftns.rpc.wire.FailoverReply;
+import io.github.raftns.rpc.wire.FailoverRequest;
+import io.github.raftns.rpc.wire.KvNamespaces;
+import io.github.raftns.rpc.wire.MarkReply;
+import io.github.raftns.rpc.wire.NodeStatus;
+import io.github.raftns.rpc.wire.RecountReply;
+import io.github.raftns.rpc.wire.RecountRequest;
+import io.github.raftns.rpc.wire.ReplaceAddressReply;
+import io.github.raftns.rpc.wire.ReplaceAddressRequest;
+import io.github.raftns.rpc.wire.StatusRequest;
+import io.github.raftns.rpc.wire.TopicExplanation;
+import java.time.Duration;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.function.Function;
+
+/**
+ * Sends requests to one node, with a typed method for each. Those of RocketMQ's own protocol also work with a stock
+ * NameServer. Every future completes within the connector's timeout ({@link #RECOUNT_TIMEOUT_FACTOR} times that for
+ * recounts) unless the method takes its own, and fails only with {@link CallFailed}. Nothing is retried. Any thread.
+ */
+public final class NodeConnection implements AutoCloseable {
+    /** A recount reads every row. */
+    public static final int RECOUNT_TIMEOUT_FACTOR = 10;
+
+    private final HostPort address;
+    private final RpcConnection connection;
+    private final Duration timeout;
+    private final boolean encrypted;
+
+    NodeConnection(HostPort address, RpcConnection connection, Duration timeout, boolean encrypted) {
+        this.encrypted = encrypted;
+        this.address = address;
+        this.connection = connection;
+        this.timeout = timeout;
+    }
+
+    public HostPort address() {
+        return address;
+    }
+
+    /**
+     * Tells a node from a stock NameServer, by the fields that a node adds to its reply to a stock request. A request of
+     * raftns would not do, because stock 4.x never answers an unknown code.
+     */
+    public CompletableFuture<Boolean> isNode() {
+        return send(
+                RequestCode.GET_KV,
+                fields(new KvKey(KvNamespace.ORDER_TOPIC_CONFIG, "TBW102")),
+                EncodedBody.EMPTY,
+                timeout,
+                response -> response.isSuccess() || response.code() == ResponseCode.QUERY_NOT_FOUND
+                        ? CompletableFuture.completedFuture(response.extFields().containsKey(ExtensionFields.NODE))
+                        : CompletableFuture.failedFuture(CallFailed.of(response)));
+    }
+
+    /** What the node is and how far it is. */
+    public CompletableFuture<NodeStatus> status() {
+        return ask(RequestCode.NODE_STATUS, body(StatusRequest.getDefaultInstance()), timeout, NodeStatus.parser());
+    }
+
+    /** Also has a leader judge every failover group, which costs it more. */
+    public CompletableFuture<NodeStatus> statusWithGroups() {
+        StatusRequest request = StatusRequest.newBuilder().setWithGroups(true).build();
+        return ask(RequestCode.NODE_STATUS, body(request), timeout, NodeStatus.parser());
+    }
+
+    /** The digest of the state after the entry of this index, if the node keeps it. */
+    public CompletableFuture<DigestReply> digestAt(long index) {
+        DigestRequest request = DigestRequest.newBuilder().setIndex(index).build();
+        return ask(RequestCode.DIGEST_AT, body(request), timeout, DigestReply.parser());
+    }
+
+    /** Every broker; leases are known to the leader alone. */
+    public CompletableFuture<BrokerTable> brokers() {
+        return ask(RequestCode.BROKER_TABLE, EncodedBody.EMPTY, timeout, BrokerTable.parser());
+    }
+
+    /** Asks why a topic has the route that it has. Only the leader knows of refused registrations. */
+    public CompletableFuture<TopicExplanation> explain(ExplainRequest request) {
+        return ask(RequestCode.EXPLAIN_TOPIC, body(request), timeout, TopicExplanation.parser());
+    }
+
+    /** Reads a page of the history of changes. */
+    public CompletableFuture<EventPage> events(EventQuery query) {
+        return ask(RequestCode.LIST_EVENTS, body(query), timeout, EventPage.parser());
+    }
+
+    /** Lists who is connected to this node. */
+    public CompletableFuture<ClientList> clients(ClientQuery query) {
+        return ask(RequestCode.LIST_CLIENTS, body(query), timeout, ClientList.parser());
+    }
+
+    /** Takes the write permission of a broker name, or gives it back. It may be repeated at any node. */
+    public CompletableFuture<DrainReply> drain(DrainRequest request) {
+        return ask(RequestCode.DRAIN_BROKER, body(request), timeout, DrainReply.parser());
+    }
+
+    /** Moves an outer address, judging by the latest state. It may be repeated at any node. */
+    public CompletableFuture<ReplaceAddressReply> replaceAddress(ReplaceAddressRequest request) {
+        return ask(RequestCode.REPLACE_OUTER_ADDRESS, body(request), timeout, ReplaceAddressReply.parser());
+    }
+
+    /** Lists failover groups or changes one. The reply's own code says whether the cluster agreed. */
+    public CompletableFuture<FailoverReply> failover(FailoverRequest request) {
+        boolean administers =
+                request.getKind() == FailoverRequest.Kind.ADOPT || request.getKind() == FailoverRequest.Kind.IMPORT;
+        return ask(
+                administers ? RequestCode.ADMINISTER_FAILOVER : RequestCode.OPERATE_FAILOVER,
+                body(request),
+                timeout,
+                FailoverReply.parser());
+    }
+
+    /** Sends a request of the controller protocol, for a connection to a stock controller. */
+    public CompletableFuture<IncomingResponse> askController(int code, EncodedBody body) {
+        return send(code, new TreeMap<>(), body, timeout, CompletableFuture::completedFuture);
+    }
+
+    /** Writes a mark into the log; each node keeps its state at that index for a while. */
+    public CompletableFuture<MarkReply> mark() {
+        return ask(RequestCode.MARK_STATE, EncodedBody.EMPTY, timeout, MarkReply.parser());
+    }
+
+    /** Counts the state at a mark anew, from the rows and from the view. */
+    public CompletableFuture<RecountReply> recount(long index) {
+        RecountRequest request = RecountRequest.newBuilder().setIndex(index).build();
+        return ask(
+                RequestCode.RECOUNT,
+                body(request),
+                timeout.multipliedBy(RECOUNT_TIMEOUT_FACTOR),
+                RecountReply.parser());
+    }
+
+    /** The rows of one bucket at a mark. */
+    public CompletableFuture<BucketReply> bucket(long index, int bucket) {
+        BucketRequest request =
+                BucketRequest.newBuilder().setIndex(index).setBucket(bucket).build();
+        return ask(
+                RequestCode.RECOUNT_BUCKET,
+                body(request),
+                timeout.multipliedBy(RECOUNT_TIMEOUT_FACTOR),
+                BucketReply.parser());
+    }
+
+    /** Sends an administration command, with a timeout of its own. A refusal is a reply like any other. */
+    public CompletableFuture<AdminReply> administer(AdminRequest request, Duration within) {
+        return ask(RequestCode.ADMINISTER_CLUSTER, body(request), within, AdminReply.parser());
+    }
+
+    /** The route of a topic as standard JSON, byte for byte as the node sent it; empty when it knows no such topic. */
+    public CompletableFuture<Optional<EncodedBody>> route(String topic) {
+        return markedRoute(topic).thenApply(found -> found.map(MarkedRoute::body));
+    }
+
+    /** Holds a route's JSON, and what marks its topic as ordered, which is empty if nothing does. */
+    public record MarkedRoute(EncodedBody body, String orderMark) {}
+
+    /** Returns the same as {@link #route}, with the mark. */
+    public CompletableFuture<Optional<MarkedRoute>> markedRoute(String topic) {
+        SortedMap<String, String> fields = new TreeMap<>();
+        fields.put("topic", topic);
+        fields.put("acceptStandardJsonOnly", "true");
+        return send(RequestCode.LOOKUP_ROUTE, fields, EncodedBody.EMPTY, timeout, response -> {
+            String mark = response.extFields().getOrDefault(ExtensionFields.ORDER_MARK, "");
+            return bodyUnless(ResponseCode.TOPIC_NOT_EXIST)
+                    .apply(response)
+                    .thenApply(found -> found.map(body -> new MarkedRoute(body, mark)));
+        });
+    }
+
+    /** Returns what the node's outer port would answer, which need not be on or within reach. */
+    public CompletableFuture<Optional<MarkedRoute>> outerRoute(String topic) {
+        return markedRoute(topic)
+                .thenCombine(
+                        outerAddresses(),
+                        (found, addresses) ->
+                                addresses.isEmpty() ? found : found.map(route -> withOuterAddresses(route, addresses)));
+    }
+
+    /** Returns the outer addresses as the node applies them. A server without mappings is not asked for its status. */
+    public CompletableFuture<OuterAddresses> outerAddresses() {
+        return kvTable(OuterAddressMapping.NAMESPACE)
+                .thenCompose(items -> items.isEmpty()
+                        ? CompletableFuture.completedFuture(OuterAddresses.NONE)
+                        : status().thenApply(status -> outerAddresses(items.get(), status)));
+    }
+
+    private static OuterAddresses outerAddresses(EncodedBody items, NodeStatus status) {
+        try {
+            return new OuterAddresses(KvTableBody.decode(items), !status.getOuterWithoutVipChannel());
+        } catch (BodyException unreadable) {
+            throw failure(unreadable);
+        }
+    }
+
+    private static MarkedRoute withOuterAddresses(MarkedRoute route, OuterAddresses addresses) {
+        try {
+            return new MarkedRoute(
+                    RouteBody.encode(addresses.applyTo(RouteBody.decode(route.body())), BodyDialect.STANDARD),
+                    route.orderMark());
+        } catch (BodyException unreadable) {
+            throw failure(unreadable);
+        }
+    }
+
+    private static CompletionException failure(BodyException unreadable) {
+        return new CompletionException(
+                new CallFailed("its answer cannot be read: " + unreadable.getMessage(), unreadable));
+    }
+
+    /** The names of all topics, as the JSON that the node sent. */
+    public CompletableFuture<EncodedBody> topics() {
+        return raw(RequestCode.ALL_TOPICS);
+    }
+
+    /** The same for the topics of one cluster. */
+    public CompletableFuture<EncodedBody> topicsOfCluster(String cluster) {
+        return raw(RequestCode.CLUSTER_TOPICS, Map.of("cluster", cluster));
+    }
+
+    /** All clusters and brokers, as the node sent them; the keys of {@code brokerAddrs} may be bare numbers. */
+    public CompletableFuture<EncodedBody> clusterInfo() {
+        return raw(RequestCode.CLUSTER_INFO);
+    }
+
+    /** Sets one item of the key-value configuration; done when it is in force. */
+    public CompletableFuture<Void> putKv(KvKey item, KvValue value) {
+        SortedMap<String, String> fields = fields(item);
+        fields.put("value", value.text());
+        return send(RequestCode.PUT_KV, fields, EncodedBody.EMPTY, timeout, NodeConnection::done);
+    }
+
+    /** Deletes one item, without a session. */
+    public CompletableFuture<Void> deleteKv(KvKey item) {
+        return send(RequestCode.DELETE_KV, fields(item), EncodedBody.EMPTY, timeout, NodeConnection::done);
+    }
+
+    /** Changes one setting for the whole cluster. */
+    public CompletableFuture<Void> changeSetting(String key, String value) {
+        EncodedBody properties = PropertiesBody.encode(new TreeMap<>(Map.of(key, value)));
+        return send(RequestCode.UPDATE_CONFIG, new TreeMap<>(), properties, timeout, NodeConnection::done);
+    }
+
+    /** One item of the key-value configuration; empty when there is none. */
+    public CompletableFuture<Optional<String>> kv(KvKey item) {
+        return send(RequestCode.GET_KV, fields(item), EncodedBody.EMPTY, timeout, response -> {
+            if (response.code() == ResponseCode.QUERY_NOT_FOUND) {
+                return CompletableFuture.completedFuture(Optional.empty());
+            }
+            return response.isSuccess()
+                    ? CompletableFuture.completedFuture(
+                            Optional.ofNullable(response.extFields().get("value")))
+                    : CompletableFuture.failedFuture(CallFailed.of(response));
+        });
+    }
+
+    /** The items of one namespace, as the JSON that the node sent; empty when it knows no such namespace. */
+    public CompletableFuture<Optional<EncodedBody>> kvTable(KvNamespace namespace) {
+        SortedMap<String, String> fields = new TreeMap<>();
+        fields.put("namespace", namespace.value());
+        return send(RequestCode.LIST_KV, fields, EncodedBody.EMPTY, timeout, bodyUnless(ResponseCode.QUERY_NOT_FOUND));
+    }
+
+    /** The namespaces of the key-value configuration, sorted. */
+    public CompletableFuture<KvNamespaces> kvNamespaces() {
+        return ask(RequestCode.KV_NAMESPACES, EncodedBody.EMPTY, timeout, KvNamespaces.parser());
+    }
+
+    /** The configuration that holds, as the text of properties that the node sent. */
+    public CompletableFuture<EncodedBody> configuration() {
+        return raw(RequestCode.READ_CONFIG);
+    }
+
+    @Override
+    public void close() {
+        connection.close();
+    }
+
+    private static SortedMap<String, String> fields(KvKey item) {
+        SortedMap<String, String> fields = new TreeMap<>();
+        fields.put("namespace", item.namespace().value());
+        fields.put("key", item.key());
+        return fields;
+    }
+
+    private static CompletableFuture<Void> done(IncomingResponse response) {
+        return response.isSuccess()
+                ? CompletableFuture.completedFuture(null)
+                : CompletableFuture.failedFuture(CallFailed.of(response));
+    }
+
+    /** @param missing the code that means that there is no such thing */
+    private static Function<IncomingResponse, CompletableFuture<Optional<EncodedBody>>> bodyUnless(int missing) {
+        return response -> {
+            if (response.code() == missing) {
+                return CompletableFuture.completedFuture(Optional.empty());
+            }
+            return response.isSuccess()
+                    ? CompletableFuture.completedFuture(Optional.of(response.body()))
+                    : CompletableFuture.failedFuture(CallFailed.of(response));
+        };
+    }
+
+    private CompletableFuture<EncodedBody> raw(int code) {
+        return raw(code, Map.of());
+    }
+
+    private CompletableFuture<EncodedBody> raw(int code, Map<String, String> fields) {
+        return send(
+                code,
+                new TreeMap<>(fields),
+                EncodedBody.EMPTY,
+                timeout,
+                response -> response.isSuccess()
+                        ? CompletableFuture.completedFuture(response.body())
+                        : CompletableFuture.failedFuture(CallFailed.of(response)));
+    }
+
+    private <T extends MessageLite> CompletableFuture<T> ask(
+            int code, EncodedBody body, Duration within, Parser<T> parser) {
+        return send(code, new TreeMap<>(), body, within, response -> {
+            if (!response.isSuccess()) {
+                return CompletableFuture.failedFuture(CallFailed.of(response));
+            }
+            try {
+                return CompletableFuture.completedFuture(
+                        parser.parseFrom(response.body().buffer()));
+            } catch (InvalidProtocolBufferException unreadable) {
+                return CompletableFuture.failedFuture(
+                        new CallFailed("its answer to " + RequestText.of(code) + " cannot be read", unreadable));
+            }
+        });
+    }
+
+    private <T> CompletableFuture<T> send(
+            int code,
+            SortedMap<String, String> fields,
+            EncodedBody body,
+            Duration within,
+            Function<IncomingResponse, CompletableFuture<T>> reading) {
+        fields.put(ExtensionFields.REQUEST, "1");
+        return connection
+                .send(OutgoingRequest.of(code, fields, body), within)
+                .exceptionallyCompose(fault -> CompletableFuture.failedFuture(explained(CallFailed.of(fault, within))))
+                .thenCompose(reading);
+    }
+
+    /** The Raft port closes a connection at its first byte, and so does a node that enforces TLS a plain one. */
+    private CallFailed explained(CallFailed failed) {
+        if (failed.kind() != CallFailed.Kind.NO_ANSWER || connection.hasRead() || connection.isOpen()) {
+            return failed;
+        }
+        return new CallFailed(
+                failed.kind(),
+                failed.getMessage()
+                        + "; if that repeats, check that this is the listenPort of a running node, not its Raft port"
+                        + (encrypted ? "" : ", and give --tls if it enforces TLS"),
+                failed);
+    }
+
+    private static EncodedBody body(MessageLite message) {
+        return EncodedBody.owning(message.toByteArray());
+    }
+}

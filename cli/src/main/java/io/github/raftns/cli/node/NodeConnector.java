@@ -1,0 +1,89 @@
+package io.github.raftns.cli.node;
+
+import io.github.raftns.rpc.auth.Credentials;
+import io.github.raftns.rpc.client.ClientLimits;
+import io.github.raftns.rpc.client.ClientSecurity;
+import io.github.raftns.rpc.client.ConnectionCache;
+import io.github.raftns.rpc.client.RpcClient;
+import io.github.raftns.rpc.client.RpcException;
+import io.github.raftns.rpc.client.WebClient;
+import io.github.raftns.rpc.model.HostPort;
+import io.github.raftns.rpc.time.Futures;
+import io.github.raftns.rpc.time.SystemTime;
+import io.github.raftns.rpc.tls.ClientTls;
+import io.github.raftns.rpc.transport.EventLoops;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
+
+/**
+ * Connects to nodes; owns the connections and the threads under them. It knows no cluster: which node to ask, and which
+ * next when one fails, is its caller's choice. Any thread.
+ */
+public final class NodeConnector implements AutoCloseable {
+    private static final int IO_THREADS = 1;
+
+    private final EventLoops loops = EventLoops.start("raftns-client", IO_THREADS);
+    private final SystemTime time = new SystemTime("raftns-client-timer");
+    private final RpcClient rpc;
+    private final ConnectionCache connections;
+    private final NodeHttp http;
+    private final Duration timeout;
+    private final boolean encrypted;
+
+    /** @param timeout for connecting, and for each request on a connection */
+    public NodeConnector(Duration timeout) {
+        this(timeout, Optional.empty(), Optional.empty());
+    }
+
+    /** Does the same with TLS, a key that signs every request, or both. */
+    public NodeConnector(Duration timeout, Optional<ClientTls> tls, Optional<Credentials> credentials) {
+        this.timeout = timeout;
+        this.encrypted = tls.isPresent();
+        rpc = new RpcClient(loops, time, ClientLimits.defaults(), ClientSecurity.of(tls, credentials, time));
+        connections = new ConnectionCache(rpc, time);
+        http = new NodeHttp(new WebClient(loops, time, rpc.resolver()), timeout, tls, credentials);
+        rpc.warmUp();
+    }
+
+    /** Opens a connection of the caller's own, or fails with {@link CallFailed} within the timeout. */
+    public CompletableFuture<NodeConnection> connect(HostPort address) {
+        return rpc.connect(address, timeout)
+                .thenApply(connection -> new NodeConnection(address, connection, timeout, encrypted))
+                .exceptionallyCompose(fault -> CompletableFuture.failedFuture(CallFailed.of(fault, timeout)));
+    }
+
+    /** Sends a request over the cached connection to a node. Failing to connect is a {@link CallFailed} too. */
+    public <T> CompletableFuture<T> call(HostPort address, Function<NodeConnection, CompletableFuture<T>> request) {
+        return connections
+                .call(
+                        address,
+                        timeout,
+                        connection -> request.apply(new NodeConnection(address, connection, timeout, encrypted)))
+                .exceptionallyCompose(fault -> CompletableFuture.failedFuture(
+                        Futures.cause(fault) instanceof RpcException ? CallFailed.of(fault, timeout) : fault));
+    }
+
+    public NodeHttp http() {
+        return http;
+    }
+
+    /** The time of day, in milliseconds since 1970, to tell how old is what a node dates. */
+    public long wallMillis() {
+        return time.millis();
+    }
+
+    /** A monotonic time in nanoseconds, for deadlines. */
+    public long nanoTime() {
+        return time.nanoTime();
+    }
+
+    /** Closes every connection, what is unanswered fails, and ends the threads. Not on an event loop. */
+    @Override
+    public void close() {
+        rpc.close();
+        loops.close();
+        time.close();
+    }
+}

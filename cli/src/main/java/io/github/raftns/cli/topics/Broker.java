@@ -1,0 +1,267 @@
+package io.github.raftns.cli.topics;
+
+import io.github.raftns.cli.json.JsonObject;
+import io.github.raftns.cli.node.BrokerConnector;
+import io.github.raftns.rpc.message.IncomingResponse;
+import io.github.raftns.rpc.message.RouteGroup;
+import io.github.raftns.rpc.model.BrokerAddress;
+import io.github.raftns.rpc.model.BrokerId;
+import io.github.raftns.rpc.model.BrokerName;
+import io.github.raftns.rpc.model.Names;
+import io.github.raftns.rpc.model.TopicName;
+import java.nio.charset.StandardCharsets;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.function.Supplier;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+
+/** Reads and writes the topics, groups and offsets of one master or slave, of RocketMQ 4.7 to 5.5. */
+final class Broker {
+    /** A consumer's report is no JSON, since it has objects as keys. */
+    private static final Pattern ORDERLY = Pattern.compile("\"PROP_CONSUMEORDERLY\"\\s*:\\s*\"?true");
+
+    /** Every broker has this topic, and has it writable. */
+    static final TopicName SELF_TEST_TOPIC = new TopicName("SELF_TEST_TOPIC");
+
+    final BrokerName name;
+    final BrokerAddress address;
+    private final BrokerChannel channel;
+
+    /** Names one queue of a subscription. */
+    record Queue(Subscription subscription, int id) {
+        /** Returns the fields by which a request about an offset names it. */
+        Map<String, Object> fields() {
+            return new HashMap<>(
+                    Map.of("consumerGroup", subscription.group(), "topic", subscription.topic(), "queueId", id));
+        }
+    }
+
+    /** Describes the connected consumers of a group, and names one of them. */
+    record Members(String group, String clientId, boolean isPush, boolean isBroadcasting, Set<String> topics) {}
+
+    static Broker masterOf(BrokerConnector connector, RouteGroup group) {
+        return new Broker(connector, group.name(), group.addresses().get(BrokerId.MASTER));
+    }
+
+    Broker(BrokerConnector connector, BrokerName name, BrokerAddress address) {
+        this.name = name;
+        this.address = address;
+        this.channel = new BrokerChannel(connector, name, address);
+    }
+
+    /** Returns what waits for its settings, so that many brokers can be asked at once. */
+    Supplier<BrokerSettings> askForSettings() {
+        Supplier<IncomingResponse> reply = channel.begin(BrokerRequest.GET_BROKER_CONFIG);
+        return () -> BrokerSettings.parse(text(reply.get()));
+    }
+
+    /** Returns its settings. Routes lag, so their address may lead to a former master or to another broker. */
+    BrokerSettings requireMaster() {
+        BrokerSettings settings = askForSettings().get();
+        if (!settings.get("brokerName").equals(Optional.of(name.value()))
+                || settings.get("brokerRole").equals(Optional.of("SLAVE"))) {
+            throw new TopicsFailure("the broker at " + address + " is not the master of " + name
+                    + "; wait until the routes show the right one");
+        }
+        return settings;
+    }
+
+    MessageStore store() {
+        return new MessageStore(channel);
+    }
+
+    /** Fails if the process has ended. It also keeps the connection from being closed as idle. */
+    void requireAlive() {
+        channel.ask(BrokerRequest.GET_MIN_OFFSET, "", Map.of("topic", SELF_TEST_TOPIC, "queueId", 0));
+    }
+
+    SortedMap<TopicName, TopicSettings> topics() {
+        SortedMap<TopicName, TopicSettings> topics = new TreeMap<>();
+        for (JsonObject page : channel.askForPages(BrokerRequest.GET_ALL_TOPIC_CONFIG, "Topic", "topicConfigTable")) {
+            Set<String> mapped = page.table("topicQueueMappingDetailMap").keySet();
+            page.table("topicConfigTable").forEach((topic, config) -> {
+                if (!topic.isBlank() && topic.length() <= Names.LENGTH_MAX) { // no client can use any other
+                    topics.put(new TopicName(topic), TopicSettings.of(config, mapped.contains(topic)));
+                }
+            });
+        }
+        return topics;
+    }
+
+    boolean has(String topic) {
+        return channel.ask(BrokerRequest.GET_TOPIC_STATS_INFO, topic, Map.of("topic", topic))
+                .isSuccess();
+    }
+
+    /** Each topic needs a request of its own: the one for many stops at an unchanged topic, and reports success. */
+    void write(TopicName topic, TopicSettings settings) {
+        Map<String, Object> fields = new HashMap<>();
+        fields.put("topic", topic);
+        fields.put("defaultTopic", "TBW102");
+        fields.put("readQueueNums", settings.readQueues());
+        fields.put("writeQueueNums", settings.writeQueues());
+        fields.put("perm", settings.permission().bits());
+        fields.put("topicFilterType", settings.filterType());
+        fields.put("topicSysFlag", settings.systemFlags());
+        fields.put("order", settings.order());
+        if (!settings.attributes().isEmpty()) {
+            fields.put(
+                    "attributes",
+                    asAdditions(settings.attributes()).entrySet().stream()
+                            .map(Object::toString)
+                            .collect(Collectors.joining(",")));
+        }
+        channel.ask(BrokerRequest.UPDATE_AND_CREATE_TOPIC, topic.value(), fields);
+    }
+
+    void delete(TopicName topic) {
+        channel.ask(BrokerRequest.DELETE_TOPIC_IN_BROKER, topic.value(), Map.of("topic", topic));
+    }
+
+    ConsumerState consumers() {
+        SortedMap<String, JsonObject> groups = new TreeMap<>();
+        Set<Subscription> forbidden = new HashSet<>();
+        boolean isVersion5 = false;
+        for (JsonObject page : channel.askForPages(
+                BrokerRequest.GET_ALL_SUBSCRIPTIONGROUP_CONFIG, "Group", "subscriptionGroupTable")) {
+            isVersion5 = page.fields().containsKey("forbiddenTable");
+            groups.putAll(page.table("subscriptionGroupTable"));
+            page.table("forbiddenTable")
+                    .forEach((group, topics) -> topics.fields().keySet().stream()
+                            .filter(topic -> topics.number(topic) > 0)
+                            .forEach(topic -> forbidden.add(new Subscription(topic, group))));
+        }
+        groups.keySet().removeIf(ConsumerState::isSystemGroup);
+        Map<Subscription, JsonObject> offsets = new HashMap<>();
+        Set<Subscription> broadcasts = new HashSet<>();
+        channel.json(channel.ask(BrokerRequest.GET_ALL_CONSUMER_OFFSET, "", Map.of()))
+                .table("offsetTable")
+                .forEach((key, queues) -> {
+                    String[] parts = key.split("@", -1);
+                    if (parts.length == 2) {
+                        offsets.put(new Subscription(parts[0], parts[1]), queues);
+                    } else if (parts.length == 3 && parts[2].equals("broadcast")) {
+                        broadcasts.add(new Subscription(parts[0], parts[1]));
+                    }
+                });
+        // Brokers before 4.9.1 never answer a request that they do not know.
+        return new ConsumerState(
+                groups, forbidden, offsets, broadcasts, isVersion5 ? Optional.of(requestModes()) : Optional.empty());
+    }
+
+    private Map<Subscription, JsonObject> requestModes() {
+        IncomingResponse reply = channel.ask(BrokerRequest.GET_ALL_MESSAGE_REQUEST_MODE, "", Map.of());
+
+        Map<Subscription, JsonObject> modes = new HashMap<>();
+        JsonObject byTopic = channel.json(reply).object("messageRequestModeMap");
+        for (String topic : byTopic.fields().keySet()) {
+            byTopic.table(topic).forEach((group, mode) -> modes.put(new Subscription(topic, group), mode));
+        }
+        return modes;
+    }
+
+    void writeGroup(String group, JsonObject settings) {
+        channel.ask(
+                BrokerRequest.UPDATE_AND_CREATE_SUBSCRIPTIONGROUP,
+                group,
+                settings.with(
+                        "attributes", asAdditions(settings.object("attributes").fields())));
+    }
+
+    void storeRequestMode(Subscription subscription, JsonObject mode) {
+        channel.ask(BrokerRequest.SET_MESSAGE_REQUEST_MODE, subscription.topic(), mode);
+    }
+
+    void forbid(Subscription subscription) {
+        channel.ask(
+                BrokerRequest.UPDATE_AND_GET_GROUP_FORBIDDEN,
+                subscription.topic(),
+                Map.of("group", subscription.group(), "topic", subscription.topic(), "readable", false));
+    }
+
+    /** A broker can lose one of two first offsets of a subscription that it gets at once, so read them back. */
+    void storeOffsets(Map<Queue, Long> offsets) {
+        channel.askAll(
+                BrokerRequest.UPDATE_CONSUMER_OFFSET,
+                offsets.keySet(),
+                queue -> {
+                    Map<String, Object> fields = queue.fields();
+                    fields.put("commitOffset", offsets.get(queue));
+                    return fields;
+                },
+                (queue, reply) -> {});
+    }
+
+    /** Returns those of the queues in which the group has an offset above 0 by now. */
+    Set<Queue> withOffsetAboveZero(Collection<Queue> queues) {
+        Set<Queue> begun = new HashSet<>();
+        channel.askAll(BrokerRequest.QUERY_CONSUMER_OFFSET, queues, Queue::fields, (queue, reply) -> {
+            if (reply.isSuccess() && Long.parseLong(reply.extFields().get("offset")) > 0) {
+                begun.add(queue);
+            }
+        });
+        return begun;
+    }
+
+    /** Returns the consumers of those of the groups that have a connected one. */
+    SortedMap<String, Members> membersOf(Collection<String> groups) {
+        SortedMap<String, Members> connected = new TreeMap<>();
+        channel.askAll(
+                BrokerRequest.GET_CONSUMER_CONNECTION_LIST,
+                groups,
+                group -> Map.of("consumerGroup", group),
+                (group, reply) -> {
+                    JsonObject members = reply.isSuccess() ? channel.json(reply) : JsonObject.EMPTY;
+                    members.list("connectionSet").stream()
+                            .findFirst()
+                            .ifPresent(member -> connected.put(
+                                    group,
+                                    new Members(
+                                            group,
+                                            member.text("clientId"),
+                                            !members.text("consumeType").equals("CONSUME_ACTIVELY"),
+                                            members.text("messageModel").equals("BROADCASTING"),
+                                            members.table("subscriptionTable").keySet())));
+                });
+        return connected;
+    }
+
+    /** Returns empty if the consumer does not answer. */
+    Optional<Boolean> consumesInOrder(Members consumer) {
+        return Optional.of(channel.ask(
+                        BrokerRequest.GET_CONSUMER_RUNNING_INFO,
+                        consumer.group(),
+                        Map.of(
+                                "consumerGroup",
+                                consumer.group(),
+                                "clientId",
+                                consumer.clientId(),
+                                "jstackEnable",
+                                false)))
+                .filter(IncomingResponse::isSuccess)
+                .map(reply -> ORDERLY.matcher(text(reply)).find());
+    }
+
+    /** A broker lists attributes by their names, and takes them only with a plus sign. */
+    private static Map<String, Object> asAdditions(Map<String, Object> attributes) {
+        Map<String, Object> additions = new TreeMap<>();
+        attributes.forEach((key, value) -> additions.put("+" + key, value));
+        return additions;
+    }
+
+    private static String text(IncomingResponse reply) {
+        return StandardCharsets.UTF_8.decode(reply.body().buffer()).toString();
+    }
+
+    @Override
+    public String toString() {
+        return channel.toString();
+    }
+}

@@ -1,0 +1,141 @@
+package io.github.raftns.cli.topics;
+
+import io.github.raftns.cli.json.JsonObject;
+import io.github.raftns.cli.node.BrokerConnector;
+import io.github.raftns.cli.node.CallFailed;
+import io.github.raftns.rpc.message.IncomingResponse;
+import io.github.raftns.rpc.message.OutgoingRequest;
+import io.github.raftns.rpc.model.BrokerAddress;
+import io.github.raftns.rpc.model.BrokerName;
+import io.github.raftns.rpc.model.EncodedBody;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.BiConsumer;
+import java.util.function.Function;
+import java.util.function.Supplier;
+
+/** Sends requests to one process of a broker, and waits for the replies. A failure names the broker and the request. */
+final class BrokerChannel {
+    /** A broker starts again with its first page whenever its table changes, as it does for each new consumer group. */
+    private static final int RESTARTS_MAX = 1;
+
+    private final String broker;
+    private final BrokerConnector.Connection connection;
+
+    BrokerChannel(BrokerConnector connector, BrokerName name, BrokerAddress address) {
+        broker = name + " at " + address;
+        try {
+            connection = connector.connect(address.hostPort());
+        } catch (IllegalArgumentException malformed) {
+            throw new TopicsFailure(broker + " cannot be dialled; correct its brokerIP1", malformed);
+        }
+    }
+
+    /** @param subject the topic or group, for the message, or an empty text */
+    IncomingResponse ask(BrokerRequest request, String subject, Map<String, ?> fields) {
+        return ask(request, subject, fields, EncodedBody.EMPTY);
+    }
+
+    IncomingResponse ask(BrokerRequest request, String subject, JsonObject body) {
+        return ask(request, subject, Map.of(), EncodedBody.utf8(body.toString()));
+    }
+
+    private IncomingResponse ask(BrokerRequest request, String subject, Map<String, ?> fields, EncodedBody body) {
+        return await(request, subject, send(request, fields, body));
+    }
+
+    /** Sends a request without fields, and returns what waits for the reply. */
+    Supplier<IncomingResponse> begin(BrokerRequest request) {
+        CompletableFuture<IncomingResponse> reply = send(request, Map.of(), EncodedBody.EMPTY);
+        return () -> await(request, "", reply);
+    }
+
+    private IncomingResponse await(BrokerRequest request, String subject, CompletableFuture<IncomingResponse> reply) {
+        try {
+            return Replies.await(reply);
+        } catch (CallFailed failed) {
+            throw failure(request, subject, failed);
+        }
+    }
+
+    /** Sends cheap requests, several at a time. */
+    <T> void askAll(
+            BrokerRequest request,
+            Collection<T> items,
+            Function<T, Map<String, ?>> fields,
+            BiConsumer<T, IncomingResponse> sink) {
+        try {
+            Replies.forEach(items, item -> send(request, fields.apply(item), EncodedBody.EMPTY), sink);
+        } catch (CallFailed failed) {
+            throw failure(request, "", failed);
+        }
+    }
+
+    /**
+     * Reads a table that brokers from 5.3.4 on may split into pages. If it keeps changing, this asks for it whole, which
+     * takes the broker more memory.
+     *
+     * @param item "Topic" or "Group", as in the names of the paging fields
+     */
+    List<JsonObject> askForPages(BrokerRequest request, String item, String table) {
+        List<JsonObject> pages = new ArrayList<>();
+        String version = "";
+        int count = 0;
+        for (int restarts = 0; restarts <= RESTARTS_MAX; ) {
+            Map<String, Object> fields =
+                    new HashMap<>(Map.of(item.toLowerCase(Locale.ROOT) + "Seq", count, "max" + item + "Num", 2_000));
+            if (count > 0) {
+                fields.put("dataVersion", version);
+            }
+            IncomingResponse reply = ask(request, "", fields);
+            JsonObject page = json(reply);
+            int size = page.object(table).fields().size();
+            String versionOfPage = page.object("dataVersion").toString();
+            if (count > 0 && (size == 0 || !versionOfPage.equals(version))) {
+                pages.clear();
+                count = 0;
+                restarts++;
+                continue;
+            }
+            pages.add(page);
+            version = versionOfPage;
+            count += size;
+            if (size == 0 || count >= Long.parseLong(reply.extFields().getOrDefault("total" + item + "Num", "0"))) {
+                return pages;
+            }
+        }
+        return List.of(json(ask(request, "", Map.of())));
+    }
+
+    JsonObject json(IncomingResponse reply) {
+        try {
+            return JsonObject.parse(reply.body().toByteArray());
+        } catch (IOException unreadable) {
+            throw new TopicsFailure(broker + " sends JSON that cannot be read: " + unreadable.getMessage(), unreadable);
+        }
+    }
+
+    private CompletableFuture<IncomingResponse> send(BrokerRequest request, Map<String, ?> fields, EncodedBody body) {
+        SortedMap<String, String> texts = new TreeMap<>();
+        fields.forEach((name, value) -> texts.put(name, value.toString()));
+        return connection.send(OutgoingRequest.of(request.code, texts, body), request.expectedCodes);
+    }
+
+    private TopicsFailure failure(BrokerRequest request, String subject, CallFailed failed) {
+        return new TopicsFailure(
+                (broker + " cannot " + request.purpose + " " + subject).strip() + ": " + failed.getMessage(), failed);
+    }
+
+    @Override
+    public String toString() {
+        return broker;
+    }
+}

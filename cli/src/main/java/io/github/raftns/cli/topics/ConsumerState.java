@@ -1,0 +1,77 @@
+package io.github.raftns.cli.topics;
+
+import io.github.raftns.cli.json.JsonObject;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * Holds what one broker stores about consumers.
+ *
+ * @param groups the settings of each group, without those that brokers create for themselves
+ * @param offsets the fields of each are queue ids
+ * @param broadcasts those for which RocketMQ's proxy has stored the offsets of broadcasting consumers
+ * @param requestModes whether to pop or pull, where that was set; empty before RocketMQ 5
+ */
+record ConsumerState(
+        SortedMap<String, JsonObject> groups,
+        Set<Subscription> forbidden,
+        Map<Subscription, JsonObject> offsets,
+        Set<Subscription> broadcasts,
+        Optional<Map<Subscription, JsonObject>> requestModes) {
+    private static final Pattern SYSTEM_GROUP = Pattern.compile(
+            "CID_RMQ_SYS_.*|CID_ONSAPI_(PERMISSION|OWNER|PULL)|CID_ONS-HTTP-PROXY|TOOLS_CONSUMER|FILTERSRV_CONSUMER|SELF_TEST_C_GROUP");
+
+    static boolean isSystemGroup(String group) {
+        return SYSTEM_GROUP.matcher(group).matches();
+    }
+
+    /** Returns who reads which topic, running or not. Broadcasting consumers store nothing, and so are not among them. */
+    Stream<Subscription> subscriptions() {
+        return subscriptionsOfAnyGroup().filter(subscription -> groups.containsKey(subscription.group()));
+    }
+
+    /** Also returns those of deleted groups, and of groups whose consumers run although this broker lacks the group. */
+    Stream<Subscription> subscriptionsOfAnyGroup() {
+        return Stream.concat(offsets.keySet().stream(), requestModes.orElse(Map.of()).keySet().stream())
+                .filter(subscription -> !isSystemGroup(subscription.group()))
+                .distinct();
+    }
+
+    OptionalLong offset(Subscription subscription, int queue) {
+        JsonObject queues = offsets.getOrDefault(subscription, JsonObject.EMPTY);
+        String id = Integer.toString(queue);
+        return queues.fields().containsKey(id) ? OptionalLong.of(queues.number(id)) : OptionalLong.empty();
+    }
+
+    boolean lacksOffset(Subscription subscription, int queue) {
+        return offset(subscription, queue).orElse(-1) < 0;
+    }
+
+    /**
+     * Returns the groups whose settings the target is to get: those that it lacks, and those that it has only created
+     * with its defaults for a heartbeat. Such a consumer also stores an offset in its retry topic, which does not count.
+     */
+    List<String> groupsToWriteIn(ConsumerState target) {
+        Set<String> inUse = target.offsets.keySet().stream()
+                .filter(subscription -> !subscription.isOfRetries())
+                .map(Subscription::group)
+                .collect(Collectors.toSet());
+        return groups.keySet().stream()
+                .filter(group -> {
+                    JsonObject present = target.groups.get(group);
+                    return present == null
+                            || (!inUse.contains(group)
+                                    && GroupSettings.areDefaults(present)
+                                    && !GroupSettings.differingKeys(groups.get(group), present)
+                                            .isEmpty());
+                })
+                .toList();
+    }
+}

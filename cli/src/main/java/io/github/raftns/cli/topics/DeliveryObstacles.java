@@ -1,0 +1,46 @@
+package io.github.raftns.cli.topics;
+
+import io.github.raftns.rpc.inspect.OuterAddressText;
+import io.github.raftns.rpc.inspect.TopicSpread;
+import io.github.raftns.rpc.message.OuterAddresses;
+import io.github.raftns.rpc.message.RouteGroup;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/** Finds why the target of {@code spread} could take messages that no consumer then gets. Each text says what to do. */
+final class DeliveryObstacles {
+    private DeliveryObstacles() {}
+
+    /** @param replica names the target's master or one of its slaves, which may be elected or serve reads */
+    static List<String> inSettings(
+            SpreadRequest request, BrokerSettings source, String replica, BrokerSettings target) {
+        List<String> obstacles = new ArrayList<>();
+        for (DeliverySetting setting : DeliverySetting.values()) {
+            Optional<String> wanted = setting.valueIn(source);
+            Optional<String> present = setting.valueIn(target);
+            if (!request.ignoredSettings().contains(setting)
+                    && wanted.isPresent()
+                    && present.isPresent()
+                    && setting.isWorse(present.get(), wanted.get())) {
+                obstacles.add(setting + " is '" + wanted.get() + "' on " + request.source() + ", but '" + present.get()
+                        + "' on " + replica + ", where " + setting.effect
+                        + "; change that broker's file and restart it, or add"
+                        + TopicSpread.option("ignore-setting", setting.toString()));
+            }
+        }
+        return obstacles;
+    }
+
+    static List<String> inAddresses(SpreadRequest request, RouteGroup target, OuterAddresses outer) {
+        if (outer.isEmpty() || request.ignoresOuterAddresses()) {
+            return List.of();
+        }
+        return target.addresses().values().stream()
+                .filter(address -> outer.find(target.name(), address).isEmpty())
+                .map(address -> target.name() + " at " + address
+                        + " has no outer address, so outer clients could not reach it; add --ignore-outer-addresses, or run: "
+                        + OuterAddressText.command("set", target.name(), address) + " HOST:PORT")
+                .toList();
+    }
+}

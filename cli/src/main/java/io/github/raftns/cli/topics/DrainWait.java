@@ -1,0 +1,215 @@
+package io.github.raftns.cli.topics;
+
+import io.github.raftns.cli.node.BrokerConnector;
+import io.github.raftns.cli.topics.Remainder.Effect;
+import io.github.raftns.cli.topics.Remainder.Kind;
+import io.github.raftns.rpc.message.RouteGroup;
+import io.github.raftns.rpc.model.BrokerId;
+import io.github.raftns.rpc.model.BrokerName;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.Set;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+
+/**
+ * Waits until a drained broker may stop. Messages move between its topics, as from the delayed ones to a retry topic,
+ * and each move is a write. So a count of zero is believed only if the broker has stored nothing since an earlier count.
+ * The wait follows a failover, and its quiet time then starts again.
+ */
+public final class DrainWait {
+    private static final Duration POLL = Duration.ofSeconds(2);
+
+    /** This allows for a restart of the broker, or an election. */
+    private static final Duration UNREACHABLE_MAX = Duration.ofSeconds(150);
+
+    private final NameServers servers;
+    private final BrokerConnector connector;
+    private final BrokerName name;
+    private final Options options;
+    private final Progress progress;
+    private final List<Remainder> openTopics;
+    private final Optional<AbsentGroups> absentGroups;
+    private final Set<Subscription> elsewhere = new HashSet<>();
+
+    private Optional<Broker> master = Optional.empty();
+    private OptionalLong storedBytes = OptionalLong.empty();
+    private Supplier<Duration> untilQuiet;
+    private boolean hasJustStored;
+    private Duration countTime = Duration.ZERO;
+
+    /**
+     * Holds what the user asks.
+     *
+     * @param quietTime for how long no message may have arrived
+     * @param absentFor leaves out a subscription that nobody reads once a message has waited this long for it
+     */
+    public record Options(
+            Duration quietTime,
+            Optional<Duration> waitMax,
+            Set<Kind> ignored,
+            Set<String> excludedGroups,
+            Optional<Duration> absentFor) {}
+
+    /**
+     * Holds one count.
+     *
+     * @param waived what the options leave out
+     * @param isQuiet whether no message has arrived for the quiet time
+     */
+    public record Count(List<Remainder> left, List<Remainder> waived, boolean isQuiet) {
+        public boolean has(Effect effect) {
+            return left.stream().anyMatch(each -> each.kind().effect == effect);
+        }
+
+        /** Returns whether waiting longer would change nothing. */
+        public boolean isFinal() {
+            return has(Effect.STAYS_OPEN) || (isQuiet && !has(Effect.COUNTED));
+        }
+
+        public boolean mayStop() {
+            return isQuiet && left.isEmpty();
+        }
+    }
+
+    /** @param orderTopics those whose order configuration names the broker */
+    public DrainWait(
+            NameServers servers,
+            BrokerConnector connector,
+            BrokerName name,
+            List<String> orderTopics,
+            Options options,
+            Progress progress) {
+        this.servers = servers;
+        this.connector = connector;
+        this.name = name;
+        this.options = options;
+        this.progress = progress;
+        this.untilQuiet = progress.countDown(options.quietTime());
+        this.absentGroups = options.absentFor().map(AbsentGroups::new);
+        this.openTopics = orderTopics.stream()
+                .map(topic -> new Remainder(Kind.ORDER_CONFIGURATION, 0, topic, ""))
+                .toList();
+    }
+
+    /**
+     * Returns the last count, once that is final or the time is over.
+     *
+     * @param placement the routes, if they have been read already
+     * @param observer gets each count before the last
+     */
+    public Count await(Optional<Placement> placement, Consumer<Count> observer) {
+        Optional<Supplier<Duration>> timeLeft = options.waitMax().map(progress::countDown);
+        Supplier<Boolean> isOver = () -> timeLeft.filter(left -> left.get().compareTo(Duration.ZERO) <= 0)
+                .isPresent();
+        readOtherMasters(placement.orElseGet(() -> Placement.read(servers, progress)));
+        Count count = count();
+        while (!count.isFinal() && !isOver.get()) {
+            observer.accept(count);
+            report(count);
+            count = countAgain(isOver);
+        }
+        return count;
+    }
+
+    private Count countAgain(Supplier<Boolean> isOver) {
+        Supplier<Duration> patience = progress.countDown(UNREACHABLE_MAX);
+        while (true) {
+            progress.pause(Collections.max(List.of(POLL, countTime))); // a large broker is asked less often
+            try {
+                return count();
+            } catch (TopicsFailure failed) {
+                if (failed.isDenial() || patience.get().isNegative() || isOver.get()) {
+                    throw failed;
+                }
+                master = Optional.empty();
+                progress.report("trying again", failed.getMessage());
+            }
+        }
+    }
+
+    private Count count() {
+        Map<BrokerName, RouteGroup> routed = servers.brokers();
+        RouteGroup group = routed.get(name);
+        if (group == null || !group.hasMaster()) {
+            throw new TopicsFailure(name
+                    + " has no master in the routes; start it, or if it is retired, end the drain with ns undrain");
+        }
+        if (master.filter(known -> known.address.equals(group.addresses().get(BrokerId.MASTER)))
+                .isEmpty()) {
+            master = Optional.of(Broker.masterOf(connector, group));
+            storedBytes = OptionalLong.empty();
+        }
+        if (!servers.isClosed(name)) {
+            throw new TopicsFailure("the routes show " + name + " as writable; somebody may have ended the drain");
+        }
+        Broker broker = master.orElseThrow();
+        boolean wasQuiet = untilQuiet.get().isNegative();
+        Supplier<Duration> sinceBegun = progress.countDown(Duration.ZERO);
+        BacklogFacts facts = BacklogFacts.read(broker, Placement.systemTopics(routed));
+        countTime = sinceBegun.get().negated();
+        OptionalLong stored = facts.isDispatched() ? OptionalLong.of(facts.storedBytes()) : OptionalLong.empty();
+        boolean isUnchanged = stored.isPresent() && stored.equals(storedBytes);
+        hasJustStored = !isUnchanged && storedBytes.isPresent();
+        if (!isUnchanged) {
+            storedBytes = stored;
+            untilQuiet = progress.countDown(options.quietTime());
+        }
+        List<Remainder> all = new ArrayList<>(Backlog.of(facts, elsewhere));
+        warnOfUnknownGroups(facts, all);
+        all.addAll(openTopics);
+        Set<Remainder> absent = absentGroups
+                .map(finder -> finder.among(all, facts, broker.store()::longestWait))
+                .orElse(Set.of());
+        Map<Boolean, List<Remainder>> byWaiver = all.stream()
+                .collect(Collectors.partitioningBy(each -> options.ignored().contains(each.kind())
+                        || absent.contains(each)
+                        || (each.belongsToItsGroup() && options.excludedGroups().contains(each.group()))));
+        return new Count(byWaiver.get(false), byWaiver.get(true), wasQuiet && isUnchanged);
+    }
+
+    /** A mistyped name leaves its group in the count, so it is safe, but the wait would not end. */
+    private void warnOfUnknownGroups(BacklogFacts facts, List<Remainder> all) {
+        Set<String> known = new HashSet<>(facts.consumers().groups().keySet());
+        all.forEach(each -> known.add(each.group()));
+        options.excludedGroups().stream()
+                .filter(group -> !known.contains(group))
+                .forEach(group -> progress.warn(name + " has no group '" + group + "'; correct --exclude-group"
+                        + TopicSelection.suggestion(group, known.stream())));
+    }
+
+    /** A group that was created while this broker was down has offsets only at the others. */
+    private void readOtherMasters(Placement placement) {
+        for (RouteGroup other : placement.sharingTopicsWith(name)) {
+            try {
+                Broker.masterOf(connector, other).consumers().subscriptions().forEach(elsewhere::add);
+            } catch (TopicsFailure failed) {
+                progress.warn(
+                        "a group that has no offsets on " + name + " may be missed, because " + failed.getMessage());
+            }
+        }
+    }
+
+    private void report(Count count) {
+        if (count.has(Effect.COUNTED)) {
+            progress.report(
+                    "left on " + name,
+                    Phrases.some(count.left().stream()
+                            .filter(each -> each.kind().effect == Effect.COUNTED)
+                            .map(Remainder::describe)
+                            .toList()));
+        } else {
+            progress.report(
+                    "watching that no message arrives",
+                    (hasJustStored ? "they still arrive, so again " : "")
+                            + Math.max(0, untilQuiet.get().plusMillis(999).toSeconds()) + " s left");
+        }
+    }
+}

@@ -1,0 +1,191 @@
+package io.github.raftns.cli.topics;
+
+import io.github.raftns.rpc.inspect.SystemTopics;
+import io.github.raftns.rpc.inspect.TopicSpread;
+import io.github.raftns.rpc.message.RouteGroup;
+import io.github.raftns.rpc.message.RouteQueues;
+import io.github.raftns.rpc.message.TopicRoute;
+import io.github.raftns.rpc.model.BrokerName;
+import io.github.raftns.rpc.model.ClusterName;
+import io.github.raftns.rpc.model.TopicName;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+
+/** Knows from the routes which broker names have which application topics. */
+public final class Placement {
+    private final Map<BrokerName, RouteGroup> brokers; // sorted by name
+    private final SortedMap<TopicName, Holders> topics;
+    private final Set<BrokerName> withTopics = new HashSet<>();
+
+    /**
+     * Holds the broker names that have one topic.
+     *
+     * @param unfinished those with a copy that {@code spread} has not opened, which are not among the finished ones
+     * @param writable those to which producers send
+     */
+    record Holders(Set<BrokerName> finished, Set<BrokerName> unfinished, Set<BrokerName> writable, boolean isStatic) {
+        static Holders of(TopicRoute route) {
+            Map<Boolean, Set<BrokerName>> names = route.queues().stream()
+                    .collect(Collectors.partitioningBy(
+                            queues -> TopicSpread.isUnfinished(queues.permission(), queues.systemFlags()),
+                            Collectors.mapping(RouteQueues::broker, Collectors.toSet())));
+            Set<BrokerName> writable = route.queues().stream()
+                    .filter(queues -> queues.permission().isWritable() && queues.writeQueues() > 0)
+                    .map(RouteQueues::broker)
+                    .collect(Collectors.toSet());
+            route.groups().stream().filter(group -> !group.hasMaster()).forEach(group -> writable.remove(group.name()));
+            return new Holders(
+                    names.get(false),
+                    names.get(true),
+                    writable,
+                    !route.mappings().isEmpty());
+        }
+
+        boolean contains(BrokerName name) {
+            return finished.contains(name) || unfinished.contains(name);
+        }
+    }
+
+    /**
+     * Says that a master lacks a topic of its cluster.
+     *
+     * @param source empty if no broker name that has the topic has a master now
+     */
+    public record Missing(TopicName topic, boolean unfinished, Optional<BrokerName> source) {}
+
+    Placement(SortedMap<BrokerName, RouteGroup> brokers, SortedMap<TopicName, Holders> topics) {
+        this.brokers = brokers;
+        this.topics = topics;
+        topics.values().forEach(holders -> withTopics.addAll(holders.finished()));
+    }
+
+    public static Placement read(NameServers servers, Progress progress) {
+        SortedMap<BrokerName, RouteGroup> brokers = servers.brokers();
+        List<TopicName> topics = servers.topics().stream()
+                .filter(Predicate.not(systemTopics(brokers)::contains))
+                .toList();
+        Map<Holders, Holders> shared = new HashMap<>(); // most topics have the same holders
+        AtomicInteger done = new AtomicInteger();
+        return new Placement(brokers, servers.routes(topics, route -> {
+            progress.countIfMany("reading routes", Math.min(done.incrementAndGet(), topics.size()), topics.size());
+            return shared.computeIfAbsent(Holders.of(route), same -> same);
+        }));
+    }
+
+    public Set<TopicName> topics() {
+        return topics.keySet();
+    }
+
+    /** Returns each broker name of the routes, with or without a master. */
+    public Collection<RouteGroup> groups() {
+        return brokers.values();
+    }
+
+    /** Returns what a master lacks, by topic. A static topic is placed by its mapping. */
+    public List<Missing> missingAt(RouteGroup master, Predicate<TopicName> selected) {
+        List<Missing> missing = new ArrayList<>();
+        topics.forEach((topic, holders) -> {
+            if (holders.isStatic() || holders.finished().contains(master.name()) || !selected.test(topic)) {
+                return;
+            }
+            List<RouteGroup> others = holders.finished().stream()
+                    .map(brokers::get)
+                    .filter(other -> other != null && other.cluster().equals(master.cluster()))
+                    .toList();
+            boolean unfinished = holders.unfinished().contains(master.name());
+            if (unfinished || !others.isEmpty()) {
+                missing.add(new Missing(
+                        topic,
+                        unfinished,
+                        others.stream()
+                                .filter(RouteGroup::hasMaster)
+                                .map(RouteGroup::name)
+                                .min(Comparator.naturalOrder())));
+            }
+        });
+        return missing;
+    }
+
+    /** Returns the topics whose producers send only to this broker name. A drain does not close a static topic. */
+    public List<TopicName> writableOnlyAt(BrokerName name) {
+        return topics.keySet().stream()
+                .filter(topic -> !topics.get(topic).isStatic()
+                        && topics.get(topic).writable().equals(Set.of(name)))
+                .toList();
+    }
+
+    /** Returns few other masters, which together have all topics that they share with this broker name. */
+    Set<RouteGroup> sharingTopicsWith(BrokerName name) {
+        return topics.values().stream()
+                .distinct()
+                .filter(holders -> holders.contains(name))
+                .flatMap(holders -> holders.finished().stream()
+                        .filter(other -> !other.equals(name))
+                        .sorted()
+                        .map(brokers::get)
+                        .filter(other -> other != null && other.hasMaster())
+                        .limit(1))
+                .collect(Collectors.toSet());
+    }
+
+    boolean isOnlyAt(TopicName topic, BrokerName name) {
+        return topics.containsKey(topic) && topics.get(topic).finished().equals(Set.of(name));
+    }
+
+    /** Returns a further master of the cluster that lacks the topic. One without any topic is new, and does not count. */
+    Optional<BrokerName> otherMasterWithout(TopicName topic, BrokerName source, Set<BrokerName> targets) {
+        ClusterName cluster = brokers.get(source).cluster();
+        Holders holders = topics.get(topic);
+        return brokers.values().stream()
+                .filter(other -> other.hasMaster() && other.cluster().equals(cluster))
+                .map(RouteGroup::name)
+                .filter(name -> !name.equals(source) && !targets.contains(name) && withTopics.contains(name))
+                .filter(name -> holders == null || !holders.contains(name))
+                .findFirst();
+    }
+
+    boolean knows(BrokerName name) {
+        return brokers.containsKey(name);
+    }
+
+    /** @throws TopicsFailure if the name is unknown or has no master */
+    public RouteGroup master(BrokerName name, NameServers servers) {
+        RouteGroup group = brokers.get(name);
+        if (group != null && group.hasMaster()) {
+            return group;
+        }
+        Optional<String> problem = servers.failoverProblems().stream()
+                .filter(line -> line.startsWith(name + " "))
+                .findFirst();
+        if (problem.isPresent()) {
+            throw new TopicsFailure(problem.get());
+        }
+        if (group != null) {
+            throw new TopicsFailure(name + " has no master; start it, or wait for the election");
+        }
+        throw new TopicsFailure(
+                "no broker name '" + name + "' is in the routes; start that broker, or check the spelling"
+                        + TopicSelection.suggestion(
+                                name.value(), brokers.keySet().stream().map(BrokerName::value)));
+    }
+
+    SystemTopics systemTopics() {
+        return systemTopics(brokers);
+    }
+
+    static SystemTopics systemTopics(Map<BrokerName, RouteGroup> brokers) {
+        return new SystemTopics(
+                brokers.values().stream().collect(Collectors.toMap(RouteGroup::name, RouteGroup::cluster)));
+    }
+}

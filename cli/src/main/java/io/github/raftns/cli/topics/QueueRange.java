@@ -1,0 +1,14 @@
+package io.github.raftns.cli.topics;
+
+/**
+ * Holds the offsets of the messages that a queue stores.
+ *
+ * @param start that of its oldest message
+ * @param end that of its next message
+ */
+record QueueRange(long start, long end) {
+    /** Returns how many stored messages a consumer reads from this offset on. */
+    long countFrom(long offset) {
+        return Math.max(0, end - Math.max(start, offset));
+    }
+}

@@ -1,0 +1,78 @@
+package io.github.raftns.cli.topics;
+
+import java.util.Locale;
+
+/**
+ * Names one reason why a drained broker may not stop yet.
+ *
+ * @param messages 0 for a kind that is not counted
+ * @param topic empty if it is not about one topic
+ * @param group empty if it is not about one group
+ */
+public record Remainder(Kind kind, long messages, String topic, String group) {
+    /** Says what a kind means for the wait. */
+    public enum Effect {
+        /** The broker counts these messages, and the wait lasts until none is left. */
+        COUNTED,
+        /** The broker cannot tell whether messages are left. */
+        UNKNOWN,
+        /** Producers ignore the drain, so waiting would prove nothing. */
+        STAYS_OPEN
+    }
+
+    /** Lists the kinds. */
+    public enum Kind {
+        UNREAD(Effect.COUNTED, "start the group's consumers, or leave it out with --exclude-group or --absent-for"),
+        RETRIES(Effect.COUNTED, "the group's consumers read these again"),
+        POPS(Effect.COUNTED, "a pop counts until its invisible time is over, even if it was acknowledged"),
+        NO_OFFSET(
+                Effect.COUNTED,
+                "the group has no offset in that topic here, or no group has; let one read it from its first message"),
+        DELAYED(Effect.COUNTED, "these have a delay level or wait for a retry, and come when their time is over"),
+        TIMED(Effect.COUNTED, "these come when their time is over, which may be days"),
+        DEAD_LETTERS(Effect.COUNTED, "these stay until a group reads that topic; export them, and then ignore them"),
+        TRANSACTIONS(Effect.COUNTED, "a transaction counts until the broker's next check finds it finished"),
+        BROADCASTING(
+                Effect.UNKNOWN, "that group keeps its own offsets; check in its consumers that they have read all"),
+        LIGHT_QUEUES(Effect.UNKNOWN, "a broker with enableLmq does not list them; check their consumers"),
+        ROCKSDB(
+                Effect.UNKNOWN,
+                "the broker keeps pops, timed messages or transactions in RocksDB, and does not count them"),
+        ORDER_CONFIGURATION(Effect.STAYS_OPEN, "remove the broker from that topic's item in ORDER_TOPIC_CONFIG"),
+        STATIC_TOPIC(Effect.STAYS_OPEN, "move its queues with mqadmin remappingStaticTopic, and check its consumers");
+
+        public final Effect effect;
+
+        /** Says what the kind is, or what to do about it. */
+        public final String advice;
+
+        Kind(Effect effect, String advice) {
+            this.effect = effect;
+            this.advice = advice;
+        }
+
+        /** Returns the name that users read and type, such as {@code dead-letters}. */
+        @Override
+        public String toString() {
+            return name().toLowerCase(Locale.ROOT).replace('_', '-');
+        }
+    }
+
+    static Remainder ofBroker(Kind kind, long messages) {
+        return new Remainder(kind, messages, "", "");
+    }
+
+    /** Returns whether it no longer matters once its group is left out. Dead letters wait for a person, and so stay. */
+    boolean belongsToItsGroup() {
+        return !group.isEmpty() && kind != Kind.DEAD_LETTERS;
+    }
+
+    /** Returns a text such as {@code 20 unread (orders, group billing)}. */
+    public String describe() {
+        String place =
+                topic + (topic.isEmpty() || group.isEmpty() ? "" : ", ") + (group.isEmpty() ? "" : "group " + group);
+        return (kind.effect == Effect.COUNTED ? messages + " " : "")
+                + kind
+                + (place.isEmpty() ? "" : " (" + place + ")");
+    }
+}

@@ -1,0 +1,42 @@
+package io.github.raftns.cli.topics;
+
+import io.github.raftns.rpc.model.NearNames;
+import io.github.raftns.rpc.model.TopicName;
+import java.util.Set;
+import java.util.SortedSet;
+import java.util.stream.Stream;
+
+/**
+ * Holds the topics of {@code --topic} and {@code --exclude}.
+ *
+ * @param named empty for all
+ */
+public record TopicSelection(SortedSet<TopicName> named, SortedSet<TopicName> excluded) {
+    public boolean contains(TopicName topic) {
+        return (named.isEmpty() || named.contains(topic)) && !excluded.contains(topic);
+    }
+
+    /**
+     * Refuses an unknown name. With a mistyped exclusion, the keys of the topic that was meant would move.
+     *
+     * @param owner has the topics that may be named
+     * @param others may only be excluded
+     */
+    public void requireKnown(String owner, Set<TopicName> topics, Set<TopicName> others) {
+        Stream.concat(named.stream(), excluded.stream().filter(topic -> !others.contains(topic)))
+                .filter(topic -> !topics.contains(topic))
+                .findFirst()
+                .ifPresent(topic -> {
+                    throw new TopicsFailure(owner + " has no application topic '" + topic + "'; correct "
+                            + (named.contains(topic) ? "--topic" : "--exclude")
+                            + suggestion(topic.value(), topics.stream().map(TopicName::value)));
+                });
+    }
+
+    static String suggestion(String typed, Stream<String> known) {
+        return NearNames.of(typed, known, 1).stream()
+                .map(name -> "; did you mean '" + name + "'?")
+                .findFirst()
+                .orElse("");
+    }
+}

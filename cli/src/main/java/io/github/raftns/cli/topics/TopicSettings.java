@@ -1,0 +1,81 @@
+package io.github.raftns.cli.topics;
+
+import io.github.raftns.cli.json.JsonObject;
+import io.github.raftns.rpc.inspect.TopicSpread;
+import io.github.raftns.rpc.model.Permission;
+import java.util.SortedMap;
+import java.util.TreeMap;
+
+/**
+ * Holds a topic as one broker has it.
+ *
+ * @param attributes none before RocketMQ 5
+ * @param isStatic whether it has a mapping of its queues
+ */
+record TopicSettings(
+        int readQueues,
+        int writeQueues,
+        Permission permission,
+        String filterType,
+        int systemFlags,
+        boolean order,
+        SortedMap<String, Object> attributes,
+        boolean isStatic) {
+    static final Permission READ_ONLY = Permission.of(4);
+
+    static TopicSettings of(JsonObject config, boolean isStatic) {
+        return new TopicSettings(
+                (int) config.number("readQueueNums"),
+                (int) config.number("writeQueueNums"),
+                Permission.of((int) config.number("perm")),
+                config.text("topicFilterType"),
+                (int) config.number("topicSysFlag"),
+                config.flag("order"),
+                config.object("attributes").fields(),
+                isStatic);
+    }
+
+    /** Returns the number of queues that can hold messages. */
+    int queues() {
+        return Math.max(readQueues, writeQueues);
+    }
+
+    boolean isUnfinishedCopy() {
+        return TopicSpread.isUnfinished(permission, systemFlags);
+    }
+
+    TopicSettings asUnfinishedCopy() {
+        return with(READ_ONLY, systemFlags | TopicSpread.UNFINISHED_FLAG);
+    }
+
+    /** The source may have the mark too, because {@code mqadmin updateTopicPerm} copies it from an unfinished copy. */
+    TopicSettings asOpenedCopy() {
+        return with(permission, systemFlags & ~TopicSpread.UNFINISHED_FLAG);
+    }
+
+    TopicSettings withQueues(int count) {
+        return new TopicSettings(count, count, permission, filterType, systemFlags, order, attributes, isStatic);
+    }
+
+    private TopicSettings with(Permission other, int flags) {
+        return new TopicSettings(readQueues, writeQueues, other, filterType, flags, order, attributes, isStatic);
+    }
+
+    /**
+     * Returns what to send to a broker that has the topic. It keeps its attributes, and refuses to be given some of them
+     * again. None of its queues becomes unreadable.
+     */
+    TopicSettings asChangeOf(TopicSettings present) {
+        SortedMap<String, Object> changed = new TreeMap<>(attributes);
+        changed.entrySet().removeAll(present.attributes.entrySet());
+        return new TopicSettings(
+                Math.max(readQueues, present.readQueues),
+                writeQueues,
+                permission,
+                filterType,
+                systemFlags,
+                order,
+                changed,
+                isStatic);
+    }
+}

@@ -1,0 +1,262 @@
+package io.github.raftns.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.github.raftns.client.testing.Waits;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
+
+class NsStatusIT {
+    @RegisterExtension
+    final FakeCluster cluster = new FakeCluster();
+
+    @Test
+    void everyNodeHasARow() {
+        Ns ns = Ns.ask(cluster.all(), "status");
+
+        assertThat(ns.code()).isZero();
+        assertThat(ns.err()).isEmpty();
+        assertThat(ns.lines()).hasSize(4);
+        assertThat(ns.lines().get(0)).startsWith("NODE  ADDRESS").endsWith("VERSION");
+        assertThat(ns.lines().get(1)).contains("1 ", cluster.node(1).address(), "LEADER", "0123456789abcdef");
+        assertThat(ns.lines().get(3))
+                .contains("3 ", cluster.node(3).address(), "FOLLOWER", "12 ms")
+                .endsWith("  test");
+    }
+
+    @Test
+    void membersThatWereNotNamedAreFoundAndNoneIsListedTwice() {
+        Ns ns = Ns.ask(List.of(cluster.node(2)), "status");
+
+        assertThat(ns.code()).isZero();
+        assertThat(ns.lines()).hasSize(4);
+        assertThat(ns.lines().get(1)).startsWith("1 ");
+        assertThat(ns.lines().get(3)).startsWith("3 ");
+    }
+
+    @Test
+    void aNodeReachedByTwoNamesIsListedOnce() {
+        String otherName = cluster.node(1).address().replace("127.0.0.1", "localhost");
+
+        Ns ns = Ns.run("status", "--address", cluster.node(1).address() + "," + otherName);
+
+        assertThat(ns.code()).isZero();
+        assertThat(ns.lines()).hasSize(4);
+    }
+
+    @Test
+    void anUnreachableNodeHasARowWithTheReason() {
+        cluster.node(3).close();
+
+        Ns ns = Ns.ask(cluster.all(), "status");
+
+        assertThat(ns.code()).isEqualTo(1);
+        assertThat(ns.lines()).hasSize(4);
+        assertThat(ns.lines().get(3))
+                .startsWith("3 ")
+                .contains(cluster.node(3).address(), "UNREACHABLE", "connection refused");
+        assertThat(ns.err()).isEqualToIgnoringNewLines("ns: 1 of 3 nodes cannot be reached");
+    }
+
+    @Test
+    void anUnreachableAddressThatIsNoMemberIsNotCounted() {
+        FakeNode gone = cluster.node(3);
+        gone.close();
+        String otherName = gone.address().replace("127.0.0.1", "localhost");
+
+        Ns ns = Ns.run("status", "--address", cluster.node(1).address() + "," + otherName);
+
+        assertThat(ns.code()).isEqualTo(1);
+        assertThat(ns.lines()).hasSize(4);
+        assertThat(ns.err().lines())
+                .containsExactly(
+                        "ns: 1 of 3 nodes cannot be reached",
+                        "ns: " + otherName
+                                + " is not counted, because no node lists it as a member: connection refused");
+    }
+
+    @Test
+    void aClusterOfOneIsWholeThoughMoreAddressesAreAsked() {
+        FakeNode alone = cluster.node(1);
+        alone.status = alone.status.toBuilder().clearMembers().build();
+        cluster.node(2).close();
+
+        Ns ns = Ns.ask(List.of(alone, cluster.node(2)), "status");
+
+        assertThat(ns.code()).isZero();
+        assertThat(ns.lines()).hasSize(2);
+        assertThat(ns.err()).startsWith("ns: " + cluster.node(2).address() + " is not counted");
+    }
+
+    @Test
+    void aTroubleOfANodeIsPrintedAndFailsTheStatus() {
+        FakeNode sick = cluster.node(2);
+        sick.status = sick.status.toBuilder()
+                .addTroubles("apply has been stuck for 7000 ms")
+                .build();
+
+        Ns ns = Ns.ask(cluster.all(), "status");
+
+        assertThat(ns.code()).isEqualTo(1);
+        assertThat(ns.err()).isEqualToIgnoringNewLines("ns: node 2: apply has been stuck for 7000 ms");
+        assertThat(Ns.ask(cluster.all(), "--json", "status").out()).contains("apply has been stuck for 7000 ms");
+    }
+
+    @Test
+    void aNodeThatDoesNotAnswerIsGivenUpAfterTheTimeout() {
+        cluster.node(2).silent = true;
+
+        Waits.withGrowingTimeout(millis -> {
+            Ns ns = Ns.ask(cluster.all(), "status", "--timeout", millis + "ms");
+            Waits.repeatIf(
+                    ns.lines().stream()
+                                    .filter(line -> line.contains("no answer within"))
+                                    .count()
+                            > 1,
+                    ns);
+
+            assertThat(ns.code()).isEqualTo(1);
+            assertThat(ns.out()).contains("no answer within " + millis + " ms");
+        });
+    }
+
+    @Test
+    void anErrorAnswerIsAReasonOnOneLine() {
+        cluster.node(2).broken = true;
+
+        Ns ns = Ns.ask(cluster.all(), "status");
+
+        assertThat(ns.code()).isEqualTo(1);
+        assertThat(ns.lines()).hasSize(4);
+        assertThat(ns.out()).contains("it answers code 1: disk on fire").doesNotContain("at line 1");
+    }
+
+    @Test
+    void aLeaderThatOnlyTheCommandCannotReachIsNotCalledMissing() {
+        cluster.node(1).close();
+
+        assertThat(Ns.ask(cluster.all(), "status").err())
+                .contains("the leader, node 1")
+                .doesNotContain("no node leads");
+    }
+
+    @Test
+    void aClusterWithoutALeaderIsAFinding() {
+        cluster.node(1).status =
+                cluster.node(1).status.toBuilder().setRole("CANDIDATE").build();
+
+        Ns ns = Ns.ask(cluster.all(), "status");
+
+        assertThat(ns.code()).isEqualTo(1);
+        assertThat(ns.lines()).hasSize(4);
+        assertThat(ns.err())
+                .hasLineCount(1)
+                .startsWith("ns: no node leads; ")
+                .contains("Raft ports")
+                .doesNotContain("recover");
+    }
+
+    @Test
+    void onlyALostQuorumGetsTheAdviceToStartNodesOrRecover() {
+        cluster.all()
+                .forEach(node ->
+                        node.status = node.status.toBuilder().clearLeaderId().build());
+        cluster.node(1).close();
+        cluster.node(2).refusing = true;
+        assertThat(Ns.ask(cluster.all(), "status").err())
+                .contains("no node leads")
+                .doesNotContain("recover");
+
+        cluster.node(2).close();
+        assertThat(Ns.ask(cluster.all(), "status").err())
+                .contains("a quorum needs 2 of the 3 voters, and this command reaches 1; start the missing nodes");
+    }
+
+    @Test
+    void nodesOfDifferentClustersAreAFinding() {
+        cluster.node(2).status =
+                cluster.node(2).status.toBuilder().setClusterId("cluster-b").build();
+
+        Ns ns = Ns.ask(cluster.all(), "status");
+
+        assertThat(ns.code()).isEqualTo(1);
+        assertThat(ns.err()).contains("different clusters: cluster-a, cluster-b");
+    }
+
+    @Test
+    void jsonHasAnObjectForEveryNodeThereOrNot() {
+        cluster.node(3).close();
+
+        Ns ns = Ns.ask(cluster.all(), "--json", "status");
+
+        assertThat(ns.code()).isEqualTo(1);
+        assertThat(ns.lines()).hasSize(1);
+        assertThat(ns.out())
+                .startsWith("[{\"node\":\"1\",\"address\":\"" + cluster.node(1).address()
+                        + "\",\"reachable\":true,\"clusterId\":\"cluster-a\"")
+                .contains("\"role\":\"LEADER\",\"term\":3,\"leader\":\"1\",\"appliedIndex\":10")
+                .contains("{\"node\":\"3\",\"address\":\"" + cluster.node(3).address()
+                        + "\",\"reachable\":false,\"refused\":false,\"problem\":\"connection refused\"}]");
+    }
+
+    @Test
+    void jsonShowsTheConfiguredClusterIdAndTheHistory() {
+        assertThat(Ns.ask(cluster.all(), "status", "--json").out())
+                .contains("\"clusterId\":\"cluster-a\",\"historyId\":null");
+        cluster.all().forEach(node -> joinHistory(node, "h1"));
+
+        Ns ns = Ns.ask(cluster.all(), "status", "--json");
+
+        assertThat(ns.code()).isZero();
+        assertThat(ns.out()).contains("\"clusterId\":\"cluster-a\",\"historyId\":\"h1\"");
+    }
+
+    @Test
+    void nodesOfDifferentHistoriesAreAFinding() {
+        cluster.all().forEach(node -> joinHistory(node, "h1"));
+        joinHistory(cluster.node(3), "h2");
+
+        Ns ns = Ns.ask(cluster.all(), "status");
+
+        assertThat(ns.code()).isEqualTo(1);
+        assertThat(ns.err()).hasLineCount(1).contains("different histories", "h1 on nodes 1, 2; h2 on node 3");
+    }
+
+    @Test
+    void warningsAndLearnersAreShownWithoutFailing() {
+        FakeNode learner = cluster.node(3);
+        learner.status = learner.status.toBuilder()
+                .setRole("LEARNER")
+                .addWarnings("raft.peers differs")
+                .build();
+
+        Ns ns = Ns.ask(cluster.all(), "status");
+
+        assertThat(ns.code()).isZero();
+        assertThat(ns.lines().get(3)).contains("REPLICA");
+        assertThat(ns.err()).isEqualToIgnoringNewLines("ns: warning: node 3: raft.peers differs");
+        assertThat(Ns.ask(cluster.all(), "status", "--json").out())
+                .contains("\"voter\":false,\"troubles\":[],\"warnings\":[\"raft.peers differs\"]");
+    }
+
+    @Test
+    void fencedBrokersAreMentionedWithoutFailing() {
+        FakeNode leader = cluster.node(1);
+        leader.status =
+                leader.status.toBuilder().setBrokers(5).setFencedBrokers(2).build();
+
+        Ns ns = Ns.ask(cluster.all(), "status", "--json");
+
+        assertThat(ns.code()).isZero();
+        assertThat(ns.err()).hasLineCount(1).contains("2 of 5 brokers fenced", "run: ns brokers");
+        assertThat(ns.out()).contains("\"fencedBrokers\":2");
+    }
+
+    private static void joinHistory(FakeNode node, String history) {
+        node.status = node.status.toBuilder()
+                .setConfiguredClusterId("cluster-a")
+                .setClusterId(history)
+                .build();
+    }
+}

@@ -1,0 +1,18 @@
+package io.github.raftns.e2e.it;
+
+import io.github.raftns.lab.process.Lab;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+
+/** Runs gRPC clients through one release of RocketMQ's proxy. {@code AgentInProxyE2E} has the others, and local mode. */
+@Timeout(600)
+final class AgentInProxyIT {
+    @Test
+    void theProxyGetsPushedRoutesAndAvoidsAPausedBroker() throws Exception {
+        try (Lab lab = Lab.open("agent-in-proxy")) {
+            ProxyScenario scenario = new ProxyScenario(lab, "5.5.0", 1);
+            scenario.aNewTopicAndANewBrokerReachTheProxy();
+            scenario.onlyOrdinarySendsAvoidAPausedBroker();
+        }
+    }
+}

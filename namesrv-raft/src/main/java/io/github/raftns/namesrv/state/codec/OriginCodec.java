@@ -1,0 +1,46 @@
+package io.github.raftns.namesrv.state.codec;
+
+import io.github.raftns.namesrv.state.row.Origin;
+import io.github.raftns.namesrv.wire.CommandWire;
+import io.github.raftns.namesrv.wire.ValueWire;
+import java.nio.ByteBuffer;
+
+/** Encodes and decodes an {@link Origin}, for log entries and for the rows of events. Stateless. */
+public final class OriginCodec {
+    private OriginCodec() {}
+
+    /**
+     * Adds an origin to an encoded command. The origin is the envelope's last field, so the result is the same as if
+     * they had been encoded together.
+     */
+    public static byte[] append(byte[] command, Origin origin) {
+        if (origin.equals(Origin.NONE)) {
+            return command;
+        }
+        byte[] field = CommandWire.CommandEnvelope.newBuilder()
+                .setOrigin(toWire(origin))
+                .build()
+                .toByteArray();
+        return ByteBuffer.allocate(command.length + field.length)
+                .put(command)
+                .put(field)
+                .array();
+    }
+
+    public static ValueWire.Origin toWire(Origin origin) {
+        return ValueWire.Origin.newBuilder()
+                .setTimeMillis(origin.timeMillis())
+                .setRequester(StrictWire.text(origin.requester()))
+                .setReason(StrictWire.text(origin.reason()))
+                .build();
+    }
+
+    /** @throws CommandFormatException when a field is missing or unknown */
+    public static Origin fromWire(ValueWire.Origin wire) {
+        StrictWire.known(wire);
+        StrictWire.present(wire.hasTimeMillis(), "Origin.time_millis");
+        StrictWire.present(wire.hasRequester(), "Origin.requester");
+        StrictWire.present(wire.hasReason(), "Origin.reason");
+        return new Origin(wire.getTimeMillis(), wire.getRequester(), wire.getReason());
+    }
+}

@@ -1,0 +1,74 @@
+package io.github.raftns.namesrv.state.outcome;
+
+import io.github.raftns.namesrv.state.row.ClusterSetting;
+
+/** Lists the reasons why a command can be refused. The number is part of the wire and log formats and never reused. */
+public enum Refusal {
+    /**
+     * The broker has registered anew since, or is gone: the expiry, fence or unregister was meant for an older epoch.
+     */
+    STALE_EPOCH(1, 1),
+    /** A decision that the leader made in one term arrived in an entry of another term. */
+    WRONG_TERM(2, 1),
+    /** The rows that a difference was computed from have changed. */
+    BASE_MOVED(3, 1),
+    /** The id is held by another address that reports a later state version (a newer master epoch). */
+    NEWER_STATE_VERSION(4, 1),
+    /** There is no such broker. */
+    UNKNOWN_BROKER(5, 1),
+    /**
+     * The request exceeds the size of a log entry or of a message between nodes, or a broker name would have too many
+     * replicas.
+     */
+    TOO_LARGE(6, 1),
+    /**
+     * The broker name or id is held by another broker, and names are strict
+     * ({@link ClusterSetting#STRICT_BROKER_NAMES}).
+     */
+    NAME_TAKEN(7, 1),
+    /** The state has reached {@code raft.tableBytesMax}, or the key-value items or the sessions are at their limit. */
+    TABLE_FULL(8, 1),
+    /**
+     * The session is not known any more, or the write lies below its window: whether it was applied before is
+     * forgotten.
+     */
+    SESSION_EXPIRED(9, 1),
+    /** The leader needs the whole registration, of which it was sent only a difference or an offer. */
+    BODY_REQUIRED(10, 1),
+    /**
+     * An unregistration or a new epoch may have overtaken the registration. If the broker still runs, its registration
+     * is sent again.
+     */
+    OVERTAKEN(11, 1),
+    /** The request needs a higher feature level than the cluster has. It was neither forwarded nor proposed. */
+    FEATURE_LEVEL_TOO_LOW(12, 2),
+    /** The leader has not proposed the change of a cluster setting, because stored data relies on its present value. */
+    SETTING_IN_USE(13, 5);
+
+    private final int number;
+    private final int level;
+
+    Refusal(int number, int level) {
+        this.number = number;
+        this.level = level;
+    }
+
+    /** Returns the lowest feature level at which every member knows the number. */
+    int level() {
+        return level;
+    }
+
+    public int number() {
+        return number;
+    }
+
+    /** @throws IllegalArgumentException for a number that no release has used */
+    public static Refusal of(int number) {
+        for (Refusal refusal : values()) {
+            if (refusal.number == number) {
+                return refusal;
+            }
+        }
+        throw new IllegalArgumentException("unknown refusal " + number);
+    }
+}

@@ -1,0 +1,20 @@
+package io.github.raftns.namesrv.state.row;
+
+import io.github.raftns.rpc.model.LogIndex;
+import java.util.stream.Stream;
+
+/** Reads the {@link Event}s that a node keeps, as of one moment. One thread uses it, and closes it soon. */
+public interface EventHistory extends AutoCloseable {
+    /** Returns the sequence of the oldest event that is kept, or 0 before the first event. */
+    long oldest();
+
+    /**
+     * Returns the events, the newest first. They are read as they are consumed.
+     *
+     * @param upTo the index of the caller's view, since the store may be ahead of that
+     */
+    Stream<Event> newestFirst(LogIndex upTo);
+
+    @Override
+    void close();
+}

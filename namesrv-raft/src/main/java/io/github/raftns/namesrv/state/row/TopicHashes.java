@@ -1,0 +1,57 @@
+package io.github.raftns.namesrv.state.row;
+
+import com.google.protobuf.ByteString;
+import io.github.raftns.rpc.model.TopicName;
+import java.nio.ByteBuffer;
+import java.nio.IntBuffer;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.stream.IntStream;
+import java.util.zip.CRC32;
+
+/**
+ * Remembers a set of topics in four bytes each: the CRC-32 values of their names, as ascending big-endian numbers. Of
+ * 10,000 topics it wrongly claims to hold a given other one once in 400,000 times, so it serves explanations only.
+ */
+public record TopicHashes(ByteString bytes) {
+    public static final TopicHashes EMPTY = new TopicHashes(ByteString.EMPTY);
+
+    /** @throws IllegalArgumentException when the bytes are no whole numbers */
+    public TopicHashes {
+        if (bytes.size() % Integer.BYTES != 0) {
+            throw new IllegalArgumentException(bytes.size() + " bytes are no list of topic hashes");
+        }
+    }
+
+    public static TopicHashes of(List<TopicName> topics) {
+        int[] sorted = topics.stream()
+                .map(TopicName::value)
+                .mapToInt(TopicHashes::hash)
+                .sorted()
+                .distinct()
+                .toArray();
+        ByteBuffer bytes = ByteBuffer.allocate(sorted.length * Integer.BYTES);
+        bytes.asIntBuffer().put(sorted);
+        return new TopicHashes(ByteString.copyFrom(bytes));
+    }
+
+    public int size() {
+        return bytes.size() / Integer.BYTES;
+    }
+
+    public boolean contains(TopicName topic) {
+        int wanted = hash(topic.value());
+        return stream().anyMatch(hash -> hash == wanted);
+    }
+
+    public IntStream stream() {
+        IntBuffer numbers = bytes.asReadOnlyByteBuffer().asIntBuffer();
+        return IntStream.range(0, size()).map(numbers::get);
+    }
+
+    public static int hash(String topic) {
+        CRC32 crc = new CRC32();
+        crc.update(topic.getBytes(StandardCharsets.UTF_8));
+        return (int) crc.getValue();
+    }
+}

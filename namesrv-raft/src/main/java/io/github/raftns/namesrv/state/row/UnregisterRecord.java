@@ -1,0 +1,73 @@
+package io.github.raftns.namesrv.state.row;
+
+import io.github.raftns.rpc.model.BrokerIdentity;
+import io.github.raftns.rpc.model.DataVersion;
+import io.github.raftns.rpc.model.LogIndex;
+import java.nio.charset.StandardCharsets;
+import java.util.Collections;
+import java.util.Objects;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.zip.CRC32;
+
+/**
+ * Holds the stored row that remembers unregistrations, so that no registration outlives the unregistration behind it.
+ * A registration may be delayed for any time, in a socket, on its way to the leader or in the leader's queue.
+ *
+ * <p>Brokers share {@link #SLOTS} rows by the hash of their name and address, which bounds the number of rows. A
+ * registration that is refused for another broker's sake is only sent again.
+ *
+ * @param last the index of the slot's last unregistration
+ * @param closed the index at which each of the last native registrations was closed, by the timestamp of its data
+ *     version; unmodifiable
+ */
+public record UnregisterRecord(int slot, LogIndex last, SortedMap<Long, LogIndex> closed) {
+    /** Part of the state's format, as are {@link #CLOSED_MAX} and the hash. */
+    public static final int SLOTS = 1_024;
+
+    public static final int CLOSED_MAX = 16;
+
+    public UnregisterRecord {
+        Objects.requireNonNull(last, "last");
+        if (slot < 0 || slot >= SLOTS) {
+            throw new IllegalArgumentException("slot " + slot + ", expected 0 to " + (SLOTS - 1));
+        }
+        if (closed.size() > CLOSED_MAX) {
+            throw new IllegalArgumentException(closed.size() + " closed registrations, expected at most " + CLOSED_MAX);
+        }
+        closed = Collections.unmodifiableSortedMap(new TreeMap<>(closed));
+    }
+
+    /** Returns the record of a slot in which no broker has unregistered. */
+    public static UnregisterRecord empty(int slot) {
+        return new UnregisterRecord(slot, LogIndex.NONE, Collections.emptySortedMap());
+    }
+
+    public static int slotOf(BrokerIdentity broker) {
+        CRC32 crc = new CRC32();
+        crc.update((broker.name().value() + "@" + broker.address().value()).getBytes(StandardCharsets.UTF_8));
+        return (int) (crc.getValue() % SLOTS);
+    }
+
+    /**
+     * Returns the record after one more unregistration.
+     *
+     * @param timestamp that of the native registration which it closes, or null
+     */
+    public UnregisterRecord with(LogIndex index, Long timestamp) {
+        SortedMap<Long, LogIndex> next = new TreeMap<>(closed);
+        if (timestamp != null) {
+            next.put(timestamp, index);
+        }
+        if (next.size() > CLOSED_MAX) {
+            next.values().remove(Collections.min(next.values()));
+        }
+        return new UnregisterRecord(slot, index, next);
+    }
+
+    /** Returns whether a registration with this data version may have been sent before an unregistration behind it. */
+    public boolean hasOvertaken(SentAfter sent, DataVersion version) {
+        return last.compareTo(sent.node()) > 0
+                || closed.getOrDefault(version.timestamp(), LogIndex.NONE).compareTo(sent.broker()) > 0;
+    }
+}
