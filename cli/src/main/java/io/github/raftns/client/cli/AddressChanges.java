@@ -1,11 +1,11 @@
 package io.github.raftns.client.cli;
 
-import io.github.raftns.rpc.inspect.OuterAddressText;
 import com.fasterxml.jackson.core.JsonGenerator;
 import io.github.raftns.client.ClientOptions;
 import io.github.raftns.client.NameServer;
 import io.github.raftns.client.NameServerClient;
 import io.github.raftns.client.api.Freshness;
+import io.github.raftns.rpc.inspect.OuterAddressText;
 import io.github.raftns.rpc.model.BrokerAddress;
 import io.github.raftns.rpc.model.BrokerName;
 import io.github.raftns.rpc.model.KvKey;
@@ -51,7 +51,7 @@ final class AddressChanges {
             if (!dryRun) {
                 excludeVipChannel(noVipChannel, nodes, present.nodes());
                 new AddressWriter(cluster, nodes.progress(ns), plan.changes()).write();
- requireInForce(plan.changes(), AddressTable.read(ns, cluster));
+                requireInForce(plan.changes(), AddressTable.read(ns, cluster));
             }
             report(plan.changes(), plan.warnings(), dryRun, present.nodes());
         }

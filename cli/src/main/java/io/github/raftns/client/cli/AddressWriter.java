@@ -4,13 +4,10 @@ import io.github.raftns.client.NameServer;
 import io.github.raftns.client.api.NameServerException;
 import io.github.raftns.client.api.Stamp;
 import io.github.raftns.client.topics.Progress;
-import io.github.raftns.rpc.inspect.OuterAddressText;
-import io.github.raftns.rpc.message.OuterAddresses;
 import io.github.raftns.rpc.model.OuterAddressMapping;
 import io.github.raftns.rpc.model.WriteNumber;
 import io.github.raftns.rpc.time.Futures;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 

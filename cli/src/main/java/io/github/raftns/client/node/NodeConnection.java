@@ -13,7 +13,6 @@ import io.github.raftns.rpc.message.ExtensionFields;
 import io.github.raftns.rpc.message.IncomingResponse;
 import io.github.raftns.rpc.message.OuterAddresses;
 import io.github.raftns.rpc.message.OutgoingRequest;
-import io.github.raftns.rpc.message.ReadFreshness;
 import io.github.raftns.rpc.message.RequestCode;
 import io.github.raftns.rpc.message.RequestText;
 import io.github.raftns.rpc.message.ResponseCode;

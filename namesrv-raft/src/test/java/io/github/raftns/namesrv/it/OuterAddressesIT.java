@@ -2,14 +2,14 @@ package io.github.raftns.namesrv.it;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.github.raftns.rpc.wire.Event;
-import io.github.raftns.rpc.wire.EventQuery;
 import io.github.raftns.namesrv.request.access.Role;
 import io.github.raftns.namesrv.state.cluster.Membership;
 import io.github.raftns.namesrv.state.view.Configuration;
 import io.github.raftns.rpc.message.IncomingResponse;
 import io.github.raftns.rpc.message.RequestCode;
 import io.github.raftns.rpc.model.HostPort;
+import io.github.raftns.rpc.wire.Event;
+import io.github.raftns.rpc.wire.EventQuery;
 import io.github.raftns.testkit.FreePorts;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -244,8 +244,15 @@ class OuterAddressesIT {
         brokerA.unregister(1);
         assertThat(operator.run(replace)).contains("removed a@" + A, "set a@" + moved, "no live broker at " + moved);
         assertThat(operator.run(replace)).contains("nothing changes");
-        List<Event> events = cluster.ask(cluster.leader(), node -> node.events(EventQuery.newBuilder().setNewest(true).setLimit(100).build()))
-                .getEventsList().stream()
+        List<Event> events = cluster
+                .ask(
+                        cluster.leader(),
+                        node -> node.events(EventQuery.newBuilder()
+                                .setNewest(true)
+                                .setLimit(100)
+                                .build()))
+                .getEventsList()
+                .stream()
                 .filter(event -> event.getKind().startsWith("kv-"))
                 .toList();
         assertThat(events).map(Event::getKind).containsExactly("kv-put", "kv-deleted", "kv-put");
@@ -294,9 +301,13 @@ class OuterAddressesIT {
 
         Path many = Files.write(
                 directory.resolve("addresses.txt"),
-                IntStream.range(1, 32).mapToObj(i -> "a in" + i + ":1 mq" + i + ":1").toList());
-        operator.run("address", "import", many.toString(), "--force", "--credentials=" + files.credentials(Role.OPERATOR));
-        assertThat(operator.fail("address", "set", "--replace", "a", "in:1", "mq:1", mapper)).contains("32 outer addresses already");
+                IntStream.range(1, 32)
+                        .mapToObj(i -> "a in" + i + ":1 mq" + i + ":1")
+                        .toList());
+        operator.run(
+                "address", "import", many.toString(), "--force", "--credentials=" + files.credentials(Role.OPERATOR));
+        assertThat(operator.fail("address", "set", "--replace", "a", "in:1", "mq:1", mapper))
+                .contains("32 outer addresses already");
         operator.run("address", "set", "--replace", "a", "in:1", "mq1:1", mapper);
 
         operator.run("address", "remove", "a", A, mapper);

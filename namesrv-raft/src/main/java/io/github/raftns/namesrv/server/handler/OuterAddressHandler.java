@@ -86,7 +86,8 @@ final class OuterAddressHandler {
 
     private static long othersOfName(OuterAddresses addresses, OuterAddressMapping mapping) {
         return addresses.mappings().values().stream()
-                .filter(other -> other.broker().equals(mapping.broker()) && !other.registered().equals(mapping.registered()))
+                .filter(other -> other.broker().equals(mapping.broker())
+                        && !other.registered().equals(mapping.registered()))
                 .count();
     }
 
