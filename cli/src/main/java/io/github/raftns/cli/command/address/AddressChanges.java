@@ -13,6 +13,7 @@ import io.github.raftns.client.ClientOptions;
 import io.github.raftns.client.NameServer;
 import io.github.raftns.client.NameServerClient;
 import io.github.raftns.client.api.Freshness;
+import io.github.raftns.rpc.inspect.OuterAddressText;
 import io.github.raftns.rpc.model.BrokerAddress;
 import io.github.raftns.rpc.model.BrokerName;
 import io.github.raftns.rpc.model.KvKey;
@@ -58,7 +59,7 @@ final class AddressChanges {
             if (!dryRun) {
                 excludeVipChannel(noVipChannel, nodes, present.nodes());
                 new AddressWriter(cluster, nodes.progress(ns), plan.changes()).write();
- requireInForce(plan.changes(), AddressTable.read(ns, cluster));
+                requireInForce(plan.changes(), AddressTable.read(ns, cluster));
             }
             report(plan.changes(), plan.warnings(), dryRun, present.nodes());
         }

@@ -13,7 +13,6 @@ import io.github.raftns.rpc.model.OuterAddressMapping;
 import io.github.raftns.rpc.model.WriteNumber;
 import io.github.raftns.rpc.time.Futures;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
