@@ -65,17 +65,22 @@
       </plugin>
       <plugin>
         <groupId>org.codehaus.mojo</groupId>
-        <artifactId>build-helper-maven-plugin</artifactId>
-        <version>${build-helper-maven-plugin.version}</version>
+        <artifactId>exec-maven-plugin</artifactId>
+        <version>${exec-maven-plugin.version}</version>
         <executions>
           <execution>
             <id>linux-only</id>
             <phase>package</phase>
             <goals>
-              <goal>bsh-property</goal>
+              <goal>exec</goal>
             </goals>
             <configuration>
-              <source>source("${project.basedir}/src/assembly/linux-only.bsh");</source>
+              <executable>${java.home}/bin/java</executable>
+              <arguments>
+                <argument>${project.basedir}/src/assembly/java/LinuxOnly.java</argument>
+                <argument>${settings.localRepository}/org/rocksdb/rocksdbjni/${rocksdb.version}/rocksdbjni-${rocksdb.version}.jar</argument>
+                <argument>${project.build.directory}/linux-only</argument>
+              </arguments>
             </configuration>
           </execution>
         </executions>
