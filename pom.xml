@@ -81,6 +81,8 @@
     <micrometer.version>1.16.8</micrometer.version>
     <!-- the version that Micrometer's Prometheus registry depends on -->
     <prometheus-client.version>1.4.3</prometheus-client.version>
+    <!-- Micrometer and JUnit both depend on it -->
+    <jspecify.version>1.0.1</jspecify.version>
     <!-- the last line for Java 8; the agent is only compiled against it -->
     <spring.boot.version>2.7.18</spring.boot.version>
     <spring.version>5.3.31</spring.version>
@@ -88,24 +90,24 @@
     <rocketmq-spring.version>2.3.5</rocketmq-spring.version>
     <rocketmq-client.version>5.5.1</rocketmq-client.version>
 
-    <junit.version>5.13.4</junit.version>
+    <junit.version>6.1.3</junit.version>
     <jqwik.version>1.9.3</jqwik.version>
     <jol.version>0.17</jol.version>
-    <archunit.version>1.4.1</archunit.version>
+    <archunit.version>1.5.1</archunit.version>
     <snakeyaml.version>2.5</snakeyaml.version>
     <assertj.version>3.27.7</assertj.version>
-    <awaitility.version>4.3.0</awaitility.version>
+    <awaitility.version>4.4.0</awaitility.version>
     <jmh.version>1.37</jmh.version>
     <hdrhistogram.version>2.2.2</hdrhistogram.version>
 
     <errorprone.version>2.42.0</errorprone.version>
-    <checkstyle.version>10.21.4</checkstyle.version>
+    <checkstyle.version>12.3.1</checkstyle.version>
     <palantir-java-format.version>2.89.0</palantir-java-format.version>
 
     <maven-clean-plugin.version>3.4.1</maven-clean-plugin.version>
     <maven-resources-plugin.version>3.3.1</maven-resources-plugin.version>
     <maven-compiler-plugin.version>3.14.0</maven-compiler-plugin.version>
-    <maven-surefire-plugin.version>3.5.3</maven-surefire-plugin.version>
+    <maven-surefire-plugin.version>3.6.1</maven-surefire-plugin.version>
     <maven-jar-plugin.version>3.4.2</maven-jar-plugin.version>
     <maven-shade-plugin.version>3.6.1</maven-shade-plugin.version>
     <maven-install-plugin.version>3.1.4</maven-install-plugin.version>
@@ -114,9 +116,9 @@
     <maven-dependency-plugin.version>3.8.1</maven-dependency-plugin.version>
     <maven-assembly-plugin.version>3.7.1</maven-assembly-plugin.version>
     <license-maven-plugin.version>2.5.0</license-maven-plugin.version>
-    <maven-enforcer-plugin.version>3.6.1</maven-enforcer-plugin.version>
+    <maven-enforcer-plugin.version>3.7.0</maven-enforcer-plugin.version>
     <maven-checkstyle-plugin.version>3.6.0</maven-checkstyle-plugin.version>
-    <spotless-maven-plugin.version>3.0.0</spotless-maven-plugin.version>
+    <spotless-maven-plugin.version>3.11.0</spotless-maven-plugin.version>
     <protobuf-maven-plugin.version>3.10.3</protobuf-maven-plugin.version>
     <exec-maven-plugin.version>3.6.4</exec-maven-plugin.version>
     <maven-source-plugin.version>3.3.1</maven-source-plugin.version>
@@ -342,6 +344,11 @@
         <groupId>io.prometheus</groupId>
         <artifactId>prometheus-metrics-model</artifactId>
         <version>${prometheus-client.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.jspecify</groupId>
+        <artifactId>jspecify</artifactId>
+        <version>${jspecify.version}</version>
       </dependency>
 
       <dependency>
