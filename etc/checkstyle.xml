@@ -8,7 +8,7 @@
   <module name="JavadocPackage"/>
   <module name="SuppressionSingleFilter">
     <property name="checks" value="JavadocPackage"/>
-    <property name="files" value="[\\/]src[\\/]test[\\/]"/>
+    <property name="files" value="[\\/]src[\\/](test|main[\\/]resources)[\\/]"/>
   </module>
   <module name="TreeWalker">
     <module name="SuppressWarningsHolder"/>

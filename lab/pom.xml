@@ -48,7 +48,19 @@
         <configuration>
           <sourceDirectories combine.children="append">
             <sourceDirectory>${project.basedir}/src/application/java</sourceDirectory>
+            <sourceDirectory>${project.basedir}/src/main/resources/rocketmq/drivers</sourceDirectory>
           </sourceDirectories>
+        </configuration>
+      </plugin>
+      <plugin>
+        <groupId>com.diffplug.spotless</groupId>
+        <artifactId>spotless-maven-plugin</artifactId>
+        <configuration>
+          <java>
+            <includes combine.children="append">
+              <include>src/main/resources/rocketmq/drivers/*.java</include>
+            </includes>
+          </java>
         </configuration>
       </plugin>
       <!-- bin/demo runs from these jars. -->

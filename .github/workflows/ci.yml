@@ -26,6 +26,8 @@ jobs:
           distribution: temurin
           java-version: ${{ matrix.jdk }}
           cache: maven
+      - uses: mamba-org/setup-micromamba@v2
+      - run: sudo env "PATH=$PATH" tools/install-test-tools --linters
       - run: bash .ci/run
       - if: failure()
         uses: actions/upload-artifact@v6

@@ -30,7 +30,8 @@ public final class LabAdmin {
             String[] words = commands.get(i).split("\t");
             Ended ended;
             if (words[0].equals("until") || words[0].equals("unless")) {
-                ended = repeated(words[0].equals("until"), words[1], Arrays.copyOfRange(words, 2, words.length), millisMax);
+                ended = repeated(
+                        words[0].equals("until"), words[1], Arrays.copyOfRange(words, 2, words.length), millisMax);
             } else {
                 ended = run(words, millisMax);
             }
@@ -89,6 +90,7 @@ public final class LabAdmin {
         return new Ended("", "returned");
     }
 
+    @SuppressWarnings("IllegalCatch") // how the command ends is the result, whatever it throws
     private static Ended run(String[] words, long millisMax) throws Exception {
         ByteArrayOutputStream printed = new ByteArrayOutputStream();
         PrintStream capture = new PrintStream(printed, true, "UTF-8");
@@ -100,7 +102,6 @@ public final class LabAdmin {
                 MQAdminStartup.main0(words, null);
                 how[0] = "returned";
             } catch (Throwable failure) {
-                // how it ends is the result, whatever it is
                 how[0] = "threw " + failure.getClass().getName();
             }
         });

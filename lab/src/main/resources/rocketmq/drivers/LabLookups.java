@@ -29,7 +29,10 @@ public final class LabLookups {
         client.start();
         warmUp(client, args[2]);
         // as it does itself when the list that it polls has changed
-        client.getDefaultMQProducerImpl().getMqClientFactory().getMQClientAPIImpl().updateNameServerAddressList(args[0]);
+        client.getDefaultMQProducerImpl()
+                .getMqClientFactory()
+                .getMQClientAPIImpl()
+                .updateNameServerAddressList(args[0]);
         System.out.println("READY");
         ExecutorService threads =
                 new ThreadPoolExecutor(0, THREADS_MAX, 10, TimeUnit.SECONDS, new SynchronousQueue<>());
@@ -68,7 +71,8 @@ public final class LabLookups {
         }
     }
 
-    /** Why it failed, or nothing. Whatever a stock application would see as a failed lookup is one, so every exception is caught here. */
+    /** Returns why the lookup failed, or an empty text. */
+    @SuppressWarnings("IllegalCatch") // whatever an application would see as a failed lookup is one
     private static String lookUp(DefaultMQProducer client, String topic) {
         try {
             return client.fetchPublishMessageQueues(topic).isEmpty() ? "no queues" : "";

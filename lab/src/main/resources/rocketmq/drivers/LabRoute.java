@@ -12,10 +12,12 @@ import org.apache.rocketmq.common.message.MessageQueue;
 public final class LabRoute {
     private LabRoute() {}
 
+    @SuppressWarnings("IllegalCatch") // whatever an application would see as a failed lookup is one
     public static void main(String[] args) throws Exception {
         DefaultMQProducer client = new DefaultMQProducer("lab-route");
         client.setNamesrvAddr(args[0]);
-        client.setMqClientApiTimeout(30_000); // on a busy machine, loading the classes takes longer than the default 3 s
+        client.setMqClientApiTimeout(
+                30_000); // on a busy machine, loading the classes takes longer than the default 3 s
         client.start();
         long begin = System.nanoTime();
         String answer;
@@ -23,7 +25,6 @@ public final class LabRoute {
             List<MessageQueue> queues = client.fetchPublishMessageQueues(args[1]);
             answer = "ROUTE " + millisSince(begin) + " " + queues;
         } catch (Exception failure) {
-            // the reason is the result: whatever the client throws at its caller is what an application would see
             answer = "NOROUTE " + millisSince(begin) + " " + failure.toString().replaceAll("\\s+", " ");
         }
         System.out.println(answer);

@@ -30,7 +30,7 @@ public final class LabStranger {
         }
     }
 
-    /** Whatever a stock application would see as a failed send is one, so every exception is caught here. */
+    @SuppressWarnings("IllegalCatch") // whatever an application would see as a failed send is one
     private static String send(DefaultMQProducer producer, String topic) throws InterruptedException {
         try {
             SendResult result = producer.send(new Message(topic, "hello".getBytes(StandardCharsets.US_ASCII)));

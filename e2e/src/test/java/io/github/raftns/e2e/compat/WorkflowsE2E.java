@@ -2,7 +2,6 @@ package io.github.raftns.e2e.compat;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.github.raftns.lab.process.Command;
 import io.github.raftns.lab.process.Scripts;
 import io.github.raftns.lab.process.TestJvm;
 import io.github.raftns.testkit.Group;
@@ -18,7 +17,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Checks GitHub's workflows, and that they fit the test groups and {@code tools/release}. */
+/** Checks that GitHub's workflows fit the test groups and {@code tools/release}. */
 @Tag(Group.COMPAT)
 final class WorkflowsE2E {
     private static final Path PROJECT = TestJvm.projectDirectory();
@@ -27,11 +26,6 @@ final class WorkflowsE2E {
 
     @TempDir
     private Path scratch;
-
-    @Test
-    void actionlintFindsNoProblem() throws InterruptedException {
-        assertThat(Command.run("env", "--chdir=" + PROJECT, "actionlint")).isEmpty();
-    }
 
     @Test
     void everyTestGroupRunsAtNight() {
