@@ -81,6 +81,8 @@
     <micrometer.version>1.16.8</micrometer.version>
     <!-- the version that Micrometer's Prometheus registry depends on -->
     <prometheus-client.version>1.4.3</prometheus-client.version>
+    <!-- Micrometer and JUnit both depend on it -->
+    <jspecify.version>1.0.1</jspecify.version>
     <!-- the last line for Java 8; the agent is only compiled against it -->
     <spring.boot.version>2.7.18</spring.boot.version>
     <spring.version>5.3.31</spring.version>
@@ -88,24 +90,24 @@
     <rocketmq-spring.version>2.3.5</rocketmq-spring.version>
     <rocketmq-client.version>5.5.1</rocketmq-client.version>
 
-    <junit.version>5.13.4</junit.version>
+    <junit.version>6.1.3</junit.version>
     <jqwik.version>1.9.3</jqwik.version>
     <jol.version>0.17</jol.version>
-    <archunit.version>1.4.1</archunit.version>
+    <archunit.version>1.5.1</archunit.version>
     <snakeyaml.version>2.5</snakeyaml.version>
     <assertj.version>3.27.7</assertj.version>
-    <awaitility.version>4.3.0</awaitility.version>
+    <awaitility.version>4.4.0</awaitility.version>
     <jmh.version>1.37</jmh.version>
     <hdrhistogram.version>2.2.2</hdrhistogram.version>
 
     <errorprone.version>2.42.0</errorprone.version>
-    <checkstyle.version>10.21.4</checkstyle.version>
+    <checkstyle.version>12.3.1</checkstyle.version>
     <palantir-java-format.version>2.89.0</palantir-java-format.version>
 
     <maven-clean-plugin.version>3.4.1</maven-clean-plugin.version>
     <maven-resources-plugin.version>3.3.1</maven-resources-plugin.version>
     <maven-compiler-plugin.version>3.14.0</maven-compiler-plugin.version>
-    <maven-surefire-plugin.version>3.5.3</maven-surefire-plugin.version>
+    <maven-surefire-plugin.version>3.6.1</maven-surefire-plugin.version>
     <maven-jar-plugin.version>3.4.2</maven-jar-plugin.version>
     <maven-shade-plugin.version>3.6.1</maven-shade-plugin.version>
     <maven-install-plugin.version>3.1.4</maven-install-plugin.version>
@@ -114,12 +116,11 @@
     <maven-dependency-plugin.version>3.8.1</maven-dependency-plugin.version>
     <maven-assembly-plugin.version>3.7.1</maven-assembly-plugin.version>
     <license-maven-plugin.version>2.5.0</license-maven-plugin.version>
-    <maven-enforcer-plugin.version>3.6.1</maven-enforcer-plugin.version>
+    <maven-enforcer-plugin.version>3.7.0</maven-enforcer-plugin.version>
     <maven-checkstyle-plugin.version>3.6.0</maven-checkstyle-plugin.version>
-    <spotless-maven-plugin.version>3.0.0</spotless-maven-plugin.version>
-    <protobuf-maven-plugin.version>0.6.1</protobuf-maven-plugin.version>
-    <build-helper-maven-plugin.version>3.6.1</build-helper-maven-plugin.version>
-    <os-maven-plugin.version>1.7.1</os-maven-plugin.version>
+    <spotless-maven-plugin.version>3.11.0</spotless-maven-plugin.version>
+    <protobuf-maven-plugin.version>3.10.3</protobuf-maven-plugin.version>
+    <exec-maven-plugin.version>3.6.4</exec-maven-plugin.version>
     <maven-source-plugin.version>3.3.1</maven-source-plugin.version>
     <maven-javadoc-plugin.version>3.11.3</maven-javadoc-plugin.version>
     <flatten-maven-plugin.version>1.7.3</flatten-maven-plugin.version>
@@ -344,6 +345,11 @@
         <artifactId>prometheus-metrics-model</artifactId>
         <version>${prometheus-client.version}</version>
       </dependency>
+      <dependency>
+        <groupId>org.jspecify</groupId>
+        <artifactId>jspecify</artifactId>
+        <version>${jspecify.version}</version>
+      </dependency>
 
       <dependency>
         <groupId>org.junit</groupId>
@@ -431,13 +437,6 @@
   </dependencies>
 
   <build>
-    <extensions>
-      <extension>
-        <groupId>kr.motd.maven</groupId>
-        <artifactId>os-maven-plugin</artifactId>
-        <version>${os-maven-plugin.version}</version>
-      </extension>
-    </extensions>
     <pluginManagement>
       <plugins>
         <plugin>
@@ -543,17 +542,22 @@
           <version>${maven-dependency-plugin.version}</version>
         </plugin>
         <plugin>
-          <groupId>org.xolstice.maven.plugins</groupId>
+          <groupId>io.github.ascopes</groupId>
           <artifactId>protobuf-maven-plugin</artifactId>
           <version>${protobuf-maven-plugin.version}</version>
           <configuration>
-            <protocArtifact>com.google.protobuf:protoc:${protoc.version}:exe:${os.detected.classifier}</protocArtifact>
-            <checkStaleness>true</checkStaleness>
+            <protocVersion>${protoc.version}</protocVersion>
+            <sourceDirectories>
+              <sourceDirectory>${project.basedir}/src/main/proto</sourceDirectory>
+            </sourceDirectories>
+            <outputDirectory>${project.build.directory}/generated-sources/protobuf/java</outputDirectory>
+            <!-- Otherwise every build searches all jars for files to import. -->
+            <ignoreProjectDependencies>true</ignoreProjectDependencies>
           </configuration>
           <executions>
             <execution>
               <goals>
-                <goal>compile</goal>
+                <goal>generate</goal>
               </goals>
             </execution>
           </executions>
