@@ -29,11 +29,6 @@ updates:
       console:
         patterns: ["*"]
 
-  - package-ecosystem: docker
-    directory: /
-    schedule:
-      interval: weekly
-
   - package-ecosystem: github-actions
     directory: /
     schedule:

@@ -59,6 +59,7 @@ class ClusterScriptIT {
     @ParameterizedTest
     @CsvSource(
             delimiter = '|',
+            quoteCharacter = '"',
             value = {
                 "frobnicate | unknown command 'frobnicate'",
                 "strat | unknown command 'strat'; see 'cluster --help'; did you mean 'start'?",

@@ -20,6 +20,7 @@ class NsArgumentsTest {
     @ParameterizedTest
     @CsvSource(
             delimiter = '|',
+            quoteCharacter = '"',
             value = {
                 "status --nonsense | --nonsense",
                 "frobnicate | frobnicate",
