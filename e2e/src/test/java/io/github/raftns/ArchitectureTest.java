@@ -239,9 +239,7 @@ class ArchitectureTest {
 
     @Test
     void theCommandLineUsesOnlyThePublicPackagesOfTheClient() {
-        forbid(
-                in("cli.."),
-                in("client..").and(not(in("client", "client.[api|proxy]"))));
+        forbid(in("cli.."), in("client..").and(not(in("client", "client.[api|proxy]"))));
     }
 
     @Test
@@ -262,7 +260,8 @@ class ArchitectureTest {
     void machineAndCommandAreDeterministic() {
         ArchRule rule = noClasses()
                 .that()
-                .resideInAnyPackage(ROOT + "namesrv.state.machine", ROOT + "namesrv.state.[command|row|outcome|request|codec]")
+                .resideInAnyPackage(
+                        ROOT + "namesrv.state.machine", ROOT + "namesrv.state.[command|row|outcome|request|codec]")
                 .should()
                 .dependOnClassesThat(resideInAnyPackage(
                                 "java.time..",
@@ -292,7 +291,8 @@ class ArchitectureTest {
     void machineCallsNoSaltedFactory() {
         ArchRule rule = noClasses()
                 .that()
-                .resideInAnyPackage(ROOT + "namesrv.state.machine", ROOT + "namesrv.state.[command|row|outcome|request|codec]")
+                .resideInAnyPackage(
+                        ROOT + "namesrv.state.machine", ROOT + "namesrv.state.[command|row|outcome|request|codec]")
                 .should()
                 .callMethodWhere(describe("a collection factory with a salted order", call -> {
                     String owner = call.getTargetOwner().getName();
@@ -332,7 +332,12 @@ class ArchitectureTest {
         ArchRule rule = noClasses()
                 .that()
                 .resideOutsideOfPackages(
-                        ROOT + "namesrv.node", ROOT + "cli", ROOT + "cli.command..", ROOT + "bench..", ROOT + "lab..", ROOT + "testkit")
+                        ROOT + "namesrv.node",
+                        ROOT + "cli",
+                        ROOT + "cli.command..",
+                        ROOT + "bench..",
+                        ROOT + "lab..",
+                        ROOT + "testkit")
                 .and(not(RAFT)) // JRaft and bolt are configured by system properties
                 .should()
                 .callMethodWhere(describe("the process's environment", call -> {
@@ -355,7 +360,10 @@ class ArchitectureTest {
     void messagesAndCommandsAreImmutable() {
         ArchRule rule = classes()
                 .that()
-                .resideInAnyPackage(ROOT + "rpc.model", ROOT + "rpc.message", ROOT + "namesrv.state.[command|row|outcome|request|codec]")
+                .resideInAnyPackage(
+                        ROOT + "rpc.model",
+                        ROOT + "rpc.message",
+                        ROOT + "namesrv.state.[command|row|outcome|request|codec]")
                 .and()
                 .areNotAnonymousClasses()
                 .and()

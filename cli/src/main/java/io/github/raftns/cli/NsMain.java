@@ -32,16 +32,10 @@ import io.github.raftns.cli.command.status.StatusCommand;
 import io.github.raftns.cli.command.status.StatusWait;
 import io.github.raftns.cli.command.topics.TopicsCommand;
 import io.github.raftns.cli.command.verify.VerifyCommand;
-import io.github.raftns.client.ClientOptions;
-import io.github.raftns.client.NameServerClient;
-import io.github.raftns.client.api.NameServerException;
-import io.github.raftns.client.api.NodeView;
-import io.github.raftns.cli.node.NodeConnection;
-import io.github.raftns.cli.node.NodeConnector;
 import io.github.raftns.cli.topics.TopicsFailure;
+import io.github.raftns.client.api.NameServerException;
 import io.github.raftns.rpc.model.BrokerAddress;
 import io.github.raftns.rpc.model.BrokerName;
-import io.github.raftns.rpc.model.HostPort;
 import io.github.raftns.rpc.model.KvNamespace;
 import io.github.raftns.rpc.model.KvValue;
 import io.github.raftns.rpc.model.Printable;
@@ -52,19 +46,12 @@ import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
-import java.util.function.Function;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.Model.UsageMessageSpec;
-import picocli.CommandLine.Option;
 import picocli.CommandLine.ScopeType;
-import picocli.CommandLine.Spec;
 
 /**
  * Runs the command line {@code ns}. The exit code is 0 if nothing is wrong, 1 for a
@@ -134,7 +121,9 @@ public final class NsMain extends NsContext {
     static int run(PrintWriter out, PrintWriter err, String... args) {
         CommandLine line = commandLine(out, err);
         line.setHelpSectionKeys(withCommandsFirst(line.getHelpSectionKeys()));
-        Stream.of("inspect", "completion", "help", "version").map(line.getSubcommands()::get).forEach(NsMain::hideNetworkOptions);
+        Stream.of("inspect", "completion", "help", "version")
+                .map(line.getSubcommands()::get)
+                .forEach(NsMain::hideNetworkOptions);
         if (args.length == 0) {
             line.usage(err);
             return CommandLine.ExitCode.USAGE;

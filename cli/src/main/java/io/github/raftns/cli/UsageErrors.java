@@ -13,15 +13,19 @@ final class UsageErrors {
     static String of(ParameterException wrong) {
         CommandSpec command = wrong.getCommandLine().getCommandSpec();
         // A mistyped option that is required is reported as missing, and is among these too.
-        Optional<String> unmatched = wrong.getCommandLine().getUnmatchedArguments().stream().findFirst();
+        Optional<String> unmatched =
+                wrong.getCommandLine().getUnmatchedArguments().stream().findFirst();
         if (unmatched.filter(typed -> typed.startsWith("-")).isPresent()) {
             String option = unmatched.get().split("=", -1)[0];
-            return "unknown option '" + option + "'" + seeHelp(command) + Suggestions.question(nearOptions(option, command));
+            return "unknown option '" + option + "'" + seeHelp(command)
+                    + Suggestions.question(nearOptions(option, command));
         }
         if (unmatched.isPresent() && !command.subcommands().isEmpty()) {
             return unknownCommand(unmatched.get(), command);
         }
-        if (unmatched.isPresent() && command.positionalParameters().isEmpty() && command.findOption("--topic") != null) {
+        if (unmatched.isPresent()
+                && command.positionalParameters().isEmpty()
+                && command.findOption("--topic") != null) {
             return "'" + unmatched.get() + "' needs an option before it, such as --topic" + seeHelp(command);
         }
         return wrong.getMessage()

@@ -3,7 +3,6 @@ package io.github.raftns.cli;
 import io.github.raftns.cli.command.Json;
 import io.github.raftns.cli.command.NsContext;
 import java.util.concurrent.Callable;
-import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.ParentCommand;

@@ -91,8 +91,12 @@ class ClusterScriptIT {
 
     @Test
     void helpAndVersionAreAlsoCommands() throws IOException, InterruptedException {
-        assertThat(cluster.run("help").out()).startsWith("Usage: cluster").isEqualTo(cluster.run("--help").out());
-        assertThat(cluster.run("version").out()).startsWith("cluster ").isEqualTo(cluster.run("--version").out());
+        assertThat(cluster.run("help").out())
+                .startsWith("Usage: cluster")
+                .isEqualTo(cluster.run("--help").out());
+        assertThat(cluster.run("version").out())
+                .startsWith("cluster ")
+                .isEqualTo(cluster.run("--version").out());
     }
 
     @Test

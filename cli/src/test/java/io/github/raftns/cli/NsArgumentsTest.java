@@ -110,7 +110,9 @@ class NsArgumentsTest {
 
     @Test
     void aShortOptionThatACommandLacksSuggestsNoOther() {
-        assertThat(Ns.run("status", "-t", "orders").err()).contains("unknown option '-t'").doesNotContain("--tls");
+        assertThat(Ns.run("status", "-t", "orders").err())
+                .contains("unknown option '-t'")
+                .doesNotContain("--tls");
     }
 
     @Test

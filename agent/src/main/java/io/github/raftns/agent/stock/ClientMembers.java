@@ -1,11 +1,11 @@
 package io.github.raftns.agent.stock;
 
-import java.util.Map;
-import java.util.HashMap;
-import java.util.function.Function;
 import java.lang.reflect.Constructor;
 import java.lang.reflect.Field;
 import java.lang.reflect.Method;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.function.Function;
 
 /** Holds the members that all parts need: those that find the client's instances, and send requests on its connections. */
 final class ClientMembers extends Binding {

@@ -10,7 +10,10 @@ public final class BrokerArgument extends NameArgument<BrokerName> {
     @Parameters(paramLabel = "NAME", arity = "0..1", description = "The broker name.")
     private Optional<BrokerName> parameter = Optional.empty();
 
-    @Option(names = {"-b", "--broker"}, paramLabel = "NAME", description = "The same, as an option.")
+    @Option(
+            names = {"-b", "--broker"},
+            paramLabel = "NAME",
+            description = "The same, as an option.")
     private Optional<BrokerName> option = Optional.empty();
 
     @Override

@@ -7,7 +7,10 @@ import picocli.CommandLine.Option;
 
 /** Holds the option that limits a listing to one broker name. */
 public final class BrokerFilter {
-    @Option(names = {"-b", "--broker"}, paramLabel = "NAME", description = "Only this broker name.")
+    @Option(
+            names = {"-b", "--broker"},
+            paramLabel = "NAME",
+            description = "Only this broker name.")
     private Optional<String> name = Optional.empty();
 
     Optional<String> name() {

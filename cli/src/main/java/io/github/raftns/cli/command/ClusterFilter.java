@@ -7,7 +7,10 @@ import picocli.CommandLine.Option;
 
 /** Holds the option that limits a listing to one cluster. */
 public final class ClusterFilter {
-    @Option(names = {"-c", "--cluster"}, paramLabel = "NAME", description = "Only this cluster.")
+    @Option(
+            names = {"-c", "--cluster"},
+            paramLabel = "NAME",
+            description = "Only this cluster.")
     private Optional<String> name = Optional.empty();
 
     public Optional<String> name() {

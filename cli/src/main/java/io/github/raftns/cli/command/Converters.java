@@ -1,11 +1,11 @@
 package io.github.raftns.cli.command;
 
-import java.util.function.Function;
-import picocli.CommandLine;
 import java.math.BigInteger;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.function.Function;
+import picocli.CommandLine;
 
 /** Parses numbers, switches and choices. Picocli's own messages for them name Java's types and constants. */
 public final class Converters {

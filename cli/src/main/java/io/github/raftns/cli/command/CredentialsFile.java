@@ -30,8 +30,8 @@ final class CredentialsFile {
     private static final Pattern SKIPPED = Pattern.compile("[\\h\\x1a]*(#.*|---\\h*)?");
 
     /** The groups are the name, and the value in double quotes, in single quotes or in none. */
-    private static final Pattern LINE = Pattern.compile(
-            "\\h*([\\w.-]+)\\h*[:=]\\h*+(?:\"([^\"\\\\]+)\"|'([^']+)'|([^\"'#].*?))(?:\\h+#.*|\\h*)");
+    private static final Pattern LINE =
+            Pattern.compile("\\h*([\\w.-]+)\\h*[:=]\\h*+(?:\"([^\"\\\\]+)\"|'([^']+)'|([^\"'#].*?))(?:\\h+#.*|\\h*)");
 
     private CredentialsFile() {}
 
@@ -59,7 +59,8 @@ final class CredentialsFile {
         DumperOptions unused = new DumperOptions();
         Object document;
         try {
-            document = new Yaml(new SafeConstructor(options), new Representer(unused), unused, options, new TextResolver())
+            document = new Yaml(
+                            new SafeConstructor(options), new Representer(unused), unused, options, new TextResolver())
                     .load(text);
         } catch (YAMLException | IllegalArgumentException notYaml) {
             return Map.of(); // its message would show the line; the reading of lines says where the fault is

@@ -45,8 +45,8 @@ public final class FirstAnswer {
     }
 
     /** Finds the members, and asks the leader before the others. */
-    public static <T> Answer<T> ofLeader(NsContext ns, Nodes nodes, Function<NodeConnection, CompletableFuture<T>> request)
-            throws CliFailure {
+    public static <T> Answer<T> ofLeader(
+            NsContext ns, Nodes nodes, Function<NodeConnection, CompletableFuture<T>> request) throws CliFailure {
         return of(ns, nodes, Survey.take(nodes, ns.addresses()).leaderFirst(), request);
     }
 }

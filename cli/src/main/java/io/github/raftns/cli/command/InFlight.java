@@ -27,7 +27,8 @@ public final class InFlight {
      * @param max requests in flight; those in flight when the sink says no are still awaited and handed over
      * @param request whose future does not fail
      */
-    public static <I, T> void ask(Collection<I> items, int max, Function<I, CompletableFuture<T>> request, Sink<I, T> sink) {
+    public static <I, T> void ask(
+            Collection<I> items, int max, Function<I, CompletableFuture<T>> request, Sink<I, T> sink) {
         Queue<Asked<I, T>> asked = new ArrayDeque<>();
         boolean on = true;
         for (I item : items) {

@@ -14,13 +14,15 @@ abstract class NameArgument<T> {
 
     public final T required() {
         return ifGiven()
-                .orElseThrow(() -> new ParameterException(command.commandLine(), "Missing required parameter: '" + label() + "'"));
+                .orElseThrow(() ->
+                        new ParameterException(command.commandLine(), "Missing required parameter: '" + label() + "'"));
     }
 
     final Optional<T> oneOf(Optional<T> parameter, Optional<T> option) {
         if (parameter.isPresent() && option.isPresent()) {
             throw new ParameterException(
-                    command.commandLine(), label() + " is given twice, as '" + parameter.get() + "' and '" + option.get() + "'");
+                    command.commandLine(),
+                    label() + " is given twice, as '" + parameter.get() + "' and '" + option.get() + "'");
         }
         return parameter.or(() -> option);
     }

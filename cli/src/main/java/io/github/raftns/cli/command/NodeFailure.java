@@ -1,7 +1,7 @@
 package io.github.raftns.cli.command;
 
-import io.github.raftns.client.api.NameServerException;
 import io.github.raftns.cli.node.CallFailed;
+import io.github.raftns.client.api.NameServerException;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;

@@ -34,7 +34,8 @@ public final class Nodes implements AutoCloseable {
     }
 
     /** One answer an address, in their order. */
-    public <T> List<Answer<T>> askAll(Collection<HostPort> addresses, Function<NodeConnection, CompletableFuture<T>> request) {
+    public <T> List<Answer<T>> askAll(
+            Collection<HostPort> addresses, Function<NodeConnection, CompletableFuture<T>> request) {
         Map<HostPort, CompletableFuture<T>> asked = new HashMap<>();
         for (HostPort address : addresses) {
             asked.computeIfAbsent(address, to -> client.call(to, request));

@@ -1,14 +1,11 @@
 package io.github.raftns.cli.command;
 
-import java.util.Optional;
-import java.util.function.Predicate;
-import picocli.CommandLine;
 import io.github.raftns.rpc.model.NearNames;
 import java.util.Collection;
 import java.util.List;
+import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
-import picocli.CommandLine.Model.CommandSpec;
-import picocli.CommandLine.ParameterException;
 
 /** Words the messages about mistyped names, with what may have been meant. */
 public final class Suggestions {

@@ -8,7 +8,8 @@ import java.nio.file.Path;
 
 /** Reads a text file that a user has written, in every encoding that a node accepts. No message repeats its content. */
 public final class TextFile {
-    public static final String NOT_UNICODE = "has other characters than ASCII, and the file is not UTF-8; save it as UTF-8";
+    public static final String NOT_UNICODE =
+            "has other characters than ASCII, and the file is not UTF-8; save it as UTF-8";
 
     private TextFile() {}
 
@@ -28,7 +29,8 @@ public final class TextFile {
     }
 
     /** Does the same for a stream, which messages call {@code file}. */
-    public static FileText read(InputStream in, String file, String kind, int bytesMax, String advice) throws CliFailure {
+    public static FileText read(InputStream in, String file, String kind, int bytesMax, String advice)
+            throws CliFailure {
         byte[] content;
         try {
             content = in.readNBytes(bytesMax + 1);
@@ -42,7 +44,8 @@ public final class TextFile {
     }
 
     public static FileText decode(byte[] content, String file) throws CliFailure {
-        FileText decoded = FileText.decode(content).orElseThrow(() -> new CliFailure(file + " is not text; save it as UTF-8"));
+        FileText decoded =
+                FileText.decode(content).orElseThrow(() -> new CliFailure(file + " is not text; save it as UTF-8"));
         // A byte of an unknown encoding must not count as a blank, the end of a line or a control character.
         String text = decoded.unicode() ? decoded.text() : decoded.text().replaceAll("\\P{ASCII}", "\ufffd");
         return new FileText(text.replaceFirst("^\\x{feff}", ""), decoded.unicode());

@@ -10,7 +10,10 @@ public final class TopicArgument extends NameArgument<TopicName> {
     @Parameters(paramLabel = "TOPIC", arity = "0..1", description = "The topic's name.")
     private Optional<TopicName> parameter = Optional.empty();
 
-    @Option(names = {"-t", "--topic"}, paramLabel = "TOPIC", description = "The same, as an option.")
+    @Option(
+            names = {"-t", "--topic"},
+            paramLabel = "TOPIC",
+            description = "The same, as an option.")
     private Optional<TopicName> option = Optional.empty();
 
     @Override

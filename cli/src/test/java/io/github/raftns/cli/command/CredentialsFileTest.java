@@ -3,12 +3,12 @@ package io.github.raftns.cli.command;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import java.nio.charset.Charset;
-import org.junit.jupiter.api.Test;
 import io.github.raftns.rpc.auth.Credentials;
 import java.io.IOException;
+import java.nio.charset.Charset;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -58,7 +58,8 @@ class CredentialsFileTest {
     @ParameterizedTest
     @ValueSource(strings = {"UTF-16", "UTF-16LE", "GBK"})
     void readsTheEncodingsThatANodeReadsAndKeepsDigitsAsText(String encoding) throws IOException, CliFailure {
-        Path file = Files.writeString(file(""), "accessKey: no\nsecretKey: 0123 # \u7ba1\u7406\u5458\n", Charset.forName(encoding));
+        Path file = Files.writeString(
+                file(""), "accessKey: no\nsecretKey: 0123 # \u7ba1\u7406\u5458\n", Charset.forName(encoding));
 
         assertThat(CredentialsFile.read(file)).isEqualTo(new Credentials("no", "0123"));
     }
@@ -67,7 +68,8 @@ class CredentialsFileTest {
     void aSecretInAnUnknownEncodingIsNotGuessed() throws IOException {
         Path file = Files.writeString(file(""), "accessKey: ops\nsecretKey: \u7ba1\u7406\n", Charset.forName("GBK"));
 
-        assertThatThrownBy(() -> CredentialsFile.read(file)).hasMessageContaining("secretKey has other characters than ASCII");
+        assertThatThrownBy(() -> CredentialsFile.read(file))
+                .hasMessageContaining("secretKey has other characters than ASCII");
     }
 
     private Path file(String text) throws IOException {

@@ -3,10 +3,10 @@ package io.github.raftns.e2e.sidebyside;
 import static io.github.raftns.e2e.sidebyside.SimulatedGroup.MASTER;
 import static io.github.raftns.e2e.sidebyside.SimulatedGroup.SLAVE;
 
-import io.github.raftns.rpc.model.HostPort;
 import io.github.raftns.e2e.sidebyside.SimulatedBroker.Config;
 import io.github.raftns.e2e.sidebyside.SimulatedBroker.Mode;
 import io.github.raftns.e2e.sidebyside.SimulatedBroker.Store;
+import io.github.raftns.rpc.model.HostPort;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;

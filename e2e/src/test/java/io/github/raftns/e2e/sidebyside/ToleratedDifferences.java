@@ -1,7 +1,7 @@
 package io.github.raftns.e2e.sidebyside;
 
-import io.github.raftns.lab.rocketmq.RocketmqVersion;
 import io.github.raftns.e2e.sidebyside.ToleratedDifference.Reconciler;
+import io.github.raftns.lab.rocketmq.RocketmqVersion;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;

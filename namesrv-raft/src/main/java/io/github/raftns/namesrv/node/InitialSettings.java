@@ -2,11 +2,11 @@ package io.github.raftns.namesrv.node;
 
 import io.github.raftns.namesrv.replication.leadership.LeadershipWatch;
 import io.github.raftns.namesrv.state.command.ChangeSettings;
+import io.github.raftns.namesrv.state.command.Proposer;
+import io.github.raftns.namesrv.state.outcome.Outcome;
 import io.github.raftns.namesrv.state.row.ClusterSetting;
 import io.github.raftns.namesrv.state.row.ClusterSettings;
 import io.github.raftns.namesrv.state.row.Origin;
-import io.github.raftns.namesrv.state.outcome.Outcome;
-import io.github.raftns.namesrv.state.command.Proposer;
 import io.github.raftns.namesrv.state.view.RouteViewHolder;
 import io.github.raftns.rpc.time.Timers;
 import java.time.Duration;

@@ -2,9 +2,9 @@ package io.github.raftns.namesrv.node;
 
 import io.github.raftns.namesrv.replication.apply.DigestHistory;
 import io.github.raftns.namesrv.replication.leadership.StateAudit;
+import io.github.raftns.namesrv.state.machine.StateRows;
 import io.github.raftns.namesrv.state.row.AppliedPoint;
 import io.github.raftns.namesrv.state.row.StateDigest;
-import io.github.raftns.namesrv.state.machine.StateRows;
 import io.github.raftns.namesrv.state.view.RouteView;
 import io.github.raftns.namesrv.state.view.RowSource;
 import io.github.raftns.rpc.model.LogIndex;

@@ -2,9 +2,9 @@ package io.github.raftns.namesrv.replication;
 
 import io.github.raftns.namesrv.metrics.LatencyHistogram;
 import io.github.raftns.namesrv.state.command.Command;
-import io.github.raftns.namesrv.state.row.Origin;
-import io.github.raftns.namesrv.state.outcome.Outcome;
 import io.github.raftns.namesrv.state.command.Proposer;
+import io.github.raftns.namesrv.state.outcome.Outcome;
+import io.github.raftns.namesrv.state.row.Origin;
 import io.github.raftns.rpc.model.Term;
 import io.github.raftns.rpc.time.MonotonicClock;
 import java.util.concurrent.CompletionStage;

@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.github.raftns.namesrv.node.TestNodes;
 import io.github.raftns.namesrv.replication.RaftReplication;
-import io.github.raftns.namesrv.state.row.Origin;
 import io.github.raftns.namesrv.state.command.PutKv;
+import io.github.raftns.namesrv.state.row.Origin;
 import io.github.raftns.rpc.model.KvKey;
 import io.github.raftns.rpc.model.KvNamespace;
 import io.github.raftns.rpc.model.KvValue;

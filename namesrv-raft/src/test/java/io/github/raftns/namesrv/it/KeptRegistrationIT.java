@@ -3,13 +3,13 @@ package io.github.raftns.namesrv.it;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 
+import io.github.raftns.cli.node.NodeConnection;
 import io.github.raftns.client.api.ClusterListener;
 import io.github.raftns.client.call.Calls;
 import io.github.raftns.client.cluster.ClusterLimits;
 import io.github.raftns.client.cluster.Dialer;
 import io.github.raftns.client.cluster.Transport;
 import io.github.raftns.client.leader.AddressSource;
-import io.github.raftns.cli.node.NodeConnection;
 import io.github.raftns.client.registration.BrokerProfile;
 import io.github.raftns.client.registration.BrokerRegistration;
 import io.github.raftns.client.registration.Farewell;

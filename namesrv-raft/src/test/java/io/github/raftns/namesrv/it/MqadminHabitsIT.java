@@ -38,7 +38,8 @@ class MqadminHabitsIT {
         assertThat(operator.run("route", "-t", "east-orders")).isEqualTo(operator.run("route", "east-orders"));
         assertThat(operator.run("explain", "-t", "east-orders")).contains("east-a");
         assertThat(operator.run("drain", "-b", "west-a")).contains("west-a is drained");
-        assertThat(cluster.page(1, "/api/problems?states=true")).contains("\"total\":1,", "\"kind\":\"drained\",\"name\":\"west-a\"");
+        assertThat(cluster.page(1, "/api/problems?states=true"))
+                .contains("\"total\":1,", "\"kind\":\"drained\",\"name\":\"west-a\"");
         assertThat(cluster.page(1, "/api/problems")).contains("\"total\":0,");
         assertThat(operator.run("undrain", "-b", "west-a")).contains("write permission back");
         assertThat(operator.run("events", "-b", "west-a")).contains("west-a").doesNotContain("east");
@@ -48,7 +49,9 @@ class MqadminHabitsIT {
     @Test
     void aListingShowsOnlyTheChosenClusterAndRefusesAMistypedOne() {
         for (String listing : new String[] {"brokers", "topics", "topics list", "address list"}) {
-            assertThat(operator.run((listing + " -c east").split(" ", -1))).contains("east-").doesNotContain("west");
+            assertThat(operator.run((listing + " -c east").split(" ", -1)))
+                    .contains("east-")
+                    .doesNotContain("west");
             assertThat(operator.fail((listing + " -c wesst").split(" ", -1))).contains("did you mean 'west'?");
         }
     }
@@ -57,7 +60,9 @@ class MqadminHabitsIT {
     void theConsoleListsOnlyTheChosenCluster() throws IOException {
         assertThat(cluster.page(1, "/api/node")).contains("\"clusters\":[\"east\",\"west\"]");
         for (String route : new String[] {"/api/brokers", "/api/topics"}) {
-            assertThat(cluster.page(1, route + "?cluster=east")).contains("east-", "\"matches\":1,").doesNotContain("west");
+            assertThat(cluster.page(1, route + "?cluster=east"))
+                    .contains("east-", "\"matches\":1,")
+                    .doesNotContain("west");
         }
     }
 
@@ -66,7 +71,8 @@ class MqadminHabitsIT {
         String listed = operator.run("config", "--json");
         for (ClusterSetting setting : ClusterSetting.values()) {
             assertThat(listed)
-                    .contains("{\"key\":\"%s\",\"value\":%2$s,\"default\":%2$s,\"meaning\":".formatted(setting.key(), setting.initialValue()));
+                    .contains("{\"key\":\"%s\",\"value\":%2$s,\"default\":%2$s,\"meaning\":"
+                            .formatted(setting.key(), setting.initialValue()));
         }
 
         operator.run("config", "set", "orderMessageEnable", "true");

@@ -1,8 +1,8 @@
 package io.github.raftns.namesrv.it;
 
 import com.google.protobuf.InvalidProtocolBufferException;
-import io.github.raftns.namesrv.state.row.StateDigest;
 import io.github.raftns.namesrv.state.machine.StateRows;
+import io.github.raftns.namesrv.state.row.StateDigest;
 import io.github.raftns.namesrv.wire.RowWire;
 import io.github.raftns.rpc.model.ReportedTopic;
 import io.github.raftns.rpc.model.TopicChunk;

@@ -2,8 +2,8 @@ package io.github.raftns.namesrv.replication;
 
 import io.github.raftns.namesrv.replication.leadership.ReadPolicy;
 import io.github.raftns.namesrv.state.command.Command;
-import io.github.raftns.namesrv.state.row.Origin;
 import io.github.raftns.namesrv.state.outcome.Outcome;
+import io.github.raftns.namesrv.state.row.Origin;
 import io.github.raftns.namesrv.testing.LogContract;
 import io.github.raftns.rpc.model.LogIndex;
 import io.github.raftns.rpc.model.Term;

@@ -1,10 +1,10 @@
 package io.github.raftns.namesrv.replication;
 
 import io.github.raftns.namesrv.replication.apply.StateListener;
+import io.github.raftns.namesrv.state.machine.StateRows;
 import io.github.raftns.namesrv.state.row.AppliedPoint;
 import io.github.raftns.namesrv.state.row.Event;
 import io.github.raftns.namesrv.state.row.RouteChange;
-import io.github.raftns.namesrv.state.machine.StateRows;
 import io.github.raftns.store.Reads;
 import io.github.raftns.store.StoreSnapshot;
 import java.util.List;

@@ -2,13 +2,13 @@ package io.github.raftns.namesrv.simulation;
 
 import io.github.raftns.namesrv.replication.leadership.LivenessQuery;
 import io.github.raftns.namesrv.state.cluster.Member;
-import io.github.raftns.namesrv.state.request.LeaderRequest;
-import io.github.raftns.namesrv.state.outcome.Outcome;
-import io.github.raftns.namesrv.state.row.ReplicaRecord;
-import io.github.raftns.namesrv.state.row.StateDigest;
 import io.github.raftns.namesrv.state.machine.AppliedBatch;
 import io.github.raftns.namesrv.state.machine.Batch;
 import io.github.raftns.namesrv.state.machine.StateMachine;
+import io.github.raftns.namesrv.state.outcome.Outcome;
+import io.github.raftns.namesrv.state.request.LeaderRequest;
+import io.github.raftns.namesrv.state.row.ReplicaRecord;
+import io.github.raftns.namesrv.state.row.StateDigest;
 import io.github.raftns.namesrv.state.view.RouteView;
 import io.github.raftns.namesrv.state.view.RouteViewHolder;
 import io.github.raftns.rpc.model.BrokerAddress;

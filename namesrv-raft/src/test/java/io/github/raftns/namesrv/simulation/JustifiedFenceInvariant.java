@@ -2,8 +2,8 @@ package io.github.raftns.namesrv.simulation;
 
 import io.github.raftns.namesrv.state.command.Command;
 import io.github.raftns.namesrv.state.command.FenceBroker;
-import io.github.raftns.namesrv.state.row.FenceCause;
 import io.github.raftns.namesrv.state.outcome.Outcome;
+import io.github.raftns.namesrv.state.row.FenceCause;
 import io.github.raftns.namesrv.state.row.ReplicaRecord;
 import java.util.HashMap;
 import java.util.Map;

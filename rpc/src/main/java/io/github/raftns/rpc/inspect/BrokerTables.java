@@ -21,16 +21,21 @@ public final class BrokerTables {
 
     /** A write mask names no cluster, so that of a name without brokers is left out. */
     public static BrokerTable ofCluster(BrokerTable table, Predicate<String> isWanted) {
-        List<BrokerRow> brokers =
-                table.getBrokersList().stream().filter(row -> isWanted.test(row.getCluster())).toList();
+        List<BrokerRow> brokers = table.getBrokersList().stream()
+                .filter(row -> isWanted.test(row.getCluster()))
+                .toList();
         Set<String> names = brokers.stream().map(BrokerRow::getName).collect(Collectors.toSet());
         return table.toBuilder()
                 .clearBrokers()
                 .addAllBrokers(brokers)
                 .clearMasks()
-                .addAllMasks(table.getMasksList().stream().filter(mask -> names.contains(mask.getBrokerName())).toList())
+                .addAllMasks(table.getMasksList().stream()
+                        .filter(mask -> names.contains(mask.getBrokerName()))
+                        .toList())
                 .clearGroups()
-                .addAllGroups(table.getGroupsList().stream().filter(group -> isWanted.test(group.getCluster())).toList())
+                .addAllGroups(table.getGroupsList().stream()
+                        .filter(group -> isWanted.test(group.getCluster()))
+                        .toList())
                 .build();
     }
 }

@@ -1,5 +1,6 @@
 package io.github.raftns.cli.command.address;
 
+import com.fasterxml.jackson.core.JsonGenerator;
 import io.github.raftns.cli.command.CliFailure;
 import io.github.raftns.cli.command.FirstAnswer;
 import io.github.raftns.cli.command.Json;
@@ -7,8 +8,6 @@ import io.github.raftns.cli.command.Nodes;
 import io.github.raftns.cli.command.NsContext;
 import io.github.raftns.cli.command.OuterPorts;
 import io.github.raftns.cli.command.Survey;
-import io.github.raftns.rpc.inspect.OuterAddressText;
-import com.fasterxml.jackson.core.JsonGenerator;
 import io.github.raftns.client.ClientOptions;
 import io.github.raftns.client.NameServer;
 import io.github.raftns.client.NameServerClient;

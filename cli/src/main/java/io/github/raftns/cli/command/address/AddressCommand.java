@@ -148,9 +148,7 @@ public final class AddressCommand {
         @ParentCommand
         private AddressCommand parent;
 
-        @Parameters(
-                paramLabel = "FILE",
-                description = "The file, or - for the standard input. A # starts a comment.")
+        @Parameters(paramLabel = "FILE", description = "The file, or - for the standard input. A # starts a comment.")
         private Path file;
 
         @Option(names = "--force", description = "Accept brokers that are yet to come.")

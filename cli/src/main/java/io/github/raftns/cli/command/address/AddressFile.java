@@ -3,9 +3,8 @@ package io.github.raftns.cli.command.address;
 import io.github.raftns.cli.command.CliFailure;
 import io.github.raftns.cli.command.Json;
 import io.github.raftns.cli.command.TextFile;
-import java.nio.file.Files;
-import io.github.raftns.rpc.model.FileText;
 import io.github.raftns.cli.json.JsonObject;
+import io.github.raftns.rpc.model.FileText;
 import io.github.raftns.rpc.model.OuterAddressMapping;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -99,7 +98,8 @@ final class AddressFile {
     private void addJson() throws CliFailure {
         List<JsonObject> brokers;
         try {
-            brokers = JsonObject.parse(text.text().getBytes(StandardCharsets.UTF_8)).list("brokers");
+            brokers = JsonObject.parse(text.text().getBytes(StandardCharsets.UTF_8))
+                    .list("brokers");
         } catch (IOException malformed) {
             throw new CliFailure(name + " is not the JSON of 'ns address list': " + Json.problem(malformed));
         }

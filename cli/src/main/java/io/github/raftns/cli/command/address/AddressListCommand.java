@@ -1,5 +1,6 @@
 package io.github.raftns.cli.command.address;
 
+import com.fasterxml.jackson.core.JsonGenerator;
 import io.github.raftns.cli.command.BrokerFilter;
 import io.github.raftns.cli.command.CliFailure;
 import io.github.raftns.cli.command.ClusterFilter;
@@ -8,17 +9,12 @@ import io.github.raftns.cli.command.NsContext;
 import io.github.raftns.cli.command.OuterPorts;
 import io.github.raftns.cli.command.Table;
 import io.github.raftns.cli.command.kv.KvCommand;
-import io.github.raftns.rpc.model.BrokerIdentity;
-import java.util.stream.Collectors;
-import java.util.Set;
-import java.util.function.Predicate;
-import picocli.CommandLine;
-import com.fasterxml.jackson.core.JsonGenerator;
 import io.github.raftns.client.NameServerClient;
 import io.github.raftns.rpc.inspect.OuterAddressText;
 import io.github.raftns.rpc.message.OuterAddresses;
 import io.github.raftns.rpc.model.BrokerAddress;
 import io.github.raftns.rpc.model.BrokerId;
+import io.github.raftns.rpc.model.BrokerIdentity;
 import io.github.raftns.rpc.model.BrokerName;
 import io.github.raftns.rpc.model.HostPort;
 import java.io.IOException;
@@ -26,7 +22,10 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.Callable;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -89,14 +88,20 @@ final class AddressListCommand implements Callable<Integer> {
 
     /** The mapping of an absent broker counts for the cluster of its name, if that has any broker. */
     private List<Row> chosen(AddressTable table, List<Row> all) throws CliFailure {
-        Predicate<String> isCluster = cluster.among(table.brokers().stream().map(each -> each.cluster().value()));
+        Predicate<String> isCluster = cluster.among(
+                table.brokers().stream().map(each -> each.cluster().value()));
         Set<BrokerName> names = table.brokers().stream()
                 .filter(each -> isCluster.test(each.cluster().value()))
                 .map(BrokerIdentity::name)
                 .collect(Collectors.toSet());
-        List<Row> ofCluster = all.stream().filter(row -> cluster.name().isEmpty() || names.contains(row.broker())).toList();
-        Predicate<String> isBroker = broker.among(ofCluster.stream().map(row -> row.broker().value()));
-        return ofCluster.stream().filter(row -> isBroker.test(row.broker().value())).toList();
+        List<Row> ofCluster = all.stream()
+                .filter(row -> cluster.name().isEmpty() || names.contains(row.broker()))
+                .toList();
+        Predicate<String> isBroker =
+                broker.among(ofCluster.stream().map(row -> row.broker().value()));
+        return ofCluster.stream()
+                .filter(row -> isBroker.test(row.broker().value()))
+                .toList();
     }
 
     private static List<Row> rows(AddressTable table, OuterAddresses addresses) {

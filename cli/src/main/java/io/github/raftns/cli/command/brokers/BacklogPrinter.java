@@ -1,10 +1,10 @@
 package io.github.raftns.cli.command.brokers;
 
+import com.fasterxml.jackson.core.JsonGenerator;
 import io.github.raftns.cli.command.Json;
 import io.github.raftns.cli.command.Masks;
 import io.github.raftns.cli.command.NsContext;
 import io.github.raftns.cli.command.Table;
-import com.fasterxml.jackson.core.JsonGenerator;
 import io.github.raftns.cli.topics.DrainWait.Count;
 import io.github.raftns.cli.topics.Phrases;
 import io.github.raftns.cli.topics.Remainder;

@@ -1,10 +1,10 @@
 package io.github.raftns.cli.command.brokers;
 
+import com.fasterxml.jackson.core.JsonGenerator;
 import io.github.raftns.cli.command.Json;
 import io.github.raftns.cli.command.Masks;
 import io.github.raftns.cli.command.NsContext;
 import io.github.raftns.cli.command.events.EventPrinter;
-import com.fasterxml.jackson.core.JsonGenerator;
 import io.github.raftns.rpc.codec.MessageJson;
 import io.github.raftns.rpc.inspect.BrokerState;
 import io.github.raftns.rpc.inspect.GroupReplica;

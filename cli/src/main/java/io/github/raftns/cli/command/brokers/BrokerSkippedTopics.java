@@ -1,9 +1,9 @@
 package io.github.raftns.cli.command.brokers;
 
+import com.fasterxml.jackson.core.JsonGenerator;
 import io.github.raftns.cli.command.Answer;
 import io.github.raftns.cli.command.NsContext;
 import io.github.raftns.cli.command.Table;
-import com.fasterxml.jackson.core.JsonGenerator;
 import io.github.raftns.rpc.wire.BrokerRow;
 import io.github.raftns.rpc.wire.BrokerTable;
 import io.github.raftns.rpc.wire.SkippedTopicRow;

@@ -11,10 +11,8 @@ import io.github.raftns.cli.command.NsContext;
 import io.github.raftns.cli.command.ProvisionalNote;
 import io.github.raftns.cli.command.Suggestions;
 import io.github.raftns.cli.command.Survey;
-import io.github.raftns.rpc.inspect.BrokerTables;
-import picocli.CommandLine.Mixin;
-import picocli.CommandLine;
 import io.github.raftns.cli.node.NodeConnection;
+import io.github.raftns.rpc.inspect.BrokerTables;
 import io.github.raftns.rpc.model.BrokerName;
 import io.github.raftns.rpc.model.HostPort;
 import io.github.raftns.rpc.wire.BrokerTable;
@@ -27,7 +25,7 @@ import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Parameters;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.ParentCommand;
 
 /** Implements {@code ns brokers}, which lists all brokers with their liveness, or shows one broker name in detail. */
@@ -115,7 +113,9 @@ public final class BrokersCommand implements Callable<Integer> {
             brokers.getBrokersList().forEach(row -> known.add(row.getName()));
             brokers.getMasksList().forEach(mask -> known.add(mask.getBrokerName()));
             brokers.getGroupsList().forEach(group -> known.add(group.getName()));
-            throw new CliFailure("there is no broker name '" + name + "'" + cluster.name().map(only -> " in the cluster " + only).orElse("") + Suggestions.question(name.value(), known));
+            throw new CliFailure("there is no broker name '" + name + "'"
+                    + cluster.name().map(only -> " in the cluster " + only).orElse("")
+                    + Suggestions.question(name.value(), known));
         }
         if (details.isUnregistered()) {
             throw new CliFailure(

@@ -6,14 +6,12 @@ import io.github.raftns.cli.command.Json;
 import io.github.raftns.cli.command.Nodes;
 import io.github.raftns.cli.command.NsContext;
 import io.github.raftns.cli.command.Survey;
-import picocli.CommandLine.Mixin;
-import picocli.CommandLine;
 import io.github.raftns.cli.topics.Phrases;
 import io.github.raftns.rpc.model.BrokerName;
 import io.github.raftns.rpc.wire.DrainReply;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Parameters;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.ParentCommand;
 
 /** Implements {@code ns undrain}. */

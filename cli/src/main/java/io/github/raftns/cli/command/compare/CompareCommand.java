@@ -1,5 +1,6 @@
 package io.github.raftns.cli.command.compare;
 
+import com.fasterxml.jackson.core.JsonGenerator;
 import io.github.raftns.cli.command.Answer;
 import io.github.raftns.cli.command.CliFailure;
 import io.github.raftns.cli.command.FirstAnswer;
@@ -9,7 +10,6 @@ import io.github.raftns.cli.command.Nodes;
 import io.github.raftns.cli.command.NsContext;
 import io.github.raftns.cli.command.Table;
 import io.github.raftns.cli.command.config.ClusterSwitch;
-import com.fasterxml.jackson.core.JsonGenerator;
 import io.github.raftns.cli.node.NodeConnection;
 import io.github.raftns.rpc.model.EncodedBody;
 import io.github.raftns.rpc.model.HostPort;

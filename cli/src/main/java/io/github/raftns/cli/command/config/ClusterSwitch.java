@@ -7,16 +7,27 @@ import java.util.Set;
 /** Lists the cluster settings, each with the value that a new cluster gets. A test compares them with a node's. */
 public enum ClusterSwitch {
     ORDER_MESSAGES("orderMessageEnable", false, "Routes include the topic's order configuration."),
-    RETURN_ORDER_CONFIGURATION("returnOrderTopicConfigToBroker", true, "Replies to registrations include all order configuration."),
+    RETURN_ORDER_CONFIGURATION(
+            "returnOrderTopicConfigToBroker", true, "Replies to registrations include all order configuration."),
     ACTING_MASTER("supportActingMaster", false, "A group without a master shows its lowest slave under brokerId 0."),
     ALL_TOPIC_LIST("enableAllTopicList", true, "The list of all topics is served."),
     TOPIC_LIST("enableTopicList", true, "The lists of a cluster's topics and of unit topics are served."),
     NOTIFY_MIN_BROKER_ID("notifyMinBrokerIdChanged", false, "A group's brokers are told when its lowest id changes."),
-    DELETE_TOPIC_WITH_REGISTRATION("deleteTopicWithBrokerRegistration", false, "Every topic that a master no longer reports is removed."),
+    DELETE_TOPIC_WITH_REGISTRATION(
+            "deleteTopicWithBrokerRegistration", false, "Every topic that a master no longer reports is removed."),
     STRICT_BROKER_NAMES("raft.strictBrokerNames", false, "A broker that claims the name of another is refused."),
-    STOCK_QUEUE_ORDER("raft.stockQueueOrder", true, "Routes list queues in stock's order. Stop Go producers before you change it."),
-    OUTER_WITHOUT_VIP_CHANNEL(OuterAddressMapping.WITHOUT_VIP_CHANNEL, false, "No outer client uses the VIP channel, so outer ports may be 2 apart."),
-    ELECT_UNCLEAN_MASTER("enableElectUncleanMaster", false, "A replica outside the SyncStateSet may be elected, which loses messages."),
+    STOCK_QUEUE_ORDER(
+            "raft.stockQueueOrder",
+            true,
+            "Routes list queues in stock's order. Stop Go producers before you change it."),
+    OUTER_WITHOUT_VIP_CHANNEL(
+            OuterAddressMapping.WITHOUT_VIP_CHANNEL,
+            false,
+            "No outer client uses the VIP channel, so outer ports may be 2 apart."),
+    ELECT_UNCLEAN_MASTER(
+            "enableElectUncleanMaster",
+            false,
+            "A replica outside the SyncStateSet may be elected, which loses messages."),
     NOTIFY_BROKER_ROLE("notifyBrokerRoleChanged", true, "Brokers are told of an election at once.");
 
     private final String key;

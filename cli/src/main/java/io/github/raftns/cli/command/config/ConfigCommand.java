@@ -1,5 +1,6 @@
 package io.github.raftns.cli.command.config;
 
+import com.fasterxml.jackson.core.JsonGenerator;
 import io.github.raftns.cli.command.Answer;
 import io.github.raftns.cli.command.CliFailure;
 import io.github.raftns.cli.command.FirstAnswer;
@@ -9,7 +10,6 @@ import io.github.raftns.cli.command.NsContext;
 import io.github.raftns.cli.command.Suggestions;
 import io.github.raftns.cli.command.Survey;
 import io.github.raftns.cli.command.Table;
-import com.fasterxml.jackson.core.JsonGenerator;
 import io.github.raftns.cli.node.NodeConnection;
 import io.github.raftns.rpc.codec.BodyException;
 import io.github.raftns.rpc.codec.PropertiesBody;
@@ -42,17 +42,21 @@ public final class ConfigCommand implements Callable<Integer> {
     static final class Key implements CommandLine.ITypeConverter<ClusterSwitch> {
         @Override
         public ClusterSwitch convert(String text) {
-            List<String> keys = Stream.of(ClusterSwitch.values()).map(ClusterSwitch::key).toList();
-            if (!keys.contains(text)) {
-                throw new CommandLine.TypeConversionException("'" + text
-                        + "' is none of the settings that 'ns config' lists, and any other key is set in a node's file"
-                        + Suggestions.question(text, keys));
-            }
-            return ClusterSwitch.values()[keys.indexOf(text)];
+            List<String> keys =
+                    Stream.of(ClusterSwitch.values()).map(ClusterSwitch::key).toList();
+            return Stream.of(ClusterSwitch.values())
+                    .filter(setting -> setting.key().equals(text))
+                    .findFirst()
+                    .orElseThrow(() -> new CommandLine.TypeConversionException("'" + text
+                            + "' is none of the settings that 'ns config' lists, and any other key is set in a node's file"
+                            + Suggestions.question(text, keys)));
         }
     }
 
-    @Command(name = "get", description = "Prints the value of one cluster setting.", footer = "  ns config get orderMessageEnable")
+    @Command(
+            name = "get",
+            description = "Prints the value of one cluster setting.",
+            footer = "  ns config get orderMessageEnable")
     static final class Get implements Callable<Integer> {
         @ParentCommand
         private ConfigCommand parent;
@@ -91,7 +95,10 @@ public final class ConfigCommand implements Callable<Integer> {
             String value = Boolean.toString(on);
             try (Nodes nodes = ns.connect()) {
                 FirstAnswer.toChange(
-                        ns, nodes, Survey.take(nodes, ns.addresses()).leaderFirst(), node -> node.changeSetting(setting.key(), value));
+                        ns,
+                        nodes,
+                        Survey.take(nodes, ns.addresses()).leaderFirst(),
+                        node -> node.changeSetting(setting.key(), value));
             }
             parent.print(setting, value, "the cluster has " + setting.key() + "=" + value);
             return 0;
@@ -111,7 +118,8 @@ public final class ConfigCommand implements Callable<Integer> {
             });
         } else {
             Table table = new Table("KEY", "VALUE", "DEFAULT", "MEANING WHEN TRUE");
-            values.forEach((setting, value) -> table.row(setting.key(), value, setting.defaultValue(), setting.meaning()));
+            values.forEach(
+                    (setting, value) -> table.row(setting.key(), value, setting.defaultValue(), setting.meaning()));
             table.printTo(ns.out());
         }
         return 0;

@@ -34,7 +34,10 @@ public final class EventsCommand implements Callable<Integer> {
     @Spec
     private CommandSpec spec;
 
-    @Option(names = {"-b", "--broker"}, paramLabel = "NAME", description = "Only the events of this broker name.")
+    @Option(
+            names = {"-b", "--broker"},
+            paramLabel = "NAME",
+            description = "Only the events of this broker name.")
     private BrokerName broker;
 
     @Option(
@@ -88,7 +91,9 @@ public final class EventsCommand implements Callable<Integer> {
             } else {
                 printer.print(page.getEventsList());
             }
-            if (survey.leader().filter(leader -> leader.address().equals(first.address())).isEmpty()) {
+            if (survey.leader()
+                    .filter(leader -> leader.address().equals(first.address()))
+                    .isEmpty()) {
                 ns.note("warning: the answer is from " + first.address()
                         + ", which does not lead, so newer events may be missing; to see why, run: ns status");
             }

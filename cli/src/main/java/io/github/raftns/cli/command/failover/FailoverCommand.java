@@ -7,9 +7,6 @@ import io.github.raftns.cli.command.ClusterFilter;
 import io.github.raftns.cli.command.ControllerPorts;
 import io.github.raftns.cli.command.Nodes;
 import io.github.raftns.cli.command.NsContext;
-import java.util.function.Predicate;
-import picocli.CommandLine.Mixin;
-import picocli.CommandLine;
 import io.github.raftns.cli.node.NodeConnection;
 import io.github.raftns.rpc.inspect.GroupFinding;
 import io.github.raftns.rpc.inspect.GroupHealth;
@@ -22,9 +19,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Callable;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.ITypeConverter;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
@@ -109,9 +108,13 @@ public final class FailoverCommand {
                 return all; // the reason for that says more than an unknown name
             }
             Predicate<String> isCluster = cluster.among(all.stream().map(FailoverStatus::getCluster));
-            List<FailoverStatus> ofCluster = all.stream().filter(group -> isCluster.test(group.getCluster())).toList();
+            List<FailoverStatus> ofCluster = all.stream()
+                    .filter(group -> isCluster.test(group.getCluster()))
+                    .toList();
             Predicate<String> isBroker = broker.among(ofCluster.stream().map(FailoverStatus::getName));
-            return ofCluster.stream().filter(group -> isBroker.test(group.getName())).toList();
+            return ofCluster.stream()
+                    .filter(group -> isBroker.test(group.getName()))
+                    .toList();
         }
 
         private static List<FailoverStatus> list(FailoverCaller caller, ControllerPorts ports) throws CliFailure {

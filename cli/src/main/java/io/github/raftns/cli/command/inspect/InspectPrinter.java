@@ -1,8 +1,8 @@
 package io.github.raftns.cli.command.inspect;
 
+import com.fasterxml.jackson.core.JsonGenerator;
 import io.github.raftns.cli.command.Json;
 import io.github.raftns.cli.command.NsContext;
-import com.fasterxml.jackson.core.JsonGenerator;
 import io.github.raftns.rpc.model.Printable;
 import io.github.raftns.rpc.offline.OfflineDirectory.Backup;
 import io.github.raftns.rpc.offline.OfflineDirectory.Coverage;

@@ -1,9 +1,9 @@
 package io.github.raftns.cli.command.inspect;
 
+import com.fasterxml.jackson.core.JsonGenerator;
 import io.github.raftns.cli.command.Json;
 import io.github.raftns.cli.command.NsContext;
 import io.github.raftns.cli.command.Table;
-import com.fasterxml.jackson.core.JsonGenerator;
 import io.github.raftns.rpc.model.Printable;
 import io.github.raftns.rpc.offline.DirectorySummary;
 import io.github.raftns.rpc.offline.DirectorySummary.Identity;

@@ -1,5 +1,6 @@
 package io.github.raftns.cli.command.kv;
 
+import com.fasterxml.jackson.core.JsonGenerator;
 import io.github.raftns.cli.command.Answer;
 import io.github.raftns.cli.command.CliFailure;
 import io.github.raftns.cli.command.FirstAnswer;
@@ -7,7 +8,6 @@ import io.github.raftns.cli.command.Json;
 import io.github.raftns.cli.command.Nodes;
 import io.github.raftns.cli.command.NsContext;
 import io.github.raftns.cli.command.Table;
-import com.fasterxml.jackson.core.JsonGenerator;
 import io.github.raftns.cli.node.NodeConnection;
 import io.github.raftns.rpc.model.HostPort;
 import io.github.raftns.rpc.wire.NodeStatus;

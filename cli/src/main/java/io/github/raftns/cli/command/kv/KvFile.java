@@ -1,27 +1,27 @@
 package io.github.raftns.cli.command.kv;
 
-import io.github.raftns.cli.command.CliFailure;
-import io.github.raftns.cli.command.Json;
-import io.github.raftns.cli.command.TextFile;
-import java.nio.charset.StandardCharsets;
-import java.util.Map;
-import io.github.raftns.rpc.model.FileText;
 import com.fasterxml.jackson.core.JsonLocation;
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.core.JsonToken;
 import com.fasterxml.jackson.core.io.JsonEOFException;
+import io.github.raftns.cli.command.CliFailure;
+import io.github.raftns.cli.command.Json;
+import io.github.raftns.cli.command.TextFile;
 import io.github.raftns.cli.json.LenientJson;
+import io.github.raftns.rpc.model.FileText;
 import io.github.raftns.rpc.model.KvKey;
 import io.github.raftns.rpc.model.KvNamespace;
 import io.github.raftns.rpc.model.KvValue;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
 

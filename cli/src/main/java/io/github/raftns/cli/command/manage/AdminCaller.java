@@ -77,7 +77,8 @@ final class AdminCaller implements AutoCloseable {
     /** Whether any node has accepted a request, or may have. Until then, a round without a reply ends the command. */
     private boolean reached;
 
-    AdminCaller(NsContext ns, List<HostPort> remotingAddresses, List<HostPort> httpAddresses, String token, Duration wait)
+    AdminCaller(
+            NsContext ns, List<HostPort> remotingAddresses, List<HostPort> httpAddresses, String token, Duration wait)
             throws CliFailure {
         this.ns = ns;
         this.remotingAddresses = new ArrayList<>(remotingAddresses);

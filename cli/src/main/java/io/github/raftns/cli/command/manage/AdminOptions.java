@@ -4,10 +4,6 @@ import io.github.raftns.cli.command.CliFailure;
 import io.github.raftns.cli.command.NsContext;
 import io.github.raftns.cli.command.TextFile;
 import io.github.raftns.rpc.model.HostPort;
-import java.io.IOException;
-import java.io.InputStream;
-import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -60,7 +56,9 @@ public final class AdminOptions {
             return "";
         }
         String advice = "give a copy of admin-token from a node's data directory";
-        String token = TextFile.read(tokenFile, "token file", TOKEN_BYTES_MAX, advice).text().strip();
+        String token = TextFile.read(tokenFile, "token file", TOKEN_BYTES_MAX, advice)
+                .text()
+                .strip();
         if (token.isEmpty() || token.lines().count() > 1) {
             throw new CliFailure(tokenFile + " does not hold a token; " + advice);
         }

@@ -1,11 +1,11 @@
 package io.github.raftns.cli.command.manage;
 
+import com.fasterxml.jackson.core.JsonGenerator;
 import io.github.raftns.cli.command.CliFailure;
 import io.github.raftns.cli.command.HttpFallback;
 import io.github.raftns.cli.command.Json;
 import io.github.raftns.cli.command.ListConverter;
 import io.github.raftns.cli.command.NsContext;
-import com.fasterxml.jackson.core.JsonGenerator;
 import io.github.raftns.rpc.model.ShellText;
 import io.github.raftns.rpc.wire.AdminReply;
 import io.github.raftns.rpc.wire.AdminRequest;

@@ -11,11 +11,8 @@ import io.github.raftns.cli.command.Permissions;
 import io.github.raftns.cli.command.Survey;
 import io.github.raftns.cli.command.Table;
 import io.github.raftns.cli.command.TopicArgument;
-import picocli.CommandLine.Mixin;
-import picocli.CommandLine;
 import io.github.raftns.rpc.inspect.AvoidedBrokers;
 import io.github.raftns.rpc.model.Permission;
-import io.github.raftns.rpc.model.TopicName;
 import io.github.raftns.rpc.wire.ClientList;
 import io.github.raftns.rpc.wire.ExplainRequest;
 import io.github.raftns.rpc.wire.Finding;
@@ -24,8 +21,8 @@ import io.github.raftns.rpc.wire.TopicExplanation;
 import java.util.List;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.Parameters;
 import picocli.CommandLine.ParentCommand;
 
 /** Implements {@code ns explain}, which shows why a topic has its route, or none. The node writes the sentences. */

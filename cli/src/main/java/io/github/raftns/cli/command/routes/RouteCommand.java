@@ -1,5 +1,6 @@
 package io.github.raftns.cli.command.routes;
 
+import com.fasterxml.jackson.core.JsonGenerator;
 import io.github.raftns.cli.command.Answer;
 import io.github.raftns.cli.command.CliFailure;
 import io.github.raftns.cli.command.FirstAnswer;
@@ -13,9 +14,6 @@ import io.github.raftns.cli.command.ProvisionalNote;
 import io.github.raftns.cli.command.Survey;
 import io.github.raftns.cli.command.Table;
 import io.github.raftns.cli.command.TopicArgument;
-import picocli.CommandLine.Mixin;
-import picocli.CommandLine;
-import com.fasterxml.jackson.core.JsonGenerator;
 import io.github.raftns.cli.node.NodeConnection;
 import io.github.raftns.cli.node.NodeConnection.MarkedRoute;
 import io.github.raftns.rpc.codec.BodyException;
@@ -44,8 +42,8 @@ import java.util.TreeSet;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.Parameters;
 import picocli.CommandLine.ParentCommand;
 
 /** Implements {@code ns route}, which shows a topic's route. */

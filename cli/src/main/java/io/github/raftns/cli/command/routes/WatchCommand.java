@@ -2,9 +2,6 @@ package io.github.raftns.cli.command.routes;
 
 import io.github.raftns.cli.command.CliFailure;
 import io.github.raftns.cli.command.NsContext;
-import java.util.stream.Stream;
-import picocli.CommandLine.Option;
-import picocli.CommandLine;
 import io.github.raftns.client.ClientOptions;
 import io.github.raftns.client.NameServerClient;
 import io.github.raftns.client.api.ClusterListener;
@@ -19,7 +16,9 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.ParentCommand;
 
@@ -40,14 +39,19 @@ public final class WatchCommand implements Callable<Integer> {
             description = "The topics, which need not exist; their present routes come first. Default: all topics.")
     private List<TopicName> parameters = new ArrayList<>();
 
-    @Option(names = {"-t", "--topic"}, paramLabel = "TOPIC", split = ",", description = "The same, as an option.")
+    @Option(
+            names = {"-t", "--topic"},
+            paramLabel = "TOPIC",
+            split = ",",
+            description = "The same, as an option.")
     private List<TopicName> topicOptions = new ArrayList<>();
 
     WatchCommand() {}
 
     @Override
     public Integer call() throws CliFailure, InterruptedException {
-        List<TopicName> topics = Stream.concat(parameters.stream(), topicOptions.stream()).toList();
+        List<TopicName> topics =
+                Stream.concat(parameters.stream(), topicOptions.stream()).toList();
         // The main thread prints. The client hands over the next update only when the last one is done.
         BlockingQueue<Runnable> printing = new LinkedBlockingQueue<>();
         ClientOptions options = ns.clientOptions().withListener(notes(line -> printing.add(() -> ns.note(line))));

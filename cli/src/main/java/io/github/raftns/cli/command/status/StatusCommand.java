@@ -1,5 +1,6 @@
 package io.github.raftns.cli.command.status;
 
+import com.fasterxml.jackson.core.JsonGenerator;
 import io.github.raftns.cli.command.Ages;
 import io.github.raftns.cli.command.CliFailure;
 import io.github.raftns.cli.command.ControllerPorts;
@@ -12,7 +13,6 @@ import io.github.raftns.cli.command.OuterPorts;
 import io.github.raftns.cli.command.Survey;
 import io.github.raftns.cli.command.Table;
 import io.github.raftns.cli.command.Timeouts;
-import com.fasterxml.jackson.core.JsonGenerator;
 import io.github.raftns.rpc.wire.NodeStatus;
 import java.io.IOException;
 import java.time.Duration;

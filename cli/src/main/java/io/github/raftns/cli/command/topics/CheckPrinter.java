@@ -1,9 +1,9 @@
 package io.github.raftns.cli.command.topics;
 
+import com.fasterxml.jackson.core.JsonGenerator;
 import io.github.raftns.cli.command.Json;
 import io.github.raftns.cli.command.NsContext;
 import io.github.raftns.cli.command.Table;
-import com.fasterxml.jackson.core.JsonGenerator;
 import io.github.raftns.cli.topics.Phrases;
 import io.github.raftns.cli.topics.Placement;
 import io.github.raftns.cli.topics.Placement.Missing;

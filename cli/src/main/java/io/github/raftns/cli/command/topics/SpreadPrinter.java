@@ -2,10 +2,10 @@ package io.github.raftns.cli.command.topics;
 
 import static io.github.raftns.cli.topics.Phrases.count;
 
+import com.fasterxml.jackson.core.JsonGenerator;
 import io.github.raftns.cli.command.Json;
 import io.github.raftns.cli.command.NsContext;
 import io.github.raftns.cli.command.Table;
-import com.fasterxml.jackson.core.JsonGenerator;
 import io.github.raftns.cli.topics.Phrases;
 import io.github.raftns.cli.topics.SpreadPlan;
 import io.github.raftns.cli.topics.SpreadRequest;

@@ -41,10 +41,16 @@ final class TopicsCheckCommand implements Callable<Integer> {
     @ParentCommand
     private TopicsCommand parent;
 
-    @Option(names = {"-c", "--cluster"}, paramLabel = "NAME", description = "Check only the masters of this cluster.")
+    @Option(
+            names = {"-c", "--cluster"},
+            paramLabel = "NAME",
+            description = "Check only the masters of this cluster.")
     private Optional<String> cluster = Optional.empty();
 
-    @Option(names = {"-b", "--broker"}, paramLabel = "NAME", description = "Check only this master.")
+    @Option(
+            names = {"-b", "--broker"},
+            paramLabel = "NAME",
+            description = "Check only this master.")
     private Optional<BrokerName> broker = Optional.empty();
 
     @Option(names = "--all", description = "Print a row for each missing topic, and all commands.")

@@ -1,5 +1,8 @@
 package io.github.raftns.cli.command.topics;
 
+import com.fasterxml.jackson.core.JsonFactory;
+import com.fasterxml.jackson.core.JsonParser;
+import com.fasterxml.jackson.core.JsonToken;
 import io.github.raftns.cli.command.Answer;
 import io.github.raftns.cli.command.CliFailure;
 import io.github.raftns.cli.command.ClusterFilter;
@@ -9,14 +12,6 @@ import io.github.raftns.cli.command.ListConverter;
 import io.github.raftns.cli.command.Nodes;
 import io.github.raftns.cli.command.NsContext;
 import io.github.raftns.cli.command.Survey;
-import picocli.CommandLine.Spec;
-import picocli.CommandLine.Mixin;
-import picocli.CommandLine.ParameterException;
-import picocli.CommandLine.Model.CommandSpec;
-import picocli.CommandLine;
-import com.fasterxml.jackson.core.JsonFactory;
-import com.fasterxml.jackson.core.JsonParser;
-import com.fasterxml.jackson.core.JsonToken;
 import io.github.raftns.cli.node.NodeConnection;
 import io.github.raftns.cli.topics.DeliverySetting;
 import io.github.raftns.cli.topics.NameServers;
@@ -33,8 +28,12 @@ import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
+import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.ParentCommand;
+import picocli.CommandLine.Spec;
 
 /** Implements {@code ns topics}, which lists all topics, and holds what its subcommands share. */
 @Command(
@@ -69,7 +68,11 @@ public final class TopicsCommand implements Callable<Integer> {
 
     /** Holds the options that choose topics and settings. */
     static final class Selection {
-        @Option(names = {"-t", "--topic"}, paramLabel = "TOPIC", split = ",", description = "Take only these topics.")
+        @Option(
+                names = {"-t", "--topic"},
+                paramLabel = "TOPIC",
+                split = ",",
+                description = "Take only these topics.")
         private List<TopicName> named = new ArrayList<>();
 
         @Option(names = "--exclude", paramLabel = "TOPIC", split = ",", description = "Leave these topics out.")
@@ -100,7 +103,8 @@ public final class TopicsCommand implements Callable<Integer> {
     /** Returns the leader, the other members, and the given addresses, which may be those of stock NameServers. */
     NameServers nameServers(Nodes nodes) throws CliFailure {
         if (cluster.name().isPresent()) {
-            throw new ParameterException(spec.commandLine(), "--cluster before a subcommand would be ignored; write it after 'check'");
+            throw new ParameterException(
+                    spec.commandLine(), "--cluster before a subcommand would be ignored; write it after 'check'");
         }
         Survey survey = Survey.take(
                 nodes,
@@ -122,10 +126,14 @@ public final class TopicsCommand implements Callable<Integer> {
         Answer<EncodedBody> answer;
         try (Nodes nodes = ns.connect()) {
             if (only.name().isPresent()) {
-                only.among(nodes.nameServers(ns.addresses()).brokers().values().stream().map(group -> group.cluster().value()));
+                only.among(nodes.nameServers(ns.addresses()).brokers().values().stream()
+                        .map(group -> group.cluster().value()));
             }
             answer = FirstAnswer.of(
-                    ns, nodes, ns.addresses(), node -> only.name().map(node::topicsOfCluster).orElseGet(node::topics));
+                    ns,
+                    nodes,
+                    ns.addresses(),
+                    node -> only.name().map(node::topicsOfCluster).orElseGet(node::topics));
         }
         if (ns.json()) {
             Json.print(ns.out(), answer.value());

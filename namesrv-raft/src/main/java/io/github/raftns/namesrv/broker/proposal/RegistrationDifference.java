@@ -1,9 +1,9 @@
 package io.github.raftns.namesrv.broker.proposal;
 
 import io.github.raftns.namesrv.state.command.Base;
-import io.github.raftns.namesrv.state.row.ClusterSetting;
 import io.github.raftns.namesrv.state.command.IdClaim;
 import io.github.raftns.namesrv.state.outcome.Outcome;
+import io.github.raftns.namesrv.state.row.ClusterSetting;
 import io.github.raftns.namesrv.state.row.ReplicaRecord;
 import io.github.raftns.namesrv.state.row.Tombstone;
 import io.github.raftns.namesrv.state.view.GroupView;

@@ -1,7 +1,7 @@
 package io.github.raftns.namesrv.broker.proposal;
 
-import io.github.raftns.namesrv.state.request.Arrival;
 import io.github.raftns.namesrv.state.command.Base;
+import io.github.raftns.namesrv.state.request.Arrival;
 import io.github.raftns.namesrv.state.row.ReplicaRecord;
 import io.github.raftns.namesrv.state.row.SentAfter;
 import io.github.raftns.namesrv.state.view.GroupView;

@@ -1,8 +1,8 @@
 package io.github.raftns.namesrv.broker.registration;
 
 import io.github.raftns.namesrv.broker.proposal.RegistrationDifference;
-import io.github.raftns.namesrv.state.request.Arrival;
 import io.github.raftns.namesrv.state.command.MarkLevels;
+import io.github.raftns.namesrv.state.request.Arrival;
 import io.github.raftns.namesrv.state.row.ReplicaRecord;
 import io.github.raftns.namesrv.state.row.SentAfter;
 import io.github.raftns.namesrv.state.view.RouteView;

@@ -1,8 +1,8 @@
 package io.github.raftns.namesrv.replication.apply;
 
-import io.github.raftns.namesrv.state.row.AppliedPoint;
-import io.github.raftns.namesrv.state.outcome.Outcome;
 import io.github.raftns.namesrv.state.machine.AppliedBatch;
+import io.github.raftns.namesrv.state.outcome.Outcome;
+import io.github.raftns.namesrv.state.row.AppliedPoint;
 import io.github.raftns.store.Reads;
 import io.github.raftns.store.StoreSnapshot;
 import java.util.List;

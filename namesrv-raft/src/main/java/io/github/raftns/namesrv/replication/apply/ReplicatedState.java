@@ -1,11 +1,11 @@
 package io.github.raftns.namesrv.replication.apply;
 
-import io.github.raftns.namesrv.state.row.AppliedPoint;
-import io.github.raftns.namesrv.state.row.StateDigest;
 import io.github.raftns.namesrv.state.machine.Batch;
 import io.github.raftns.namesrv.state.machine.StateFault;
 import io.github.raftns.namesrv.state.machine.StateMachine;
 import io.github.raftns.namesrv.state.machine.StateRows;
+import io.github.raftns.namesrv.state.row.AppliedPoint;
+import io.github.raftns.namesrv.state.row.StateDigest;
 import io.github.raftns.store.KeyValueStore;
 import io.github.raftns.store.StoreFault;
 import io.github.raftns.store.StoreOpener;

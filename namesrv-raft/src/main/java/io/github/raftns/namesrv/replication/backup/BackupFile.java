@@ -1,8 +1,8 @@
 package io.github.raftns.namesrv.replication.backup;
 
+import io.github.raftns.namesrv.state.machine.StateRows;
 import io.github.raftns.namesrv.state.row.AppliedPoint;
 import io.github.raftns.namesrv.state.row.StateDigest;
-import io.github.raftns.namesrv.state.machine.StateRows;
 import io.github.raftns.store.Reads;
 import java.io.BufferedInputStream;
 import java.io.BufferedOutputStream;

@@ -1,8 +1,8 @@
 package io.github.raftns.namesrv.replication.disk;
 
-import io.github.raftns.namesrv.state.row.AppliedPoint;
 import io.github.raftns.namesrv.state.machine.FirstState;
 import io.github.raftns.namesrv.state.machine.StateRows;
+import io.github.raftns.namesrv.state.row.AppliedPoint;
 import io.github.raftns.store.Disk;
 import io.github.raftns.store.KeyValueStore;
 import io.github.raftns.store.Reads;

@@ -2,10 +2,10 @@ package io.github.raftns.namesrv.replication.disk;
 
 import io.github.raftns.namesrv.state.cluster.LogPosition;
 import io.github.raftns.namesrv.state.cluster.Membership;
-import io.github.raftns.namesrv.state.row.AppliedPoint;
-import io.github.raftns.namesrv.state.row.StateDigest;
 import io.github.raftns.namesrv.state.machine.StateFault;
 import io.github.raftns.namesrv.state.machine.StateRows;
+import io.github.raftns.namesrv.state.row.AppliedPoint;
+import io.github.raftns.namesrv.state.row.StateDigest;
 import io.github.raftns.store.Reads;
 import io.github.raftns.store.StoreFault;
 import io.github.raftns.store.checkpoint.StateDirectory;

@@ -1,8 +1,8 @@
 package io.github.raftns.namesrv.replication.leadership;
 
 import io.github.raftns.namesrv.state.cluster.Member;
-import io.github.raftns.namesrv.state.request.LeaderRequest;
 import io.github.raftns.namesrv.state.outcome.Outcome;
+import io.github.raftns.namesrv.state.request.LeaderRequest;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;

@@ -1,7 +1,7 @@
 package io.github.raftns.namesrv.replication.leadership;
 
-import io.github.raftns.namesrv.state.request.LeaderRequest;
 import io.github.raftns.namesrv.state.outcome.Outcome;
+import io.github.raftns.namesrv.state.request.LeaderRequest;
 import java.util.concurrent.CompletionStage;
 
 /**

@@ -2,8 +2,8 @@ package io.github.raftns.namesrv.replication.peer;
 
 import io.github.raftns.namesrv.replication.leadership.LeaderApi;
 import io.github.raftns.namesrv.state.codec.LeaderRequestCodec;
-import io.github.raftns.namesrv.state.outcome.Outcome;
 import io.github.raftns.namesrv.state.codec.OutcomeCodec;
+import io.github.raftns.namesrv.state.outcome.Outcome;
 import java.nio.ByteBuffer;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;

@@ -91,17 +91,29 @@ final class BrokerList {
 
     static List<Trouble> troubles(BrokerTable table) {
         return rows(table).stream()
-                .flatMap(row -> row.states().stream().filter(state -> state != BrokerState.LIVE).map(state -> trouble(row, state)))
+                .flatMap(row -> row.states().stream()
+                        .filter(state -> state != BrokerState.LIVE)
+                        .map(state -> trouble(row, state)))
                 .toList();
     }
 
     private static Trouble trouble(Row row, BrokerState state) {
         BrokerRow broker = row.broker().orElse(BrokerRow.getDefaultInstance());
-        String address = row.broker().map(BrokerRow::getAddress).or(() -> row.replica().map(each -> each.replica().getAddress())).orElse("");
+        String address = row.broker()
+                .map(BrokerRow::getAddress)
+                .or(() -> row.replica().map(each -> each.replica().getAddress()))
+                .orElse("");
         return switch (state) {
-            case FENCED -> new Trouble(state, row.name(), address, broker.getFencedSinceMillis(), broker.getFenceReason());
+            case FENCED ->
+                new Trouble(state, row.name(), address, broker.getFencedSinceMillis(), broker.getFenceReason());
             case SUSPECT -> new Trouble(state, row.name(), address, 0, broker.getNotes());
-            case DRAINED, WIPED, ABSENT -> new Trouble(state, row.name(), "", row.mask().map(WriteMask::getSinceMillis).orElse(0L), "");
+            case DRAINED, WIPED, ABSENT ->
+                new Trouble(
+                        state,
+                        row.name(),
+                        "",
+                        row.mask().map(WriteMask::getSinceMillis).orElse(0L),
+                        "");
             default -> new Trouble(state, row.name(), address, 0, "");
         };
     }

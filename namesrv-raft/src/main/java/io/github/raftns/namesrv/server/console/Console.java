@@ -1,13 +1,5 @@
 package io.github.raftns.namesrv.server.console;
 
-import io.github.raftns.namesrv.state.row.ReplicaRecord;
-import io.github.raftns.namesrv.state.row.FailoverGroup;
-import io.github.raftns.rpc.model.ClusterName;
-import java.util.stream.Stream;
-import java.util.Set;
-import java.util.stream.Collectors;
-import io.github.raftns.rpc.wire.BrokerRow;
-import io.github.raftns.rpc.inspect.BrokerTables;
 import com.fasterxml.jackson.core.JsonGenerator;
 import com.google.protobuf.Message;
 import io.github.raftns.namesrv.request.access.Privilege;
@@ -17,22 +9,27 @@ import io.github.raftns.namesrv.server.http.RequestFailed;
 import io.github.raftns.namesrv.server.http.Response;
 import io.github.raftns.namesrv.server.http.Route;
 import io.github.raftns.namesrv.state.cluster.Member;
-import io.github.raftns.namesrv.state.row.EventHistory;
 import io.github.raftns.namesrv.state.inspect.LostBrokers;
 import io.github.raftns.namesrv.state.inspect.UnroutedTopics;
+import io.github.raftns.namesrv.state.row.EventHistory;
+import io.github.raftns.namesrv.state.row.FailoverGroup;
+import io.github.raftns.namesrv.state.row.ReplicaRecord;
 import io.github.raftns.namesrv.state.view.RouteView;
 import io.github.raftns.rpc.codec.MessageJson;
 import io.github.raftns.rpc.inspect.AvoidedBrokers;
+import io.github.raftns.rpc.inspect.BrokerTables;
 import io.github.raftns.rpc.inspect.EventPages;
 import io.github.raftns.rpc.inspect.GroupHealth;
 import io.github.raftns.rpc.message.RequestCode;
 import io.github.raftns.rpc.model.BrokerIdentity;
 import io.github.raftns.rpc.model.BrokerName;
+import io.github.raftns.rpc.model.ClusterName;
 import io.github.raftns.rpc.model.Names;
 import io.github.raftns.rpc.time.Futures;
 import io.github.raftns.rpc.time.MonotonicClock;
 import io.github.raftns.rpc.time.WallClock;
 import io.github.raftns.rpc.wire.AdminReply;
+import io.github.raftns.rpc.wire.BrokerRow;
 import io.github.raftns.rpc.wire.BrokerTable;
 import io.github.raftns.rpc.wire.ClientQuery;
 import io.github.raftns.rpc.wire.EventPage;
@@ -43,11 +40,14 @@ import java.io.IOException;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -147,7 +147,9 @@ public final class Console {
 
     private static List<String> clustersOf(RouteView view) {
         return Stream.concat(
-                        view.groups().stream().flatMap(group -> group.replicas().values().stream()).map(ReplicaRecord::cluster),
+                        view.groups().stream()
+                                .flatMap(group -> group.replicas().values().stream())
+                                .map(ReplicaRecord::cluster),
                         view.failoverGroups().map(FailoverGroup::cluster))
                 .map(ClusterName::value)
                 .distinct()
@@ -166,12 +168,14 @@ public final class Console {
         return fromBrokerTable(request, (json, table) -> {
             list.write(json, table, runtime.brokerVersions().get());
             // A lost broker's cluster is known only while another broker of its name is registered.
-            Set<String> names = table.getBrokersList().stream().map(BrokerRow::getName).collect(Collectors.toSet());
+            Set<String> names =
+                    table.getBrokersList().stream().map(BrokerRow::getName).collect(Collectors.toSet());
             list.writeLost(
                     json,
                     table,
                     runtime.lostBrokers().of(runtime.view().get()).stream()
-                            .filter(lost -> allClusters || names.contains(lost.name().value()))
+                            .filter(lost ->
+                                    allClusters || names.contains(lost.name().value()))
                             .toList());
         });
     }
@@ -191,7 +195,7 @@ public final class Console {
                         answer -> Response.json(json -> {
                             answer.writeSource(json);
                             BrokerTable all = answer.parse(BrokerTable.parser());
- list.write(json, only.isBlank() ? all : BrokerTables.ofCluster(all, only::equals));
+                            list.write(json, only.isBlank() ? all : BrokerTables.ofCluster(all, only::equals));
                         }),
                         request.executor());
     }
@@ -216,7 +220,8 @@ public final class Console {
                 ? view::forEachTopic
                 : view.topicsOf(new BrokerName(broker)).names()::forEach;
         String only = name(request, "cluster");
-        return Response.json(json -> search.write(json, view, only.isBlank() ? topics : ofCluster(topics, view, new ClusterName(only))));
+        return Response.json(json ->
+                search.write(json, view, only.isBlank() ? topics : ofCluster(topics, view, new ClusterName(only))));
     }
 
     private static TopicSearch.Topics ofCluster(TopicSearch.Topics topics, RouteView view, ClusterName cluster) {

@@ -1,15 +1,13 @@
 package io.github.raftns.namesrv.server.console;
 
-import io.github.raftns.rpc.inspect.BrokerState;
-import java.util.Set;
-import java.util.stream.Collectors;
 import com.fasterxml.jackson.core.JsonGenerator;
-import io.github.raftns.namesrv.state.row.FailoverGroup;
 import io.github.raftns.namesrv.state.inspect.LostBrokers;
 import io.github.raftns.namesrv.state.inspect.MissingTopics;
 import io.github.raftns.namesrv.state.inspect.OuterAddressReport;
+import io.github.raftns.namesrv.state.row.FailoverGroup;
 import io.github.raftns.namesrv.state.view.GroupView;
 import io.github.raftns.namesrv.state.view.RouteView;
+import io.github.raftns.rpc.inspect.BrokerState;
 import io.github.raftns.rpc.inspect.GroupHealth;
 import io.github.raftns.rpc.inspect.TopicSpread;
 import io.github.raftns.rpc.model.BrokerName;
@@ -21,7 +19,9 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -111,8 +111,14 @@ final class ProblemList {
                     .map(problem -> List.of(problem.name(), problem.address()))
                     .collect(Collectors.toSet());
             add(troubles.stream()
-                    .filter(trouble -> trouble.state() == state && !listed.contains(List.of(trouble.name(), trouble.address())))
-                    .map(trouble -> new Problem(state.toString(), trouble.name(), trouble.address(), trouble.sinceMillis(), trouble.reason()))
+                    .filter(trouble ->
+                            trouble.state() == state && !listed.contains(List.of(trouble.name(), trouble.address())))
+                    .map(trouble -> new Problem(
+                            state.toString(),
+                            trouble.name(),
+                            trouble.address(),
+                            trouble.sinceMillis(),
+                            trouble.reason()))
                     .distinct());
         }
     }

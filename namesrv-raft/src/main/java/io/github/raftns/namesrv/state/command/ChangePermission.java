@@ -1,7 +1,7 @@
 package io.github.raftns.namesrv.state.command;
 
-import io.github.raftns.namesrv.state.row.GroupRecord;
 import io.github.raftns.namesrv.state.cluster.Membership;
+import io.github.raftns.namesrv.state.row.GroupRecord;
 import io.github.raftns.rpc.model.BrokerName;
 import java.util.Objects;
 

@@ -1,7 +1,7 @@
 package io.github.raftns.namesrv.state.command;
 
-import io.github.raftns.namesrv.state.row.FenceCause;
 import io.github.raftns.namesrv.state.cluster.Membership;
+import io.github.raftns.namesrv.state.row.FenceCause;
 import io.github.raftns.rpc.model.BrokerKey;
 import io.github.raftns.rpc.model.DataVersion;
 import io.github.raftns.rpc.model.Epoch;

@@ -1,9 +1,9 @@
 package io.github.raftns.namesrv.state.machine;
 
-import io.github.raftns.namesrv.state.row.Event;
-import io.github.raftns.namesrv.state.row.EventKind;
 import io.github.raftns.namesrv.state.codec.OriginCodec;
 import io.github.raftns.namesrv.state.codec.StrictWire;
+import io.github.raftns.namesrv.state.row.Event;
+import io.github.raftns.namesrv.state.row.EventKind;
 import io.github.raftns.namesrv.state.row.TopicHashes;
 import io.github.raftns.namesrv.wire.RowWire;
 import io.github.raftns.rpc.model.BrokerAddress;

@@ -1,10 +1,10 @@
 package io.github.raftns.namesrv.state.machine;
 
 import io.github.raftns.namesrv.state.command.DeleteKv;
-import io.github.raftns.namesrv.state.outcome.Outcome;
 import io.github.raftns.namesrv.state.command.PutKv;
-import io.github.raftns.namesrv.state.outcome.Refusal;
 import io.github.raftns.namesrv.state.command.ReplaceKv;
+import io.github.raftns.namesrv.state.outcome.Outcome;
+import io.github.raftns.namesrv.state.outcome.Refusal;
 import io.github.raftns.namesrv.state.row.RouteChange;
 import io.github.raftns.rpc.model.KvKey;
 import io.github.raftns.store.Reads;

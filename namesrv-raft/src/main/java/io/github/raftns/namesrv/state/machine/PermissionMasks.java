@@ -1,8 +1,8 @@
 package io.github.raftns.namesrv.state.machine;
 
 import io.github.raftns.namesrv.state.command.ChangePermission;
-import io.github.raftns.namesrv.state.row.GroupRecord;
 import io.github.raftns.namesrv.state.outcome.Outcome;
+import io.github.raftns.namesrv.state.row.GroupRecord;
 
 /**
  * Applies the commands that wipe, drain and restore the write permission of a broker name. A wipe or drain is stored as a mask over

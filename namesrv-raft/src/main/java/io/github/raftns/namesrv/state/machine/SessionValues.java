@@ -1,10 +1,10 @@
 package io.github.raftns.namesrv.state.machine;
 
 import io.github.raftns.namesrv.state.codec.CommandFormatException;
+import io.github.raftns.namesrv.state.codec.StrictWire;
 import io.github.raftns.namesrv.state.outcome.Outcome;
 import io.github.raftns.namesrv.state.outcome.Refusal;
 import io.github.raftns.namesrv.state.row.SessionRecord;
-import io.github.raftns.namesrv.state.codec.StrictWire;
 import io.github.raftns.namesrv.wire.RowWire;
 import io.github.raftns.rpc.model.LogIndex;
 import java.util.SortedMap;

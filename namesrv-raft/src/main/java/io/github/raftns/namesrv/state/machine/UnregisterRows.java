@@ -1,10 +1,10 @@
 package io.github.raftns.namesrv.state.machine;
 
 import io.github.raftns.namesrv.state.codec.CommandFormatException;
-import io.github.raftns.namesrv.state.command.RegisterBroker;
-import io.github.raftns.namesrv.state.row.RouteChange;
 import io.github.raftns.namesrv.state.codec.StrictWire;
+import io.github.raftns.namesrv.state.command.RegisterBroker;
 import io.github.raftns.namesrv.state.command.UnregisterBroker;
+import io.github.raftns.namesrv.state.row.RouteChange;
 import io.github.raftns.namesrv.state.row.UnregisterRecord;
 import io.github.raftns.namesrv.wire.RowWire;
 import io.github.raftns.rpc.model.BrokerIdentity;

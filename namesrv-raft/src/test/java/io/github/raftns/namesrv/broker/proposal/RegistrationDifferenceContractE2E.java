@@ -1,10 +1,10 @@
 package io.github.raftns.namesrv.broker.proposal;
 
-import io.github.raftns.namesrv.state.row.AppliedPoint;
 import io.github.raftns.namesrv.state.command.RegisterBroker;
-import io.github.raftns.namesrv.state.row.RouteChange;
 import io.github.raftns.namesrv.state.machine.DifferenceContract;
 import io.github.raftns.namesrv.state.machine.RegistrationDiffer;
+import io.github.raftns.namesrv.state.row.AppliedPoint;
+import io.github.raftns.namesrv.state.row.RouteChange;
 import io.github.raftns.namesrv.state.view.RouteViewHolder;
 import io.github.raftns.rpc.model.Registration;
 import io.github.raftns.rpc.model.TopicSet;

@@ -3,8 +3,8 @@ package io.github.raftns.namesrv.broker.registration;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.github.raftns.namesrv.state.command.ChangeMembership;
-import io.github.raftns.namesrv.state.request.LeaderRequest;
 import io.github.raftns.namesrv.state.command.RegisterBroker;
+import io.github.raftns.namesrv.state.request.LeaderRequest;
 import io.github.raftns.namesrv.testing.Brokers;
 import io.github.raftns.namesrv.testing.TestNode;
 import io.github.raftns.rpc.model.Epoch;

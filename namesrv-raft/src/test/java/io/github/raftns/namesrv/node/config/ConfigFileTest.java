@@ -492,8 +492,8 @@ class ConfigFileTest {
 
     @Test
     void unknownAndIneffectiveKeysAreReported() throws Exception {
-        NodeConfig config =
-                ConfigFile.read(file("listenport=9876\nserverWorkerThreads=4\nclusterTest=false\n"), directory, new Properties());
+        NodeConfig config = ConfigFile.read(
+                file("listenport=9876\nserverWorkerThreads=4\nclusterTest=false\n"), directory, new Properties());
 
         assertThat(config.warnings()).hasSize(2);
         assertThat(config.warnings().get(0))

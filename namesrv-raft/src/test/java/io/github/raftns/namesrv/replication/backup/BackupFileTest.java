@@ -5,8 +5,8 @@ import static io.github.raftns.namesrv.replication.backup.SampleState.HISTORY;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.github.raftns.namesrv.state.row.AppliedPoint;
 import io.github.raftns.namesrv.state.machine.StateRows;
+import io.github.raftns.namesrv.state.row.AppliedPoint;
 import io.github.raftns.store.Reads;
 import io.github.raftns.store.WriteBatch;
 import io.github.raftns.store.memory.MemoryStore;

@@ -7,8 +7,8 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.github.raftns.namesrv.state.row.StateDigest;
 import io.github.raftns.namesrv.state.machine.StateRows;
+import io.github.raftns.namesrv.state.row.StateDigest;
 import io.github.raftns.store.memory.MemoryStore;
 import io.github.raftns.testkit.FuzzCorpus;
 import java.io.ByteArrayInputStream;

@@ -5,9 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.github.raftns.namesrv.simulation.failover.ModelBroker.State;
 import io.github.raftns.namesrv.state.command.ChangeFailoverGroup;
+import io.github.raftns.namesrv.state.command.RegisterBroker;
 import io.github.raftns.namesrv.state.row.EventKind;
 import io.github.raftns.namesrv.state.row.FailoverGroup;
-import io.github.raftns.namesrv.state.command.RegisterBroker;
 import io.github.raftns.namesrv.state.view.TouchedTopics;
 import io.github.raftns.namesrv.testing.Brokers;
 import io.github.raftns.rpc.message.ControllerCode;

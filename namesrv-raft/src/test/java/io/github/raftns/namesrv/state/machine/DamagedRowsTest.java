@@ -2,8 +2,8 @@ package io.github.raftns.namesrv.state.machine;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.github.raftns.namesrv.state.row.RouteChange;
 import io.github.raftns.namesrv.state.codec.Vocabulary;
+import io.github.raftns.namesrv.state.row.RouteChange;
 import io.github.raftns.store.WriteBatch;
 import io.github.raftns.store.memory.MemoryStore;
 import java.util.ArrayList;

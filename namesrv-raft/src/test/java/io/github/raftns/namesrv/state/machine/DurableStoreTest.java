@@ -2,8 +2,8 @@ package io.github.raftns.namesrv.state.machine;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.github.raftns.namesrv.state.row.AppliedPoint;
 import io.github.raftns.namesrv.state.command.Command;
+import io.github.raftns.namesrv.state.row.AppliedPoint;
 import io.github.raftns.store.memory.MemoryStore;
 import io.github.raftns.store.rocksdb.RocksSettings;
 import io.github.raftns.store.rocksdb.RocksStore;

@@ -3,14 +3,14 @@ package io.github.raftns.namesrv.state.machine;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.github.raftns.namesrv.state.codec.CommandCodec;
+import io.github.raftns.namesrv.state.codec.OriginCodec;
 import io.github.raftns.namesrv.state.command.CommandEntry;
+import io.github.raftns.namesrv.state.command.MarkState;
+import io.github.raftns.namesrv.state.command.PutKv;
 import io.github.raftns.namesrv.state.row.Event;
 import io.github.raftns.namesrv.state.row.EventHistory;
 import io.github.raftns.namesrv.state.row.EventKind;
-import io.github.raftns.namesrv.state.command.MarkState;
 import io.github.raftns.namesrv.state.row.Origin;
-import io.github.raftns.namesrv.state.codec.OriginCodec;
-import io.github.raftns.namesrv.state.command.PutKv;
 import io.github.raftns.namesrv.state.row.TopicHashes;
 import io.github.raftns.rpc.model.BrokerAddress;
 import io.github.raftns.rpc.model.BrokerId;

@@ -2,14 +2,14 @@ package io.github.raftns.namesrv.state.machine;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.github.raftns.namesrv.state.row.AppliedPoint;
 import io.github.raftns.namesrv.state.command.Command;
-import io.github.raftns.namesrv.state.row.GroupRecord;
+import io.github.raftns.namesrv.state.command.SequencedWrite;
 import io.github.raftns.namesrv.state.outcome.Outcome;
 import io.github.raftns.namesrv.state.outcome.Refusal;
+import io.github.raftns.namesrv.state.row.AppliedPoint;
+import io.github.raftns.namesrv.state.row.GroupRecord;
 import io.github.raftns.namesrv.state.row.ReplicaRecord;
 import io.github.raftns.namesrv.state.row.RouteChange;
-import io.github.raftns.namesrv.state.command.SequencedWrite;
 import io.github.raftns.namesrv.state.row.SessionRecord;
 import io.github.raftns.namesrv.state.row.StateDigest;
 import io.github.raftns.rpc.model.BrokerAddress;

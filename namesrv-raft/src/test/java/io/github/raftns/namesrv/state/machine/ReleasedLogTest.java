@@ -3,10 +3,10 @@ package io.github.raftns.namesrv.state.machine;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.github.raftns.namesrv.state.codec.CommandCodec;
-import io.github.raftns.namesrv.state.command.CommandEntry;
 import io.github.raftns.namesrv.state.codec.OriginCodec;
-import io.github.raftns.namesrv.state.outcome.Outcome;
 import io.github.raftns.namesrv.state.codec.OutcomeCodec;
+import io.github.raftns.namesrv.state.command.CommandEntry;
+import io.github.raftns.namesrv.state.outcome.Outcome;
 import io.github.raftns.namesrv.state.view.RouteViewHolder;
 import io.github.raftns.rpc.model.LogIndex;
 import io.github.raftns.rpc.model.Term;
