@@ -14,7 +14,18 @@ import { clusterTiles, downBanner, memberTable } from "./members.js";
 import { problemList } from "./problems.js";
 import { explanation, routeTile, topicList } from "./topics.js";
 import { recordTraffic, trafficCharts } from "./traffic.js";
-import { badge, dateTime, detail, empty, inEnglish, name, notice, ROWS_AT_FIRST, setNodeTime, unlessFromLeader } from "./widgets.js";
+import {
+  badge,
+  dateTime,
+  detail,
+  empty,
+  inEnglish,
+  name,
+  notice,
+  ROWS_AT_FIRST,
+  setNodeTime,
+  unlessFromLeader,
+} from "./widgets.js";
 
 /** @import { Choices } from "./location.js" */
 /** @import { BrokersReply, ClientsReply, ClusterReply, NodeReply, ProblemsReply } from "./replies.js" */

@@ -16,7 +16,9 @@ import { ago, brokerLink, detail, empty, inEnglish, listFooter, name, table } fr
 export function problemList({ total, rows }, noBrokers) {
   if (total === 0) {
     return empty(
-      noBrokers ? t("No broker is registered. Set a broker's namesrvAddr to all members.") : t("No broker has a problem."),
+      noBrokers
+        ? t("No broker is registered. Set a broker's namesrvAddr to all members.")
+        : t("No broker has a problem."),
     );
   }
   const problems = rows.map((problem) => ({
@@ -61,7 +63,11 @@ function sentence({ kind, address, sinceMillis, reason }) {
     default:
       return [
         t(STATES[kind]),
-        detail(address !== "" && name(address), address !== "" && sinceMillis > 0 && verbatim(", "), sinceMillis > 0 && ago(sinceMillis)),
+        detail(
+          address !== "" && name(address),
+          address !== "" && sinceMillis > 0 && verbatim(", "),
+          sinceMillis > 0 && ago(sinceMillis),
+        ),
         reason !== undefined && detail(inEnglish(reason)),
       ];
   }
