@@ -117,7 +117,7 @@ public final class NsMain extends NsContext {
         System.exit(code);
     }
 
-    /** What {@link #main} does but for the end of the process. */
+    /** Runs a command and returns its exit code, without ending the process. */
     static int run(PrintWriter out, PrintWriter err, String... args) {
         CommandLine line = commandLine(out, err);
         line.setHelpSectionKeys(withCommandsFirst(line.getHelpSectionKeys()));

@@ -6,13 +6,13 @@ import java.util.Optional;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.ParameterException;
 
-/** Words the one line about a command line that cannot be run, with what may have been meant. */
+/** Builds the one-line error for a wrong command line, with suggestions. */
 final class UsageErrors {
     private UsageErrors() {}
 
     static String of(ParameterException wrong) {
         CommandSpec command = wrong.getCommandLine().getCommandSpec();
-        // A mistyped option that is required is reported as missing, and is among these too.
+        // picocli reports a mistyped required option as missing, so the unmatched arguments come first.
         Optional<String> unmatched =
                 wrong.getCommandLine().getUnmatchedArguments().stream().findFirst();
         if (unmatched.filter(typed -> typed.startsWith("-")).isPresent()) {
@@ -48,7 +48,7 @@ final class UsageErrors {
         return "; see '" + command.qualifiedName() + " --help'";
     }
 
-    /** The dashes are left out of the comparison. A single letter is near too many names to say anything. */
+    /** Returns the long options that resemble the typed one, ignoring dashes. A single letter gets none. */
     private static List<String> nearOptions(String typed, CommandSpec command) {
         String word = typed.replaceFirst("^-+", "");
         List<String> known = command.optionsMap().keySet().stream()

@@ -171,7 +171,13 @@ class ClusterScriptIT {
         assertThat(started.err()).isEmpty();
         assertThat(started.code()).isZero();
         assertThat(started.out().lines().skip(1 + NODES))
-                .containsExactly("", "console: http://127.0.0.1:" + (port + 20_000) + "/", "files:   " + directory);
+                .containsExactly(
+                        "",
+                        "console: http://127.0.0.1:" + (port + 20_000) + "/",
+                        "files:   " + directory,
+                        "",
+                        "For brokers, clients and mqadmin -n:",
+                        "  namesrvAddr=127.0.0.1:%d;127.0.0.1:%d;127.0.0.1:%d".formatted(port, port + 1, port + 2));
         assertThat(started.out()).contains("127.0.0.1:" + port, Long.toString(cluster.pid(1)), "LEADER");
         assertThat(directory.resolve("node-2").resolve("node.properties"))
                 .content()

@@ -102,6 +102,11 @@ class NsArgumentsTest {
     }
 
     @Test
+    void anEmptyValueTurnsNoSettingOff() {
+        assertThat(Ns.run("config", "set", "enableTopicList", "").err()).contains("'' is not true or false");
+    }
+
+    @Test
     void helpAndVersionAreAlsoCommands() {
         assertThat(Ns.exactly("help")).isEqualTo(Ns.exactly("--help"));
         assertThat(Ns.exactly("help", "topics", "spread")).isEqualTo(Ns.exactly("topics", "spread", "--help"));

@@ -47,6 +47,14 @@ class NsEventsIT {
     }
 
     @Test
+    void withoutALeaderItWarnsThatEventsMayBeMissing() {
+        allKeep(events(1, 1));
+        cluster.node(1).close();
+
+        assertThat(Ns.ask(cluster.all(), "events").err()).contains("does not lead, so newer events may be missing");
+    }
+
+    @Test
     void aLimitAboveOnePageIsReadInSeveral() {
         allKeep(events(1, 2_100));
 

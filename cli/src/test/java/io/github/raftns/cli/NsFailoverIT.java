@@ -95,6 +95,18 @@ class NsFailoverIT {
     }
 
     @Test
+    void theStatusSaysHowMuchALogHasShrunkAndTakesFilters() {
+        controllerPorts(9926, 9927, 9928);
+        group.addReplicasBuilder().setId(3).setAddress("h:3").setLogShrunk(true).setLostBytes(4096);
+        publish();
+
+        assertThat(ns("failover", "status", "-b", group.getName(), "-c", group.getCluster())
+                        .out())
+                .contains("replica 3, is 4096 bytes shorter");
+        assertThat(ns("failover", "status", "-c", "other").err()).contains("there is no cluster 'other'");
+    }
+
+    @Test
     void theStatusListsEachReplicaWithItsLagAndWarnsOfAMissingSuccessor() {
         controllerPorts(9926, 9927, 9928);
         group.addReplicasBuilder().setId(3).setAddress("h:3").setAlive(true).setLagBytes(4096);

@@ -33,11 +33,14 @@ final class CredentialsFile {
     private static final Pattern LINE =
             Pattern.compile("\\h*([\\w.-]+)\\h*[:=]\\h*+(?:\"([^\"\\\\]+)\"|'([^']+)'|([^\"'#].*?))(?:\\h+#.*|\\h*)");
 
+    private static final String BLANKS_AROUND_VALUE = "(?m)(?<=Key:)[\\h&&[^ \\t]]++|[\\h&&[^ \\t]]++(?=\\h*+(#|$))";
+
     private CredentialsFile() {}
 
     static Credentials read(Path file) throws CliFailure {
         FileText text = TextFile.read(file, "credentials file", BYTES_MAX, "give one like RocketMQ's tools.yml");
-        Map<String, String> values = fromYaml(text.text());
+        // YAML would take a no-break or an ideographic space for a part of the value.
+        Map<String, String> values = fromYaml(text.text().replaceAll(BLANKS_AROUND_VALUE, " "));
         if (values.size() < KEYS.size()) {
             values = fromLines(file, text.text().lines().toList());
         }

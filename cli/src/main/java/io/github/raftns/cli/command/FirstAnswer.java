@@ -49,4 +49,14 @@ public final class FirstAnswer {
             NsContext ns, Nodes nodes, Function<NodeConnection, CompletableFuture<T>> request) throws CliFailure {
         return of(ns, nodes, Survey.take(nodes, ns.addresses()).leaderFirst(), request);
     }
+
+    /** @param consequence such as "the values may be out of date" */
+    public static void warnUnlessFromLeader(NsContext ns, Survey survey, Answer<?> answer, String consequence) {
+        if (survey.leader()
+                .filter(leader -> leader.address().equals(answer.address()))
+                .isEmpty()) {
+            ns.note("warning: the answer is from " + answer.address() + ", which does not lead, so " + consequence
+                    + "; to see why, run: ns status");
+        }
+    }
 }

@@ -86,7 +86,7 @@ public final class Json {
         json.writeEndArray();
     }
 
-    /** What is wrong with a document, and where in it; of other faults, what they say. */
+    /** Returns a parse error with its line and column, or the message of any other exception. */
     public static String problem(IOException unreadable) {
         if (unreadable instanceof JsonProcessingException wrong && wrong.getLocation() != null) {
             JsonLocation place = wrong.getLocation();
@@ -101,7 +101,8 @@ public final class Json {
     }
 
     /**
-     * JSON has no such characters outside of texts but line breaks and tabs, and in a text an escape means the same.
+     * Escapes control characters. Apart from line breaks and tabs, they occur only in strings, where an escape keeps the
+     * value.
      */
     private static String printable(String json) {
         StringBuilder printable = new StringBuilder(json.length());

@@ -40,7 +40,7 @@ public final class Masks {
         return ShellText.command("ns undrain", broker);
     }
 
-    /** Of names that have no broker at the moment: a mask waits for one. */
+    /** Returns the masks of names that have no registered broker. They apply when one registers. */
     public static List<WriteMask> withoutBroker(BrokerTable table) {
         Set<String> present = new HashSet<>();
         table.getBrokersList().forEach(row -> present.add(row.getName()));

@@ -37,7 +37,7 @@ public final class OuterPorts {
                 .map(node -> mapping.outer() + " is a port of node " + node.id() + GIVE_BROKER);
     }
 
-    /** No name is resolved, so under a node's public name only the number shows its outer port. */
+    /** Reports a mapping whose port equals a node's outer port. Host names are not resolved, so only ports count. */
     public static Optional<String> outerPortNumberProblem(Survey survey, OuterAddressMapping mapping) {
         return survey.present().stream()
                 .filter(node -> node.status().getOuterPort() == mapping.outer().port())

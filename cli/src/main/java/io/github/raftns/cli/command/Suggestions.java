@@ -7,7 +7,7 @@ import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
-/** Words the messages about mistyped names, with what may have been meant. */
+/** Suggests known names for a mistyped one. */
 public final class Suggestions {
     private static final int SHOWN_MAX = 3;
 

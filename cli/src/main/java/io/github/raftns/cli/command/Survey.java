@@ -129,7 +129,7 @@ public record Survey(List<Present> present, List<Absent> absent, List<Absent> no
         return new Survey(List.copyOf(answered), List.copyOf(absent), List.copyOf(nonMembers));
     }
 
-    /** Ids by address of the members that are named by those who answered, and did not answer themselves. */
+    /** Returns the ids, by address, of the members that others list but that did not answer. */
     private static Map<String, String> missing(Map<String, Present> present) {
         Map<String, String> missing = new LinkedHashMap<>();
         for (Present node : present.values()) {

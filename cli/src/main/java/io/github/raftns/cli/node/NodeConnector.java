@@ -69,7 +69,7 @@ public final class NodeConnector implements AutoCloseable {
         return http;
     }
 
-    /** The time of day, in milliseconds since 1970, to tell how old is what a node dates. */
+    /** Returns the wall-clock time in milliseconds, to compute the age of a node's timestamps. */
     public long wallMillis() {
         return time.millis();
     }

@@ -23,6 +23,7 @@ class CredentialsFileTest {
             strings = {
                 "# Licensed to somebody\n\naccessKey: ops\nsecretKey: a#b:c\n",
                 "\ufeff---\r\nsecretKey : \"a#b:c\" # since May\r\n  accessKey:'ops'",
+                "accessKey:\u00a0ops\u00a0\nsecretKey: a#b:c\u3000# pasted\n",
                 "accessKey=ops   # the team's\nsecretKey=a#b:c \n"
             })
     void readsTheKeyAsPeopleWriteIt(String text) throws IOException, CliFailure {

@@ -49,7 +49,7 @@ class ConsoleIT {
 
     @Test
     void aNodeDescribesItselfAndCountsItsTraffic() {
-        awaitPage(2, "/api/node", "\"nodeId\":\"2\"", "\"serving\":true,\"brokers\":2,\"topics\":4,\"lookups\":0");
+        awaitPage(2, "/api/node", "\"nodeId\":\"2\"", "\"serving\":true,\"brokers\":2,\"topics\":4,", "\"lookups\":0");
         assertThat(cluster.knows(2, "Orders")).isTrue();
         awaitPage(2, "/api/node", "\"lookups\":1,");
         awaitPage(1, "/api/node", "\"registrations\":2}");

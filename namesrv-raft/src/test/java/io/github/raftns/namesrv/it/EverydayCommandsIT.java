@@ -31,8 +31,6 @@ class EverydayCommandsIT {
             assertThat(ns.run("kv", "put", "space", "key", "a\nb", "--json"))
                     .startsWith("{\"namespace\":\"space\",\"key\":\"key\",\"value\":\"a\\nb\",\"index\":");
             assertThat(ns.run("kv", "get", "space", "key")).contains("--json has it exactly");
-            assertThat(ns.run("@" + Files.writeString(directory.resolve("words"), "status --json")))
-                    .contains("\"role\":\"LEADER\"");
             assertThat(ns.run("kv", "list", "space").lines()).containsExactly("KEY  VALUE", "key  a\\" + "u000ab");
             assertThat(ns.run("kv", "list", "space", "--stale", "--json")).isEqualTo("{\"key\":\"a\\nb\"}\n");
             assertThat(ns.run("kv", "list")).isEqualTo("space\n");

@@ -40,6 +40,7 @@ class MqadminHabitsIT {
         assertThat(operator.run("drain", "-b", "west-a")).contains("west-a is drained");
         assertThat(cluster.page(1, "/api/problems?states=true"))
                 .contains("\"total\":1,", "\"kind\":\"drained\",\"name\":\"west-a\"");
+        assertThat(cluster.page(1, "/api/brokers")).contains("\"total\":2,\"running\":2,");
         assertThat(cluster.page(1, "/api/problems")).contains("\"total\":0,");
         assertThat(operator.run("undrain", "-b", "west-a")).contains("write permission back");
         assertThat(operator.run("events", "-b", "west-a")).contains("west-a").doesNotContain("east");
@@ -52,7 +53,7 @@ class MqadminHabitsIT {
             assertThat(operator.run((listing + " -c east").split(" ", -1)))
                     .contains("east-")
                     .doesNotContain("west");
-            assertThat(operator.fail((listing + " -c wesst").split(" ", -1))).contains("did you mean 'west'?");
+            assertThat(operator.fail((listing + " -c wesst").split(" ", -1))).contains("did you mean 'west'");
         }
     }
 

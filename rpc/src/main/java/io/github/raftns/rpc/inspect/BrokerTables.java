@@ -3,6 +3,7 @@ package io.github.raftns.rpc.inspect;
 import io.github.raftns.rpc.wire.BrokerRow;
 import io.github.raftns.rpc.wire.BrokerTable;
 import io.github.raftns.rpc.wire.FailoverStatus;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Predicate;
@@ -19,18 +20,20 @@ public final class BrokerTables {
                 table.getGroupsList().stream().map(FailoverStatus::getCluster));
     }
 
-    /** A write mask names no cluster, so that of a name without brokers is left out. */
+    /** Keeps the brokers and groups of the wanted clusters. The mask of a name without brokers names none, and stays. */
     public static BrokerTable ofCluster(BrokerTable table, Predicate<String> isWanted) {
         List<BrokerRow> brokers = table.getBrokersList().stream()
                 .filter(row -> isWanted.test(row.getCluster()))
                 .toList();
-        Set<String> names = brokers.stream().map(BrokerRow::getName).collect(Collectors.toSet());
+        Set<String> elsewhere =
+                table.getBrokersList().stream().map(BrokerRow::getName).collect(Collectors.toCollection(HashSet::new));
+        brokers.forEach(row -> elsewhere.remove(row.getName()));
         return table.toBuilder()
                 .clearBrokers()
                 .addAllBrokers(brokers)
                 .clearMasks()
                 .addAllMasks(table.getMasksList().stream()
-                        .filter(mask -> names.contains(mask.getBrokerName()))
+                        .filter(mask -> !elsewhere.contains(mask.getBrokerName()))
                         .toList())
                 .clearGroups()
                 .addAllGroups(table.getGroupsList().stream()

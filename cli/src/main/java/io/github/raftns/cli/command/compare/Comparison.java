@@ -35,7 +35,7 @@ final class Comparison {
     private static final int IN_FLIGHT_MAX = 64;
     /** Requests without an answer, after which a side is taken to be out of order. */
     private static final int FAILURES_MAX = 16;
-    /** A registration goes to all NameServers at once, and the slowest has seconds; a second covers all but trouble. */
+    /** A registration reaches the NameServers at different times, so a difference is checked again after this. */
     private static final Duration BEFORE_ASKING_AGAIN = Duration.ofSeconds(1);
 
     private static final String PERMISSION = " perm";
@@ -234,7 +234,7 @@ final class Comparison {
         }
     }
 
-    /** Those of the second walk that the first knew, or could not know because it got no answer. */
+    /** Returns the differences of the second pass that the first also found, or could not check. */
     private static List<Difference> lasting(Walk first, Walk firstRoutes, Walk second) {
         Set<String> before = new HashSet<>();
         first.differences.forEach(difference -> before.add(difference.about()));

@@ -3,6 +3,7 @@ package io.github.raftns.cli.command.config;
 import com.fasterxml.jackson.core.JsonGenerator;
 import io.github.raftns.cli.command.Answer;
 import io.github.raftns.cli.command.CliFailure;
+import io.github.raftns.cli.command.Converters;
 import io.github.raftns.cli.command.FirstAnswer;
 import io.github.raftns.cli.command.Json;
 import io.github.raftns.cli.command.Nodes;
@@ -53,6 +54,14 @@ public final class ConfigCommand implements Callable<Integer> {
         }
     }
 
+    /** Refuses an empty value, which a flag would take for false. */
+    static final class Value implements CommandLine.ITypeConverter<Boolean> {
+        @Override
+        public Boolean convert(String text) {
+            return Converters.converted(text, typed -> Converters.oneOf(typed, true, false));
+        }
+    }
+
     @Command(
             name = "get",
             description = "Prints the value of one cluster setting.",
@@ -86,7 +95,12 @@ public final class ConfigCommand implements Callable<Integer> {
         @Parameters(index = "0", paramLabel = "KEY", converter = Key.class, description = "The setting's key.")
         private ClusterSwitch setting;
 
-        @Parameters(index = "1", arity = "1", paramLabel = "VALUE", description = "true or false.")
+        @Parameters(
+                index = "1",
+                arity = "1",
+                paramLabel = "VALUE",
+                converter = Value.class,
+                description = "true or false.")
         private boolean on;
 
         @Override
@@ -128,7 +142,9 @@ public final class ConfigCommand implements Callable<Integer> {
     /** Leaves out the settings that nodes of an older release lack. */
     private Map<ClusterSwitch, String> read() throws CliFailure {
         try (Nodes nodes = ns.connect()) {
-            Answer<EncodedBody> answer = FirstAnswer.ofLeader(ns, nodes, NodeConnection::configuration);
+            Survey survey = Survey.take(nodes, ns.addresses());
+            Answer<EncodedBody> answer = FirstAnswer.of(ns, nodes, survey.leaderFirst(), NodeConnection::configuration);
+            FirstAnswer.warnUnlessFromLeader(ns, survey, answer, "the values may be out of date");
             Map<String, String> all = PropertiesBody.decode(answer.value().buffer());
             Map<ClusterSwitch, String> values = new EnumMap<>(ClusterSwitch.class);
             Stream.of(ClusterSwitch.values())

@@ -91,12 +91,7 @@ public final class EventsCommand implements Callable<Integer> {
             } else {
                 printer.print(page.getEventsList());
             }
-            if (survey.leader()
-                    .filter(leader -> leader.address().equals(first.address()))
-                    .isEmpty()) {
-                ns.note("warning: the answer is from " + first.address()
-                        + ", which does not lead, so newer events may be missing; to see why, run: ns status");
-            }
+            FirstAnswer.warnUnlessFromLeader(ns, survey, first, "newer events may be missing");
             if (limit > 0) {
                 noteWhatIsMissing(nodes, first.address(), page, sinceMillis);
             }

@@ -104,7 +104,8 @@ public final class TopicsCommand implements Callable<Integer> {
     NameServers nameServers(Nodes nodes) throws CliFailure {
         if (cluster.name().isPresent()) {
             throw new ParameterException(
-                    spec.commandLine(), "--cluster before a subcommand would be ignored; write it after 'check'");
+                    spec.commandLine(),
+                    "--cluster before a subcommand would be ignored; write it after 'check', or for 'spread' leave it out");
         }
         Survey survey = Survey.take(
                 nodes,

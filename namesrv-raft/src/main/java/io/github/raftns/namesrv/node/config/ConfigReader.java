@@ -168,16 +168,20 @@ public final class ConfigReader {
 
     /** Parses every key, also those without effect. One line names those, so that they hide no other warning. */
     private void checkEveryKey() throws ConfigFault {
-        List<String> withoutEffect = new ArrayList<>();
+        List<Setting<?>> withoutEffect = new ArrayList<>();
         for (Setting<?> setting : Settings.all().values()) {
             values.optional(setting);
             if (setting.scope() == Scope.NONE && values.explicit(setting).isPresent()) {
-                withoutEffect.add(setting.key());
+                withoutEffect.add(setting);
             }
         }
-        if (!withoutEffect.isEmpty()) {
+        if (withoutEffect.size() == 1) {
+            Setting<?> only = withoutEffect.get(0);
+            values.warn(values.located(
+                    only.key() + " is a key of the stock server that has no effect here: " + only.why(), only));
+        } else if (!withoutEffect.isEmpty()) {
             values.warn("these keys of the stock server have no effect here, and the configuration reference says why: "
-                    + String.join(", ", withoutEffect));
+                    + String.join(", ", withoutEffect.stream().map(Setting::key).toList()));
         }
     }
 

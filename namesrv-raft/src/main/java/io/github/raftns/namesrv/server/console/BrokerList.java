@@ -34,6 +34,9 @@ import java.util.stream.Stream;
 
 /** Selects the rows of {@code /api/brokers} from a list of brokers, and counts the states of all rows. */
 final class BrokerList {
+    private static final Set<BrokerState> NOT_RUNNING =
+            EnumSet.of(BrokerState.ABSENT, BrokerState.DOWN, BrokerState.FENCED, BrokerState.SUSPECT);
+
     private final String search;
     private final String onlyName;
     private final Set<BrokerState> wanted;
@@ -71,6 +74,11 @@ final class BrokerList {
         List<Row> matches = all.stream().filter(this::matches).toList();
         json.writeNumberField("index", table.getIndex());
         json.writeNumberField("total", all.size());
+        json.writeNumberField(
+                "running",
+                all.stream()
+                        .filter(row -> Collections.disjoint(row.states(), NOT_RUNNING))
+                        .count());
         json.writeObjectFieldStart("counts");
         for (BrokerState state : BrokerState.values()) {
             json.writeNumberField(
@@ -107,11 +115,11 @@ final class BrokerList {
             case FENCED ->
                 new Trouble(state, row.name(), address, broker.getFencedSinceMillis(), broker.getFenceReason());
             case SUSPECT -> new Trouble(state, row.name(), address, 0, broker.getNotes());
-            case DRAINED, WIPED, ABSENT ->
+            case DRAINED, WIPED ->
                 new Trouble(
                         state,
                         row.name(),
-                        "",
+                        address,
                         row.mask().map(WriteMask::getSinceMillis).orElse(0L),
                         "");
             default -> new Trouble(state, row.name(), address, 0, "");

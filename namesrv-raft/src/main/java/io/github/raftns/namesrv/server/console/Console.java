@@ -29,7 +29,6 @@ import io.github.raftns.rpc.time.Futures;
 import io.github.raftns.rpc.time.MonotonicClock;
 import io.github.raftns.rpc.time.WallClock;
 import io.github.raftns.rpc.wire.AdminReply;
-import io.github.raftns.rpc.wire.BrokerRow;
 import io.github.raftns.rpc.wire.BrokerTable;
 import io.github.raftns.rpc.wire.ClientQuery;
 import io.github.raftns.rpc.wire.EventPage;
@@ -40,13 +39,11 @@ import java.io.IOException;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -164,18 +161,18 @@ public final class Console {
                 BrokerList.parseStates(request.text("state")),
                 limit(request));
         Serving runtime = runtime();
-        boolean allClusters = name(request, "cluster").isBlank();
+        String only = name(request, "cluster");
         return fromBrokerTable(request, (json, table) -> {
             list.write(json, table, runtime.brokerVersions().get());
-            // A lost broker's cluster is known only while another broker of its name is registered.
-            Set<String> names =
-                    table.getBrokersList().stream().map(BrokerRow::getName).collect(Collectors.toSet());
+            RouteView view = runtime.view().get();
+            // The cluster of a name that has gone is unknown, and a filter must not hide a lost broker.
             list.writeLost(
                     json,
                     table,
-                    runtime.lostBrokers().of(runtime.view().get()).stream()
-                            .filter(lost ->
-                                    allClusters || names.contains(lost.name().value()))
+                    runtime.lostBrokers().of(view).stream()
+                            .filter(lost -> only.isBlank()
+                                    || view.group(lost.name()) == null
+                                    || view.group(lost.name()).isOf(new ClusterName(only)))
                             .toList());
         });
     }

@@ -26,8 +26,8 @@ import java.util.stream.Stream;
 
 /**
  * Answers {@code /api/problems} with the names that lack a master, a successor or topics, the held groups, the lost and
- * the avoided brokers, the old wipes, and the outer addresses that are missing or ignored. On request it adds the brokers that are
- * not simply live, so that the page has one list.
+ * the avoided brokers, the old wipes, and the outer addresses that are missing or ignored. On request it also
+ * lists the brokers that are down, fenced, starting, suspect, wiped or drained, so that the page has one list.
  */
 final class ProblemList {
     private final List<Problem> problems = new ArrayList<>();
@@ -68,7 +68,13 @@ final class ProblemList {
                 .filter(FailoverGroup::isHeld)
                 .map(group -> new Problem(
                         "held", group.name().value(), "", group.status().sinceMillis())));
+        Set<List<String>> down = troubles.stream()
+                .filter(trouble -> trouble.state() == BrokerState.DOWN)
+                .map(trouble -> List.of(trouble.name(), trouble.address()))
+                .collect(Collectors.toSet());
         add(lost.stream()
+                .filter(left -> !down.contains(
+                        List.of(left.name().value(), left.replica().address().value())))
                 .map(left -> new Problem(
                         "lost", left.name().value(), left.replica().address().value(), left.timeMillis())));
         addStates(troubles, BrokerState.DOWN, BrokerState.FENCED);
@@ -103,23 +109,22 @@ final class ProblemList {
         return groups.stream().filter(wanted).map(health -> health.group().getName());
     }
 
-    /** A lost replica is not also listed as down, nor an old wipe as a wipe. */
+    /** A wipe that is listed as old is not listed again. */
     private void addStates(List<BrokerList.Trouble> troubles, BrokerState... states) {
+        Set<String> oldWipes = problems.stream()
+                .filter(problem -> problem.kind().equals("old-wipe"))
+                .map(Problem::name)
+                .collect(Collectors.toSet());
         for (BrokerState state : states) {
-            Set<List<String>> listed = problems.stream()
-                    .filter(problem -> problem.kind().equals(state == BrokerState.WIPED ? "old-wipe" : "lost"))
-                    .map(problem -> List.of(problem.name(), problem.address()))
-                    .collect(Collectors.toSet());
             add(troubles.stream()
-                    .filter(trouble ->
-                            trouble.state() == state && !listed.contains(List.of(trouble.name(), trouble.address())))
+                    .filter(trouble -> trouble.state() == state
+                            && !(state == BrokerState.WIPED && oldWipes.contains(trouble.name())))
                     .map(trouble -> new Problem(
                             state.toString(),
                             trouble.name(),
                             trouble.address(),
                             trouble.sinceMillis(),
-                            trouble.reason()))
-                    .distinct());
+                            trouble.reason())));
         }
     }
 

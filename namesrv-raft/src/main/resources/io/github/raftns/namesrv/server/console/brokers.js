@@ -42,16 +42,12 @@ const STATE_NAMES = /** @type {BrokerState[]} */ (Object.keys(STATES));
 /** @type {BrokerState[]} The most urgent comes first. */
 const ATTENTION_STATES = ["down", "fenced", "no-master", "starting", "suspect", "wiped", "drained", "absent"];
 
-/** @type {BrokerState[]} */
-const RUNNING_STATES = ["live", "no-master", "starting", "wiped", "drained"];
-
 /** The lease of a broker that asks for none. */
 const DEFAULT_LEASE_MILLIS = 120_000;
 
 /** @param {BrokersReply} reply */
-export function brokerTile({ total, counts, lost }) {
+export function brokerTile({ total, running, counts, lost }) {
   const all = total - counts.absent + lost.matches;
-  const running = RUNNING_STATES.reduce((sum, code) => sum + counts[code], 0);
   const others = [
     { code: "lost", count: lost.matches },
     ...ATTENTION_STATES.map((code) => ({ code, count: counts[code] })),

@@ -90,6 +90,7 @@ export interface LostBroker {
 
 export interface BrokersReply extends Source {
   total: number;
+  running: number;
   counts: Record<BrokerState, number>;
   matches: number;
   rows: BrokerRow[];

@@ -20,7 +20,10 @@ final class StockKeysTest {
 
         assertThat(ConfigFile.read(printed, directory, new Properties()).warnings())
                 .noneMatch(warning -> warning.contains("unknown key"))
-                .anyMatch(warning -> warning.contains("clientWorkerThreads is a key of the stock server"));
+                .filteredOn(warning -> warning.contains("no effect"))
+                .singleElement()
+                .asString()
+                .contains("clientWorkerThreads", "serverWorkerThreads");
     }
 
     @Test
@@ -32,7 +35,11 @@ final class StockKeysTest {
 
         NodeConfig config = ConfigFile.read(file, directory, new Properties());
 
-        assertThat(config.warnings()).hasSize(2).noneMatch(warning -> warning.contains("hunter2"));
+        assertThat(config.warnings())
+                .singleElement()
+                .asString()
+                .contains("socksProxyConfig", "metricsGrpcExporterHeader")
+                .doesNotContain("hunter2");
         assertThat(config.effective().values()).noneMatch(value -> value.contains("hunter2"));
     }
 }

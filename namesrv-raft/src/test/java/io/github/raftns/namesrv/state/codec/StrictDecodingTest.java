@@ -392,6 +392,7 @@ class StrictDecodingTest {
             // a list without members is the list of none
             "put_topic.queues",
             "drop_topics.topics",
+            "replace_kv.replaced",
             "change_membership.members",
             "change_settings.values");
 

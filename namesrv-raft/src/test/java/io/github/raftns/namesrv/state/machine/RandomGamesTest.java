@@ -177,7 +177,7 @@ class RandomGamesTest {
             }
         });
 
-        // what is too large, too new or offered never reaches the machine, and a small world reaches no quota;
+        // what is too large, too new, offered or in use never reaches the machine, and a small world reaches no quota;
         // the simulation delays registrations and records unregistrations
         assertThat(refusals)
                 .isEqualTo(EnumSet.complementOf(EnumSet.of(
@@ -185,7 +185,8 @@ class RandomGamesTest {
                         Refusal.BODY_REQUIRED,
                         Refusal.TABLE_FULL,
                         Refusal.OVERTAKEN,
-                        Refusal.FEATURE_LEVEL_TOO_LOW)));
+                        Refusal.FEATURE_LEVEL_TOO_LOW,
+                        Refusal.SETTING_IN_USE)));
         // the games change routes; the membership is one row that no other command reads
         assertThat(changes)
                 .containsExactlyInAnyOrderElementsOf(Stream.of(RouteChange.class.getPermittedSubclasses())
