@@ -195,7 +195,7 @@ final class ConsoleE2E {
         browser.type("/ord");
         browser.awaitText("#topic-list", "orders 4 brokers", "1 of 1 topic");
         checkBothLanguages("topic");
-        browser.type(Browser.TAB + "west");
+        browser.type(Browser.TAB + Browser.TAB + "west"); // past the choice of a cluster
         browser.awaitText("#explanation", "for a client in zone west", "in another zone");
     }
 
