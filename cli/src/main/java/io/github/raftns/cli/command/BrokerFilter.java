@@ -13,7 +13,7 @@ public final class BrokerFilter {
             description = "Only this broker name.")
     private Optional<String> name = Optional.empty();
 
-    Optional<String> name() {
+    public Optional<String> name() {
         return name;
     }
 

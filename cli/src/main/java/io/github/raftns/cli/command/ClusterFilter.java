@@ -21,4 +21,9 @@ public final class ClusterFilter {
     public Predicate<String> among(Stream<String> known) throws CliFailure {
         return Suggestions.filter("cluster", name, known);
     }
+
+    /** Returns the failure for a broker name that exists, but in another cluster. */
+    public CliFailure lacks(String broker) {
+        return new CliFailure(broker + " is not in the cluster " + name.orElseThrow() + "; leave --cluster out");
+    }
 }

@@ -434,6 +434,9 @@ final class ConsoleE2E {
         browser.click("#to-brokers");
         browser.resize(390, 860);
         browser.awaitText("#broker-list", "3 of 3 brokers");
+        assertThat(browser.evaluate("document.querySelector('#brokers select').checkVisibility()"))
+                .as("the choice among one cluster")
+                .isEqualTo("false");
         assertThat(browser.text("#broker-list")).containsSubsequence("broker-2", "broker-10");
         checkBothLanguages("brokers-narrow");
         browser.awaitTrue(

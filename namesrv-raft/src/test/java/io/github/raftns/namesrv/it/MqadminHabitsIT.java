@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.github.raftns.namesrv.state.row.ClusterSetting;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -55,6 +56,15 @@ class MqadminHabitsIT {
                     .doesNotContain("west");
             assertThat(operator.fail((listing + " -c wesst").split(" ", -1))).contains("did you mean 'west'");
         }
+    }
+
+    @Test
+    void aBrokerOfAnotherClusterIsNotCalledAbsent() {
+        assertThat(List.of(
+                        operator.fail("brokers", "-b", "west-a", "-c", "east"),
+                        operator.fail("address", "list", "-b", "west-a", "-c", "east")))
+                .allSatisfy(output -> assertThat(output)
+                        .isEqualToIgnoringNewLines("ns: west-a is not in the cluster east; leave --cluster out"));
     }
 
     @Test

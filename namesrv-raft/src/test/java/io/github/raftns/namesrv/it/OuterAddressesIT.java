@@ -173,7 +173,7 @@ class OuterAddressesIT {
 
         Files.writeString(file, misspelt + "b " + B + "\nb " + B + " " + outer(1) + "\n");
         assertThat(operator.fail("address", "import", file.toString(), "--prune"))
-                .contains(
+                .containsSubsequence(
                         ":1: there is no broker name ''a''",
                         ":2: expected NAME",
                         ":3: " + outer(1) + " is a port of node 1",

@@ -21,17 +21,22 @@ import io.github.raftns.rpc.wire.ReplaceAddressReply;
 import io.github.raftns.rpc.wire.ReplaceAddressRequest;
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Function;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /** Checks, makes and reports the changes that the commands under {@code ns address} ask for. */
 final class AddressChanges {
     /** The exit code that tells a script to wait for the former broker. It is not 3, which is the JVM's code when memory runs out. */
     private static final int FORMER_IS_LIVE = 4;
+
+    private static final Pattern PLACE = Pattern.compile("(?::|, entry )(\\d{1,9}): ");
 
     private final NsContext ns;
 
@@ -53,6 +58,7 @@ final class AddressChanges {
             AddressTable present = noVipChannel ? read.withoutVipChannel() : read;
             AddressPlan plan = planner.apply(present);
             CliFailure.requireNone(Stream.concat(inputProblems.stream(), plan.problems().stream())
+                    .sorted(Comparator.comparingInt(AddressChanges::lineOf))
                     .toList());
             plan.warnings().forEach(this::warn);
             if (!dryRun) {
@@ -62,6 +68,12 @@ final class AddressChanges {
             }
             report(plan.changes(), plan.warnings(), dryRun, present.nodes());
         }
+    }
+
+    /** A problem that is about no single line comes last. */
+    private static int lineOf(String problem) {
+        Matcher place = PLACE.matcher(problem);
+        return place.find() ? Integer.parseInt(place.group(1)) : Integer.MAX_VALUE;
     }
 
     /** Another command may have taken one of the addresses since the check, or allowed the VIP channel again. */
@@ -120,7 +132,8 @@ final class AddressChanges {
             List<String> warnings = new ArrayList<>();
             OuterPorts.outerPortNumberProblem(survey, mapping).ifPresent(warnings::add);
             if (!reply.getBrokerIsLive()) {
-                warnings.add(mapping.broker() + " has no live broker at " + mapping.registered() + " yet");
+                warnings.add(mapping.broker() + " has no live broker at " + mapping.registered()
+                        + "; unless it is about to start, check the name and the address");
             }
             warnings.forEach(this::warn);
             report(changes(mapping, reply.getFormerMap()), warnings, false, survey);

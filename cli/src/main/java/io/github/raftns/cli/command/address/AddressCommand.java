@@ -80,12 +80,15 @@ public final class AddressCommand {
                 description = "What outer clients dial: host:port or [IPv6]:port.")
         private String outer;
 
-        @Option(names = "--force", description = "Accept a broker that is yet to come.")
+        @Option(
+                names = "--force",
+                description = "Accept a broker that is down or yet to come, and the number of a node's outer port.")
         private boolean force;
 
         @Option(
                 names = "--replace",
-                description = "Move OUTER here from a former address of this broker name, in one write.")
+                description =
+                        "Move OUTER here from a former address of this broker name, in one write. Implies --force.")
         private boolean replace;
 
         @Mixin

@@ -94,14 +94,16 @@ final class AddressListCommand implements Callable<Integer> {
                 .filter(each -> isCluster.test(each.cluster().value()))
                 .map(BrokerIdentity::name)
                 .collect(Collectors.toSet());
-        List<Row> ofCluster = all.stream()
-                .filter(row -> cluster.name().isEmpty() || names.contains(row.broker()))
-                .toList();
         Predicate<String> isBroker =
-                broker.among(ofCluster.stream().map(row -> row.broker().value()));
-        return ofCluster.stream()
-                .filter(row -> isBroker.test(row.broker().value()))
+                broker.among(all.stream().map(row -> row.broker().value()));
+        List<Row> chosen = all.stream()
+                .filter(row -> isBroker.test(row.broker().value())
+                        && (cluster.name().isEmpty() || names.contains(row.broker())))
                 .toList();
+        if (chosen.isEmpty() && broker.name().isPresent()) {
+            throw cluster.lacks(broker.name().get());
+        }
+        return chosen;
     }
 
     private static List<Row> rows(AddressTable table, OuterAddresses addresses) {

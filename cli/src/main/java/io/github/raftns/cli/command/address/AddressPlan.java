@@ -58,7 +58,7 @@ record AddressPlan(List<Change> changes, List<String> problems, List<String> war
             if (refusal.isEmpty() && !mapping.outer().toString().equals(former)) {
                 OuterPorts.outerPortNumberProblem(present.nodes(), mapping)
                         .ifPresent(why -> (force ? warnings : problems)
-                                .add(each.place() + why + (force ? "" : ", or add --force if this is it")));
+                                .add(each.place() + why + (force ? "" : ", or add --force if it leads there")));
             }
         }
         problems.addAll(OuterAddressText.newlyTaken(present.brokers(), stored, result));

@@ -81,7 +81,16 @@ public final class BrokersCommand implements Callable<Integer> {
     }
 
     private BrokerTable ofCluster(BrokerTable all) throws CliFailure {
-        return cluster.name().isEmpty() ? all : BrokerTables.ofCluster(all, cluster.among(BrokerTables.clusters(all)));
+        if (cluster.name().isEmpty()) {
+            return all;
+        }
+        BrokerTable chosen = BrokerTables.ofCluster(all, cluster.among(BrokerTables.clusters(all)));
+        if (name != null
+                && BrokerDetails.of(name.value(), all, List.of()).exists()
+                && !BrokerDetails.of(name.value(), chosen, List.of()).exists()) {
+            throw cluster.lacks(name.value());
+        }
+        return chosen;
     }
 
     private List<Event> events(Nodes nodes, HostPort address) {
@@ -113,9 +122,7 @@ public final class BrokersCommand implements Callable<Integer> {
             brokers.getBrokersList().forEach(row -> known.add(row.getName()));
             brokers.getMasksList().forEach(mask -> known.add(mask.getBrokerName()));
             brokers.getGroupsList().forEach(group -> known.add(group.getName()));
-            throw new CliFailure("there is no broker name '" + name + "'"
-                    + cluster.name().map(only -> " in the cluster " + only).orElse("")
-                    + Suggestions.question(name.value(), known));
+            throw new CliFailure("there is no broker name '" + name + "'" + Suggestions.question(name.value(), known));
         }
         if (details.isUnregistered()) {
             throw new CliFailure(

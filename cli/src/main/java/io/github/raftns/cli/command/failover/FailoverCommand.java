@@ -108,13 +108,14 @@ public final class FailoverCommand {
                 return all; // the reason for that says more than an unknown name
             }
             Predicate<String> isCluster = cluster.among(all.stream().map(FailoverStatus::getCluster));
-            List<FailoverStatus> ofCluster = all.stream()
-                    .filter(group -> isCluster.test(group.getCluster()))
+            Predicate<String> isBroker = broker.among(all.stream().map(FailoverStatus::getName));
+            List<FailoverStatus> chosen = all.stream()
+                    .filter(group -> isCluster.test(group.getCluster()) && isBroker.test(group.getName()))
                     .toList();
-            Predicate<String> isBroker = broker.among(ofCluster.stream().map(FailoverStatus::getName));
-            return ofCluster.stream()
-                    .filter(group -> isBroker.test(group.getName()))
-                    .toList();
+            if (chosen.isEmpty()) {
+                throw cluster.lacks(broker.name().orElseThrow());
+            }
+            return chosen;
         }
 
         private static List<FailoverStatus> list(FailoverCaller caller, ControllerPorts ports) throws CliFailure {
