@@ -54,11 +54,11 @@ public final class ConfigCommand implements Callable<Integer> {
         }
     }
 
-    /** Refuses an empty value, which a flag would take for false. */
-    static final class Value implements CommandLine.ITypeConverter<Boolean> {
+    /** Reads true or false as a text, because picocli would take an empty boolean for false. */
+    static final class Value implements CommandLine.ITypeConverter<String> {
         @Override
-        public Boolean convert(String text) {
-            return Converters.converted(text, typed -> Converters.oneOf(typed, true, false));
+        public String convert(String text) {
+            return Converters.converted(text, typed -> Converters.oneOf(typed, "true", "false"));
         }
     }
 
@@ -101,12 +101,11 @@ public final class ConfigCommand implements Callable<Integer> {
                 paramLabel = "VALUE",
                 converter = Value.class,
                 description = "true or false.")
-        private boolean on;
+        private String value;
 
         @Override
         public Integer call() throws CliFailure {
             NsContext ns = parent.ns;
-            String value = Boolean.toString(on);
             try (Nodes nodes = ns.connect()) {
                 FirstAnswer.toChange(
                         ns,
