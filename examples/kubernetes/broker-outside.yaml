@@ -71,7 +71,7 @@ spec:
             - bash
             - -c
             - |
-              export NS_CREDENTIALS=/etc/mapper/tools.yml
+              export NS_CREDENTIALS=/etc/addresses/tools.yml
               registered=$POD_IP:10911
               outer=OUTER_HOST:$((30011 + 10 * ${HOSTNAME##*-})) # the node port of this pod's Service
               move_address() {
@@ -90,13 +90,13 @@ spec:
             requests: {cpu: 50m, memory: 128Mi}
           securityContext: *restricted
           volumeMounts:
-            - {name: mapper-key, mountPath: /etc/mapper, readOnly: true}
+            - {name: addresses-key, mountPath: /etc/addresses, readOnly: true}
       volumes:
         - name: broker-key
           secret: {secretName: broker-a-broker, defaultMode: 0440}
         # Without "optional", the broker would wait for this Secret too.
-        - name: mapper-key
-          secret: {secretName: broker-a-mapper, defaultMode: 0440, optional: true}
+        - name: addresses-key
+          secret: {secretName: broker-a-addresses, defaultMode: 0440, optional: true}
   volumeClaimTemplates:
     - metadata: {name: store}
       spec:

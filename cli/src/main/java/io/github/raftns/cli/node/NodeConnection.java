@@ -266,7 +266,7 @@ public final class NodeConnection implements AutoCloseable {
         return raw(RequestCode.CLUSTER_INFO);
     }
 
-    /** Sets one item of the key-value configuration; done when it is in force. */
+    /** Sets one item of the key-value configuration; done when it is applied. */
     public CompletableFuture<Void> putKv(KvKey item, KvValue value) {
         SortedMap<String, String> fields = fields(item);
         fields.put("value", value.text());

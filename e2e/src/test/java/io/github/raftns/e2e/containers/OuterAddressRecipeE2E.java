@@ -43,7 +43,7 @@ final class OuterAddressRecipeE2E {
         outside = new OutsideNetwork(shell);
         nodes.prepare();
         SecretFiles.write(shell, "enforce");
-        SecretFiles.addBrokerAndMapper(shell);
+        SecretFiles.addKeysOfBrokerPods(shell);
         nodes.follow("Secure it", 1);
         nodes.addValues("outer: {enabled: true}");
 
@@ -73,7 +73,7 @@ final class OuterAddressRecipeE2E {
         shell.run(
                 "OUTER_HOST=$1\n" + Page.KUBERNETES.block("Brokers whose pods change their address", 1),
                 outside.nodeAddress());
-        restartMapper(SLAVE);
+        restartAddressWriter(SLAVE);
     }
 
     /** Leaves the mappings as two pods find them that have exchanged their addresses. */
@@ -82,12 +82,12 @@ final class OuterAddressRecipeE2E {
         printf 'broker-a %s %s\\n' "$@" |
           kubectl -n mq exec -i raftns-0 -- sh -c 'cat > /tmp/lines && ns --timeout 30s address import /tmp/lines'
         """, registered(MASTER), outer(SLAVE), registered(SLAVE), outer(MASTER));
-        restartMapper(MASTER);
-        restartMapper(SLAVE);
+        restartAddressWriter(MASTER);
+        restartAddressWriter(SLAVE);
     }
 
     /** Sends SIGTERM to the container beside the broker, which must end by itself. */
-    private void restartMapper(String pod) throws InterruptedException {
+    private void restartAddressWriter(String pod) throws InterruptedException {
         String status =
                 "get pod " + pod + " -o 'jsonpath={.status.containerStatuses[?(@.name==\"outer-address\")].%s}'";
         int restarts = Integer.parseInt(nodes.kubectl(status.formatted("restartCount")));

@@ -19,7 +19,7 @@ final class SecretFiles {
     private static final String PODS = "*.raftns-headless.mq.svc.cluster.local";
     private static final Credentials ADMIN = new Credentials("admin", "secret-of-the-admin");
     private static final Credentials BROKER = new Credentials("broker", "secret-of-the-brokers");
-    private static final Credentials MAPPER = new Credentials("mapper", "secret-of-the-mapper");
+    private static final Credentials ADDRESS_WRITER = new Credentials("addresses", "secret-of-the-address-writer");
     private static final String POLICY = """
         mode=%s
         anonymous=reader
@@ -45,14 +45,14 @@ final class SecretFiles {
     }
 
     /** Adds the keys of the example's broker pods to what {@link #write} has written. */
-    static void addBrokerAndMapper(Shell shell) throws IOException {
+    static void addKeysOfBrokerPods(Shell shell) throws IOException {
         Files.writeString(
                 shell.file("policy/access.properties"), """
-            key.mapper.role=mapper
-            key.mapper.brokerNames=broker-a
-            key.mapper.secret=%s
-            """.formatted(MAPPER.secret()), StandardOpenOption.APPEND);
-        StockCredentials.write(MAPPER, directory(shell, "mapper").resolve("tools.yml"));
+            key.addresses.role=address-writer
+            key.addresses.brokerNames=broker-a
+            key.addresses.secret=%s
+            """.formatted(ADDRESS_WRITER.secret()), StandardOpenOption.APPEND);
+        StockCredentials.write(ADDRESS_WRITER, directory(shell, "addresses").resolve("tools.yml"));
         Files.writeString(
                 directory(shell, "broker").resolve("key.conf"),
                 "innerClientAuthenticationCredentials=" + StockCredentials.json(BROKER) + "\n");

@@ -59,10 +59,10 @@ class AccessByRoleIT {
                         + " LOOKUP_TOPICS WATCH END_WATCH",
                 Role.READER,
                 Role.BROKER,
-                Role.MAPPER,
+                Role.ADDRESS_WRITER,
                 Role.OPERATOR);
         // Only nodes send these, and a node that gets one answers that it is not supported.
-        allow("MIN_BROKER_ID_CHANGED PROBE ROUTES_CHANGED", Role.READER, Role.BROKER, Role.MAPPER, Role.OPERATOR);
+        allow("MIN_BROKER_ID_CHANGED PROBE ROUTES_CHANGED", Role.READER, Role.BROKER, Role.ADDRESS_WRITER, Role.OPERATOR);
         allow("REGISTER_BROKER UNREGISTER_BROKER QUERY_DATA_VERSION HEARTBEAT", Role.BROKER);
         allow("REGISTER_TOPIC", Role.BROKER, Role.OPERATOR);
         allow(
@@ -70,7 +70,7 @@ class AccessByRoleIT {
                         + " BROKER_TABLE MARK_STATE RECOUNT RECOUNT_BUCKET OPEN_SESSION CLOSE_SESSION EXPLAIN_TOPIC"
                         + " LIST_EVENTS LIST_CLIENTS DRAIN_BROKER OPERATE_FAILOVER",
                 Role.OPERATOR);
-        allow("REPLACE_OUTER_ADDRESS", Role.MAPPER, Role.OPERATOR);
+        allow("REPLACE_OUTER_ADDRESS", Role.ADDRESS_WRITER, Role.OPERATOR);
         allow("UPDATE_CONFIG ADMINISTER_CLUSTER ADMINISTER_FAILOVER");
     }
 
@@ -131,7 +131,7 @@ class AccessByRoleIT {
     }
 
     @ParameterizedTest
-    @EnumSource(value = Role.class, mode = EnumSource.Mode.EXCLUDE, names = "MAPPER")
+    @EnumSource(value = Role.class, mode = EnumSource.Mode.EXCLUDE, names = "ADDRESS_WRITER")
     void anAnonymousCallerMaySendTheSameButNeverAClusterCommand(Role role) throws Exception {
         usePolicy("enforce", role);
 
@@ -264,7 +264,7 @@ class AccessByRoleIT {
                     : RequestSigner.stock(SecurityFiles.key(role));
         }
 
-        /** A mapper may name only its own brokers. */
+        /** An address-writer may name only its own brokers. */
         EncodedBody body() {
             return code == RequestCode.REPLACE_OUTER_ADDRESS
                     ? EncodedBody.owning(ReplaceAddressRequest.newBuilder()

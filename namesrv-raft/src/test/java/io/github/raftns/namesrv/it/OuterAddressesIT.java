@@ -280,22 +280,22 @@ class OuterAddressesIT {
     }
 
     @Test
-    void aMapperChangesOnlyTheMappingsOfItsBrokerNames() throws Exception {
+    void anAddressWriterChangesOnlyTheMappingsOfItsBrokerNames() throws Exception {
         SecurityFiles files = new SecurityFiles(directory.resolve("security"));
         start(
                 1,
                 Membership.NEWEST_FEATURE_LEVEL,
                 files.policy("mode=enforce\nanonymous=broker\n" + SecurityFiles.IDENTITIES));
-        String mapper = "--credentials=" + files.credentials(Role.MAPPER);
+        String writer = "--credentials=" + files.credentials(Role.ADDRESS_WRITER);
         operator.run("address", "set", "b", B, "mq.example:9", "--credentials=" + files.credentials(Role.OPERATOR));
 
-        operator.run("address", "set", "--replace", "a", A, "mq.example:1", mapper);
-        assertThat(operator.fail("address", "set", "--replace", "b", B, "mq.example:5", mapper))
+        operator.run("address", "set", "--replace", "a", A, "mq.example:1", writer);
+        assertThat(operator.fail("address", "set", "--replace", "b", B, "mq.example:5", writer))
                 .contains("limited to the outer addresses of a");
-        assertThat(operator.fail("address", "remove", "b", B, mapper)).contains("limited to the outer addresses of a");
-        assertThat(operator.fail("address", "set", "--replace", "a", A, "mq.example:9", mapper))
+        assertThat(operator.fail("address", "remove", "b", B, writer)).contains("limited to the outer addresses of a");
+        assertThat(operator.fail("address", "set", "--replace", "a", A, "mq.example:9", writer))
                 .contains("is also the outer address of b");
-        assertThat(operator.fail("kv", "put", "raftns-outer-addresses", "a@" + A, "mq.example:9", mapper))
+        assertThat(operator.fail("kv", "put", "raftns-outer-addresses", "a@" + A, "mq.example:9", writer))
                 .contains("the role operator is needed");
         awaitOuterReplies(List.of(1), inner -> inner.replace(A, "mq.example:1").replace(B, "mq.example:9"));
 
@@ -306,11 +306,11 @@ class OuterAddressesIT {
                         .toList());
         operator.run(
                 "address", "import", many.toString(), "--force", "--credentials=" + files.credentials(Role.OPERATOR));
-        assertThat(operator.fail("address", "set", "--replace", "a", "in:1", "mq:1", mapper))
+        assertThat(operator.fail("address", "set", "--replace", "a", "in:1", "mq:1", writer))
                 .contains("32 outer addresses already");
-        operator.run("address", "set", "--replace", "a", "in:1", "mq1:1", mapper);
+        operator.run("address", "set", "--replace", "a", "in:1", "mq1:1", writer);
 
-        operator.run("address", "remove", "a", A, mapper);
+        operator.run("address", "remove", "a", A, writer);
         awaitOuterReplies(List.of(1), inner -> inner.replace(B, "mq.example:9"));
     }
 

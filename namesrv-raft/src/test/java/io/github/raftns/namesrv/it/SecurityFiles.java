@@ -28,7 +28,7 @@ final class SecurityFiles {
                     .map(role -> "key.%1$s.role=%1$s\nkey.%1$s.secret=%2$s\nkey.%1$s.requireTls=false\n"
                             .formatted(role, key(role).secret()))
                     .collect(Collectors.joining())
-            + "key.mapper.brokerNames=a\nmembers.key=operator\ncert.root.example.role=admin\n";
+            + "key.address-writer.brokerNames=a\nmembers.key=operator\ncert.root.example.role=admin\n";
 
     private final Path directory;
     private final TemporaryAuthority authority;

@@ -64,7 +64,7 @@ final class AddressChanges {
             if (!dryRun) {
                 excludeVipChannel(noVipChannel, nodes, present.nodes());
                 new AddressWriter(cluster, nodes.progress(ns), plan.changes()).write();
-                requireInForce(plan.changes(), AddressTable.read(ns, cluster));
+                requireNoneIgnored(plan.changes(), AddressTable.read(ns, cluster));
             }
             report(plan.changes(), plan.warnings(), dryRun, present.nodes());
         }
@@ -77,7 +77,7 @@ final class AddressChanges {
     }
 
     /** Another command may have taken one of the addresses since the check, or allowed the VIP channel again. */
-    private static void requireInForce(List<AddressPlan.Change> changes, AddressTable written) throws CliFailure {
+    private static void requireNoneIgnored(List<AddressPlan.Change> changes, AddressTable written) throws CliFailure {
         Map<String, String> ignored = written.addresses().ignored();
         for (AddressPlan.Change change : changes) {
             if (ignored.containsKey(change.key())) {
@@ -96,7 +96,7 @@ final class AddressChanges {
         }
     }
 
-    /** Writes without a session, which a {@code mapper} may not open. */
+    /** Writes without a session, which an {@code address-writer} may not open. */
     void remove(BrokerName broker, BrokerAddress registered) throws CliFailure {
         try (NameServerClient client = NameServerClient.start(ns.clientOptions());
                 Nodes nodes = ns.connect()) {

@@ -103,8 +103,8 @@ public final class AccessPolicyFile {
                         () -> new ConfigFault(
                                 path
                                         + ": anonymous is missing; give callers without a key or certificate a role, as in anonymous=reader"));
-        if (anonymous == Role.MAPPER) {
-            throw general.fault(ANONYMOUS, "cannot be mapper, which needs " + NAMES + "; give that role to a key");
+        if (anonymous == Role.ADDRESS_WRITER) {
+            throw general.fault(ANONYMOUS, "cannot be address-writer, which needs " + NAMES + "; give that role to a key");
         }
         SortedMap<String, Identity> keys = new TreeMap<>();
         for (Map.Entry<String, PolicyLines> key : keyLines.entrySet()) {
@@ -142,13 +142,13 @@ public final class AccessPolicyFile {
                 throw lines.fault(limit, "can limit only the role broker; remove the line, or change the role");
             }
         }
-        if (role != Role.MAPPER && lines.has(NAMES)) {
-            throw lines.fault(NAMES, "can limit only the role mapper; remove the line, or change the role");
+        if (role != Role.ADDRESS_WRITER && lines.has(NAMES)) {
+            throw lines.fault(NAMES, "can limit only the role address-writer; remove the line, or change the role");
         }
-        if (role == Role.MAPPER && lines.list(NAMES).isEmpty()) {
+        if (role == Role.ADDRESS_WRITER && lines.list(NAMES).isEmpty()) {
             throw lines.fault(
                     ROLE,
-                    "is mapper, so it needs a line " + NAMES
+                    "is address-writer, so it needs a line " + NAMES
                             + "; list the broker names whose outer addresses it may change");
         }
         return new BrokerScope(lines.list(CLUSTERS), lines.list(PREFIXES), lines.list(NAMES));

@@ -260,6 +260,6 @@ final class Values {
 
     /** Returns the constant of this name, whatever its case. */
     static <E extends Enum<E>> E constant(Class<E> type, String text) {
-        return Enum.valueOf(type, text.toUpperCase(Locale.ROOT));
+        return Enum.valueOf(type, text.toUpperCase(Locale.ROOT).replace('-', '_'));
     }
 }

@@ -7,12 +7,12 @@ import java.util.Set;
 
 /** Groups the requests by the roles that may send them. */
 public enum Privilege {
-    READ("reader", Role.READER, Role.BROKER, Role.MAPPER, Role.OPERATOR),
+    READ("reader", Role.READER, Role.BROKER, Role.ADDRESS_WRITER, Role.OPERATOR),
     REGISTER("broker", Role.BROKER),
     /** Both brokers and {@code mqadmin} announce single topics. */
     REGISTER_TOPIC("broker or operator", Role.BROKER, Role.OPERATOR),
     /** Moves or removes an outer address. */
-    MAP_ADDRESS("mapper or operator", Role.MAPPER, Role.OPERATOR),
+    MAP_ADDRESS("address-writer or operator", Role.ADDRESS_WRITER, Role.OPERATOR),
     OPERATE("operator", Role.OPERATOR),
     ADMINISTER("admin");
 

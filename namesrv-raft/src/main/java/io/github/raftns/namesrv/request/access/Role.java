@@ -7,12 +7,12 @@ public enum Role {
     NONE,
     READER,
     BROKER,
-    MAPPER,
+    ADDRESS_WRITER,
     OPERATOR,
     ADMIN;
 
     @Override
     public String toString() {
-        return name().toLowerCase(Locale.ROOT);
+        return name().toLowerCase(Locale.ROOT).replace('_', '-');
     }
 }

@@ -25,11 +25,11 @@ import java.util.TreeMap;
 
 /**
  * Handles {@code REPLACE_OUTER_ADDRESS}, which moves an outer address to another registered address of its broker name.
- * A clash puts both mappings out of force, so the node checks for one, and does not trust a {@code mapper} to. Two writes
+ * Nodes ignore both mappings of a clash, so the node checks for one, and does not trust the caller to. Two writes
  * of one address at the same moment can still clash, and the later one then reports that. Called on event loops.
  */
 final class OuterAddressHandler {
-    /** Far more than a broker name has replicas. It keeps a mapper from filling the key-value items. */
+    /** Far more than a broker name has replicas. It keeps an address-writer from filling the key-value items. */
     private static final int MAPPINGS_OF_NAME_MAX = 32;
 
     private final AdminWrites writes;

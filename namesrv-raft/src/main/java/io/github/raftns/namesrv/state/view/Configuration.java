@@ -146,7 +146,7 @@ public final class Configuration {
         return outerAddresses.with(put, changedKeys);
     }
 
-    /** Returns the keys of the outer addresses that are in force only because no outer client uses the VIP channel. */
+    /** Returns the keys of the outer addresses that are served only because no outer client uses the VIP channel. */
     public List<String> mappingsTwoPortsApart() {
         return new OuterAddresses(texts(namespaces.get(OuterAddressMapping.NAMESPACE)), true)
                 .ignored().keySet().stream()

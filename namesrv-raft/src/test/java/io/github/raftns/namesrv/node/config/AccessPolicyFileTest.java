@@ -82,8 +82,8 @@ class AccessPolicyFileTest {
             key.a.role=reader;key.a.secret="hunter2hunter2"             | policy:4: key.a.secret has a wrong value; expected the secret alone
             key.a.role=reader;key.a.secret=hunter2hunter2 # old         | policy:4: key.a.secret has a wrong value
             cert.a.role=operator;cert.a.clusters=east                   | policy:4: cert.a.clusters can limit only the role broker
-            cert.a.role=mapper                                          | policy:3: cert.a.role is mapper, so it needs a line brokerNames
-            cert.a.role=operator;cert.a.brokerNames=a                   | policy:4: cert.a.brokerNames can limit only the role mapper
+            cert.a.role=address-writer                                  | policy:3: cert.a.role is address-writer, so it needs a line brokerNames
+            cert.a.role=operator;cert.a.brokerNames=a                   | policy:4: cert.a.brokerNames can limit only the role address-writer
             cert.a.role=broker;cert.a.clusters=                         | policy:4: cert.a.clusters has a wrong value
             cert.a.role=broker;cert.a.brokerPrefixes=a-*                | expected names without wildcards
             members.key=hunter2hunter2                                  | policy:3: members.key must name a key of this file
@@ -99,9 +99,9 @@ class AccessPolicyFileTest {
     }
 
     @Test
-    void anonymousCallersCannotBeMappers() {
-        assertThatThrownBy(() -> parse("mode=enforce\nanonymous=mapper"))
-                .hasMessageContaining("policy:2: anonymous cannot be mapper");
+    void anonymousCallersCannotBeAddressWriters() {
+        assertThatThrownBy(() -> parse("mode=enforce\nanonymous=address-writer"))
+                .hasMessageContaining("policy:2: anonymous cannot be address-writer");
     }
 
     /** Otherwise {@code ns status} would report differing policies during an upgrade. */
