@@ -423,7 +423,7 @@ public final class Cluster implements AutoCloseable {
     // ---- checks
 
     /**
-     * Waits until every node serves, follows one leader, and has the same applied index and digest. That leader then stays
+     * Waits until every node serves, hears one leader, and has the same applied index and digest. That leader then stays
      * until the test injects a fault, see {@link ElectionControl}. All nodes must be running.
      */
     void stabilise() {
@@ -452,6 +452,11 @@ public final class Cluster implements AutoCloseable {
                     .extracting(NodeStatus::getDigest)
                     .as("digest")
                     .containsOnly(all.get(0).getDigest());
+            numbers().forEach(n -> {
+                if (!TestNodes.hearsLeader(node(n)))
+                    System.err.println("PROBE " + n + " " + counter(n, "raftns_isolated"));
+            });
+            assertThat(numbers()).as("nodes that hear the leader").allMatch(node -> TestNodes.hearsLeader(node(node)));
         });
         assertNoNodeHasEnded();
     }

@@ -97,7 +97,6 @@ class WatchIT {
             assertThat(all.problems).isEmpty();
             assertThat(all.routes.keySet()).hasSize(last + 1);
         }
-        cluster.stabilise();
         cluster.healAndVerify();
     }
 
@@ -178,9 +177,8 @@ class WatchIT {
         } finally {
             loops.close();
         }
-        cluster.heal();
-        cluster.stabilise();
         cluster.healAndVerify();
+        assertThat(cluster.counter(node, "raftns_isolated")).isZero();
     }
 
     private static SortedMap<String, String> brokerFields() {

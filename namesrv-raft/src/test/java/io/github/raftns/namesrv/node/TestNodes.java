@@ -5,6 +5,7 @@ import io.github.raftns.namesrv.replication.RaftReplication;
 import io.github.raftns.namesrv.replication.lifecycle.LifecycleSettings;
 import io.github.raftns.namesrv.replication.peer.LinkFilter;
 import io.github.raftns.namesrv.request.access.RefusalLog;
+import io.github.raftns.namesrv.request.health.IsolationMonitor;
 import io.github.raftns.rpc.server.RpcServer;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
@@ -34,6 +35,12 @@ public final class TestNodes {
 
     public static RaftReplication replication(NameServerNode node) {
         return node.runtime().orElseThrow().parts().replication;
+    }
+
+    /** Returns whether the node is in contact with a leader, and has noticed that. Until then it refuses watches. */
+    public static boolean hearsLeader(NameServerNode node) {
+        IsolationMonitor isolation = node.runtime().orElseThrow().parts().core.isolation();
+        return !isolation.isLeaderSilent() && !isolation.isIsolated();
     }
 
     /**
