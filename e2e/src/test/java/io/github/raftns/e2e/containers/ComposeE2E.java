@@ -41,6 +41,26 @@ final class ComposeE2E {
 
             assertThat(shell.run(IN_EXAMPLES + Page.EXAMPLES.block("Docker Compose", 2)))
                     .contains("raftns-agent avoids broker-b");
+
+            failFirstAttempt(shell, "create-topic", "broker-a");
+            assertThat(shell.run(IN_EXAMPLES + "docker wait $(docker compose ps --all --quiet create-topic)"))
+                    .as("the exit code of create-topic")
+                    .isEqualToIgnoringWhitespace("0");
+            failFirstAttempt(shell, "proxy", "ns-1 ns-2 ns-3");
+            shell.run(IN_EXAMPLES + "docker compose up --wait --no-deps proxy");
+        }
+    }
+
+    /** Starts a service anew while those that it asks are paused, and resumes them when it has logged a failure. */
+    private static void failFirstAttempt(Shell shell, String service, String paused) throws InterruptedException {
+        shell.run(IN_EXAMPLES + "docker compose pause " + paused);
+        try {
+            shell.run(IN_EXAMPLES + "docker compose up --detach --no-deps --force-recreate --timeout 1 " + service);
+            eventually("a failure of " + service)
+                    .untilAsserted(() -> assertThat(shell.run(IN_EXAMPLES + "docker compose logs " + service))
+                            .contains("Exception"));
+        } finally {
+            shell.run(IN_EXAMPLES + "docker compose unpause " + paused);
         }
     }
 

@@ -52,6 +52,8 @@ final class OuterAddressRecipeE2E {
         awaitMappings();
         exchangeMappings();
         awaitMappings();
+        nodes.ns("address remove broker-a " + registered(SLAVE));
+        awaitMappings();
 
         eventually("the topic")
                 .untilAsserted(() -> assertThat(nodes.kubectl("exec " + MASTER
