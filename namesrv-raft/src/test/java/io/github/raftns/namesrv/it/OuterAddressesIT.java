@@ -183,7 +183,7 @@ class OuterAddressesIT {
         assertThat(operator.run("address", "import", file.toString(), "--prune", "--force"))
                 .contains(
                         "warning: " + file + ":1: there is no broker name ''a''; did you mean 'a'?",
-                        "warning: a is live at " + A + " and loses its outer address");
+                        "warning: a at " + A + " is in the routes and loses its outer address");
     }
 
     @Test
@@ -225,6 +225,17 @@ class OuterAddressesIT {
         assertThat(operator.fail("address", "set", "a", A, underItsPublicName))
                 .contains("raft.outerPort of node 1", "--force");
         operator.run("address", "set", "a", A, underItsPublicName, "--force");
+    }
+
+    @Test
+    void aStoredMappingToAPortOfANodeIsNamedButDoesNotStopAnImport() throws IOException {
+        start(1);
+        operator.run("kv", "put", "raftns-outer-addresses", "a@" + A, outer(1).toString());
+        Path file = Files.writeString(
+                directory.resolve("addresses.txt"), "a " + A + " " + outer(1) + "\nb " + B + " mq.example:1\n");
+
+        assertThat(operator.run("address", "import", file.toString()))
+                .contains("warning: " + file + ":1: " + outer(1) + " is a port of node 1", "set b@");
     }
 
     @Test

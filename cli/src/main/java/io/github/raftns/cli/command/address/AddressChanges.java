@@ -8,6 +8,7 @@ import io.github.raftns.cli.command.Nodes;
 import io.github.raftns.cli.command.NsContext;
 import io.github.raftns.cli.command.OuterPorts;
 import io.github.raftns.cli.command.Survey;
+import io.github.raftns.cli.command.address.InputPlace.Problem;
 import io.github.raftns.client.ClientOptions;
 import io.github.raftns.client.NameServer;
 import io.github.raftns.client.NameServerClient;
@@ -21,22 +22,17 @@ import io.github.raftns.rpc.wire.ReplaceAddressReply;
 import io.github.raftns.rpc.wire.ReplaceAddressRequest;
 import java.io.IOException;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Function;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /** Checks, makes and reports the changes that the commands under {@code ns address} ask for. */
 final class AddressChanges {
     /** The exit code that tells a script to wait for the former broker. It is not 3, which is the JVM's code when memory runs out. */
     private static final int FORMER_IS_LIVE = 4;
-
-    private static final Pattern PLACE = Pattern.compile("(?::|, entry )(\\d{1,9}): ");
 
     private final NsContext ns;
 
@@ -48,7 +44,7 @@ final class AddressChanges {
     void set(
             boolean dryRun,
             boolean noVipChannel,
-            List<String> inputProblems,
+            List<Problem> inputProblems,
             Function<AddressTable, AddressPlan> planner)
             throws CliFailure {
         try (NameServerClient client = NameServerClient.start(clientOptions(inputProblems));
@@ -57,9 +53,7 @@ final class AddressChanges {
             AddressTable read = AddressTable.read(ns, cluster);
             AddressTable present = noVipChannel ? read.withoutVipChannel() : read;
             AddressPlan plan = planner.apply(present);
-            CliFailure.requireNone(Stream.concat(inputProblems.stream(), plan.problems().stream())
-                    .sorted(Comparator.comparingInt(AddressChanges::lineOf))
-                    .toList());
+            Problem.requireNone(Stream.concat(inputProblems.stream(), plan.problems().stream()));
             plan.warnings().forEach(this::warn);
             if (!dryRun) {
                 excludeVipChannel(noVipChannel, nodes, present.nodes());
@@ -68,12 +62,6 @@ final class AddressChanges {
             }
             report(plan.changes(), plan.warnings(), dryRun, present.nodes());
         }
-    }
-
-    /** A problem that is about no single line comes last. */
-    private static int lineOf(String problem) {
-        Matcher place = PLACE.matcher(problem);
-        return place.find() ? Integer.parseInt(place.group(1)) : Integer.MAX_VALUE;
     }
 
     /** Another command may have taken one of the addresses since the check, or allowed the VIP channel again. */
@@ -87,11 +75,11 @@ final class AddressChanges {
     }
 
     /** A file can be checked for its form without a cluster. */
-    private ClientOptions clientOptions(List<String> inputProblems) throws CliFailure {
+    private ClientOptions clientOptions(List<Problem> inputProblems) throws CliFailure {
         try {
             return ns.clientOptions();
         } catch (CliFailure unreachable) {
-            CliFailure.requireNone(inputProblems);
+            Problem.requireNone(inputProblems.stream());
             throw unreachable;
         }
     }
@@ -102,7 +90,7 @@ final class AddressChanges {
                 Nodes nodes = ns.connect()) {
             AddressTable present = AddressTable.read(ns, client.with(Freshness.linearizable()));
             AddressPlan plan = AddressPlan.toRemove(present, broker, registered);
-            CliFailure.requireNone(plan.problems());
+            Problem.requireNone(plan.problems().stream());
             KvKey item = new KvKey(OuterAddressMapping.NAMESPACE, OuterAddressMapping.key(broker, registered));
             FirstAnswer.toChange(ns, nodes, present.nodes().leaderFirst(), node -> node.deleteKv(item));
             plan.warnings().forEach(this::warn);

@@ -100,7 +100,7 @@ public final class AddressCommand {
             if (replace) {
                 return new AddressChanges(parent.ns).replace(mapping, vipChannel.isUnused);
             }
-            List<AddressPlan.Wanted> wanted = List.of(new AddressPlan.Wanted(mapping, ""));
+            List<AddressPlan.Wanted> wanted = List.of(new AddressPlan.Wanted(mapping, InputPlace.NONE));
             new AddressChanges(parent.ns)
                     .set(
                             false,

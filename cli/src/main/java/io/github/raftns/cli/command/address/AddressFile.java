@@ -3,6 +3,7 @@ package io.github.raftns.cli.command.address;
 import io.github.raftns.cli.command.CliFailure;
 import io.github.raftns.cli.command.Json;
 import io.github.raftns.cli.command.TextFile;
+import io.github.raftns.cli.command.address.InputPlace.Problem;
 import io.github.raftns.cli.json.JsonObject;
 import io.github.raftns.rpc.model.FileText;
 import io.github.raftns.rpc.model.OuterAddressMapping;
@@ -36,7 +37,7 @@ final class AddressFile {
     private final String name;
     private final FileText text;
     private final List<AddressPlan.Wanted> wanted = new ArrayList<>();
-    private final List<String> problems = new ArrayList<>();
+    private final List<Problem> problems = new ArrayList<>();
     private final Map<String, Integer> numberOfKey = new HashMap<>();
 
     private AddressFile(String name, FileText text) {
@@ -59,7 +60,7 @@ final class AddressFile {
             content.addLines(decoded.text().lines().toList());
         }
         if (content.wanted.isEmpty()) {
-            CliFailure.requireNone(content.problems);
+            Problem.requireNone(content.problems.stream());
             throw new CliFailure(content.name + " has no mappings; write lines of " + FORM);
         }
         return content;
@@ -70,7 +71,7 @@ final class AddressFile {
         return wanted;
     }
 
-    List<String> problems() {
+    List<Problem> problems() {
         return problems;
     }
 
@@ -79,18 +80,18 @@ final class AddressFile {
             String content = COMMENT.matcher(lines.get(number - 1)).replaceFirst("");
             List<String> words =
                     WORD.matcher(content).results().map(MatchResult::group).toList();
-            String place = name + ":" + number + ": ";
+            InputPlace place = new InputPlace(name + ":" + number + ": ", number);
             boolean isListed =
                     words.size() > 3 && LISTED_ID.matcher(words.get(1)).matches();
             boolean hasNoMapping = words.isEmpty()
                     || words.equals(AddressListCommand.COLUMNS)
                     || (isListed && words.get(3).equals(AddressListCommand.NONE));
             if (words.size() == 3) {
-                add(words, place, "on line ", number);
+                add(words, place, "on line ");
             } else if (isListed && words.size() == 4 && !hasNoMapping) {
-                add(List.of(words.get(0), words.get(2), words.get(3)), place, "on line ", number);
+                add(List.of(words.get(0), words.get(2), words.get(3)), place, "on line ");
             } else if (!hasNoMapping) {
-                problems.add(place + "expected " + FORM);
+                problems.add(place.problem("expected " + FORM));
             }
         }
     }
@@ -108,27 +109,27 @@ final class AddressFile {
             // Only an explicit null means no mapping, so that --prune removes none because of a misspelt field.
             if (!broker.fields().containsKey("outer") || broker.fields().get("outer") != null) {
                 List<String> words = List.of(broker.text("name"), broker.text("registered"), broker.text("outer"));
-                add(words, name + ", entry " + number + ": ", "in entry ", number);
+                add(words, new InputPlace(name + ", entry " + number + ": ", number), "in entry ");
             }
         }
     }
 
-    private void add(List<String> words, String place, String beforeNumber, int number) {
+    private void add(List<String> words, InputPlace place, String beforeNumber) {
         if (!words.stream().allMatch(text::isCertain)) {
-            problems.add(place + "the mapping " + TextFile.NOT_UNICODE);
+            problems.add(place.problem("the mapping " + TextFile.NOT_UNICODE));
             return;
         }
         try {
             OuterAddressMapping mapping = OuterAddressMapping.parse(words.get(0), words.get(1), words.get(2));
-            Integer earlier = numberOfKey.putIfAbsent(mapping.key(), number);
+            Integer earlier = numberOfKey.putIfAbsent(mapping.key(), place.number());
             if (earlier == null) {
                 wanted.add(new AddressPlan.Wanted(mapping, place));
             } else {
-                problems.add(place + mapping.broker() + " at " + mapping.registered() + " is also " + beforeNumber
-                        + earlier + "; remove one of them");
+                problems.add(place.problem(mapping.broker() + " at " + mapping.registered() + " is also " + beforeNumber
+                        + earlier + "; remove one of them"));
             }
         } catch (IllegalArgumentException malformed) {
-            problems.add(place + malformed.getMessage());
+            problems.add(place.problem(malformed.getMessage()));
         }
     }
 }

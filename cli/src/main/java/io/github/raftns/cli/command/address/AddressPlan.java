@@ -3,6 +3,7 @@ package io.github.raftns.cli.command.address;
 import io.github.raftns.cli.command.CliFailure;
 import io.github.raftns.cli.command.OuterPorts;
 import io.github.raftns.cli.command.Suggestions;
+import io.github.raftns.cli.command.address.InputPlace.Problem;
 import io.github.raftns.rpc.inspect.OuterAddressText;
 import io.github.raftns.rpc.message.OuterAddresses;
 import io.github.raftns.rpc.model.BrokerAddress;
@@ -26,9 +27,8 @@ import java.util.stream.Stream;
  * @param changes removals come first, because they may free an address
  * @param problems if there is any, nothing may be written
  */
-record AddressPlan(List<Change> changes, List<String> problems, List<String> warnings) {
-    /** @param place starts each message about the mapping, and is empty or like {@code "addresses.txt:3: "} */
-    record Wanted(OuterAddressMapping mapping, String place) {}
+record AddressPlan(List<Change> changes, List<Problem> problems, List<String> warnings) {
+    record Wanted(OuterAddressMapping mapping, InputPlace place) {}
 
     /** @param outer empty if the mapping is removed */
     record Change(String key, Optional<String> former, Optional<String> outer) {}
@@ -44,24 +44,32 @@ record AddressPlan(List<Change> changes, List<String> problems, List<String> war
         Set<OuterAddressMapping> all = wanted.stream().map(Wanted::mapping).collect(Collectors.toSet());
         OuterAddresses stored = present.addresses();
         OuterAddresses result = new OuterAddresses(next, present.vipChannel());
-        List<String> problems = new ArrayList<>();
-        List<String> warnings = new ArrayList<>();
+        List<Problem> problems = new ArrayList<>();
+        List<Problem> tolerated = new ArrayList<>();
         for (Wanted each : wanted) {
             OuterAddressMapping mapping = each.mapping();
+            InputPlace place = each.place();
             String former = present.stored().get(mapping.key());
+            boolean isUnchanged = mapping.outer().toString().equals(former);
             whyNoBroker(present, mapping, !force && former == null)
-                    .ifPresent(why -> (force || former != null ? warnings : problems).add(each.place() + why));
-            Optional<String> refusal = OuterPorts.nodePortProblem(present.nodes(), mapping)
+                    .ifPresent(why -> (force || former != null ? tolerated : problems).add(place.problem(why)));
+            Optional<String> nodePort = OuterPorts.nodePortProblem(present.nodes(), mapping);
+            if (isUnchanged) {
+                nodePort.ifPresent(why -> tolerated.add(place.problem(why)));
+            }
+            Optional<String> refusal = nodePort.filter(why -> !isUnchanged)
                     .or(() -> clash(result, mapping, all))
                     .or(() -> formerOwner(stored, mapping));
-            refusal.ifPresent(why -> problems.add(each.place() + why));
-            if (refusal.isEmpty() && !mapping.outer().toString().equals(former)) {
+            refusal.ifPresent(why -> problems.add(place.problem(why)));
+            if (refusal.isEmpty() && !isUnchanged) {
                 OuterPorts.outerPortNumberProblem(present.nodes(), mapping)
-                        .ifPresent(why -> (force ? warnings : problems)
-                                .add(each.place() + why + (force ? "" : ", or add --force if it leads there")));
+                        .ifPresent(why -> (force ? tolerated : problems)
+                                .add(place.problem(why + (force ? "" : ", or add --force if it leads there"))));
             }
         }
-        problems.addAll(OuterAddressText.newlyTaken(present.brokers(), stored, result));
+        problems.addAll(newlyTaken(present, stored, result));
+        List<String> warnings = new ArrayList<>();
+        tolerated.forEach(problem -> warnings.add(problem.message()));
         warnings.addAll(losses(present, stored, result));
         return new AddressPlan(changes(present, next), problems, warnings);
     }
@@ -76,7 +84,7 @@ record AddressPlan(List<Change> changes, List<String> problems, List<String> war
         OuterAddresses result = stored.with(Map.of(), Set.of(key));
         return new AddressPlan(
                 List.of(new Change(key, Optional.of(present.stored().get(key)), Optional.empty())),
-                OuterAddressText.newlyTaken(present.brokers(), stored, result),
+                newlyTaken(present, stored, result),
                 losses(present, stored, result));
     }
 
@@ -90,12 +98,18 @@ record AddressPlan(List<Change> changes, List<String> problems, List<String> war
                 .toList();
     }
 
+    private static List<Problem> newlyTaken(AddressTable present, OuterAddresses stored, OuterAddresses result) {
+        return OuterAddressText.newlyTaken(present.brokers(), stored, result).stream()
+                .map(InputPlace.NONE::problem)
+                .toList();
+    }
+
     private static List<String> losses(AddressTable present, OuterAddresses stored, OuterAddresses result) {
         return present.brokers().stream()
                 .filter(broker -> stored.find(broker.name(), broker.address()).isPresent()
                         && result.find(broker.name(), broker.address()).isEmpty())
-                .map(broker -> broker.name() + " is live at " + broker.address()
-                        + " and loses its outer address, so outer clients dial the registered one")
+                .map(broker -> broker.name() + " at " + broker.address()
+                        + " is in the routes and loses its outer address, so outer clients dial the registered one")
                 .toList();
     }
 

@@ -44,7 +44,11 @@ class AddressFileTest {
     void aWrongLineIsNamed(String line, String problem) throws Exception {
         Path file = write("a in:1 mq:1\n" + line);
 
-        assertThat(AddressFile.read(file).problems()).singleElement().asString().startsWith(file + ":2: " + problem);
+        assertThat(AddressFile.read(file).problems())
+                .map(InputPlace.Problem::message)
+                .singleElement()
+                .asString()
+                .startsWith(file + ":2: " + problem);
     }
 
     @ParameterizedTest
@@ -93,7 +97,11 @@ class AddressFileTest {
                 Files.writeString(write(""), "a in:1 mq:1 # \u534e\u4e1c\n\u534e in:2 mq:2\n", Charset.forName("GBK")));
 
         assertThat(file.wanted()).hasSize(1);
-        assertThat(file.problems()).singleElement().asString().contains(":2: ", "save it as UTF-8");
+        assertThat(file.problems())
+                .map(InputPlace.Problem::message)
+                .singleElement()
+                .asString()
+                .contains(":2: ", "save it as UTF-8");
     }
 
     private Path write(String text) throws IOException {
