@@ -89,7 +89,7 @@ public final class OutcomeReply {
         return switch (reason) {
             case STALE_EPOCH -> "a later registration holds the broker's id";
             case WRONG_TERM -> "the expiry or fence was decided by an earlier leader";
-            case BASE_MOVED -> "the broker's data kept changing concurrently";
+            case BASE_MOVED -> "another write has changed the same data meanwhile";
             case NEWER_STATE_VERSION -> "the id is held by an address with a newer state version";
             case UNKNOWN_BROKER -> "there is no such broker";
             case TOO_LARGE -> "the change is too large";

@@ -62,7 +62,12 @@ class AccessByRoleIT {
                 Role.ADDRESS_WRITER,
                 Role.OPERATOR);
         // Only nodes send these, and a node that gets one answers that it is not supported.
-        allow("MIN_BROKER_ID_CHANGED PROBE ROUTES_CHANGED", Role.READER, Role.BROKER, Role.ADDRESS_WRITER, Role.OPERATOR);
+        allow(
+                "MIN_BROKER_ID_CHANGED PROBE ROUTES_CHANGED",
+                Role.READER,
+                Role.BROKER,
+                Role.ADDRESS_WRITER,
+                Role.OPERATOR);
         allow("REGISTER_BROKER UNREGISTER_BROKER QUERY_DATA_VERSION HEARTBEAT", Role.BROKER);
         allow("REGISTER_TOPIC", Role.BROKER, Role.OPERATOR);
         allow(

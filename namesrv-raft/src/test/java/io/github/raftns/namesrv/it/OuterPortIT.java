@@ -232,12 +232,14 @@ class OuterPortIT {
     @Test
     void outerClientsCannotUseUpTheWatchesOfTheMainPort() throws IOException {
         usePolicy("off", Role.ADMIN);
+        double sheds = cluster.counter(1, "raftns_outer_sheds_total");
         boolean accepted = true;
         while (accepted && held.size() < CONNECTIONS_MAX) {
             accepted = watchAsManyAsAllowed(hold(outer));
         }
 
         assertThat(accepted).isFalse();
+        assertThat(cluster.counter(1, "raftns_outer_sheds_total")).isGreaterThan(sheds);
         assertThat(watchAsManyAsAllowed(hold(cluster.member(1).remoting()))).isTrue();
     }
 

@@ -104,7 +104,8 @@ public final class AccessPolicyFile {
                                 path
                                         + ": anonymous is missing; give callers without a key or certificate a role, as in anonymous=reader"));
         if (anonymous == Role.ADDRESS_WRITER) {
-            throw general.fault(ANONYMOUS, "cannot be address-writer, which needs " + NAMES + "; give that role to a key");
+            throw general.fault(
+                    ANONYMOUS, "cannot be address-writer, which needs " + NAMES + "; give that role to a key");
         }
         SortedMap<String, Identity> keys = new TreeMap<>();
         for (Map.Entry<String, PolicyLines> key : keyLines.entrySet()) {

@@ -107,8 +107,8 @@ public final class AdmissionControl {
         return reads.take(1, readBytes, bytes);
     }
 
-    /** Counts a native read that is rejected because it has already waited too long. */
-    public void shedOldRead() {
+    /** Counts a native read that is rejected although a permit may be free, as when it has already waited too long. */
+    public void shedRead() {
         readsShed.add();
     }
 

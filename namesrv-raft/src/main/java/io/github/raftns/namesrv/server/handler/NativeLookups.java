@@ -125,7 +125,7 @@ final class NativeLookups {
         long since = clock.nanoTime();
         workerReplies.respond(context, permit.get(), () -> {
             if (clock.nanoTime() - since > EventLoopLagMonitor.LONG.toNanos()) {
-                admission.shedOldRead();
+                admission.shedRead();
                 return OutcomeReply.overloaded();
             }
             return answer(context, request);
@@ -193,7 +193,7 @@ final class NativeLookups {
     private boolean shedIfLagging(RequestContext context) {
         boolean lagging = eventLoopLag.isLong();
         if (lagging) {
-            admission.shedOldRead();
+            admission.shedRead();
             context.reply(OutcomeReply.overloaded());
         }
         return lagging;

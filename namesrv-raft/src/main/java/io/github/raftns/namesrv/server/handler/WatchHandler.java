@@ -32,6 +32,7 @@ final class WatchHandler {
 
     void begin(RequestContext context, NativeRequest request) throws InvalidProtocolBufferException {
         if (context.addresses() == AddressView.OUTER && watches.isHalfFull()) {
+            admission.shedRead();
             context.reply(FrameworkReplies.busy());
             return;
         }

@@ -39,7 +39,7 @@ final class KvRows {
         for (RouteChange.KvPut expected : replaced) {
             RowChange.Row row = RowChange.row(expected);
             if (!Arrays.equals(entry.rows().get(row.key()), row.value())) {
-                return Entry.refused(Refusal.BASE_MOVED, expected.item() + " has changed meanwhile, so try again");
+                return Entry.refused(Refusal.BASE_MOVED, expected.item() + " has another value, so try again");
             }
         }
         return put(entry, command.put(), replaced);
