@@ -231,7 +231,6 @@ class NsBrokersIT {
 
         assertThat(ns.code()).isZero();
         assertThat(ns.out()).contains("\"leaseLeftMillis\":-1");
-        assertThat(ns.err())
-                .contains("not from a leader but from " + cluster.node(2).address());
+        assertThat(ns.err()).contains(cluster.node(2).address() + ", which does not lead, so leases are not shown");
     }
 }

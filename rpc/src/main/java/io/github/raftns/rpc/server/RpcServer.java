@@ -97,8 +97,8 @@ public final class RpcServer implements AutoCloseable {
                                 limits.frame(),
                                 budget,
                                 limits.idleMax(),
-                                loops.turnsOf(channel.eventLoop()));
-                        FramePipeline.limitReads(channel, limits.readBytesMax());
+                                loops.turnsOf(channel.eventLoop()),
+                                limits.readBytesMax());
                         channel.pipeline().addLast(connection);
                     }
                 });

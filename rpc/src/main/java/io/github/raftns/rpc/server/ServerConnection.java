@@ -6,6 +6,7 @@ import io.github.raftns.rpc.message.FrameworkReplies;
 import io.github.raftns.rpc.message.OutgoingRequest;
 import io.github.raftns.rpc.message.RequestHeader;
 import io.github.raftns.rpc.message.Response;
+import io.github.raftns.rpc.model.HeapBytes;
 import io.github.raftns.rpc.model.Printable;
 import io.github.raftns.rpc.tls.PreambleRefused;
 import io.github.raftns.rpc.tls.ServerTls;
@@ -69,12 +70,10 @@ final class ServerConnection extends SimpleChannelInboundHandler<Frame> implemen
         private static final int OBJECT_BYTES = 256;
 
         long retainedBytes() {
-            long remarkBytes =
-                    response.remark() == null ? 0 : 2L * response.remark().length();
             return OBJECT_BYTES
                     + header.retainedBytes()
-                    + remarkBytes
-                    + response.body().length();
+                    + HeapBytes.ofText(response.remark())
+                    + (long) response.body().length();
         }
     }
 

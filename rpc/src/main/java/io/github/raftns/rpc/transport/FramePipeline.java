@@ -35,22 +35,27 @@ public final class FramePipeline {
 
     /** Installs the handlers without a bound on turns, so that a client gets every reply that precedes a close. */
     public static void install(ChannelPipeline pipeline, FrameLimits limits, ReceiveBudget budget, Duration idleMax) {
-        install(pipeline, limits, budget, idleMax, Turns.unbounded());
+        install(pipeline, limits, budget, idleMax, Turns.unbounded(), READ_BYTES_MAX);
     }
 
-    /** @param turns those of the channel's event loop */
+    /**
+     * @param turns those of the channel's event loop
+     * @param readBytesMax the size of one read
+     */
     public static void install(
-            ChannelPipeline pipeline, FrameLimits limits, ReceiveBudget budget, Duration idleMax, Turns turns) {
-        limitReads(pipeline.channel(), READ_BYTES_MAX);
+            ChannelPipeline pipeline,
+            FrameLimits limits,
+            ReceiveBudget budget,
+            Duration idleMax,
+            Turns turns,
+            int readBytesMax) {
+        pipeline.channel()
+                .config()
+                .setRecvByteBufAllocator(
+                        new AdaptiveRecvByteBufAllocator(READ_BYTES_MIN, READ_BYTES_FIRST, readBytesMax)
+                                .maxMessagesPerRead(READS_PER_TURN));
         pipeline.addLast(new IdleWatch(idleMax));
         pipeline.addLast(new FrameSplitter(new FrameParser(limits), budget, turns));
-    }
-
-    /** Bounds the size of one read. Call it before the first. */
-    public static void limitReads(Channel channel, int bytesMax) {
-        channel.config()
-                .setRecvByteBufAllocator(new AdaptiveRecvByteBufAllocator(READ_BYTES_MIN, READ_BYTES_FIRST, bytesMax)
-                        .maxMessagesPerRead(READS_PER_TURN));
     }
 
     /** Returns whether what the peer sends now is read. Call it on the channel's event loop. */

@@ -64,11 +64,7 @@ public final class BrokersCommand implements Callable<Integer> {
                     ofCluster(BrokerSkippedTopics.merge(answer.value(), nodes.askAll(others, NodeConnection::brokers)));
             long now = nodes.wallMillis();
             ProvisionalNote.print(ns, survey);
-            if (survey.leader()
-                    .filter(leader -> leader.address().equals(answer.address()))
-                    .isEmpty()) {
-                ns.note("leases are not shown, because the answer is not from a leader but from " + answer.address());
-            }
+            FirstAnswer.warnUnlessFromLeader(ns, survey, answer, "leases are not shown");
             if (name != null) {
                 printOne(brokers, events(nodes, answer.address()), now);
             } else if (ns.json()) {

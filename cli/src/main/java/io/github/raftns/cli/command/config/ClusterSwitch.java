@@ -42,7 +42,14 @@ public enum ClusterSwitch {
 
     /** Returns those that a stock NameServer has too, with the same defaults. */
     public static Set<ClusterSwitch> ofStock() {
-        return EnumSet.range(ORDER_MESSAGES, DELETE_TOPIC_WITH_REGISTRATION);
+        return EnumSet.of(
+                ORDER_MESSAGES,
+                RETURN_ORDER_CONFIGURATION,
+                ACTING_MASTER,
+                ALL_TOPIC_LIST,
+                TOPIC_LIST,
+                NOTIFY_MIN_BROKER_ID,
+                DELETE_TOPIC_WITH_REGISTRATION);
     }
 
     public String key() {

@@ -2,9 +2,9 @@ package io.github.raftns.cli.command.topics;
 
 import io.github.raftns.cli.command.BrokerSecurityOptions;
 import io.github.raftns.cli.command.CliFailure;
+import io.github.raftns.cli.command.ClusterFilter;
 import io.github.raftns.cli.command.Nodes;
 import io.github.raftns.cli.command.NsContext;
-import io.github.raftns.cli.command.Suggestions;
 import io.github.raftns.cli.node.BrokerConnector;
 import io.github.raftns.cli.topics.NameServers;
 import io.github.raftns.cli.topics.Placement;
@@ -18,6 +18,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.Callable;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -41,11 +42,8 @@ final class TopicsCheckCommand implements Callable<Integer> {
     @ParentCommand
     private TopicsCommand parent;
 
-    @Option(
-            names = {"-c", "--cluster"},
-            paramLabel = "NAME",
-            description = "Check only the masters of this cluster.")
-    private Optional<String> cluster = Optional.empty();
+    @Mixin
+    private ClusterFilter cluster;
 
     @Option(
             names = {"-b", "--broker"},
@@ -91,22 +89,15 @@ final class TopicsCheckCommand implements Callable<Integer> {
     }
 
     private List<RouteGroup> choose(Placement placement, NameServers servers) throws CliFailure {
-        List<RouteGroup> chosen = new ArrayList<>(placement.groups());
-        if (cluster.isPresent()) {
-            List<String> known = chosen.stream()
-                    .map(group -> group.cluster().value())
-                    .distinct()
-                    .toList();
-            if (!known.contains(cluster.get())) {
-                throw new CliFailure("no cluster '" + cluster.get() + "' is in the routes; correct --cluster"
-                        + Suggestions.question(cluster.get(), known));
-            }
-            chosen.removeIf(group -> !group.cluster().value().equals(cluster.get()));
-        }
+        Predicate<String> isChosen = cluster.among(
+                placement.groups().stream().map(group -> group.cluster().value()));
+        List<RouteGroup> chosen = placement.groups().stream()
+                .filter(group -> isChosen.test(group.cluster().value()))
+                .toList();
         if (broker.isPresent()) {
             RouteGroup named = placement.master(broker.get(), servers);
             if (!chosen.contains(named)) {
-                throw new CliFailure(named.name() + " is in the cluster " + named.cluster() + "; leave --cluster out");
+                throw cluster.lacks(named.name().value());
             }
             return List.of(named);
         }
