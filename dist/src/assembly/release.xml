@@ -107,12 +107,13 @@
     </fileSet>
   </fileSets>
   <files>
+    <!-- The commands of the repository's README need a checkout, so the archive has its own. -->
     <file>
-      <source>${project.basedir}/../README.md</source>
+      <source>${project.basedir}/src/assembly/README.md</source>
       <fileMode>0644</fileMode>
     </file>
     <file>
-      <source>${project.basedir}/../README.zh-CN.md</source>
+      <source>${project.basedir}/src/assembly/README.zh-CN.md</source>
       <fileMode>0644</fileMode>
     </file>
     <file>

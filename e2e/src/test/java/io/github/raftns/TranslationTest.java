@@ -28,6 +28,13 @@ final class TranslationTest {
                 .isEqualTo(commands(FENCED, read("README.md") + withoutSecurity));
     }
 
+    @Test
+    void theChineseReadmeOfTheArchiveHasTheCommandsOfTheEnglishOne() throws IOException {
+        assertThat(commands(FENCED, read("dist/src/assembly/README.zh-CN.md")))
+                .contains("bin/cluster start")
+                .isEqualTo(commands(FENCED, read("dist/src/assembly/README.md")));
+    }
+
     @ParameterizedTest
     @MethodSource("translations")
     void aTranslatedPageIsMarkedAndLinkedBothWaysAndHasTheCommandsOfItsOriginal(Path page) throws IOException {

@@ -26,8 +26,11 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -67,6 +70,12 @@ final class ReleaseArchiveE2E {
 
     private static final Pattern FIRST_SNAPSHOT_INSTALLED =
             Pattern.compile("Snapshots the state went from AppliedPoint\\[index=0,");
+
+    private static final Pattern CODE_BLOCK = Pattern.compile("(?s)```\\w*\n(.*?)```");
+    private static final Pattern HEADING = Pattern.compile("(?m)^#+ (.*)");
+
+    /** A Markdown link that is no URL. The groups are its file and its anchor, and either may be empty. */
+    private static final Pattern LOCAL_LINK = Pattern.compile("]\\((?!\\w+:)([^)#\\s]*)#?([^)\\s]*)\\)");
 
     @TempDir
     private Path scratch;
@@ -205,6 +214,62 @@ final class ReleaseArchiveE2E {
                 .contains("raft.httpPort=7001", "listenPort=7002");
     }
 
+    /** Only the ports differ from the README's, so that the test needs no fixed ones. */
+    @Test
+    void theCommandsOfTheReadmeWorkInTheArchive() throws IOException, InterruptedException {
+        release = UnpackedRelease.unpack(scratch, THIS_JDK);
+        int port = FreePorts.clusterBase(3);
+        String addresses = IntStream.range(port, port + 3)
+                .mapToObj(each -> "127.0.0.1:" + each)
+                .collect(Collectors.joining(";"));
+        List<String> commands = CODE_BLOCK
+                .matcher(Files.readString(release.directory().resolve("README.md")))
+                .results()
+                .flatMap(block -> block.group(1).lines())
+                .map(line -> line.replaceFirst(" +# .*", ""))
+                .toList();
+        assertThat(commands).contains("bin/cluster start").allMatch(command -> command.startsWith("bin/"));
+
+        StringBuilder output = new StringBuilder();
+        for (String command : commands) {
+            String line = command.replace("cluster start", "cluster start --port " + port);
+            List<String> words = List.of(line.substring("bin/".length()).split(" ", -1));
+            String[] arguments = words.stream().skip(1).toArray(String[]::new);
+            Scripts.Result result = release.run(Map.of("NAMESRV_ADDR", addresses), words.get(0), arguments);
+            assertThat(result.code()).as("%s: %s", command, result.err()).isZero();
+            output.append(result.out());
+        }
+
+        assertThat(output.toString()).contains("namesrvAddr=" + addresses, "LEADER", "equal on 3 nodes");
+    }
+
+    @Test
+    void everyLinkOfThePagesLeadsToAFileAndAHeadingInTheArchive() throws IOException, InterruptedException {
+        release = UnpackedRelease.unpack(scratch, THIS_JDK);
+        Path top = release.directory();
+        List<Path> pages;
+        try (Stream<Path> files = Files.walk(top)) {
+            pages = files.filter(file -> file.toString().endsWith(".md"))
+                    .filter(file -> !file.startsWith(top.resolve("licenses")))
+                    .toList();
+        }
+        assertThat(pages).contains(top.resolve("README.md"), top.resolve("docs/quickstart.md"));
+
+        List<String> broken = new ArrayList<>();
+        for (Path page : pages) {
+            Matcher link = LOCAL_LINK.matcher(prose(page));
+            while (link.find()) {
+                Path target = link.group(1).isEmpty() ? page : page.resolveSibling(link.group(1));
+                String anchor = link.group(2);
+                if (!Files.exists(target) || (!anchor.isEmpty() && !hasHeading(target, anchor))) {
+                    broken.add(top.relativize(page) + ": " + link.group());
+                }
+            }
+        }
+
+        assertThat(broken).isEmpty();
+    }
+
     @Test
     void aClusterDirectoryThatCannotBeWrittenIsNotReplacedByAnEmptyOne() throws IOException, InterruptedException {
         release = UnpackedRelease.unpack(scratch, THIS_JDK);
@@ -254,6 +319,19 @@ final class ReleaseArchiveE2E {
 
         assertThat(mappedFiles()).doesNotContain(recorded.out().strip());
         assertLogsAreHealthy(1);
+    }
+
+    private static String prose(Path page) throws IOException {
+        return CODE_BLOCK.matcher(Files.readString(page)).replaceAll("");
+    }
+
+    /** Derives the anchors from the headings as GitHub does. */
+    private static boolean hasHeading(Path page, String anchor) throws IOException {
+        return HEADING.matcher(prose(page))
+                .results()
+                .map(heading -> heading.group(1).toLowerCase(Locale.ROOT))
+                .map(title -> title.replaceAll("[^\\p{L}\\p{N}_ -]", "").replace(' ', '-'))
+                .anyMatch(anchor::equals);
     }
 
     private String mappedFiles() throws IOException {
