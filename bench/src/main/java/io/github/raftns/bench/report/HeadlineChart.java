@@ -58,7 +58,7 @@ public final class HeadlineChart {
         Svg svg = new Svg();
         svg.begin(
                 TOP + SIDES.size() * PITCH + 12,
-                "What applications lose to three faults",
+                "Two faults where a stored, agreed route table matters most, and a hung broker",
                 "Less is better. \"At its best\", clients have tuned settings and no agent."
                         + (runs > 1 ? " Each figure is the median of " + runs + " runs." : ""));
         for (int row = 0; row < SIDES.size(); row++) {
