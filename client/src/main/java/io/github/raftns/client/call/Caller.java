@@ -11,6 +11,9 @@ import java.util.concurrent.CompletableFuture;
  *
  * <p>An implementation handles leader changes, overload, and nodes that are behind, slow, hung or down, as far as the
  * call's {@link Call.Kind} and deadline allow.
+ *
+ * <p>Without a leader, a node that is behind may confirm one cached route while another route already shows a later
+ * change.
  */
 @FunctionalInterface
 @SuppressWarnings("FutureReturnValueIgnored") // outcomes go to futures that others hold

@@ -51,6 +51,9 @@ import java.util.Optional;
  * while its last table waits on a follower, that table must not overwrite the new one. A stock table that would begin
  * an epoch is also refused if the broker name has changed since it arrived. {@code RegistrationSubmitter} then probes
  * the sender, and sends the table again if that answers within 1 s.
+ *
+ * <p>A late table can still undo a newer one if it is a slave's, is over 24 s late, or dates from before the broker's
+ * clock was set back.
  */
 final class RegistrationRules {
     /** How often a request is decided again because the state has changed under it. */

@@ -21,6 +21,9 @@ import java.util.List;
  *
  * <p>Only this node's monotonic clock is read. Deletions that were loaded from the disk or from a snapshot count as
  * ended. Thread-safe.
+ *
+ * <p>A late table brings a deleted topic back even within the period if it has a newer data version. So can a former
+ * process's table that arrives after its successor's, or whose successor got no new registration epoch.
  */
 public final class DeletionGrace {
     static final Duration PERIOD = Duration.ofSeconds(10);

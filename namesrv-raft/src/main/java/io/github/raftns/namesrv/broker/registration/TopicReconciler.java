@@ -35,6 +35,9 @@ import java.util.Optional;
  *
  * <p>It ends with its connection, and losing it only delays a removal. It needs no lock: {@link #nextNumber} belongs to
  * the event loop, and the rest to the request at the head of the broker's {@linkplain BrokerRequestQueues queue}.
+ *
+ * <p>A new registration epoch starts the count again too. A table that is older than the stored one is not counted, and
+ * one whose connection has closed removes nothing.
  */
 final class TopicReconciler {
     /** Something that so many tables in a row lack has been missing from a complete pass. */

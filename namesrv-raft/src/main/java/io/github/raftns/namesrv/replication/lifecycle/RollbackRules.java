@@ -15,6 +15,9 @@ import java.util.stream.Stream;
  * cannot take such an entry, so a directory that lacks it has forgotten what it acknowledged and voted for.
  *
  * <p>Only a member at its recorded address is believed, since a copy of it elsewhere may have gone its own way.
+ *
+ * <p>Damage to the last entries before a power failure is found only in this way. Members of release 0.2.0 keep no such
+ * entry.
  */
 final class RollbackRules {
     private RollbackRules() {}

@@ -3,7 +3,12 @@ package io.github.raftns.namesrv.state.command;
 import io.github.raftns.rpc.model.WriteNumber;
 import java.util.Objects;
 
-/** Wraps a write in a session, so that it is applied once however many log entries carry its number. */
+/**
+ * Wraps a write in a session, so that it is applied once however many log entries carry its number.
+ *
+ * <p>A leader at its quota answers such a write "busy" and does not refuse it, because another attempt may be in the
+ * log.
+ */
 public record SequencedWrite(WriteNumber number, Write write) implements Command {
     public SequencedWrite {
         Objects.requireNonNull(number, "number");
