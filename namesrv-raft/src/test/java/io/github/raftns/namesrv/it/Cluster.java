@@ -452,10 +452,6 @@ public final class Cluster implements AutoCloseable {
                     .extracting(NodeStatus::getDigest)
                     .as("digest")
                     .containsOnly(all.get(0).getDigest());
-            numbers().forEach(n -> {
-                if (!TestNodes.hearsLeader(node(n)))
-                    System.err.println("PROBE " + n + " " + counter(n, "raftns_isolated"));
-            });
             assertThat(numbers()).as("nodes that hear the leader").allMatch(node -> TestNodes.hearsLeader(node(node)));
         });
         assertNoNodeHasEnded();
