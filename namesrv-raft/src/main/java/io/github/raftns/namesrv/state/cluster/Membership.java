@@ -30,7 +30,10 @@ public record Membership(long revision, int featureLevel, boolean established, L
      */
     public static final int FOURTH_FEATURE_LEVEL = 4;
 
-    /** From this level on, the state also holds which topics have the message type LITE, or are compacted. */
+    /**
+     * From this level on, the state also holds which topics have the message type LITE, or are compacted. It also
+     * allows {@code ReplaceKv} and {@code raft.outerWithoutVipChannel}.
+     */
     public static final int FIFTH_FEATURE_LEVEL = 5;
 
     /** The newest feature level that this release can run. */
