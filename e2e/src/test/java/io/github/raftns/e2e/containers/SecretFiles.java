@@ -47,11 +47,13 @@ final class SecretFiles {
     /** Adds the keys of the example's broker pods to what {@link #write} has written. */
     static void addKeysOfBrokerPods(Shell shell) throws IOException {
         Files.writeString(
-                shell.file("policy/access.properties"), """
+                shell.file("policy/access.properties"),
+                """
             key.addresses.role=address-writer
             key.addresses.brokerNames=broker-a
             key.addresses.secret=%s
-            """.formatted(ADDRESS_WRITER.secret()), StandardOpenOption.APPEND);
+            """.formatted(ADDRESS_WRITER.secret()),
+                StandardOpenOption.APPEND);
         StockCredentials.write(ADDRESS_WRITER, directory(shell, "addresses").resolve("tools.yml"));
         Files.writeString(
                 directory(shell, "broker").resolve("key.conf"),
