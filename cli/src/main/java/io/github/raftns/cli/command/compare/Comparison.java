@@ -291,7 +291,7 @@ final class Comparison {
                         if (isPermission(difference) && difference.field().equals(mask.getKey() + PERMISSION)) {
                             return difference.with("write permission of " + mask.getKey() + " "
                                     + Masks.text(mask.getValue(), now)
-                                    + " here; stock forgets that at the broker's next registration");
+                                    + " here; stock forgets that at the broker's next changed registration");
                         }
                     }
                     return difference;

@@ -83,7 +83,11 @@ final class MemberAddCommand implements Callable<Integer> {
                 isInPod
                         ? "Start its pod on an empty volume. With the Helm chart, which sets these, raise 'replicas' and upgrade."
                         : "Put them in a file, set raft.dataDir to an empty directory, and run 'mqnamesrv -c FILE' on its host.");
-        ns.print("Add " + member.remotingAddress() + " to namesrvAddr of the brokers, which do not discover members.");
+        ns.print("Add " + member.remotingAddress()
+                + " to namesrvAddr of brokers and clients, which do not discover members.");
+        if (!isInPod) {
+            ns.print("Also add the node to raft.peers in the other nodes' files. They need no restart for that.");
+        }
     }
 
     private Map<String, String> settings(ClusterSummary cluster) {
