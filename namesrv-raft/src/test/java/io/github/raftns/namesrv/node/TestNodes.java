@@ -5,7 +5,6 @@ import io.github.raftns.namesrv.replication.RaftReplication;
 import io.github.raftns.namesrv.replication.lifecycle.LifecycleSettings;
 import io.github.raftns.namesrv.replication.peer.LinkFilter;
 import io.github.raftns.namesrv.request.access.RefusalLog;
-import io.github.raftns.namesrv.request.health.IsolationMonitor;
 import io.github.raftns.rpc.server.RpcServer;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
@@ -39,8 +38,10 @@ public final class TestNodes {
 
     /** Returns whether the node is in contact with a leader, and has noticed that. Until then it refuses watches. */
     public static boolean hearsLeader(NameServerNode node) {
-        IsolationMonitor isolation = node.runtime().orElseThrow().parts().core.isolation();
-        return !isolation.isLeaderSilent() && !isolation.isIsolated();
+        return node.runtime()
+                .map(runtime -> runtime.parts().core.isolation())
+                .filter(isolation -> !isolation.isLeaderSilent() && !isolation.isIsolated())
+                .isPresent();
     }
 
     /**
