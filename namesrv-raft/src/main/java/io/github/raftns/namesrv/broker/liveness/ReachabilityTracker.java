@@ -35,8 +35,8 @@ import org.slf4j.LoggerFactory;
  *
  * <p>Liveness thread only, except for {@link #interpret}; probe results come back to it as tasks.
  *
- * <p>A stock broker logs an error for every probe on its channel. It logs one at its address only under {@code
- * aclEnable} or enforced TLS, and not when the authentication of 5.3 answers {@code NO_PERMISSION}. The probe at the
+ * <p>A stock broker logs an error for every probe on its channel. At its address it logs an error under {@code
+ * aclEnable} unless the node signs, and a warning under enforced TLS unless the node uses TLS. The probe at the
  * address has a known code, because releases before 4.9.1 never answer an unknown one.
  */
 final class ReachabilityTracker {
