@@ -158,7 +158,12 @@ class UntrustedDirectoryIT {
                 LAST_SYNCED,
                 Files.readAllBytes(cluster.dataDirectory(node).resolve(LAST_SYNCED)));
 
-        awaitReason(node, "another inode number");
+        // The reason shows before Raft has halted. An entry that arrived in between would be missing from the copy.
+        Cluster.await(Cluster.PATIENCE)
+                .until(
+                        () -> cluster.readiness(node),
+                        state -> state.why().contains("another inode number")
+                                && state.leader().isEmpty());
         items.put(cluster.leader(), "afterwards");
         items.healAndVerify();
         assertThat(cluster.disk(node).setAside()).isEmpty();
