@@ -8,6 +8,7 @@ import io.github.raftns.rpc.model.ListText;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
@@ -258,8 +259,11 @@ final class Values {
         return new Member(new NodeId(text.substring(0, equals)), remoting, new HostPort(remoting.host(), raftPort));
     }
 
-    /** Returns the constant of this name, whatever its case. */
+    /** Returns the constant that is printed as this text, whatever its case. */
     static <E extends Enum<E>> E constant(Class<E> type, String text) {
-        return Enum.valueOf(type, text.toUpperCase(Locale.ROOT).replace('-', '_'));
+        return Arrays.stream(type.getEnumConstants())
+                .filter(constant -> constant.toString().equalsIgnoreCase(text))
+                .findFirst()
+                .orElseThrow(() -> new IllegalArgumentException(text));
     }
 }

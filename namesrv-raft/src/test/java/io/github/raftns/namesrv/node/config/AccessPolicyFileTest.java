@@ -83,6 +83,7 @@ class AccessPolicyFileTest {
             key.a.role=reader;key.a.secret=hunter2hunter2 # old         | policy:4: key.a.secret has a wrong value
             cert.a.role=operator;cert.a.clusters=east                   | policy:4: cert.a.clusters can limit only the role broker
             cert.a.role=address-writer                                  | policy:3: cert.a.role is address-writer, so it needs a line brokerNames
+            cert.a.role=address_writer                                  | policy:3: cert.a.role has a wrong value; expected one of [none,
             cert.a.role=operator;cert.a.brokerNames=a                   | policy:4: cert.a.brokerNames can limit only the role address-writer
             cert.a.role=broker;cert.a.clusters=                         | policy:4: cert.a.clusters has a wrong value
             cert.a.role=broker;cert.a.brokerPrefixes=a-*                | expected names without wildcards
