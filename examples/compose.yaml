@@ -77,6 +77,7 @@ services:
           attempt=1
           until sh mqadmin updateTopic -b $$broker:10911 -t orders -a +message.type=NORMAL | grep success; do
             [ $$((attempt += 1)) -le 20 ]
+            echo "Trying again"
             sleep 2
           done
         done
@@ -91,7 +92,7 @@ services:
     image: *rocketmq
     # The proxy exits if its first lookup finds no broker or takes 3 s. So it tries again, and the other programs wait
     # for it instead of taking its CPU time.
-    command: [sh, -c, "until sh mqproxy; do sleep 2; done"]
+    command: [sh, -c, "until sh mqproxy; do echo Trying again; sleep 2; done"]
     init: true
     healthcheck:
       test: [CMD, bash, -c, ": < /dev/tcp/127.0.0.1/8081"]

@@ -51,14 +51,14 @@ final class ComposeE2E {
         }
     }
 
-    /** Starts a service anew while those that it asks are paused, and resumes them when it has logged a failure. */
+    /** Starts a service anew while those that it asks are paused, and resumes them when an attempt has failed. */
     private static void failFirstAttempt(Shell shell, String service, String paused) throws InterruptedException {
         shell.run(IN_EXAMPLES + "docker compose pause " + paused);
         try {
             shell.run(IN_EXAMPLES + "docker compose up --detach --no-deps --force-recreate --timeout 1 " + service);
             eventually("a failure of " + service)
                     .untilAsserted(() -> assertThat(shell.run(IN_EXAMPLES + "docker compose logs " + service))
-                            .contains("Exception"));
+                            .contains("Trying again"));
         } finally {
             shell.run(IN_EXAMPLES + "docker compose unpause " + paused);
         }
