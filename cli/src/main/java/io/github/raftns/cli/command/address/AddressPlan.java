@@ -18,6 +18,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -45,31 +46,28 @@ record AddressPlan(List<Change> changes, List<Problem> problems, List<String> wa
         OuterAddresses stored = present.addresses();
         OuterAddresses result = new OuterAddresses(next, present.vipChannel());
         List<Problem> problems = new ArrayList<>();
-        List<Problem> tolerated = new ArrayList<>();
+        List<String> warnings = new ArrayList<>();
         for (Wanted each : wanted) {
             OuterAddressMapping mapping = each.mapping();
             InputPlace place = each.place();
             String former = present.stored().get(mapping.key());
             boolean isUnchanged = mapping.outer().toString().equals(former);
-            whyNoBroker(present, mapping, !force && former == null)
-                    .ifPresent(why -> (force || former != null ? tolerated : problems).add(place.problem(why)));
+            Consumer<String> refuse = why -> problems.add(place.problem(why));
+            Consumer<String> warn = why -> warnings.add(place.problem(why).message());
+            boolean needsBroker = !force && former == null;
+            whyNoBroker(present, mapping, needsBroker).ifPresent(needsBroker ? refuse : warn);
             Optional<String> nodePort = OuterPorts.nodePortProblem(present.nodes(), mapping);
-            if (isUnchanged) {
-                nodePort.ifPresent(why -> tolerated.add(place.problem(why)));
-            }
+            nodePort.filter(why -> isUnchanged).ifPresent(warn);
             Optional<String> refusal = nodePort.filter(why -> !isUnchanged)
                     .or(() -> clash(result, mapping, all))
                     .or(() -> formerOwner(stored, mapping));
-            refusal.ifPresent(why -> problems.add(place.problem(why)));
+            refusal.ifPresent(refuse);
             if (refusal.isEmpty() && !isUnchanged) {
                 OuterPorts.outerPortNumberProblem(present.nodes(), mapping)
-                        .ifPresent(why -> (force ? tolerated : problems)
-                                .add(place.problem(why + (force ? "" : ", or add --force if it leads there"))));
+                        .ifPresent(force ? warn : why -> refuse.accept(why + ", or add --force if it leads there"));
             }
         }
         problems.addAll(newlyTaken(present, stored, result));
-        List<String> warnings = new ArrayList<>();
-        tolerated.forEach(problem -> warnings.add(problem.message()));
         warnings.addAll(losses(present, stored, result));
         return new AddressPlan(changes(present, next), problems, warnings);
     }

@@ -9,10 +9,12 @@ public enum ClusterSwitch {
     ORDER_MESSAGES("orderMessageEnable", false, "Routes include the topic's order configuration."),
     RETURN_ORDER_CONFIGURATION(
             "returnOrderTopicConfigToBroker", true, "Replies to registrations include all order configuration."),
-    ACTING_MASTER("supportActingMaster", false, "A group without a master shows its lowest slave under brokerId 0."),
+    ACTING_MASTER(
+            "supportActingMaster", false, "A broker group without a master shows its lowest slave under brokerId 0."),
     ALL_TOPIC_LIST("enableAllTopicList", true, "The list of all topics is served."),
     TOPIC_LIST("enableTopicList", true, "The lists of a cluster's topics and of unit topics are served."),
-    NOTIFY_MIN_BROKER_ID("notifyMinBrokerIdChanged", false, "A group's brokers are told when its lowest id changes."),
+    NOTIFY_MIN_BROKER_ID(
+            "notifyMinBrokerIdChanged", false, "Brokers are told when the lowest id of their broker group changes."),
     DELETE_TOPIC_WITH_REGISTRATION(
             "deleteTopicWithBrokerRegistration", false, "Every topic that a master no longer reports is removed."),
     STRICT_BROKER_NAMES("raft.strictBrokerNames", false, "A broker that claims the name of another is refused."),

@@ -107,7 +107,7 @@ public final class AdmissionControl {
         return reads.take(1, readBytes, bytes);
     }
 
-    /** Counts a native read that is rejected although a permit may be free, as when it has already waited too long. */
+    /** Counts a native read or watch that is rejected although a permit may be free, as when it has waited too long. */
     public void shedRead() {
         readsShed.add();
     }
