@@ -11,6 +11,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.regex.Pattern;
 
 /**
  * Runs the unmodified {@code mqadmin} of one RocketMQ release. Its exit code is 0 even when the command failed, so look
@@ -18,6 +19,9 @@ import java.util.List;
  */
 public final class MqAdmin {
     private static final Duration TIMEOUT = Duration.ofSeconds(60);
+
+    /** A command fails to send if a lookup of its client times out beside it, because that closes their connection. */
+    private static final Pattern TIMED_OUT = Pattern.compile("RemotingTimeoutException|RemotingSendRequestException");
 
     private final Lab lab;
     private final StockRelease version;
@@ -73,7 +77,9 @@ public final class MqAdmin {
     public String outputOnceAnswered(Duration timeout, String... words) {
         ChildExit exit = await(words[0] + " to get an answer")
                 .atMost(timeout)
-                .until(() -> run(words), ended -> !ended.output().contains("RemotingTimeoutException"));
+                .until(
+                        () -> run(words),
+                        ended -> !TIMED_OUT.matcher(ended.output()).find());
         if (exit.code() != 0) {
             throw new AssertionError("mqadmin " + words[0] + " exited with " + exit.code() + ": " + exit.output());
         }
