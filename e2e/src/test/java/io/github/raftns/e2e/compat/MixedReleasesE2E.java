@@ -103,12 +103,14 @@ final class MixedReleasesE2E {
         Lifecycle.awaitVoters(cluster);
         group = ControlledGroup.start(lab, master(BrokerPair.HEALTHY), 2, servers.controllers());
         plain = StockBroker.start(lab, master(BrokerPair.AFFECTED));
-        group.awaitInSync();
-        for (StockBroker broker :
-                List.of(plain, group.brokers().get(0), group.brokers().get(1))) {
+        for (StockBroker broker : List.of(plain, group.masterIn(group.awaitInSync()))) {
             broker.awaitRegistered(servers.addresses());
             ATTRIBUTES.forEach((topic, attributes) -> broker.createTopic(topic, 4, attributes));
         }
+        await("the slave to copy the topics")
+                .atMost(PATIENCE)
+                .untilAsserted(() -> assertThat(group.brokers())
+                        .allSatisfy(broker -> assertThat(broker.topics()).containsAll(ATTRIBUTES.keySet())));
         awaitEqualRoutes(Set.of());
     }
 

@@ -24,6 +24,7 @@ import io.github.raftns.lab.rocketmq.StockApplication;
 import io.github.raftns.lab.rocketmq.StockBroker;
 import io.github.raftns.lab.traffic.RawClient;
 import io.github.raftns.lab.traffic.RawResponse;
+import io.github.raftns.namesrv.state.cluster.Membership;
 import io.github.raftns.rpc.message.OutgoingRequest;
 import io.github.raftns.rpc.message.RequestCode;
 import io.github.raftns.rpc.wire.MemberSummary;
@@ -114,7 +115,7 @@ final class RollingUpgradeE2E {
                     .doesNotContain("fence", "expiry", "left");
         }
         assertThat(Lifecycle.ns(lab, cluster, "upgrade", "status"))
-                .contains("feature level: 4", "finalizing is not due");
+                .contains("feature level: " + Membership.NEWEST_FEATURE_LEVEL, "finalizing is not due");
     }
 
     /** A master that registers after the finalize loses a topic that its tables omit. */
