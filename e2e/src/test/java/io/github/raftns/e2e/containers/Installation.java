@@ -74,8 +74,9 @@ final class Installation {
     }
 
     /** Deletes three pods with their claims after {@code bootstrapUntil}, and waits until the new ones refuse to start empty. */
-    void loseAllVolumes() throws InterruptedException {
-        kubectl("delete pvc,pod -l app.kubernetes.io/instance=raftns");
+    void loseAllVolumes() throws IOException, InterruptedException {
+        kubectl("delete --wait=false pvc -l app.kubernetes.io/instance=raftns");
+        shell.run(Page.KUBERNETES.block("Deleted pods", 1).lines().findFirst().orElseThrow());
         for (String pod : List.of("raftns-0", "raftns-1", "raftns-2")) {
             eventually("a waiting pod")
                     .untilAsserted(() -> assertThat(kubectl("logs " + pod)).contains("raft.bootstrap=never forbids"));
