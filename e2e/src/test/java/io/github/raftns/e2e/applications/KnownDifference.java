@@ -77,6 +77,11 @@ enum KnownDifference {
     /** A broker checks a transaction again if it has not yet stored the result of the last check. */
     TRANSACTION_CHECKED_TWICE(at -> at.workload() == Workload.TRANSACTIONAL, Map.of(REPEATED, 12)),
 
+    /** That happens to about a fifth of them. Until the lease ends, a producer under stock sends only half as many. */
+    MORE_TRANSACTIONS_TO_CHECK(
+            at -> at.workload() == Workload.TRANSACTIONAL && at.event() == Event.PAUSE_PAST_LEASE && !at.hasAgent(),
+            Map.of(REPEATED, 24)),
+
     /** A queue that changes hands is read again from its stored offset, which may be before all that was waiting. */
     QUEUE_CHANGES_HANDS(
             at -> at.event().changesReadableQueues() && !at.workload().hasOrderedTopic(),
