@@ -77,7 +77,10 @@ enum KnownDifference {
     /** A broker checks a transaction again if it has not yet stored the result of the last check. */
     TRANSACTION_CHECKED_TWICE(at -> at.workload() == Workload.TRANSACTIONAL, Map.of(REPEATED, 12)),
 
-    /** That happens to about a fifth of them. Until the lease ends, a producer under stock sends only half as many. */
+    /**
+     * A broker checks about a fifth of these transactions twice, under either server. In a pause of over two minutes,
+     * twice as many sends succeed under raftns, so twice as many messages repeat.
+     */
     MORE_TRANSACTIONS_TO_CHECK(
             at -> at.workload() == Workload.TRANSACTIONAL && at.event() == Event.PAUSE_PAST_LEASE && !at.hasAgent(),
             Map.of(REPEATED, 24)),
