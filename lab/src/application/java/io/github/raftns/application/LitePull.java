@@ -7,7 +7,7 @@ final class LitePull {
     private LitePull() {}
 
     static void start(String topic, String group) throws Exception {
-        DefaultLitePullConsumer consumer = new DefaultLitePullConsumer(group, Settings.signer());
+        DefaultLitePullConsumer consumer = new DefaultLitePullConsumer(group, FirstMessageSender.orSigner());
         Settings.apply(consumer);
         consumer.setConsumeFromWhere(Settings.FROM_WHERE);
         consumer.subscribe(topic, "*");

@@ -123,7 +123,7 @@ public final class Main {
     }
 
     private static void startPushConsumer(String mode, String topic, String group) throws Exception {
-        DefaultMQPushConsumer consumer = new DefaultMQPushConsumer(Settings.signer());
+        DefaultMQPushConsumer consumer = new DefaultMQPushConsumer(FirstMessageSender.orSigner());
         Settings.apply(consumer);
         consumer.setConsumerGroup(group);
         if (mode.equals("BROADCASTING")) {

@@ -4,6 +4,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.BiPredicate;
+import java.util.function.Predicate;
 
 /** Gives access to the consumers of a client instance. */
 public interface Consumers {
@@ -44,6 +45,9 @@ public interface Consumers {
      * @param keeps gets the topic of such a queue, and whether its consumer still has any queue
      */
     void keepOffsets(BiPredicate<String, Boolean> keeps);
+
+    /** Makes the present clustering consumers start at offset 0 in the empty queues of these topics. */
+    void startEmptyQueuesAtZero(Predicate<String> includesTopic);
 
     /** Returns the topics of which a broadcasting push consumer has an idle queue without an offset. */
     Set<String> topicsLackingOffset();

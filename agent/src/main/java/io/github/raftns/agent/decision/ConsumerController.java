@@ -44,6 +44,7 @@ final class ConsumerController implements PartController {
     public void scan() {
         // A consumer without queues would leave its file alone, and so keep the offsets of excluded topics too.
         consumers.keepOffsets((topic, hasQueues) -> part.agent.serves(topic) || !hasQueues);
+        consumers.startEmptyQueuesAtZero(part.agent::serves);
         facts.servedTopics =
                 subscribedTopics.get().stream().filter(part.agent::serves).collect(Collectors.toSet());
         facts.hasOnlyPopConsumers = consumers.hasOnlyPopConsumers();

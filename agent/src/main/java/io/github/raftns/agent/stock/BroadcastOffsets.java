@@ -25,17 +25,11 @@ final class BroadcastOffsets {
 
     /** Makes the consumer also write the queues that it has lost to its file, as it does by itself from 5.2.0 on. */
     void keep(Object consumer, BiPredicate<String, Boolean> keeps) {
-        // Each kind of consumer declares this field itself.
-        Reflection.findField(consumer.getClass(), members.offsetStore.getName()).ifPresent(field -> {
-            Object store = get(field, consumer);
-            if (isLocalFile(store)) {
-                Reflection.set(field, consumer, Reflection.implement(field.getType(), (proxy, method, arguments) -> {
-                    if (method.getName().equals("persistAll")) {
-                        guard.execute(() -> arguments[0] = withLostQueues((Set<?>) arguments[0], store, keeps));
-                    }
-                    return Reflection.forward(method, store, arguments);
-                }));
+        OffsetStores.wrap(members, consumer, members.fileOffsetStore, store -> (proxy, method, arguments) -> {
+            if (method.getName().equals("persistAll")) {
+                guard.execute(() -> arguments[0] = withLostQueues((Set<?>) arguments[0], store, keeps));
             }
+            return Reflection.forward(method, store, arguments);
         });
     }
 
@@ -47,8 +41,7 @@ final class BroadcastOffsets {
 
     /** A push consumer stores no offset for an idle queue until its first pull ends, after 15 s or more. */
     Stream<?> queuesLackingOffset(Object consumer) {
-        Object store = get(members.offsetStore, consumer);
-        return isLocalFile(store) || (store != null && Reflection.isImplementedHere(store))
+        return hasOffsetFile(consumer)
                 ? processQueues(consumer).keySet().stream().filter(queue -> lacksOffset(consumer, queue))
                 : Stream.empty();
     }
@@ -86,7 +79,11 @@ final class BroadcastOffsets {
         return call(members.getProcessQueueTable, get(members.rebalanceImpl, consumer));
     }
 
-    private boolean isLocalFile(Object store) {
-        return store != null && store.getClass() == members.offsetTable.getDeclaringClass();
+    private boolean hasOffsetFile(Object consumer) {
+        Object store = get(members.offsetStore, consumer);
+        boolean broadcasts =
+                Reflection.<Enum<?>>call(members.messageModel, consumer).name().equals("BROADCASTING");
+        return store != null
+                && (store.getClass() == members.fileOffsetStore || (broadcasts && Reflection.isImplementedHere(store)));
     }
 }

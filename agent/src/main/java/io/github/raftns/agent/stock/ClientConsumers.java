@@ -15,6 +15,7 @@ import java.util.Set;
 import java.util.concurrent.Executor;
 import java.util.concurrent.locks.Lock;
 import java.util.function.BiPredicate;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -27,6 +28,7 @@ final class ClientConsumers implements Consumers {
     private final ClientRoutes routes;
     private final ConsumerMembers members;
     private final BroadcastOffsets offsets;
+    private final ClusteringOffsets clusteringOffsets;
     private final List<Object> changedSettings = new ArrayList<>();
 
     ClientConsumers(ClientInstance client, Executor guard) {
@@ -34,6 +36,7 @@ final class ClientConsumers implements Consumers {
         this.routes = new ClientRoutes(client);
         this.members = client.members.part(ConsumerMembers.class, ConsumerMembers::new);
         this.offsets = new BroadcastOffsets(members, guard);
+        this.clusteringOffsets = new ClusteringOffsets(members, client.instance, guard);
     }
 
     @Override
@@ -147,6 +150,13 @@ final class ClientConsumers implements Consumers {
         if (client.members.version.isBefore(5, 2)) {
             routes.consumers().values().forEach(consumer -> offsets.keep(consumer, keeps));
         }
+    }
+
+    @Override
+    public void startEmptyQueuesAtZero(Predicate<String> includesTopic) {
+        routes.consumers()
+                .values()
+                .forEach(consumer -> clusteringOffsets.startEmptyQueuesAtZero(consumer, includesTopic));
     }
 
     @Override

@@ -12,6 +12,8 @@ final class ConsumerMembers extends Binding {
     final Method sendHeartbeatToAllBrokerWithLock = method(type(INSTANCE), "sendHeartbeatToAllBrokerWithLock");
     final Method unregisterClient = method(type(INSTANCE), "unregisterClient", String.class, String.class);
     final Method rebalanceImmediately = method(type(INSTANCE), "rebalanceImmediately");
+    final Method getMQAdminImpl = method(type(INSTANCE), "getMQAdminImpl");
+    final Method maxOffset = method(getMQAdminImpl.getReturnType(), "maxOffset", type(QUEUE));
     final Method getSubVersion = method(protocolType("heartbeat.SubscriptionData"), "getSubVersion");
     final Method getTopic = method(type(QUEUE), "getTopic");
     final Method getBrokerName = method(type(QUEUE), "getBrokerName");
@@ -19,6 +21,7 @@ final class ConsumerMembers extends Binding {
 
     final Class<?> pushConsumer = type("client.impl.consumer.DefaultMQPushConsumerImpl");
     final Method isPause = method(pushConsumer, "isPause");
+    final Method messageModel = method(pushConsumer, "messageModel");
     final Field offsetStore = field(pushConsumer, "offsetStore");
     final Field rebalanceImpl = field(pushConsumer, "rebalanceImpl");
     final Field defaultMQPushConsumer = field(pushConsumer, "defaultMQPushConsumer");
@@ -30,7 +33,9 @@ final class ConsumerMembers extends Binding {
     final Method getProcessQueueTable = method(rebalance, "getProcessQueueTable");
     final Method computePullFromWhere = method(rebalance, "computePullFromWhere", type(QUEUE));
     final Method getMsgCount = method(type("client.impl.consumer.ProcessQueue"), "getMsgCount");
-    final Field offsetTable = field(type("client.consumer.store.LocalFileOffsetStore"), "offsetTable");
+    final Class<?> brokerOffsetStore = type("client.consumer.store.RemoteBrokerOffsetStore");
+    final Class<?> fileOffsetStore = type("client.consumer.store.LocalFileOffsetStore");
+    final Field offsetTable = field(fileOffsetStore, "offsetTable");
     final Object fromMemory = get(field(type("client.consumer.store.ReadOffsetType"), "READ_FROM_MEMORY"), null);
     final Method readOffset = method(offsetStore.getType(), "readOffset", type(QUEUE), fromMemory.getClass());
     final Method updateOffset = method(offsetStore.getType(), "updateOffset", type(QUEUE), long.class, boolean.class);

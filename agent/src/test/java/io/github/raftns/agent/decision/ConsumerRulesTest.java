@@ -140,12 +140,14 @@ final class ConsumerRulesTest {
     @Test
     void anExcludedTopicGetsNoRebalanceAndNoOffset() {
         assertThat(consumers.keptOffsets.test("payments", true)).isTrue();
+        assertThat(consumers.startsAtZero).accepts("payments");
         client.addOptions("exclude=pay*");
         client.run(70_000);
 
         consumers.lackingOffset = Set.of("payments");
         route(READ_WRITE, "c");
         assertThat(callsIn(60_000)).isEmpty();
+        assertThat(consumers.startsAtZero).rejects("payments");
         assertThat(consumers.keptOffsets.test("payments", true)).isFalse();
         assertThat(consumers.keptOffsets.test("payments", false))
                 .as("while the client would write no file")

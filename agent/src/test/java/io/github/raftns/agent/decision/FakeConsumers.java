@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.BiPredicate;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 /** Records what the agent asks of consumers. */
@@ -18,6 +19,7 @@ final class FakeConsumers implements Consumers {
     Set<String> lackingOffset = Set.of();
     Set<String> lackingPopBroker = Set.of();
     BiPredicate<String, Boolean> keptOffsets = (topic, hasQueues) -> false;
+    Predicate<String> startsAtZero = topic -> false;
     boolean pops;
     boolean postsSubscriptions;
     boolean brokersReply = true;
@@ -73,6 +75,11 @@ final class FakeConsumers implements Consumers {
     @Override
     public void keepOffsets(BiPredicate<String, Boolean> keeps) {
         keptOffsets = keeps;
+    }
+
+    @Override
+    public void startEmptyQueuesAtZero(Predicate<String> includesTopic) {
+        startsAtZero = includesTopic;
     }
 
     @Override

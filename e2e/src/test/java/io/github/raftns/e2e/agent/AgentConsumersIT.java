@@ -4,6 +4,7 @@ import static io.github.raftns.e2e.it.AgentScenario.assertStartedOnce;
 import static io.github.raftns.e2e.it.AgentScenario.awaitAllConsumed;
 import static io.github.raftns.e2e.it.AgentScenario.awaitSendsTo;
 import static io.github.raftns.e2e.it.AgentScenario.awaitState;
+import static io.github.raftns.e2e.it.AgentScenario.sendsSince;
 import static io.github.raftns.e2e.it.AgentScenario.startReady;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
@@ -18,6 +19,7 @@ import io.github.raftns.lab.rocketmq.BrokerSpec;
 import io.github.raftns.lab.rocketmq.ConsumeMode;
 import io.github.raftns.lab.rocketmq.Receipt;
 import io.github.raftns.lab.rocketmq.RocketmqVersion;
+import io.github.raftns.lab.rocketmq.Send;
 import io.github.raftns.lab.rocketmq.SendMode;
 import io.github.raftns.lab.rocketmq.StockApplication;
 import io.github.raftns.lab.rocketmq.StockBroker;
@@ -39,6 +41,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Runs the consumers that need the agent's care when routes change. The clients have no timers. */
@@ -46,6 +49,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 @Timeout(420)
 final class AgentConsumersIT {
     private static final int PER_SECOND = 40;
+    private static final int QUEUES = 4;
     private static final int GET_CONSUMER_LIST_BY_GROUP = 38;
     private static final Duration READ_TIMEOUT = Duration.ofMinutes(1);
 
@@ -182,11 +186,7 @@ final class AgentConsumersIT {
                 lab,
                 broadcasting(client, topic, offsets).sending(SendMode.SYNC, servers.newTopic(servers.a()), PER_SECOND));
         awaitAssigned(consumer, topic, "[broker-a, broker-b]");
-        long assigned = System.currentTimeMillis();
-        awaitState(
-                consumer,
-                "the agent's scans, of which it makes two a second",
-                () -> new SendClock(consumer).millisSince(assigned) > 2_000);
+        awaitScans(consumer);
 
         takeQueuesOfBrokerB(consumer, topic);
         awaitOffsetsWritten(offsets);
@@ -197,6 +197,48 @@ final class AgentConsumersIT {
 
         awaitAllConsumed(producer, consumer, System.currentTimeMillis());
         assertStartedOnce(consumer);
+    }
+
+    /**
+     * A 5.x broker has no offset for an empty queue, so the client asks for the queue's end with another request. Orderly
+     * and lite pull consumers do both twice, and the message arrives in the round that counts.
+     */
+    @ParameterizedTest
+    @CsvSource({"4.7.1, PUSH, 1", "4.7.1, LITE_PULL, 2", "5.5.1, PUSH, 1", "5.5.1, ORDERLY, 2", "5.5.1, LITE_PULL, 2"})
+    void aClusteringConsumerReadsMessagesThatArriveWhileItAsksWhereToStartInNewQueues(
+            String client, ConsumeMode mode, int round) throws Exception {
+        String topic = servers.newTopic(servers.a());
+        StockApplication application = startReady(
+                lab,
+                servers.application(client)
+                        .withAgent()
+                        .startingAtTheEnd()
+                        .withFlags("-Dlab.sendFirstMessagesTo=broker-b", "-Dlab.sendBeforeRequestNumber=" + round)
+                        .consuming(mode, topic, topic)
+                        .sending(SendMode.SYNC, servers.newTopic(servers.a()), PER_SECOND));
+        awaitScans(application);
+
+        BrokerScenario.createTopic(servers.b(), topic);
+
+        awaitState(
+                application,
+                "a message in each new queue",
+                () -> sendsSince(application, topic, 0).size() == QUEUES);
+        await().atMost(READ_TIMEOUT)
+                .untilAsserted(() -> assertThat(application.receipts())
+                        .extracting(Receipt::id)
+                        .containsAll(sendsSince(application, topic, 0).stream()
+                                .map(Send::id)
+                                .toList()));
+        assertStartedOnce(application);
+    }
+
+    private static void awaitScans(StockApplication application) {
+        long since = System.currentTimeMillis();
+        awaitState(
+                application,
+                "the agent's scans, of which it makes two a second",
+                () -> new SendClock(application).millisSince(since) > 2_000);
     }
 
     private static void takeQueuesOfBrokerB(StockApplication consumer, String topic) throws IOException {
