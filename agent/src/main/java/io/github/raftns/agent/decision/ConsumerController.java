@@ -29,6 +29,7 @@ final class ConsumerController implements PartController {
     private final ConsumerRules.Facts facts = new ConsumerRules.Facts();
     private Map<String, RouteSummary> routes = Collections.emptyMap();
     private volatile boolean isHeartbeatOutdated;
+    private volatile boolean isActive;
 
     ConsumerController(PartContext part, Supplier<Set<String>> subscribedTopics) {
         this.part = part;
@@ -44,7 +45,8 @@ final class ConsumerController implements PartController {
     public void scan() {
         // A consumer without queues would leave its file alone, and so keep the offsets of excluded topics too.
         consumers.keepOffsets((topic, hasQueues) -> part.agent.serves(topic) || !hasQueues);
-        consumers.startEmptyQueuesAtZero(part.agent::serves);
+        isActive = true;
+        consumers.startEmptyQueuesAtZero(topic -> isActive && part.agent.serves(topic));
         facts.servedTopics =
                 subscribedTopics.get().stream().filter(part.agent::serves).collect(Collectors.toSet());
         facts.hasOnlyPopConsumers = consumers.hasOnlyPopConsumers();
@@ -95,6 +97,7 @@ final class ConsumerController implements PartController {
 
     @Override
     public void stop() {
+        isActive = false;
         consumers.postSubscriptions(false);
     }
 

@@ -3,7 +3,7 @@ package io.github.raftns.agent.stock;
 import static io.github.raftns.agent.stock.Reflection.call;
 
 import java.util.concurrent.Executor;
-import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Predicate;
 
 /**
@@ -15,7 +15,10 @@ import java.util.function.Predicate;
  */
 final class ClusteringOffsets {
     /** What an offset store returns if the broker has no offset. It returns -2 if the broker has not answered. */
-    private static final Long NO_OFFSET = -1L;
+    private static final long NO_OFFSET = -1;
+
+    /** By default, the client itself starts such a topic at 0. */
+    private static final String RETRY_PREFIX = "%RETRY%";
 
     private final ConsumerMembers members;
     private final Object instance;
@@ -28,27 +31,30 @@ final class ClusteringOffsets {
         this.guard = guard;
     }
 
-    /** If the queue has messages by now, the broker is asked again, and gives 0 if the first one is recent. */
     void startEmptyQueuesAtZero(Object consumer, Predicate<String> includesTopic) {
         OffsetStores.wrap(members, consumer, members.brokerOffsetStore, store -> (proxy, method, arguments) -> {
-            Object result = Reflection.forward(method, store, arguments);
-            if (!NO_OFFSET.equals(result)
-                    || !method.equals(members.readOffset)
-                    || members.fromMemory.equals(arguments[1])
-                    || !includesTopic.test(call(members.getTopic, arguments[0]))) {
-                return result;
+            AtomicReference<Object> result = new AtomicReference<>(Reflection.forward(method, store, arguments));
+            if (method.equals(members.readOffset)
+                    && result.get().equals(NO_OFFSET)
+                    && !members.fromMemory.equals(arguments[1])) {
+                guard.execute(() -> result.set(firstOffset(store, arguments[0], arguments[1], includesTopic)));
             }
-            AtomicBoolean isEmpty = new AtomicBoolean();
-            guard.execute(() -> isEmpty.set(isKnownToBeEmpty(arguments[0])));
-            return isEmpty.get() ? Long.valueOf(0) : Reflection.forward(method, store, arguments);
+            return result.get();
         });
     }
 
-    private boolean isKnownToBeEmpty(Object queue) {
-        try {
-            return Reflection.<Long>call(members.maxOffset, call(members.getMQAdminImpl, instance), queue) == 0;
-        } catch (IllegalStateException unanswered) {
-            return false; // the client's next request fails too, and the client logs that
+    /** If the queue has messages by now, the broker is asked again, and gives 0 if the first one is recent. */
+    private long firstOffset(Object store, Object queue, Object readType, Predicate<String> includesTopic) {
+        String topic = call(members.getTopic, queue);
+        if (topic.startsWith(RETRY_PREFIX) || !includesTopic.test(topic)) {
+            return NO_OFFSET;
         }
+        long end;
+        try {
+            end = call(members.maxOffset, call(members.getMQAdminImpl, instance), queue);
+        } catch (IllegalStateException unanswered) {
+            return NO_OFFSET; // the client goes on as without the agent, and asks for the end itself if it needs it
+        }
+        return end == 0 ? 0 : Math.max(NO_OFFSET, Reflection.<Long>call(members.readOffset, store, queue, readType));
     }
 }

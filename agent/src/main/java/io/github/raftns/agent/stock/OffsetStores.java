@@ -3,7 +3,7 @@ package io.github.raftns.agent.stock;
 import java.lang.reflect.InvocationHandler;
 import java.util.function.Function;
 
-/** Wraps the offset store that a consumer uses internally. The consumer's public getter still gives the original. */
+/** Wraps the offset store that a consumer's methods use. Its public getter gives the original, which may be cast. */
 final class OffsetStores {
     private OffsetStores() {}
 

@@ -138,9 +138,16 @@ final class ConsumerRulesTest {
     }
 
     @Test
+    void anAgentThatIsTurnedOffLeavesEmptyQueuesToTheClient() {
+        assertThat(consumers.startsAtZero).accepts("payments");
+        client.addOptions("enabled=false");
+        client.run(1_000);
+        assertThat(consumers.startsAtZero).rejects("payments");
+    }
+
+    @Test
     void anExcludedTopicGetsNoRebalanceAndNoOffset() {
         assertThat(consumers.keptOffsets.test("payments", true)).isTrue();
-        assertThat(consumers.startsAtZero).accepts("payments");
         client.addOptions("exclude=pay*");
         client.run(70_000);
 
