@@ -3,13 +3,20 @@ package io.github.raftns.namesrv.replication;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import com.alipay.remoting.rpc.RpcClient;
+import com.alipay.remoting.rpc.RpcResponseFuture;
 import com.alipay.sofa.jraft.core.NodeImpl;
 import com.alipay.sofa.jraft.entity.Task;
+import com.alipay.sofa.jraft.rpc.RpcRequests.AppendEntriesRequest;
+import com.alipay.sofa.jraft.rpc.RpcRequests.AppendEntriesResponse;
+import com.alipay.sofa.jraft.rpc.RpcRequests.PingRequest;
 import com.alipay.sofa.jraft.util.ThreadPoolsFactory;
+import com.google.protobuf.ByteString;
 import io.github.raftns.namesrv.state.cluster.LogPosition;
 import io.github.raftns.namesrv.state.cluster.RaftConfiguration;
 import io.github.raftns.rpc.testing.ManualTime;
 import io.github.raftns.store.Disk;
+import java.lang.reflect.Field;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -20,6 +27,7 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Future;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.locks.Lock;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -95,6 +103,53 @@ class JRaftWorkaroundsIT {
 
         assertThat(change.toCompletableFuture()).isDone();
         assertThat(noOps).hasValue(3);
+    }
+
+    /** The node's lock keeps the requests of one leader waiting until their connection has closed. */
+    @Test
+    void theNextLeaderIsAnsweredAfterAConnectionHasClosedWithQueuedAppends() throws Exception {
+        String address = single.member(0).raft().toString();
+        int timeoutMillis = 10_000; // JRaft's own processor is stuck for 15 s
+        PingRequest ping = PingRequest.newBuilder().setSendTimestamp(0).build();
+        Field writeLock = NodeImpl.class.getDeclaredField("writeLock");
+        writeLock.setAccessible(true);
+        Lock lock = (Lock) writeLock.get(node);
+        RpcClient leaders = new RpcClient();
+        leaders.startup();
+        try {
+            RpcResponseFuture reply;
+            lock.lock();
+            try {
+                for (int i = 0; i < 3; i++) {
+                    leaders.invokeWithFuture(address, staleAppendOf("former:1"), timeoutMillis);
+                }
+                leaders.invokeSync(address, ping, timeoutMillis); // the node has read the appends
+                leaders.closeConnection(address);
+                leaders.invokeSync(address, ping, timeoutMillis); // on a new connection
+                reply = leaders.invokeWithFuture(address, staleAppendOf("next:1"), timeoutMillis);
+            } finally {
+                lock.unlock();
+            }
+
+            assertThat(((AppendEntriesResponse) reply.get(timeoutMillis)).getTerm())
+                    .isEqualTo(single.leader().watch().current().term().number());
+        } finally {
+            leaders.shutdown();
+        }
+    }
+
+    /** Returns a request that the node answers with its term. Without the empty data it would be a heartbeat. */
+    private static AppendEntriesRequest staleAppendOf(String leader) {
+        return AppendEntriesRequest.newBuilder()
+                .setGroupId(node.getGroupId())
+                .setServerId(leader)
+                .setPeerId(node.getNodeId().getPeerId().toString())
+                .setTerm(0)
+                .setPrevLogIndex(0)
+                .setPrevLogTerm(0)
+                .setCommittedIndex(0)
+                .setData(ByteString.EMPTY)
+                .build();
     }
 
     @Test

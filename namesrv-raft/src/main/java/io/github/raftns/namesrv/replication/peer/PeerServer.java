@@ -2,8 +2,10 @@ package io.github.raftns.namesrv.replication.peer;
 
 import com.alipay.remoting.config.BoltServerOption;
 import com.alipay.sofa.jraft.rpc.RaftRpcServerFactory;
+import com.alipay.sofa.jraft.rpc.RpcProcessor;
 import com.alipay.sofa.jraft.rpc.RpcServer;
 import com.alipay.sofa.jraft.rpc.impl.BoltRpcServer;
+import com.alipay.sofa.jraft.util.Utils;
 import io.github.raftns.namesrv.replication.lifecycle.PeerCallHandler;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelFuture;
@@ -35,21 +37,33 @@ final class PeerServer implements AutoCloseable {
             Supplier<Optional<RuntimeHandlers>> runtime,
             PeerCallHandler lifecycle) {
         ExecutorService raft = ThreadPools.direct("raft-rpc", RAFT_THREADS);
+        ExecutorService appends = ThreadPools.bounded("raft-appends", 1, Utils.MAX_APPEND_ENTRIES_TASKS_PER_THREAD);
         ExecutorService cli = ThreadPools.direct("raft-cli", CLI_THREADS);
         ExecutorService forwards = ThreadPools.bounded("forwarded", FORWARD_THREADS, FORWARDS_QUEUED);
         ExecutorService liveness = ThreadPools.bounded("signs", LIVENESS_THREADS, LIVENESS_QUEUED);
-        pools = List.of(raft, cli, forwards, liveness);
+        pools = List.of(raft, appends, cli, forwards, liveness);
         accepted = new AcceptedConnections(frameBytesMax, tls);
         // managed connections: only those are closed when the server stops
         bolt = new com.alipay.remoting.rpc.RpcServer(address.getAddress().getHostAddress(), address.getPort(), true);
         bolt.option(BoltServerOption.EXTENDED_NETTY_CHANNEL_HANDLER, accepted);
         server = new BoltRpcServer(bolt);
-        RaftRpcServerFactory.addRaftRequestProcessors(server, raft, cli);
+        RaftRpcServerFactory.addRaftRequestProcessors(replacing(bolt, new AppendProcessor(appends)), raft, cli);
         server.registerProcessor(new ForwardProcessor(runtime, forwards));
         server.registerProcessor(new HeartbeatReportProcessor(runtime, liveness));
         server.registerProcessor(new LivenessQueryProcessor(runtime, liveness));
         server.registerProcessor(new FailoverCallProcessor(runtime, liveness));
         server.registerProcessor(new LifecycleProcessor(lifecycle, liveness));
+    }
+
+    /** Returns a server that registers this processor instead of any other for the same requests. */
+    private static RpcServer replacing(com.alipay.remoting.rpc.RpcServer bolt, RpcProcessor<?> own) {
+        return new BoltRpcServer(bolt) {
+            @Override
+            @SuppressWarnings("rawtypes") // as in the overridden method
+            public void registerProcessor(RpcProcessor processor) {
+                super.registerProcessor(processor.interest().equals(own.interest()) ? own : processor);
+            }
+        };
     }
 
     /** @throws IllegalStateException when the address cannot be bound */
