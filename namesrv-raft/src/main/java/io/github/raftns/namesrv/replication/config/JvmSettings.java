@@ -23,7 +23,7 @@ public final class JvmSettings {
                 // protobuf would warn of each of JRaft's messages, which an old protoc generated
                 "com.google.protobuf.use_unsafe_pre22_gencode",
                 "true",
-                // bolt would pass requests through a pool, in which appends overtake each other
+                // JRaft needs this, and warns when it has to set it
                 "bolt.rpc.dispatch-msg-list-in-default-executor",
                 "false",
                 // bolt would write log files of its own below the user's home; what matters JRaft reports too

@@ -5,6 +5,7 @@ import com.alipay.sofa.jraft.rpc.RpcContext;
 import com.alipay.sofa.jraft.rpc.RpcProcessor;
 import com.alipay.sofa.jraft.rpc.RpcRequests.AppendEntriesRequest;
 import com.alipay.sofa.jraft.rpc.impl.core.AppendEntriesRequestProcessor;
+import com.alipay.sofa.jraft.util.RpcFactoryHelper;
 import java.util.concurrent.Executor;
 
 /**
@@ -23,6 +24,7 @@ final class AppendProcessor implements RpcProcessor<AppendEntriesRequest> {
     /** @param worker one thread, because the node rejects entries that overtake earlier ones */
     AppendProcessor(Executor worker) {
         this.worker = worker;
+        RpcFactoryHelper.rpcFactory().ensurePipeline(); // bolt then keeps the order of a connection's requests
     }
 
     @Override
