@@ -49,6 +49,9 @@ final class RegistrationFloodE2E {
     private static final Duration READY_TIMEOUT = Duration.ofSeconds(90);
     private static final Duration ASK_TIMEOUT = Duration.ofSeconds(60);
 
+    /** The senders close their connections. If the node removed their brokers after 2 s, the table might never fill. */
+    private static final Map<String, String> SETTINGS = Map.of("raft.disconnectGrace", "60s");
+
     private final ConcurrentLinkedQueue<RawResponse> hostileAnswers = new ConcurrentLinkedQueue<>();
     private final ConcurrentLinkedQueue<RawResponse> honestAnswers = new ConcurrentLinkedQueue<>();
     private RaftnsNode node;
@@ -57,7 +60,7 @@ final class RegistrationFloodE2E {
     void aNodeWithASmallHeapOutlivesTablesThatUnpackToMoreThanItHas() throws Exception {
         try (Lab lab = Lab.open("registration-flood")) {
             RaftnsNode.Ports ports = new RaftnsNode.Ports(1, lab.freePort(), lab.freePort(), lab.freePort());
-            node = RaftnsNode.start(lab, UUID.randomUUID(), ports, List.of(ports), Map.of(), List.of("-Xmx" + HEAP));
+            node = RaftnsNode.start(lab, UUID.randomUUID(), ports, List.of(ports), SETTINGS, List.of("-Xmx" + HEAP));
             await("readiness").atMost(READY_TIMEOUT).until(node::isReady);
             assertThat(register("honest", table("honest-", 8, 10)).code()).isZero();
             byte[] huge = table("h", 500, 60_000);
