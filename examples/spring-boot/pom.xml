@@ -23,7 +23,7 @@
     <dependency>
       <groupId>io.github.raftns</groupId>
       <artifactId>raftns-agent</artifactId>
-      <version>0.6.0</version>
+      <version>0.7.0</version>
     </dependency>
   </dependencies>
 
