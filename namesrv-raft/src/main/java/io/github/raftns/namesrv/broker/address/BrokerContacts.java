@@ -123,13 +123,10 @@ public final class BrokerContacts {
         }
     }
 
-    /** Returns whether a replica has come back to the controller port after its last close, and still uses it. */
-    public synchronized boolean hasReconnectedToController(BrokerSender broker) {
+    /** Returns whether a replica has just used the controller port, and has not closed that connection since. */
+    public synchronized boolean usesController(BrokerSender broker) {
         Seen seen = addresses.get(broker.address());
-        return seen != null
-                && seen.name().equals(broker.name())
-                && seen.closedNanos().isPresent()
-                && seen.usesControllerAt(clock.nanoTime());
+        return seen != null && seen.name().equals(broker.name()) && seen.usesControllerAt(clock.nanoTime());
     }
 
     /** Records that stock brokers have closed a connection to the remoting port. */

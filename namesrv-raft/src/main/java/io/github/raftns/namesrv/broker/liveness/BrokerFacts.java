@@ -9,8 +9,9 @@ import java.util.OptionalLong;
  * Holds all that {@link LivenessRules} knows of one registration at one moment. Times count from when this
  * node became the leader.
  *
- * @param unansweredCloseNanos when it last closed its last channel to some member, whether that counted or not; empty
- *     if it has shown any sign of life since
+ * @param lastCloseNanos when it last closed its last channel to some member, whether that counted or not; empty if it
+ *     has sent a heartbeat or had a channel since
+ * @param unansweredCloseNanos the same, but also empty if it has answered a probe since
  * @param proven whether its address has answered this node
  * @param preserved whether self-preservation protects it
  * @param replies what the members have said about its pending eviction; empty before they are asked
@@ -22,6 +23,7 @@ record BrokerFacts(
         FailedProbes probes,
         Close close,
         Connection connection,
+        OptionalLong lastCloseNanos,
         OptionalLong unansweredCloseNanos,
         AddressUse address,
         ProbePath path,
@@ -44,8 +46,10 @@ record BrokerFacts(
      * @param readUntilNanos a later heartbeat may be waiting unread in a socket
      * @param afterStart whether the term began soon after this node's start, as after a restart of all nodes
      * @param heardAnyNanos when any of the registered brokers was last heard
+     * @param hearsAllMembers whether every other member has just sent a report
      */
-    record Leader(long nowNanos, long readUntilNanos, boolean afterStart, long heardAnyNanos) {}
+    record Leader(
+            long nowNanos, long readUntilNanos, boolean afterStart, long heardAnyNanos, boolean hearsAllMembers) {}
 
     /**
      * Sums up the members' replies to the query before an eviction.
@@ -70,7 +74,8 @@ record BrokerFacts(
         if (fence.isPresent()) {
             return fence.get() == FenceCause.MERELY_SILENT ? LivenessState.FENCED_SILENT : LivenessState.FENCED_GONE;
         }
-        return probes.count() > 0 || probes.refusing() || hasClosed() || address.taken() || isUnheardSinceRestart()
+        boolean closed = hasClosed() || (!proven && lastCloseNanos.isPresent());
+        return probes.count() > 0 || probes.refusing() || closed || address.taken() || isUnheardSinceRestart()
                 ? LivenessState.SUSPECT
                 : LivenessState.LIVE;
     }

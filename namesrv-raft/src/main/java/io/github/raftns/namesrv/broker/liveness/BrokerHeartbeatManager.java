@@ -6,6 +6,7 @@ import io.github.raftns.namesrv.replication.leadership.LivenessQuery;
 import io.github.raftns.namesrv.replication.leadership.LivenessQueryHandler;
 import io.github.raftns.namesrv.replication.leadership.LivenessReply;
 import io.github.raftns.namesrv.state.cluster.Member;
+import io.github.raftns.namesrv.state.cluster.NodeId;
 import io.github.raftns.namesrv.state.outcome.Outcome;
 import io.github.raftns.rpc.model.BrokerIdentity;
 import io.github.raftns.rpc.model.BrokerKey;
@@ -348,7 +349,15 @@ final class BrokerHeartbeatManager implements EvictionCoordinator.Listener {
 
     private BrokerFacts.Leader leaderFacts() {
         long now = brokers.now();
-        return new BrokerFacts.Leader(now, now - ports.lag().behindNanos(), afterStart, heardAnyNanos);
+        boolean hearsAllMembers = ports.members().get().stream()
+                .map(Member::id)
+                .allMatch(member -> member.equals(ports.self()) || isRunning(member));
+        return new BrokerFacts.Leader(now, now - ports.lag().behindNanos(), afterStart, heardAnyNanos, hearsAllMembers);
+    }
+
+    private boolean isRunning(NodeId member) {
+        return heartbeats.hasReportedSince(
+                member, ports.clock().nanoTime() - limits.queryTimeout().toNanos());
     }
 
     private BrokerFacts facts(TrackedBroker state, BrokerFacts.Leader leader, Optional<BrokerFacts.Replies> replies) {
@@ -441,10 +450,9 @@ final class BrokerHeartbeatManager implements EvictionCoordinator.Listener {
         if (state == null) {
             return new Due.Nothing();
         }
-        long recently = ports.clock().nanoTime() - limits.queryTimeout().toNanos();
         BrokerFacts.Replies replies = pending.replies(
                 channels.open(pending.broker(), epoch) > 0,
-                member -> heartbeats.hasReportedSince(member, recently),
+                this::isRunning,
                 ports.lag().wasBehindSince(brokers.clockTime(state.attempts().startedNanos())));
         return rules.due(facts(state, leaderFacts(), Optional.of(replies)));
     }

@@ -24,6 +24,8 @@ enum EvictionCause {
     GONE(Transition.HUNG_UP, "it was fenced, lost its connections and did not come back"),
     /** Fence: the broker closed its channels and has missed a registration, whatever answers at its address. */
     DISCONNECTED(Transition.FENCED, "it closed its connections and did not come back"),
+    /** Fence: the broker closed its channels, no running member has one, and its address has never answered. */
+    CLOSED(Transition.FENCED, "it closed its connections, and its address has never answered"),
     /** Fence: all nodes have restarted, and the broker has neither come back nor answered a probe. */
     UNHEARD(Transition.FENCED, "it has sent nothing since the nodes started, and its address does not answer"),
     /** Fence: the broker answers no probe on a path on which it answered before. */

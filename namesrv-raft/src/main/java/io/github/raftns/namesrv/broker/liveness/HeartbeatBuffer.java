@@ -12,6 +12,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.BiPredicate;
+import java.util.function.Predicate;
 
 /**
  * Buffers the last heartbeat and disconnect of each registration for the leader, and knows whose renewals are suspect.
@@ -19,7 +20,7 @@ import java.util.function.BiPredicate;
  *
  * <p>A leader knows nothing from before its term, so each new one is told of a disconnect again, until the broker
  * comes back or is removed. One that does not count is told to one leader only, since the next would not know that the
- * broker has answered after it. Thread-safe; the lock is held only for work in memory.
+ * broker has answered after it, unless its address has never answered. Thread-safe; the lock is held only for work in memory.
  */
 final class HeartbeatBuffer {
     /** How long the leader must confirm a broker's renewals after a disconnect or the start of an eviction. */
@@ -38,12 +39,15 @@ final class HeartbeatBuffer {
     }
 
     private final BrokerChannels channels;
+    private final Predicate<BrokerKey> isProven;
     private final Map<BrokerKey, Seen> brokers = new HashMap<>(); // guarded by this
     private final Set<Seen> undrained = new LinkedHashSet<>(); // guarded by this
     private final Map<NodeId, Long> lastReportNanos = new HashMap<>(); // guarded by this
 
-    HeartbeatBuffer(BrokerChannels channels) {
+    /** @param isProven whether a broker's address has answered this node */
+    HeartbeatBuffer(BrokerChannels channels, Predicate<BrokerKey> isProven) {
         this.channels = channels;
+        this.isProven = isProven;
     }
 
     synchronized void add(LastContact contact) {
@@ -101,7 +105,9 @@ final class HeartbeatBuffer {
         return brokers.values().stream()
                 .filter(seen -> seen.disconnect != null
                         && seen.disconnectReportedIn.compareTo(term) < 0
-                        && (seen.disconnect.counts() || seen.disconnectReportedIn.equals(Term.NONE))
+                        && (seen.disconnect.counts()
+                                || seen.disconnectReportedIn.equals(Term.NONE)
+                                || !isProven.test(seen.disconnect.broker()))
                         && !hasComeBack(seen))
                 .map(seen -> seen.disconnect)
                 .toList();

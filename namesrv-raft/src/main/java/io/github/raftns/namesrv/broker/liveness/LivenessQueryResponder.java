@@ -98,8 +98,7 @@ final class LivenessQueryResponder implements LivenessQueryHandler {
         return channels.open(broker.broker(), broker.epoch()) == 0
                 && !ports.proven().hasAnsweredSinceStart(broker.address())
                 && ports.contacts()
-                        .hasReconnectedToController(
-                                new BrokerSender(broker.broker().name(), broker.address()));
+                        .usesController(new BrokerSender(broker.broker().name(), broker.address()));
     }
 
     /**

@@ -1,6 +1,7 @@
 package io.github.raftns.namesrv.broker.liveness;
 
 import static io.github.raftns.namesrv.broker.liveness.EvictionCause.ADDRESS_TAKEN;
+import static io.github.raftns.namesrv.broker.liveness.EvictionCause.CLOSED;
 import static io.github.raftns.namesrv.broker.liveness.EvictionCause.DISCONNECTED;
 import static io.github.raftns.namesrv.broker.liveness.EvictionCause.EXPIRED;
 import static io.github.raftns.namesrv.broker.liveness.EvictionCause.GONE;
@@ -48,7 +49,8 @@ record LivenessRules(LivenessLimits limits) {
     private static List<EvictionCause> causesIn(LivenessState state) {
         return switch (state) {
             case LIVE -> List.of(EXPIRED);
-            case SUSPECT -> List.of(EXPIRED, ADDRESS_TAKEN, DISCONNECTED, UNHEARD, SILENT, HUNG_UP, REFUSED, REPLACED);
+            case SUSPECT ->
+                List.of(EXPIRED, ADDRESS_TAKEN, DISCONNECTED, UNHEARD, SILENT, CLOSED, HUNG_UP, REFUSED, REPLACED);
             case FENCED_SILENT -> List.of(EXPIRED, ADDRESS_TAKEN, GONE, HUNG_UP, REFUSED, REPLACED);
             case FENCED_GONE -> List.of(EXPIRED, ADDRESS_TAKEN, HUNG_UP, REFUSED, REPLACED);
             case REMOVED -> List.of();
@@ -66,6 +68,8 @@ record LivenessRules(LivenessLimits limits) {
             case UNHEARD -> hasStayedUnheard(facts);
             case GONE -> hasStayedClosed(facts) || hasStayedUnheard(facts);
             case SILENT -> ignoresProbes(facts) && facts.isSilentFor(silenceMax()) && !facts.preserved();
+            case CLOSED ->
+                hasClosedUnprobed(facts) && !(hasHungUp(facts) && facts.leader().hearsAllMembers());
             case HUNG_UP -> hasHungUp(facts) || isRefusedWithinGrace(facts) || hasClosedWhileFenced(facts);
             case REFUSED ->
                 refuses(facts)
@@ -92,7 +96,7 @@ record LivenessRules(LivenessLimits limits) {
                         && (!replies.missing()
                                 || facts.probes().refusing()
                                 || (hasClosedWhileFenced(facts) && !replies.missingFromRunning()));
-            case REPLACED -> !replies.connected() && !replies.lagged() && !replies.missingFromRunning();
+            case CLOSED, REPLACED -> !replies.connected() && !replies.lagged() && !replies.missingFromRunning();
         };
     }
 
@@ -127,7 +131,8 @@ record LivenessRules(LivenessLimits limits) {
 
     /**
      * Returns whether a fenced broker has shown a recent sign of life. An answer at its address may come from another
-     * process, so it counts only if the broker was merely silent and has closed no channel.
+     * process, so it counts only if the broker was merely silent and has closed no channel. The fence for {@code CLOSED}
+     * may follow a heartbeat within seconds, so only a heartbeat after the close lifts it.
      */
     private boolean isAliveAgain(BrokerFacts facts) {
         Silence silence = facts.silence();
@@ -136,6 +141,7 @@ record LivenessRules(LivenessLimits limits) {
                 && facts.unansweredCloseNanos().isEmpty();
         return facts.fence().isPresent()
                 && silence.confirmed()
+                && (facts.proven() || facts.lastCloseNanos().isEmpty())
                 && !facts.hasPassed(silenceMax(), addressCounts ? silence.beganNanos() : silence.heardNanos());
     }
 
@@ -158,6 +164,18 @@ record LivenessRules(LivenessLimits limits) {
                 && probesAgree
                 && facts.hasPassed(limits.disconnectGrace(), close.graceFromNanos())
                 && facts.isSilentFor(limits.queryTimeout());
+    }
+
+    /**
+     * Where no probe gets through, only a close shows a death, so there even one that did not count is enough, as under
+     * stock. A replica that answers at the controller port instead is asked again, since its death would close no channel.
+     */
+    private boolean hasClosedUnprobed(BrokerFacts facts) {
+        return limits.fences()
+                && !facts.proven()
+                && facts.lastCloseNanos().stream().anyMatch(nanos -> facts.hasPassed(limits.disconnectGrace(), nanos))
+                && facts.isSilentFor(
+                        facts.unansweredCloseNanos().isPresent() ? limits.queryTimeout() : limits.fenceAfter());
     }
 
     /** The grace is for a live broker whose connections were reset, and such a broker does not refuse a probe. */
@@ -219,8 +237,8 @@ record LivenessRules(LivenessLimits limits) {
     }
 
     /**
-     * Returns whether the broker counts towards self-preservation, because its silence would soon evict it. A close or
-     * a refusal is not silence. A second lease counts, or leases that end a little later would lose their protection.
+     * Returns whether the broker counts towards self-preservation, because its silence would soon evict it. A refusal
+     * is not silence, and neither is a close that counts or that no sign of life has followed. A second lease counts, or leases that end a little later would lose their protection.
      */
     boolean isAtRisk(BrokerFacts facts) {
         Lease lease = facts.lease();
@@ -229,6 +247,6 @@ record LivenessRules(LivenessLimits limits) {
         boolean silent = facts.fence().isEmpty()
                 && ignoresProbes(facts)
                 && !facts.probes().refusing();
-        return !facts.hasClosed() && (leaseEnds || lease.spared() || silent);
+        return !facts.hasClosed() && facts.unansweredCloseNanos().isEmpty() && (leaseEnds || lease.spared() || silent);
     }
 }

@@ -101,7 +101,7 @@ public final class LivenessService implements BrokerActivity, LeaderLiveness, Li
     private final Executor owner;
     private final ThreadPauseDetector pauses;
     private final BrokerChannels channels = new BrokerChannels();
-    private final HeartbeatBuffer heartbeats = new HeartbeatBuffer(channels);
+    private final HeartbeatBuffer heartbeats;
     private final Queue<ReportedDisconnect> reportedDisconnects = new ConcurrentLinkedQueue<>();
     private final AtomicBoolean flushScheduled = new AtomicBoolean();
     private final AtomicBoolean reporting = new AtomicBoolean();
@@ -122,6 +122,8 @@ public final class LivenessService implements BrokerActivity, LeaderLiveness, Li
     public LivenessService(Ports ports, LivenessLimits limits) {
         this.ports = ports;
         this.limits = limits;
+        this.heartbeats = new HeartbeatBuffer(
+                channels, broker -> ports.proven().of(broker).isPresent());
         this.owner = task -> ports.timers().after(Duration.ZERO, () -> run(task));
         this.reachability = new ReachabilityTracker(ports.prober(), channels, ports.proven(), owner);
         this.responder =

@@ -24,7 +24,8 @@ import org.slf4j.LoggerFactory;
  * <p>Liveness thread only.
  *
  * <p>A broker is at risk if it is near the end of its lease, silent to two probes, or already spared. One that has
- * closed all its channels neither counts nor is protected. One that refuses connections counts only by its lease, and
+ * closed all its channels neither counts nor is protected, even if a slow node may have caused the close, unless it has
+ * answered since such a close. One that refuses connections counts only by its lease, and
  * is not protected within it. No broker is protected from {@code ADDRESS_TAKEN}, {@code UNHEARD} or {@code GONE}.
  */
 final class SelfPreservation {

@@ -58,6 +58,7 @@ final class TrackedBroker {
                 probes,
                 close,
                 connection(),
+                anyCloseNanos < connectedNanos ? OptionalLong.empty() : OptionalLong.of(anyCloseNanos),
                 anyCloseNanos < aliveNanos ? OptionalLong.empty() : OptionalLong.of(anyCloseNanos),
                 address,
                 path,

@@ -75,6 +75,7 @@ class DisconnectTest {
     void oneBehindAFirewallStaysOnlyIfItReconnectsToTheControllerPort(boolean reconnects) {
         BrokerSender sender =
                 new BrokerSender(a.name(), LivenessWorld.of("a").identity().address());
+        world.membersSendReports();
         world.behaves("a", ProbeResult.SILENT);
         world.service.opened(a, world.registered("a"), 1, LivenessWorld.UNUSABLE_CHANNEL);
         world.contacts.requestedAtController(sender, 1);
@@ -199,6 +200,7 @@ class DisconnectTest {
 
     @Test
     void withoutAProvenPathTheGraceAloneDecides() {
+        world.membersSendReports();
         Epoch epoch = world.registered("a");
         world.pass(1_000);
         world.service.opened(a, epoch, 1, LivenessWorld.UNUSABLE_CHANNEL);
@@ -376,7 +378,7 @@ class DisconnectTest {
     }
 
     @Test
-    void oneThatDisconnectedBeforeTheTermAndCannotBeDialledKeepsItsLease() {
+    void oneThatDisconnectedBeforeTheTermAndCannotBeDialledIsFencedAndNotRemoved() {
         Epoch epoch = world.registered("a");
         world.pass(1_000);
         world.service.opened(a, epoch, 1, LivenessWorld.UNUSABLE_CHANNEL);
@@ -388,7 +390,7 @@ class DisconnectTest {
         world.leads();
         world.pass(10_000);
 
-        assertThat(world.livenessCommands()).isEmpty();
+        assertThat(world.isFenced("a")).isTrue();
     }
 
     @Test
@@ -419,6 +421,7 @@ class DisconnectTest {
 
     @Test
     void aBrokerThatDiesRightAfterItRegisteredGoesAsSoon() {
+        world.membersSendReports();
         Epoch epoch = world.registered("a"); // no tick has seen this registration yet
         world.service.opened(a, epoch, 1, LivenessWorld.UNUSABLE_CHANNEL);
         world.heartbeat("a", epoch);

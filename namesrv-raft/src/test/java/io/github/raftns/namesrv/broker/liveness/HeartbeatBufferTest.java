@@ -22,7 +22,7 @@ class HeartbeatBufferTest {
     private static final NodeId NODE = new NodeId("n1");
     private static final BrokerKey A = new BrokerKey(new BrokerName("a"), BrokerId.MASTER);
 
-    private final HeartbeatBuffer contacts = new HeartbeatBuffer(new BrokerChannels());
+    private final HeartbeatBuffer contacts = new HeartbeatBuffer(new BrokerChannels(), broker -> true);
 
     @Test
     void theLatestOfTheLatestEpochIsKept() {

@@ -90,11 +90,12 @@ class LivenessRulesTest {
                 new Close(time(), time(), time(), flag(), flag(), Duration.ZERO),
                 anyOf(BrokerFacts.Connection.values()),
                 flag() ? OptionalLong.empty() : OptionalLong.of(time()),
+                flag() ? OptionalLong.empty() : OptionalLong.of(time()),
                 new AddressUse(flag(), new Epoch(1), time(), flag(), time()),
                 anyOf(ProbePath.values()),
                 flag(),
                 flag(),
-                new BrokerFacts.Leader(NOW, NOW, flag(), time()),
+                new BrokerFacts.Leader(NOW, NOW, flag(), time(), flag()),
                 flag() ? Optional.empty() : Optional.of(replies));
     }
 

@@ -9,6 +9,7 @@ import io.github.raftns.namesrv.broker.probe.SharedProber;
 import io.github.raftns.namesrv.metrics.NodeMetrics;
 import io.github.raftns.namesrv.metrics.Transition;
 import io.github.raftns.namesrv.node.ViewBrokerDirectory;
+import io.github.raftns.namesrv.replication.leadership.HeartbeatReport;
 import io.github.raftns.namesrv.replication.leadership.LeadershipWatch;
 import io.github.raftns.namesrv.replication.leadership.LivenessQuery;
 import io.github.raftns.namesrv.replication.leadership.LivenessReply;
@@ -217,6 +218,15 @@ final class LivenessWorld {
     void membersAreGone() {
         forwarder.delayQueries(true);
         answer = inquired -> inquired.word().complete(Optional.empty());
+    }
+
+    /** Makes both other members report at each tick, as running nodes do. */
+    void membersSendReports() {
+        time.every(
+                Duration.ofMillis(500),
+                () -> List.of(Nodes.N2, Nodes.N3)
+                        .forEach(member ->
+                                service.handleReport(new HeartbeatReport(member.id(), List.of(), List.of()))));
     }
 
     private Consumer<ScriptedForwarder.Inquired> answer = inquired -> {};

@@ -9,6 +9,7 @@ import io.github.raftns.rpc.model.Epoch;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /** Tests the protection against mass expiry. */
@@ -172,6 +173,38 @@ class SelfPreservationTest {
 
         assertThat(world.isRegistered("a")).isTrue();
         assertThat(world.isRegistered("b")).isTrue();
+    }
+
+    @Test
+    void brokersThatHaveClosedAndAnsweredNothingSinceAreNotProtectedEvenIfANodeWasSlow() {
+        List<LivenessWorld.Channel> channels = connectFive();
+
+        channels.subList(0, 3).forEach(channel -> world.service.closed(channel.id, CloseKind.UNCOUNTED));
+        List.of("a", "b", "c").forEach(name -> world.behaves(name, ProbeResult.UNREACHABLE));
+        world.pass(12_000);
+
+        assertThat(List.of("a", "b", "c")).allMatch(world::isFenced);
+        assertThat(world.count(Transition.GUARD_ON)).isZero();
+    }
+
+    @Test
+    void brokersThatHaveAnsweredAfterSuchACloseAreProtected() {
+        List<LivenessWorld.Channel> channels = connectFive();
+        channels.subList(0, 3).forEach(channel -> world.service.closed(channel.id, CloseKind.UNCOUNTED));
+        world.pass(5_000);
+
+        List.of("a", "b", "c").forEach(name -> world.behaves(name, ProbeResult.UNREACHABLE));
+        world.pass(60_000);
+
+        assertThat(world.livenessCommands()).isEmpty();
+    }
+
+    private List<LivenessWorld.Channel> connectFive() {
+        List<LivenessWorld.Channel> channels = Stream.of("a", "b", "c", "d", "e")
+                .map(name -> world.connect(name, world.proven(name)))
+                .toList();
+        world.pass(1_000);
+        return channels;
     }
 
     @Test

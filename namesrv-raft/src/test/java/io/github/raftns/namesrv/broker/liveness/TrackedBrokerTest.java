@@ -127,7 +127,7 @@ class TrackedBrokerTest {
     }
 
     private Close close() {
-        return state.facts(ProbePath.NONE, false, false, new BrokerFacts.Leader(0, 0, false, 0), Optional.empty())
+        return state.facts(ProbePath.NONE, false, false, new BrokerFacts.Leader(0, 0, false, 0, true), Optional.empty())
                 .close();
     }
 }

@@ -3,15 +3,11 @@ package io.github.raftns.namesrv.broker.liveness;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.github.raftns.namesrv.broker.probe.ProbeResult;
-import io.github.raftns.namesrv.replication.leadership.HeartbeatReport;
 import io.github.raftns.namesrv.request.CloseKind;
 import io.github.raftns.namesrv.state.command.FenceBroker;
 import io.github.raftns.namesrv.state.row.FenceCause;
-import io.github.raftns.namesrv.testing.Nodes;
 import io.github.raftns.rpc.model.BrokerKey;
 import io.github.raftns.rpc.model.Epoch;
-import java.time.Duration;
-import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
@@ -94,9 +90,7 @@ class UncountedCloseTest {
     @Test
     void aBrokerAboutWhichARunningMemberDoesNotReplyStaysReadable() {
         world.membersAreGone();
-        world.time.every(
-                Duration.ofMillis(500),
-                () -> world.service.handleReport(new HeartbeatReport(Nodes.N2.id(), List.of(), List.of())));
+        world.membersSendReports();
         world.service.closed(channel.id, CloseKind.UNCOUNTED);
 
         assertThat(fenceAfterSilence()).isEqualTo(FenceCause.MERELY_SILENT);
