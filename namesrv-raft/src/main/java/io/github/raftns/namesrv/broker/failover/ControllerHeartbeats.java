@@ -66,7 +66,7 @@ final class ControllerHeartbeats {
     synchronized void add(FailoverHeartbeat heartbeat, long connection, FailoverGroup row, boolean registered) {
         boolean stored = row.replicas().containsKey(heartbeat.getId()); // the state's quota bounds the number of those
         Seen last = latest.get(sourceOf(self, heartbeat));
-        if (last == null && !stored && group(heartbeat.getBroker()).size() >= RequestRules.REPLICAS_MAX) {
+        if (last == null && !stored && idsHeardOutside(row) >= ReplicaIdRules.IDS_MAX) {
             return;
         }
         boolean goesOn = last != null && ageMillis(last) < last.heartbeat().getTimeoutMillis();
@@ -89,6 +89,14 @@ final class ControllerHeartbeats {
                 self,
                 new Seen(
                         heartbeat, clock.nanoTime(), steadyMillis, connection, OptionalLong.empty(), history, reached));
+    }
+
+    /** Stored ids and the reports of other nodes do not count, or a full row would keep a displaced replica unheard. */
+    private long idsHeardOutside(FailoverGroup row) {
+        return group(row.name().value()).keySet().stream()
+                .filter(source ->
+                        source.node().equals(self.value()) && !row.replicas().containsKey(source.id()))
+                .count();
     }
 
     /**

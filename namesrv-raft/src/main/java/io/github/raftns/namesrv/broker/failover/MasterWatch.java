@@ -17,8 +17,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Starts the elections, holds and adoptions that are due, on the leader. Each check derives them afresh from the rows
- * and the heartbeats, so one that failed is simply due again. Failover thread only.
+ * Starts the elections, holds, adoptions and additions of ids that are due, on the leader. Each check derives them
+ * afresh from the rows and the heartbeats, so one that failed is simply due again. Failover thread only.
  */
 final class MasterWatch {
     private static final Logger LOG = LoggerFactory.getLogger(MasterWatch.class);
@@ -89,7 +89,8 @@ final class MasterWatch {
                 ? AdoptionRules.due(facts).or(() -> HoldRules.release(facts))
                 : HoldRules.hold(facts)
                         .or(() -> ElectionRules.due(facts, probe))
-                        .or(() -> HoldRules.routing(facts));
+                        .or(() -> HoldRules.routing(facts))
+                        .or(() -> ReplicaIdRules.addHeard(facts));
     }
 
     /**

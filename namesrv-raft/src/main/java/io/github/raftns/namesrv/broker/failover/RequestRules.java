@@ -19,9 +19,6 @@ import java.util.TreeSet;
 
 /** Decides the requests about one group, with the codes and the order of checks of stock's controller. Stateless. */
 final class RequestRules {
-    /** Each lost disk takes a new id, until the former one is cleaned. */
-    static final int REPLICAS_MAX = 64;
-
     private RequestRules() {}
 
     /** @throws IllegalArgumentException if the request has a name, an id or an epoch that no group can have */
@@ -98,6 +95,12 @@ final class RequestRules {
                             ControllerCode.BROKER_ID_INVALID,
                             "the id " + id + " of " + row.name() + " belongs to " + holder.address());
         }
+        if (row.status().adopted() && id < row.nextId()) {
+            return refused(
+                    ControllerCode.BROKER_ID_INVALID,
+                    "the id " + id + " of " + row.name() + " may belong to a replica that is down; claim "
+                            + row.nextId());
+        }
         Optional<String> unfit = whyUnfit(row, request);
         if (unfit.isPresent() || (!row.exists() && id != row.nextId())) {
             return refused(
@@ -116,9 +119,9 @@ final class RequestRules {
                                 ? row.status()
                                 : FailoverGroup.absent(row.name()).status())
                 .with(id, new FailoverGroup.Replica(new BrokerAddress(request.getAddress()), request.getCheckCode()));
-        return changed(
-                facts,
-                new GroupChange(EventKind.REPLICAS_CHANGED, next, request.getAddress() + " claimed the id " + id));
+        return ReplicaIdRules.store(facts, next, request.getAddress() + " claimed the id " + id)
+                .map(change -> changed(facts, change))
+                .orElseGet(() -> refused(ControllerCode.BROKER_ID_INVALID, ReplicaIdRules.whyFull(facts)));
     }
 
     /** Returns why the row cannot have the replica that sent the request. */
@@ -130,10 +133,7 @@ final class RequestRules {
             return Optional.of(
                     row.name() + " belongs to the cluster " + row.cluster() + "; give this broker another name");
         }
-        return row.replicas().size() < REPLICAS_MAX || row.replicas().containsKey(request.getId())
-                ? Optional.empty()
-                : Optional.of(row.name() + " has " + REPLICAS_MAX
-                        + " ids; remove former ones with mqadmin cleanBrokerMetadata");
+        return Optional.empty();
     }
 
     static boolean isValidId(long id) {
@@ -150,16 +150,18 @@ final class RequestRules {
         }
         FailoverGroup next =
                 row.in(new ClusterName(request.getCluster())).withAddress(id, new BrokerAddress(request.getAddress()));
-        GroupChange change = row.exists()
-                ? new GroupChange(
-                        EventKind.REPLICAS_CHANGED, next, "replica " + id + " registered at " + request.getAddress())
-                : new GroupChange(
+        Optional<GroupChange> change = row.exists()
+                ? ReplicaIdRules.store(facts, next, "replica " + id + " registered at " + request.getAddress())
+                : Optional.of(new GroupChange(
                         EventKind.GROUP_HELD,
-                        next.held("its brokers have ids that this cluster does not know", facts.nowMillis()));
-        RequestResult result = changed(facts, change);
+                        next.held("its brokers have ids that this cluster does not know", facts.nowMillis())));
+        if (change.isEmpty()) {
+            return refused(ControllerCode.BROKER_NEED_TO_BE_REGISTERED, ReplicaIdRules.whyFull(facts));
+        }
+        RequestResult result = changed(facts, change.get());
         // A master registers after a restart. Given its old epoch, it would make its slaves delete that epoch's
         // messages. Told of no master, a broker sends a heartbeat and asks for an election, until it has a role.
-        boolean namesMaster = !change.next().isHeld() && id != facts.master() && facts.isRunning(facts.master());
+        boolean namesMaster = !change.get().next().isHeld() && id != facts.master() && facts.isRunning(facts.master());
         return namesMaster ? result : result.namingNoMaster();
     }
 

@@ -77,7 +77,7 @@ public record FailoverGroup(
      * Says whether the roles can be trusted, and why the group was last elected, held or adopted.
      *
      * @param held routes do not show the election; see {@link #isHeld} and {@link #followsRegistrations}
-     * @param adopted it was once taken from its running brokers, and so may lack ids
+     * @param adopted it may lack ids, because it was once taken from its running brokers or has displaced an id
      * @param sinceMillis 0 if unknown. For a group without replicas, it is when that was cleaned
      */
     public record Status(boolean held, boolean adopted, String reason, long sinceMillis) {}
@@ -170,6 +170,11 @@ public record FailoverGroup(
                 rest,
                 new Roles(master, roles.masterEpoch(), inSync, inSyncEpoch),
                 status);
+    }
+
+    /** Removes a replica that may return, and marks the group as one that may lack ids. */
+    public FailoverGroup displacing(long id) {
+        return without(List.of(id)).with(new Status(status.held(), true, status.reason(), status.sinceMillis()));
     }
 
     /** A group without replicas has nothing to hold. */
