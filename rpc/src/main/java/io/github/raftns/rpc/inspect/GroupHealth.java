@@ -6,6 +6,7 @@ import io.github.raftns.rpc.wire.BrokerTable;
 import io.github.raftns.rpc.wire.FailoverStatus;
 import io.github.raftns.rpc.wire.FailoverStatus.Replica;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -20,6 +21,9 @@ import java.util.stream.Collectors;
  */
 public record GroupHealth(FailoverStatus group, Map<Long, String> routed) {
     private static final long MASTER_IN_ROUTES = 0;
+
+    /** Each lost disk leaves a dead replica, so the advice names only this many outside the SyncStateSet. */
+    private static final int DEAD_NAMED_MAX = 2;
 
     public GroupHealth {
         routed = Map.copyOf(routed);
@@ -132,9 +136,12 @@ public record GroupHealth(FailoverStatus group, Map<Long, String> routed) {
     private String aboutUnheardMaster(String address) {
         return "Routes show " + address + " as the master, but it sends no controller heartbeats. If it has"
                 + " stopped, bring it back. If it runs in controller mode, check its controllerAddr. Only if the"
-                + " brokers have gone back to fixed roles, run:"
-                + " mqadmin cleanBrokerMetadata -a CONTROLLER_ADDRESS -c " + ShellText.quoted(group.getCluster())
-                + " -bn " + ShellText.quoted(group.getName());
+                + " brokers have gone back to fixed roles, run: " + cleanCommand();
+    }
+
+    private String cleanCommand() {
+        return "mqadmin cleanBrokerMetadata -a CONTROLLER_ADDRESS -c " + ShellText.quoted(group.getCluster()) + " -bn "
+                + ShellText.quoted(group.getName());
     }
 
     private String howToGetAMaster() {
@@ -165,18 +172,32 @@ public record GroupHealth(FailoverStatus group, Map<Long, String> routed) {
         if (!running.isEmpty()) {
             sentences.add("Wait for " + named(running, " or ") + " to catch up with the master.");
         }
+        if (sentences.isEmpty()) {
+            sentences.add("Add a slave.");
+        }
+        howToCleanFormer(slaves()).ifPresent(sentences::add);
         return new GroupFinding(
                 GroupFinding.Kind.NO_SUCCESSOR,
                 group.getName() + " has no live slave in its SyncStateSet, so its master cannot be replaced.",
-                sentences.isEmpty() ? "Add a slave." : String.join(" ", sentences));
+                String.join(" ", sentences));
     }
 
-    /** Returns sentences about those that are not heard, except for one whose address a later replica has taken. */
+    /** Returns the command for the dead replicas outside the SyncStateSet that the other sentences leave out. */
+    private Optional<String> howToCleanFormer(List<Replica> replicas) {
+        List<Replica> awaited = awaited(replicas);
+        String ids = replicas.stream()
+                .filter(replica -> !GroupReplica.runs(replica) && !replica.getInSync() && !awaited.contains(replica))
+                .map(replica -> Long.toString(replica.getId()))
+                .collect(Collectors.joining(";"));
+        return ids.isEmpty()
+                ? Optional.empty()
+                : Optional.of("If the older replicas are gone for good, run: " + cleanCommand() + " -b "
+                        + ShellText.quoted(ids));
+    }
+
     private List<String> howToBringBack(List<Replica> replicas) {
-        Map<Boolean, List<Replica>> isRouted = replicas.stream()
-                .filter(replica -> !GroupReplica.runs(replica))
-                .filter(replica -> GroupReplica.at(group, replica.getAddress()).equals(Optional.of(replica)))
-                .collect(Collectors.partitioningBy(replica -> routed.containsValue(replica.getAddress())));
+        Map<Boolean, List<Replica>> isRouted =
+                awaited(replicas).stream().collect(Collectors.partitioningBy(this::isRouted));
         List<String> sentences = new ArrayList<>();
         if (!isRouted.get(false).isEmpty()) {
             sentences.add("Start " + named(isRouted.get(false), " and ") + ".");
@@ -186,6 +207,29 @@ public record GroupHealth(FailoverStatus group, Map<Long, String> routed) {
                     + ", but it sends no controller heartbeats. If it runs, check its controllerAddr.");
         }
         return sentences;
+    }
+
+    /**
+     * Returns the replicas that are not heard and are likely to return: those in sync, those in the routes, and the
+     * newest of the others. It leaves out one whose address a later replica has taken.
+     */
+    private List<Replica> awaited(List<Replica> replicas) {
+        List<Replica> unheard = replicas.stream()
+                .filter(replica -> !GroupReplica.runs(replica))
+                .filter(replica -> GroupReplica.at(group, replica.getAddress()).equals(Optional.of(replica)))
+                .toList();
+        List<Replica> newest = unheard.stream()
+                .filter(replica -> !replica.getInSync() && !isRouted(replica))
+                .sorted(Comparator.comparingLong(Replica::getId).reversed())
+                .limit(DEAD_NAMED_MAX)
+                .toList();
+        return unheard.stream()
+                .filter(replica -> replica.getInSync() || isRouted(replica) || newest.contains(replica))
+                .toList();
+    }
+
+    private boolean isRouted(Replica replica) {
+        return routed.containsValue(replica.getAddress());
     }
 
     private List<Replica> slaves() {

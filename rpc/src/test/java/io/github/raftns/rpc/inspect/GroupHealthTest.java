@@ -41,6 +41,22 @@ class GroupHealthTest {
     }
 
     @Test
+    void onlyTheNewestDeadReplicasAndThoseInSyncAreToBeStartedAndTheOthersAreToBeCleaned() {
+        replica(1).setInSync(true).setAlive(true);
+        replica(2).setInSync(true);
+        replica(3);
+        replica(4);
+        replica(5).setAddress("h:7");
+        replica(6);
+        replica(7);
+
+        assertThat(finding().advice())
+                .isEqualTo("Start replica 2 at h:2 and replica 6 at h:6 and replica 7 at h:7. If the older replicas are"
+                        + " gone for good, run: mqadmin cleanBrokerMetadata -a CONTROLLER_ADDRESS -c CL -bn a -b"
+                        + " '3;4;5'");
+    }
+
+    @Test
     void aMasterWithoutSlavesHasNoSuccessor() {
         replica(1).setInSync(true).setAlive(true);
 
