@@ -48,6 +48,8 @@ final class RegistrationEvaluator {
 
     private record OlderTable(DataVersion stored, DataVersion reported, long sinceNanos) {}
 
+    private record Repeat(BrokerIdentity broker, Epoch ofHolder) {}
+
     private final ProposalManager.Ports ports;
     private final RefusedBrokers refusedBrokers;
     private final ConflictLog conflicts;
@@ -57,6 +59,9 @@ final class RegistrationEvaluator {
 
     /** The last table of each master that was older than the stored one. */
     private final Map<BrokerKey, OlderTable> olderTables = new HashMap<>();
+
+    /** When each repeat of an id that another broker holds was first refused. A new leader refuses it once more. */
+    private final Map<Repeat, Long> refusedRepeats = new HashMap<>();
 
     /** @param ports its proposer completes each outcome on the proposal thread */
     RegistrationEvaluator(ProposalManager.Ports ports, RefusedBrokers refusedBrokers) {
@@ -77,7 +82,14 @@ final class RegistrationEvaluator {
         RouteView view = ports.views().view();
         Duration waited = Duration.ofNanos(ports.clock().nanoTime() - request.enteredNanos());
         RegistrationFacts facts = new RegistrationFacts(
-                request, view, ports.wallClock().millis(), waited, retries, formerProcess, olderFor(request, view));
+                request,
+                view,
+                ports.wallClock().millis(),
+                waited,
+                retries,
+                formerProcess,
+                olderFor(request, view),
+                repeatedFor(request, view));
         return carryOut(RegistrationRules.decide(facts), facts)
                 .thenCompose(result -> result instanceof DecideAgain again
                         ? evaluate(request, again.retries(), again.formerProcess())
@@ -97,6 +109,10 @@ final class RegistrationEvaluator {
         }
         if (decision instanceof RegistrationRules.RefuseClaim claim) {
             return refuse(facts, claim);
+        }
+        if (decision instanceof RegistrationRules.RefuseRepeat repeat) {
+            rememberRepeat(facts);
+            return completedStage(new Done(repeat.refusal()));
         }
         if (decision instanceof RegistrationRules.Shed shed) {
             ports.metrics().sheds(OverloadSource.DESK).add();
@@ -214,6 +230,27 @@ final class RegistrationEvaluator {
             olderTables.keySet().removeIf(broker -> facts.view().replica(broker) == null);
             olderTables.put(facts.broker().key(), new OlderTable(stored, facts.version(), since));
         }
+    }
+
+    private Duration repeatedFor(Request request, RouteView view) {
+        return repeatOf(request.registration().broker(), view)
+                .map(refusedRepeats::get)
+                .map(firstNanos -> Duration.ofNanos(request.enteredNanos() - firstNanos))
+                .orElse(Duration.ZERO);
+    }
+
+    private void rememberRepeat(RegistrationFacts facts) {
+        RouteView view = facts.view();
+        refusedRepeats
+                .keySet()
+                .removeIf(known -> !repeatOf(known.broker(), view).equals(Optional.of(known)));
+        repeatOf(facts.broker(), view)
+                .ifPresent(repeat ->
+                        refusedRepeats.putIfAbsent(repeat, facts.request().enteredNanos()));
+    }
+
+    private static Optional<Repeat> repeatOf(BrokerIdentity broker, RouteView view) {
+        return Optional.ofNullable(view.replica(broker.key())).map(holder -> new Repeat(broker, holder.epoch()));
     }
 
     /** Reports a registration that claimed another broker's name. */

@@ -21,6 +21,8 @@ import java.time.Duration;
  * @param waited the time since the request entered the leader's queue
  * @param retries how often the state has changed under a decision about this request
  * @param olderFor how long before this request the broker first sent the same {@linkplain #isOlderTable older} version
+ * @param repeatedFor how long before this request a {@linkplain #repeatsItsId repeat} of the broker was first refused
+ *     in favour of the id's present holder; zero if none was
  */
 record RegistrationFacts(
         Request request,
@@ -29,7 +31,8 @@ record RegistrationFacts(
         Duration waited,
         int retries,
         FormerProcess formerProcess,
-        Duration olderFor) {
+        Duration olderFor,
+        Duration repeatedFor) {
 
     /**
      * Describes a registration as it has reached the leader.

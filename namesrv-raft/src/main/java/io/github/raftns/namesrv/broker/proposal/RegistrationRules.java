@@ -35,7 +35,8 @@ import java.util.Optional;
  * is an update that is older than the stored one      Reply: unchanged
  * is a difference from another state                  Reply: refused, BASE_MOVED
  * loses its IdClaim                                   RefuseClaim
- * is a repeat that would undo a recent change of id   Reply: refused, STALE_EPOCH
+ * is a repeat that would undo a recent change of id   RefuseRepeat
+ * is the first repeat of id 0 since another has it    RefuseRepeat, unless that broker is fenced
  * may come from a new process                         AskAboutFormerProcess
  * is a difference from a new process                  Reply: refused, BODY_REQUIRED
  * has used up its retries, and is no whole table      Shed
@@ -62,6 +63,12 @@ final class RegistrationRules {
     /** No broker waits longer for its reply, so by then it may be gone. */
     static final Duration WAIT_MAX = Registration.REPLY_TIMEOUT;
 
+    /**
+     * Repeats within this time count as one. A broker sends each to all nodes, perhaps in chunks, and after a pause it
+     * sends those of all missed periods at once. The shortest period is 10 s.
+     */
+    private static final Duration SAME_REPEAT = Duration.ofSeconds(5);
+
     /** Says what the {@link RegistrationEvaluator} does next. */
     sealed interface Decision {}
 
@@ -77,6 +84,9 @@ final class RegistrationRules {
      * @param unlessOwnerIsDead whether liveness is first asked to remove the broker that has the id
      */
     record RefuseClaim(Outcome.Refused refusal, boolean unlessOwnerIsDead) implements Decision {}
+
+    /** Refuses the repeat of an id that the broker no longer has, and remembers when that first happened. */
+    record RefuseRepeat(Outcome.Refused refusal) implements Decision {}
 
     /**
      * Asks liveness whether the broker's former process has ended.
@@ -132,7 +142,10 @@ final class RegistrationRules {
             boolean mayBeSuccessor = lost.get().reason() == Refusal.NEWER_STATE_VERSION;
             return Optional.of(new RefuseClaim(lost.get(), mayBeSuccessor && facts.retries() <= RETRIES_MAX));
         }
-        return facts.repeatsItsId() ? claim.refusalOfRepeat(facts.nowMillis()).map(Reply::new) : Optional.empty();
+        boolean isFirst = facts.repeatedFor().compareTo(SAME_REPEAT) < 0;
+        return facts.repeatsItsId()
+                ? claim.refusalOfRepeat(facts.nowMillis(), isFirst).map(RefuseRepeat::new)
+                : Optional.empty();
     }
 
     private static Decision ofRegisteredBroker(RegistrationFacts facts) {

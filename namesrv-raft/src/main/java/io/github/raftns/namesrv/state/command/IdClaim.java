@@ -24,6 +24,7 @@ import java.util.stream.Stream;
  * with strict names: of a name whose replicas are of another cluster refused
  * with strict names: of a held id, without an election               refused
  * a repeat that would undo a change of the last 24 s                 refused, by the leader alone
+ * the first repeat of id 0, if another holder is not fenced          refused, by the leader alone
  * any other                                                          granted
  * </pre>
  *
@@ -65,18 +66,23 @@ public record IdClaim(Registration registration, ClusterName cluster, SortedMap<
 
     /**
      * Returns why the claim is refused if it only repeats the id that its connection last used. Such a repeat may have
-     * waited on a slow node while the group elected another master.
+     * waited on a slow node while the group elected another master. Or its sender has paused, for any length of time,
+     * and registers once more before it learns of that election.
      *
-     * @param nowMillis the leader's wall clock. If that differs much from its predecessor's, the repeat is granted
+     * @param nowMillis the leader's wall clock. If that differs much from its predecessor's, no change counts as recent
+     * @param isFirst whether it is the claimant's first repeat since the id got its present holder
      */
-    public Optional<Outcome.Refused> refusalOfRepeat(long nowMillis) {
-        return Stream.concat(holderElsewhere().stream(), underAnotherId().stream())
-                .filter(replica -> stateVersion(replica) >= stateVersion()
-                        && Math.abs(nowMillis - replica.registeredAtMillis()) < PROTECTED_MILLIS)
+    public Optional<Outcome.Refused> refusalOfRepeat(long nowMillis, boolean isFirst) {
+        Stream<ReplicaRecord> recent = Stream.concat(holderElsewhere().stream(), underAnotherId().stream())
+                .filter(replica -> Math.abs(nowMillis - replica.registeredAtMillis()) < PROTECTED_MILLIS);
+        Optional<ReplicaRecord> liveMaster =
+                holderElsewhere().filter(holder -> isFirst && holder.key().id().isMaster() && !holder.isFenced());
+        return Stream.concat(recent, liveMaster.stream())
+                .filter(replica -> stateVersion(replica) >= stateVersion())
                 .findFirst()
                 .flatMap(replica -> refused(
                         Refusal.STALE_EPOCH,
-                        replica.address() + " has just become " + replica.key()
+                        replica.address() + " has become " + replica.key()
                                 + ", and this registration may be older; the next one decides"));
     }
 

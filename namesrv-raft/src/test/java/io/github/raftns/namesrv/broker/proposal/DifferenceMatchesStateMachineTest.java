@@ -111,6 +111,12 @@ class DifferenceMatchesStateMachineTest {
                 RegistrationDifference.between(byTables.views().view(), broker.registration());
         boolean none = difference.isEmpty();
         var rowsBefore = byTables.rows();
+        int entriesBefore = byDifferences.entries().size();
+        Outcome outcome = throughLeader(broker);
+        if (outcome instanceof Outcome.Refused refused && refused.reason() == Refusal.STALE_EPOCH) {
+            nowMillis += 30_000; // it also refuses the first repeat of an id 0 that another broker holds
+            outcome = throughLeader(broker);
+        }
         Outcome machines = byTables.append(whole(broker));
         assertThat(byTables.rows().equals(rowsBefore) || !none)
                 .as("what is no difference changes no row: %s", broker)
@@ -120,11 +126,6 @@ class DifferenceMatchesStateMachineTest {
                 .isEqualTo(Optional.of(machines)
                         .filter(Outcome.Refused.class::isInstance)
                         .map(Outcome.Refused.class::cast));
-        int entriesBefore = byDifferences.entries().size();
-        Outcome outcome = proposals
-                .handle(new LeaderRequest.Register(broker.registration()))
-                .toCompletableFuture()
-                .join();
         assertThat(outcome instanceof Outcome.Unchanged).isEqualTo(none);
         if (machines instanceof Outcome.Refused refused) {
             refusals.add(refused.reason());
@@ -135,6 +136,13 @@ class DifferenceMatchesStateMachineTest {
             byDifferences.append(new MarkState());
         }
         assertThat(byDifferences.entries()).hasSameSizeAs(byTables.entries());
+    }
+
+    private Outcome throughLeader(Brokers broker) {
+        return proposals
+                .handle(new LeaderRequest.Register(broker.registration()))
+                .toCompletableFuture()
+                .join();
     }
 
     /** Returns the entry with the whole table, and with the leader's decision on whether the process is new. */
@@ -149,7 +157,8 @@ class DifferenceMatchesStateMachineTest {
                 Duration.ZERO,
                 0,
                 RegistrationFacts.FormerProcess.NOT_ASKED,
-                Duration.ZERO);
+                Duration.ZERO,
+                Duration.ofSeconds(30));
         if (RegistrationRules.decide(facts) instanceof RegistrationRules.Propose propose
                 && propose.command().process().isNew()) {
             return new RegisterBroker(
@@ -224,7 +233,7 @@ class DifferenceMatchesStateMachineTest {
                         new ScriptedBarrier(),
                         new StandingLiveness(),
                         new PendingTables(new ManualTime()),
-                        () -> 0,
+                        () -> Duration.ofMillis(nowMillis).toNanos(),
                         () -> nowMillis,
                         Runnable::run,
                         new NodeMetrics(new SimpleMeterRegistry())),

@@ -324,7 +324,7 @@ class ProposalManagerTest {
     @Test
     void aNameThatBecomesStrictBeforeItsClaimIsAppliedIsRefusedByTheLogAndReported() {
         register(broker("b").with("t1"));
-        time.advance(Duration.ofSeconds(30));
+        repeatInVain(broker("b").at("elsewhere:1"));
         log.goesBeforeNext(new ChangeSettings(
                 new TreeMap<>(Collections.singletonMap(ClusterSetting.STRICT_BROKER_NAMES, true)), false));
 
@@ -337,9 +337,9 @@ class ProposalManagerTest {
     void twoBrokersThatTakeAnIdFromEachOtherAreServedAsInStockAndReportedOnce() {
         register(broker("b").with("t1"));
         for (int heartbeat = 0; heartbeat < 3; heartbeat++) {
-            time.advance(Duration.ofSeconds(30));
+            repeatInVain(broker("b").at("elsewhere:1").with("t1"));
             assertThat(register(broker("b").at("elsewhere:1").with("t1"))).isInstanceOf(Outcome.Applied.class);
-            time.advance(Duration.ofSeconds(24));
+            repeatInVain(broker("b").with("t1"));
             assertThat(register(broker("b").with("t1"))).isInstanceOf(Outcome.Applied.class);
         }
 
@@ -359,13 +359,19 @@ class ProposalManagerTest {
     @Test
     void aClaimWithAnUnknownOutcomeIsReportedWhenItIsDecided() {
         register(broker("b").with("t1"));
-        time.advance(Duration.ofSeconds(30));
+        repeatInVain(broker("b").at("elsewhere:1"));
         log.answerNextWith(new Outcome.Unknown("timed out"));
         register(broker("b").at("elsewhere:1"));
         assertThat(conflicts("taken_over")).isZero();
 
         register(broker("b").at("elsewhere:1"));
         assertThat(conflicts("taken_over")).isEqualTo(1);
+    }
+
+    /** Sends the first repeat of an id 0 that another broker holds, and waits until the next one would get it. */
+    private void repeatInVain(Brokers broker) {
+        assertThat(register(broker)).isInstanceOf(Outcome.Refused.class);
+        time.advance(Duration.ofSeconds(24));
     }
 
     private void strictNames() {

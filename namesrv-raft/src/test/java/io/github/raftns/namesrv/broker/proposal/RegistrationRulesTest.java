@@ -122,6 +122,6 @@ class RegistrationRulesTest {
         Request request = new Request(
                 broker.registration(), null, Epoch.NONE, arrival, view.at().index(), 0);
         return RegistrationRules.decide(
-                new RegistrationFacts(request, view, 0, waited, retries, formerProcess, olderFor));
+                new RegistrationFacts(request, view, 0, waited, retries, formerProcess, olderFor, Duration.ZERO));
     }
 }

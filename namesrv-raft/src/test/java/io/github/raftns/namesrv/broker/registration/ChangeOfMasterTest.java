@@ -4,6 +4,9 @@ import static io.github.raftns.namesrv.testing.Brokers.broker;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.github.raftns.namesrv.broker.probe.ProbeResult;
+import io.github.raftns.namesrv.state.command.FenceBroker;
+import io.github.raftns.namesrv.state.row.FenceCause;
+import io.github.raftns.namesrv.state.row.ReplicaRecord;
 import io.github.raftns.namesrv.testing.Brokers;
 import io.github.raftns.namesrv.testing.RecordedCall;
 import io.github.raftns.namesrv.testing.TestNode;
@@ -33,8 +36,8 @@ class ChangeOfMasterTest {
 
     @Test
     void lateRepeatsOfEitherBrokerLeaveTheNewMaster() {
-        assertThat(server.send(node.peer, FIRST).remark()).contains("second:1 has just become b/0");
-        assertThat(server.send(node.peer, SLAVE).remark()).contains("second:1 has just become b/0");
+        assertThat(server.send(node.peer, FIRST).remark()).contains("second:1 has become b/0");
+        assertThat(server.send(node.peer, SLAVE).remark()).contains("second:1 has become b/0");
         server.register(broker("b", 1).at("first:1"));
 
         assertThat(master()).isEqualTo("second:1");
@@ -42,8 +45,76 @@ class ChangeOfMasterTest {
 
     @Test
     void aBrokerThatStillRepeatsItsIdInTheNextPeriodGetsIt() {
-        node.time.advance(Duration.ofSeconds(24));
+        pass(14);
+        assertRepeatIsRefused();
+        pass(9);
+        assertRepeatIsRefused();
+
+        pass(1);
         server.register(FIRST);
+        assertThat(master()).isEqualTo("first:1");
+    }
+
+    @Test
+    void aFormerMasterThatResumesLateAndThenBecomesASlaveLeavesTheNewMaster() {
+        pass(45);
+
+        server.send(node.peer, FIRST);
+        server.register(broker("b", 1).at("first:1"));
+
+        assertThat(server.view().replica(FIRST.identity().key())).isNotNull();
+        assertThat(master()).isEqualTo("second:1");
+    }
+
+    @Test
+    void allCopiesOfALateRepeatAreRefusedAndTheNextRegistrationDecides() {
+        pass(100);
+        assertRepeatIsRefused();
+        pass(4);
+        assertRepeatIsRefused();
+
+        pass(6);
+        server.register(FIRST);
+        assertThat(master()).isEqualTo("first:1");
+    }
+
+    @Test
+    void aCopyThatASlowNodeDeliversAfterTheBrokerHasBecomeASlaveIsRefusedToo() {
+        pass(45);
+        assertRepeatIsRefused();
+        server.register(new TestPeer(3), broker("b", 1).at("first:1"));
+
+        pass(20);
+        assertRepeatIsRefused();
+    }
+
+    @Test
+    void aLateRepeatIsRefusedAgainAfterAnotherElection() {
+        pass(45);
+        assertRepeatIsRefused();
+        server.register(new TestPeer(3), FIRST);
+        server.register(other, SLAVE, ELECTED);
+
+        pass(45);
+        assertRepeatIsRefused();
+    }
+
+    @Test
+    void aLateRepeatGetsTheMasterIdAtOnceIfItsHolderIsFenced() {
+        pass(45);
+        ReplicaRecord holder = server.view().replica(FIRST.identity().key());
+        node.log.append(new FenceBroker(holder.key(), holder.epoch(), node.log.term(), FenceCause.MERELY_SILENT, 0));
+
+        server.register(FIRST);
+        assertThat(master()).isEqualTo("first:1");
+    }
+
+    @Test
+    void aBrokerThatIsElectedAgainJustAfterItsLateRepeatGetsTheMasterIdAtOnce() {
+        pass(45);
+        assertRepeatIsRefused();
+
+        server.register(broker("b", 1).at("first:1"), FIRST);
         assertThat(master()).isEqualTo("first:1");
     }
 
@@ -73,6 +144,19 @@ class ChangeOfMasterTest {
 
         assertThat(call.answer().code()).isZero();
         assertThat(master()).isEqualTo("third:1");
+    }
+
+    /** The new master goes on registering meanwhile. */
+    private void pass(int seconds) {
+        for (int second = 0; second < seconds; second++) {
+            node.time.advance(Duration.ofSeconds(1));
+            server.register(other, ELECTED);
+        }
+    }
+
+    private void assertRepeatIsRefused() {
+        assertThat(server.send(node.peer, FIRST).remark()).contains("the next one decides");
+        assertThat(master()).isEqualTo("second:1");
     }
 
     private String master() {
