@@ -86,7 +86,7 @@ final class JRaftFields {
                 .toList();
     }
 
-    private static Object read(Object owner, String name) {
+    static Object read(Object owner, String name) {
         return read(owner.getClass(), owner, name);
     }
 

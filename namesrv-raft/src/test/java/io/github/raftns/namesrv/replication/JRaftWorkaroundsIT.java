@@ -16,7 +16,6 @@ import io.github.raftns.namesrv.state.cluster.LogPosition;
 import io.github.raftns.namesrv.state.cluster.RaftConfiguration;
 import io.github.raftns.rpc.testing.ManualTime;
 import io.github.raftns.store.Disk;
-import java.lang.reflect.Field;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -111,9 +110,7 @@ class JRaftWorkaroundsIT {
         String address = single.member(0).raft().toString();
         int timeoutMillis = 10_000; // JRaft's own processor is stuck for 15 s
         PingRequest ping = PingRequest.newBuilder().setSendTimestamp(0).build();
-        Field writeLock = NodeImpl.class.getDeclaredField("writeLock");
-        writeLock.setAccessible(true);
-        Lock lock = (Lock) writeLock.get(node);
+        Lock lock = (Lock) JRaftFields.read(node, "writeLock");
         RpcClient leaders = new RpcClient();
         leaders.startup();
         try {
