@@ -6,7 +6,7 @@ import java.util.Map;
 
 /**
  * Sets the options that JRaft and bolt read only from system properties, once for the process and before their classes
- * load. A property that the operator has set is left alone.
+ * load. A property that the operator has set is left alone, unless replication depends on it.
  */
 public final class JvmSettings {
     /** For each of JRaft's timers, whose default is one thread for each core. */
@@ -23,9 +23,6 @@ public final class JvmSettings {
                 // protobuf would warn of each of JRaft's messages, which an old protoc generated
                 "com.google.protobuf.use_unsafe_pre22_gencode",
                 "true",
-                // JRaft needs this, and warns when it has to set it
-                "bolt.rpc.dispatch-msg-list-in-default-executor",
-                "false",
                 // bolt would write log files of its own below the user's home; what matters JRaft reports too
                 "sofa.middleware.log.disable",
                 "true",
@@ -38,6 +35,8 @@ public final class JvmSettings {
                 "jraft.signal.thread.pool.metrics.dir",
                 dumps.toString());
         settings.forEach(System.getProperties()::putIfAbsent);
+        // bolt then keeps the order of a connection's requests, and a node rejects entries that overtake earlier ones
+        System.setProperty("bolt.rpc.dispatch-msg-list-in-default-executor", "false");
         for (String timer : List.of("election", "vote", "step_down", "snapshot")) {
             System.getProperties()
                     .putIfAbsent("jraft.timer.global_" + timer + "_timer_workers", Integer.toString(TIMER_THREADS));

@@ -5,16 +5,15 @@ import com.alipay.sofa.jraft.rpc.RpcContext;
 import com.alipay.sofa.jraft.rpc.RpcProcessor;
 import com.alipay.sofa.jraft.rpc.RpcRequests.AppendEntriesRequest;
 import com.alipay.sofa.jraft.rpc.impl.core.AppendEntriesRequestProcessor;
-import com.alipay.sofa.jraft.util.RpcFactoryHelper;
 import java.util.concurrent.Executor;
 
 /**
  * Runs JRaft's processor of appends and heartbeats on one thread of this node, with an instance for each connection.
  *
- * <p>JRaft would use a thread for each leader. When a connection closes, it waits 15 s for that thread to end, and holds
- * a lock that the thread needs for its queued requests. The node hears no leader meanwhile. Here those threads take no
- * requests, and a processor needs no clean-up, because it goes with its connection. It still sends the replies in order,
- * which keeps a leader from sending entries again and again to a disk that hangs.
+ * <p>JRaft would use a thread for each leader. When a connection closes, it waits 15 s for that thread to end, and
+ * holds a lock that the thread needs for its queued requests. The node hears no leader meanwhile. Here those threads
+ * take no requests, and a processor needs no clean-up, because it goes with its connection. It still sends the replies
+ * in order, which keeps a leader from sending entries again and again to a disk that hangs.
  */
 final class AppendProcessor implements RpcProcessor<AppendEntriesRequest> {
     private static final String ATTRIBUTE = AppendProcessor.class.getName();
@@ -24,7 +23,6 @@ final class AppendProcessor implements RpcProcessor<AppendEntriesRequest> {
     /** @param worker one thread, because the node rejects entries that overtake earlier ones */
     AppendProcessor(Executor worker) {
         this.worker = worker;
-        RpcFactoryHelper.rpcFactory().ensurePipeline(); // bolt then keeps the order of a connection's requests
     }
 
     @Override
