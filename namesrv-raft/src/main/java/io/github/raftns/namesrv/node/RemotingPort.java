@@ -7,13 +7,14 @@ import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
-import java.util.TreeMap;
+import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -110,7 +111,10 @@ final class RemotingPort {
     }
 
     /**
-     * Closes the port for good, and passes the server to {@code closeServer} if the port was open.
+     * Closes the ports for good, and passes the server of each open one to {@code closeServer}.
+     *
+     * <p>A port can take a second to close, so the controller port goes first. Otherwise, when a whole site shuts down, the
+     * node would go on hearing a slave whose unregistration it has missed, and would elect it as its master's successor.
      *
      * @return false when it had been closed before
      */
@@ -121,7 +125,10 @@ final class RemotingPort {
                 return false;
             }
             closed = true;
-            open = List.copyOf(new TreeMap<>(servers).values());
+            open = Stream.of(Port.CONTROLLER, Port.MAIN, Port.OUTER)
+                    .map(servers::get)
+                    .filter(Objects::nonNull)
+                    .toList();
         }
         opened.completeExceptionally(new IllegalStateException("the node is closed"));
         open.forEach(closeServer);

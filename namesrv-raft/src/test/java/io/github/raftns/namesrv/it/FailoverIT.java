@@ -10,6 +10,9 @@ import io.github.raftns.rpc.message.ResponseCode;
 import io.github.raftns.rpc.model.HostPort;
 import io.github.raftns.testkit.FreePorts;
 import java.io.IOException;
+import java.net.InetAddress;
+import java.net.Socket;
+import java.net.SocketException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.List;
@@ -17,6 +20,7 @@ import java.util.Map;
 import java.util.SortedMap;
 import java.util.StringJoiner;
 import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -118,6 +122,34 @@ class FailoverIT {
                                 .code())
                         .isEqualTo(ControllerCode.NOT_LEADER);
             }
+        }
+    }
+
+    /** Otherwise it would hear a stopping slave whose unregistration it has missed, and could elect it. */
+    @Test
+    void aStoppingNodeTakesNoHeartbeatsOnceItTakesNoUnregistrations() throws IOException {
+        try (Cluster cluster = prepare(1, Map.of())) {
+            cluster.start(1);
+            cluster.awaitReady(1);
+            try (StockConnection idle = new StockConnection(cluster.member(1).remoting())) {
+                ask(idle, ControllerCode.GET_METADATA_INFO, 0, "");
+                int mainPort = cluster.member(1).remoting().port();
+
+                CompletableFuture<Void> stopped = CompletableFuture.runAsync(() -> cluster.stop(1));
+                Cluster.await(Cluster.PATIENCE).until(() -> !listens(mainPort));
+                boolean controllerListens = listens(ports.get(0));
+                stopped.join();
+
+                assertThat(controllerListens).isFalse();
+            }
+        }
+    }
+
+    private static boolean listens(int port) throws IOException {
+        try (Socket socket = new Socket(InetAddress.getLoopbackAddress(), port)) {
+            return socket.isConnected();
+        } catch (SocketException refusedOrReset) {
+            return false;
         }
     }
 
