@@ -32,15 +32,17 @@ public final class BrokerContacts {
      * Holds the times of one name's last requests at the remoting port and at the controller port. It has at least one.
      *
      * @param closedNanos when it last closed a connection to this node's controller port
+     * @param heartbeatNanos when it last sent a heartbeat to that port. Unlike the other times, no member reports it
      */
     private record Seen(
             BrokerName name,
             OptionalLong remotingNanos,
             long id,
             OptionalLong controllerNanos,
-            OptionalLong closedNanos) {
+            OptionalLong closedNanos,
+            OptionalLong heartbeatNanos) {
         Seen(BrokerName name, OptionalLong remotingNanos, long id, OptionalLong controllerNanos) {
-            this(name, remotingNanos, id, controllerNanos, OptionalLong.empty());
+            this(name, remotingNanos, id, controllerNanos, OptionalLong.empty(), OptionalLong.empty());
         }
 
         Seen merge(Seen other) {
@@ -53,16 +55,18 @@ public final class BrokerContacts {
                     later(remotingNanos, other.remotingNanos),
                     withId.id,
                     withId.controllerNanos,
-                    later(closedNanos, other.closedNanos));
+                    later(closedNanos, other.closedNanos),
+                    later(heartbeatNanos, other.heartbeatNanos));
         }
 
         boolean usesController() {
-            return usesControllerAt(lastNanos().getAsLong());
+            return isInUse(controllerNanos, lastNanos().getAsLong());
         }
 
-        boolean usesControllerAt(long nanos) {
-            return isBefore(closedNanos, controllerNanos)
-                    && nanos - controllerNanos.getAsLong() < StockTiming.ROLE_REQUEST_GAP.toNanos();
+        /** Returns whether a request at the controller port is recent at that time, and no close has followed it. */
+        boolean isInUse(OptionalLong requestNanos, long nanos) {
+            return isBefore(closedNanos, requestNanos)
+                    && nanos - requestNanos.getAsLong() < StockTiming.ROLE_REQUEST_GAP.toNanos();
         }
 
         private OptionalLong lastNanos() {
@@ -101,11 +105,17 @@ public final class BrokerContacts {
         put(broker.address(), new Seen(broker.name(), OptionalLong.of(now), Sender.NO_ID, OptionalLong.empty()));
     }
 
-    /** Records a replica's request at the controller port. */
+    /** Records a replica's request for the controller, which another node may have forwarded. */
     public void requestedAtController(BrokerSender broker, long replicaId) {
         put(
                 broker.address(),
                 new Seen(broker.name(), OptionalLong.empty(), replicaId, OptionalLong.of(clock.nanoTime())));
+    }
+
+    /** Records a replica's heartbeat at this node's controller port. */
+    public void heartbeatAtController(BrokerSender broker, long replicaId) {
+        OptionalLong now = OptionalLong.of(clock.nanoTime());
+        put(broker.address(), new Seen(broker.name(), OptionalLong.empty(), replicaId, now, OptionalLong.empty(), now));
     }
 
     /** Records that a replica has closed the connection of its controller heartbeats. */
@@ -119,14 +129,17 @@ public final class BrokerContacts {
                             seen.remotingNanos(),
                             seen.id(),
                             seen.controllerNanos(),
-                            OptionalLong.of(clock.nanoTime())));
+                            OptionalLong.of(clock.nanoTime()),
+                            seen.heartbeatNanos()));
         }
     }
 
-    /** Returns whether a replica has just used the controller port, and has not closed that connection since. */
+    /** Returns whether a replica sends heartbeats to this node's controller port, and has not closed that connection. */
     public synchronized boolean usesController(BrokerSender broker) {
         Seen seen = addresses.get(broker.address());
-        return seen != null && seen.name().equals(broker.name()) && seen.usesControllerAt(clock.nanoTime());
+        return seen != null
+                && seen.name().equals(broker.name())
+                && seen.isInUse(seen.heartbeatNanos(), clock.nanoTime());
     }
 
     /** Records that stock brokers have closed a connection to the remoting port. */

@@ -171,7 +171,7 @@ public final class FailoverService implements FailoverRequests, FailoverPeers.Ha
         FailoverGroup row = ports.views().view().failoverGroup(new BrokerName(heartbeat.getBroker()));
         ports.addresses()
                 .contacts()
-                .requestedAtController(
+                .heartbeatAtController(
                         new BrokerSender(row.name(), new BrokerAddress(heartbeat.getAddress())), heartbeat.getId());
         FailoverGroup.Replica stored = row.replicas().get(heartbeat.getId());
         boolean foreign = (row.exists() && !row.cluster().value().equals(heartbeat.getCluster()))

@@ -11,7 +11,9 @@ import io.github.raftns.namesrv.state.row.FenceCause;
 import io.github.raftns.rpc.model.BrokerIdentity;
 import io.github.raftns.rpc.model.Epoch;
 import io.github.raftns.rpc.time.Timers;
+import io.github.raftns.rpc.wire.FailoverAnswer;
 import java.time.Duration;
+import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -143,7 +145,7 @@ class CloseBehindFirewallTest {
         world.membersSendReports();
         Timers.Timer heartbeats = world.time.every(
                 Duration.ofSeconds(1),
-                () -> world.contacts.requestedAtController(new BrokerSender(A.name(), A.address()), 1));
+                () -> world.contacts.heartbeatAtController(new BrokerSender(A.name(), A.address()), 1));
 
         close(kind);
         world.passAnswering(20_000);
@@ -152,6 +154,22 @@ class CloseBehindFirewallTest {
         heartbeats.cancel();
         world.contacts.disconnectedFromController(A.address());
         world.passAnswering(12_000);
+        assertFencedAsGone();
+    }
+
+    @Test
+    void aControllerHeartbeatThatOnlyAnotherMemberHasHeardIsNoAnswer() {
+        close(CloseKind.UNCOUNTED);
+        FailoverAnswer.Sender heard = FailoverAnswer.Sender.newBuilder()
+                .setBroker(A.name().value())
+                .setAddress(A.address().value())
+                .setId(1)
+                .setIdAgeMillis(500)
+                .build();
+        world.contacts.reported(List.of(heard), world.time.nanoTime());
+
+        world.passAnswering(FENCED_WITHIN_MILLIS);
+
         assertFencedAsGone();
     }
 

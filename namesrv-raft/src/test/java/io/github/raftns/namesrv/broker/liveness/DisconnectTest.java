@@ -78,7 +78,7 @@ class DisconnectTest {
         world.membersSendReports();
         world.behaves("a", ProbeResult.SILENT);
         world.service.opened(a, world.registered("a"), 1, LivenessWorld.UNUSABLE_CHANNEL);
-        world.contacts.requestedAtController(sender, 1);
+        world.contacts.heartbeatAtController(sender, 1);
         world.pass(1_000);
 
         world.service.closed(1, CloseKind.COUNTED);
@@ -86,7 +86,7 @@ class DisconnectTest {
         for (int second = 0; second < 30; second++) {
             world.pass(1_000);
             if (reconnects) {
-                world.contacts.requestedAtController(sender, 1);
+                world.contacts.heartbeatAtController(sender, 1);
             }
         }
 
