@@ -109,8 +109,7 @@ record LivenessRules(LivenessLimits limits) {
             return LivenessState.REMOVED;
         }
         boolean seemsGone = cause != SILENT
-                || facts.hasClosed()
-                || (facts.unansweredCloseNanos().isPresent()
+                || ((facts.hasClosed() || facts.unansweredCloseNanos().isPresent())
                         && facts.replies()
                                 .filter(replies -> replies.connected() || replies.missingFromRunning())
                                 .isEmpty())

@@ -88,6 +88,22 @@ class UncountedCloseTest {
     }
 
     @Test
+    void soDoesOneWhoseCloseCountsAndComesJustBeforeItsFence() {
+        world.membersReply(1, false, -1);
+        fallSilent();
+        world.passAnswering(7_500);
+
+        world.behaves("a", ProbeResult.REFUSED);
+        channel.close();
+        world.passAnswering(10_000);
+
+        assertThat(world.livenessCommands())
+                .singleElement()
+                .isInstanceOfSatisfying(
+                        FenceBroker.class, fence -> assertThat(fence.cause()).isEqualTo(FenceCause.MERELY_SILENT));
+    }
+
+    @Test
     void aBrokerAboutWhichARunningMemberDoesNotReplyStaysReadable() {
         world.membersAreGone();
         world.membersSendReports();
