@@ -68,12 +68,12 @@ public final class AddressVerifier {
     }
 
     /**
-     * Returns the master that a slave may copy from: it is routed, of the same cluster, and verified. If the slave uses
+     * Returns the master that a slave may copy from: it is routed or merely hangs, of the same cluster, and verified. If the slave uses
      * this controller, it is also elected. A slave cuts its log back to what it shares with any broker at the address.
      */
     public CompletionStage<Optional<ReplicaRecord>> masterOf(RouteView view, BrokerIdentity slave) {
         GroupView group = slave.id().isMaster() ? null : view.group(slave.name());
-        ReplicaRecord master = group == null ? null : group.routedMaster();
+        ReplicaRecord master = group == null ? null : masterToCopyFrom(view, group);
         if (master == null
                 || master.address().equals(slave.address())
                 || !master.cluster().equals(slave.cluster())
@@ -82,6 +82,19 @@ public final class AddressVerifier {
         }
         return verify(view, slave.name(), List.of(master.address()))
                 .thenApply(verified -> verified.isEmpty() ? Optional.empty() : Optional.of(master));
+    }
+
+    /**
+     * Stock names a hung master too. A slave that is told of none asks again only at its next registration, and until then
+     * a synchronous master that has resumed fails its sends. In a failover group, only the election says who is the master.
+     */
+    private static ReplicaRecord masterToCopyFrom(RouteView view, GroupView group) {
+        ReplicaRecord holder = group.replicas().get(BrokerId.MASTER);
+        return holder != null
+                        && holder.isFencedForSilence()
+                        && !view.failoverGroup(group.name()).exists()
+                ? holder
+                : group.routedMaster();
     }
 
     /** Returns whether a broker of a failover group wants the id 0, and has not registered with it yet. */

@@ -165,10 +165,20 @@ class RegisterBrokerHandlerTest {
         assertThat(node.register(broker("c", 1)).answer().extFields()).isEmpty();
     }
 
+    /** It would ask again only after 30 s, and until then a synchronous master that has resumed fails its sends. */
     @Test
-    void aSlaveIsNotToldOfAFencedMaster() {
+    void aSlaveIsToldOfAMasterThatMerelyHangs() {
         node.register(broker("b"));
         fence("b");
+
+        assertThat(node.register(broker("b", 1)).answer().extFields()).containsEntry("masterAddr", "b-0:10911");
+    }
+
+    @Test
+    void aSlaveIsNotToldOfAMasterThatSeemsGone() {
+        node.register(broker("b"));
+        node.log.append(
+                new FenceBroker(broker("b").identity().key(), new Epoch(1), node.log.term(), FenceCause.SEEMS_GONE, 0));
 
         assertThat(node.register(broker("b", 1)).answer().extFields()).isEmpty();
     }
