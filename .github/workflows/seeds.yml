@@ -21,6 +21,7 @@ jobs:
           - tools/sim --seeds "$FIRST..$LAST" --groups
           - tools/sim --seeds "$FIRST..$LAST" --lifecycle
           - tools/test-group simulation -pl namesrv-raft -am -Dit.test=FailoverSimulationE2E "-Draftns.seed=$FIRST"
+          - tools/test-group simulation -pl namesrv-raft -am -Dit.test=PairSimulationE2E "-Draftns.seed=$FIRST"
           - ./mvnw test "-Draftns.seed=$FIRST" # the jqwik properties
     # Run 12 has the seeds from 120000 to 124999, also when it is repeated.
     env:

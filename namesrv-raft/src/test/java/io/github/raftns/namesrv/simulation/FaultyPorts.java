@@ -45,7 +45,7 @@ import java.util.function.UnaryOperator;
 import org.rocksdb.Snapshot;
 
 /** Provides faulty versions of the interfaces that a node depends on. */
-final class FaultyPorts {
+public final class FaultyPorts {
     private FaultyPorts() {}
 
     static NodeOverrides limits(UnaryOperator<LivenessLimits> change) {
@@ -210,8 +210,8 @@ final class FaultyPorts {
     }
 
     /** Queries the members, but replaces each reply by one that knows nothing of the brokers. */
-    static final class NobodyIsBelieved extends PassedOn {
-        NobodyIsBelieved(Forwarder real) {
+    public static final class NobodyIsBelieved extends PassedOn {
+        public NobodyIsBelieved(Forwarder real) {
             super(real);
         }
 

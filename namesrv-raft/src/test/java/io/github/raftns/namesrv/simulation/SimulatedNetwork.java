@@ -118,12 +118,12 @@ public final class SimulatedNetwork {
         lateRegistrations.clear();
     }
 
-    Stream stream(int from, int to) {
+    public Stream stream(int from, int to) {
         return new Stream(from, to);
     }
 
     /** Simulates one direction of a connection. Data arrives in order, and none arrives after a part was lost. */
-    final class Stream {
+    public final class Stream {
         private final int from;
         private final int to;
         private long lastArrival;
@@ -135,7 +135,7 @@ public final class SimulatedNetwork {
         }
 
         /** Nothing that is sent from now on arrives within that time. */
-        void stall(long nanos) {
+        public void stall(long nanos) {
             lastArrival = Math.max(lastArrival, world.now() + nanos);
         }
 
@@ -144,7 +144,7 @@ public final class SimulatedNetwork {
             return broken;
         }
 
-        void send(Runnable delivery) {
+        public void send(Runnable delivery) {
             if (!isOpen(from, to)) {
                 broken = true;
             }

@@ -21,11 +21,17 @@ import java.util.stream.Collectors;
  * <p>A possible successor that no node has heard is awaited for the longest timeout of its group.
  */
 final class ElectionRules {
-    /** The newest epoch wins, then the longest commit log, then the lowest priority. */
-    private static final Comparator<FailoverHeartbeat> BEST_FIRST = Comparator.comparingInt(FailoverHeartbeat::getEpoch)
+    /** The newest epoch wins, and then the longest commit log. */
+    private static final Comparator<FailoverHeartbeat> BEST_LOG_FIRST = Comparator.comparingInt(
+                    FailoverHeartbeat::getEpoch)
             .thenComparingLong(FailoverHeartbeat::getMaxOffset)
-            .reversed()
-            .thenComparingInt(FailoverHeartbeat::getPriority);
+            .reversed();
+
+    /**
+     * A broker that was refused a role asks again 5 s after the reply, which takes 0.3 s. A longer allowance would let a
+     * master that hangs cost its slave two such intervals.
+     */
+    private static final long ASKS_AGAIN_WITHIN_MILLIS = 5_600;
 
     private static final long NOBODY = -1;
 
@@ -85,14 +91,26 @@ final class ElectionRules {
     }
 
     /**
-     * Between equal logs and priorities the replica that asks wins, since it would ask again only after 5 s. Next comes
-     * one that is in service, because a winner that hangs or shuts down leaves the group without a master.
+     * Between equal logs the former master wins while it asks for a role, as under stock. A slave copies consumer offsets
+     * and topics only every 12 s, and as a master it would pass that older state on.
+     *
+     * <p>Otherwise the lowest priority wins, and then the replica that asks, since it would ask again only after 5 s. Next
+     * comes one that is in service, because a winner that hangs or shuts down leaves the group without a master.
      */
     private static Comparator<Long> bestFirst(GroupFacts facts, long asking) {
-        return Comparator.<Long, FailoverHeartbeat>comparing(id -> lastHeartbeat(facts, id), BEST_FIRST)
+        return Comparator.<Long, FailoverHeartbeat>comparing(id -> lastHeartbeat(facts, id), BEST_LOG_FIRST)
+                .thenComparing(id -> !isFormerMasterAsking(facts, id))
+                .thenComparingInt(id -> lastHeartbeat(facts, id).getPriority())
                 .thenComparing(id -> id != asking)
                 .thenComparing(id -> !facts.isInService(id))
                 .thenComparing(Comparator.naturalOrder());
+    }
+
+    private static boolean isFormerMasterAsking(GroupFacts facts, long id) {
+        return id == facts.master()
+                && facts.start(id)
+                        .filter(start -> start.ageMillis() < ASKS_AGAIN_WITHIN_MILLIS)
+                        .isPresent();
     }
 
     /**

@@ -5,14 +5,13 @@ import java.util.Random;
 /**
  * Holds the settings of the modelled brokers that change what a controller sees of them.
  *
- * @param twoOfThreeAcknowledge {@code inSyncReplicas=2}, in place of {@code allAckInSyncStateSet}
  * @param skipsPreOnline it sends heartbeats and registers as id 0 before it has a role
  * @param actsAsMaster a slave also finds its master in its member group, each second
  * @param takesNotices false with access control, or if the controller sends none
  */
 public record BrokerSettings(
         int replicas,
-        boolean twoOfThreeAcknowledge,
+        Acknowledgement acknowledgement,
         int heartbeatSeconds,
         int timeoutSeconds,
         StateVersion stateVersion,
@@ -30,7 +29,7 @@ public record BrokerSettings(
     }
 
     public static BrokerSettings defaults(int replicas) {
-        return new BrokerSettings(replicas, false, 1, 10, StateVersion.EPOCH, false, false, true);
+        return new BrokerSettings(replicas, Acknowledgement.ALL_IN_SYNC, 1, 10, StateVersion.EPOCH, false, false, true);
     }
 
     static BrokerSettings any(Random random) {
@@ -39,7 +38,7 @@ public record BrokerSettings(
         int[] chosen = times[random.nextInt(times.length)];
         return new BrokerSettings(
                 replicas,
-                replicas == 3 && random.nextBoolean(),
+                replicas == 3 && random.nextBoolean() ? Acknowledgement.TWO_OF_THREE : Acknowledgement.ALL_IN_SYNC,
                 chosen[0],
                 chosen[1],
                 StateVersion.values()[random.nextInt(StateVersion.values().length)],
@@ -48,10 +47,14 @@ public record BrokerSettings(
                 random.nextInt(3) != 0);
     }
 
+    boolean twoOfThreeAcknowledge() {
+        return acknowledgement == Acknowledgement.TWO_OF_THREE;
+    }
+
     BrokerSettings withHeartbeatSeconds(int seconds) {
         return new BrokerSettings(
                 replicas,
-                twoOfThreeAcknowledge,
+                acknowledgement,
                 seconds,
                 timeoutSeconds,
                 stateVersion,
@@ -63,7 +66,7 @@ public record BrokerSettings(
     BrokerSettings with(StateVersion other) {
         return new BrokerSettings(
                 replicas,
-                twoOfThreeAcknowledge,
+                acknowledgement,
                 heartbeatSeconds,
                 timeoutSeconds,
                 other,
@@ -72,10 +75,10 @@ public record BrokerSettings(
                 takesNotices);
     }
 
-    BrokerSettings acknowledgingByTwo() {
+    public BrokerSettings with(Acknowledgement other) {
         return new BrokerSettings(
                 replicas,
-                true,
+                other,
                 heartbeatSeconds,
                 timeoutSeconds,
                 stateVersion,
@@ -87,7 +90,7 @@ public record BrokerSettings(
     BrokerSettings skippingPreOnline() {
         return new BrokerSettings(
                 replicas,
-                twoOfThreeAcknowledge,
+                acknowledgement,
                 heartbeatSeconds,
                 timeoutSeconds,
                 stateVersion,
@@ -99,7 +102,7 @@ public record BrokerSettings(
     BrokerSettings actingAsMaster() {
         return new BrokerSettings(
                 replicas,
-                twoOfThreeAcknowledge,
+                acknowledgement,
                 heartbeatSeconds,
                 timeoutSeconds,
                 stateVersion,

@@ -15,6 +15,7 @@ import io.github.raftns.rpc.wire.FailoverRequest;
 import io.github.raftns.rpc.wire.FailoverRequest.Kind;
 import io.github.raftns.rpc.wire.FailoverStatus;
 import java.time.Duration;
+import java.util.BitSet;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -24,15 +25,20 @@ import java.util.TreeSet;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
+import java.util.stream.LongStream;
 
 /**
- * Models a broker of 5.3.3, by default in controller mode. As a master it takes a message each second. As a slave it
- * copies from whatever broker is at the address that it was given, and it obeys any notice with a higher epoch.
+ * Models a broker of 5.x, by default in controller mode. As a master it takes a message each second, and a change of its
+ * <em>metadata</em>, which stands for consumer offsets and topics. As a slave it copies messages from whatever broker is
+ * at the address that it was given, and every 12 s replaces its metadata with its master's. It obeys any notice with a
+ * higher epoch.
  */
 public final class ModelBroker {
     private static final int RETRY_AND_POLL_SECONDS = 5;
 
     private static final int MAY_LAG_SECONDS = 15;
+    private static final int FIRST_METADATA_COPY_SECONDS = 3;
+    private static final int METADATA_COPY_SECONDS = 12;
 
     public enum State {
         RUNNING,
@@ -43,17 +49,19 @@ public final class ModelBroker {
     /** The nodes that its requests and heartbeats do not reach. */
     final Set<Integer> cutFrom = new HashSet<>();
 
-    final ModelGroup group;
+    public final ModelGroup group;
     public String address;
     public State state = State.RUNNING;
     boolean behindFirewall;
-    boolean copiesNothing;
+    public boolean copiesNothing;
+    int priority;
     long extraOffset;
     int probesAnswered;
 
     // The state on the broker's disk.
     public long id;
     final ModelLog log = new ModelLog();
+    BitSet metadata = new BitSet();
     private long stateVersion;
     private long roleChanges;
     private int emptiedStores;
@@ -75,7 +83,9 @@ public final class ModelBroker {
     private String copiesFrom;
     private final Map<ModelBroker, Integer> caughtUpAtSecond = new LinkedHashMap<>();
     private int seconds;
+    private int copiesMetadataAtSecond;
     private long heardEverywhereMillis;
+    private long roleTakenMillis;
 
     public ModelBroker(ModelWorld world, ModelGroup group, String address) {
         this.world = world;
@@ -89,6 +99,28 @@ public final class ModelBroker {
                 .after(
                         Duration.ofMillis(world.random.nextInt(1_000)),
                         () -> world.timers().every(Duration.ofSeconds(1), this::everySecond));
+    }
+
+    /** Starts a process that sends its first request within a second. */
+    public void start() {
+        state = State.RUNNING;
+        seconds += RETRY_AND_POLL_SECONDS - 1 - seconds % RETRY_AND_POLL_SECONDS;
+    }
+
+    /** Runs at once the timers that it has missed in a pause. */
+    public void catchUpAfterPause(long pausedMillis) {
+        int before = seconds;
+        seconds += (int) (pausedMillis / 1_000);
+        if (master == 0 || shutsDown) {
+            return;
+        }
+        heartbeat();
+        if (!group.hasFixedRoles && seconds / RETRY_AND_POLL_SECONDS > before / RETRY_AND_POLL_SECONDS) {
+            poll();
+        }
+        if (seconds / group.registrationSeconds > before / group.registrationSeconds) {
+            registerRoute();
+        }
     }
 
     public void kill() {
@@ -116,13 +148,47 @@ public final class ModelBroker {
         emptiedStores++;
         if (!keepsId) {
             id = 0;
+            metadata = new BitSet();
             stateVersion = 0;
             roleChanges = 0;
         }
     }
 
-    public boolean hasMessages() {
-        return log.size() > 0;
+    /** Cuts the log of a broker that is down, as a power cut does. The first message stays. */
+    public void loseLastMessages(int count) {
+        log.keepFirst(Math.min(log.size(), Math.max(1, log.size() - count)));
+    }
+
+    /** Returns whether a controller has accepted the registration of its present process. */
+    public boolean hasReachedController() {
+        return hasRegistered;
+    }
+
+    public boolean knowsItsMaster() {
+        return copiesFrom != null;
+    }
+
+    public long roleTakenMillis() {
+        return roleTakenMillis;
+    }
+
+    public int logLength() {
+        return log.size();
+    }
+
+    /** Returns the master epoch of its role, or 0 without one. */
+    public int epoch() {
+        return epoch;
+    }
+
+    /** Returns whether it is a master that all its slaves are in sync with, as far as it knows. */
+    public boolean hasAllSlavesInSync() {
+        return isMaster() && inSync.size() == group.brokers.size() && caughtUpAtSecond.size() == inSync.size() - 1;
+    }
+
+    /** Returns whether it would acknowledge a message now. */
+    public boolean takesMessages() {
+        return state == State.RUNNING && !shutsDown && isMaster() && isReplicated();
     }
 
     public boolean hasRole() {
@@ -221,6 +287,7 @@ public final class ModelBroker {
             takeMessage();
         } else if (master != 0) {
             followMaster();
+            copyMetadataIfDue();
         }
     }
 
@@ -255,7 +322,8 @@ public final class ModelBroker {
         if (master == 0) {
             id = group.brokers.indexOf(this) + 1L;
             master = 1;
-            inSync = Set.of(1L, 2L);
+            roleTakenMillis = world.millis();
+            inSync = LongStream.rangeClosed(1, group.brokers.size()).boxed().collect(Collectors.toSet());
             if (isMaster() && log.lastEpoch() < 0) {
                 log.beginEpoch(emptiedStores);
             }
@@ -316,6 +384,7 @@ public final class ModelBroker {
                 .setAddress(address)
                 .setEpoch(log.lastEpoch())
                 .setMaxOffset(log.size() + extraOffset)
+                .setPriority(priority)
                 .setTimeoutMillis(settings.timeoutSeconds() * 1_000L)
                 .build();
         client.heartbeat(heartbeat);
@@ -359,36 +428,49 @@ public final class ModelBroker {
         Optional.ofNullable(copiesFrom)
                 .flatMap(world::listeningAt)
                 .filter(source -> source.state == State.RUNNING && !source.caughtUpAtSecond.containsKey(this))
-                .filter(source -> log.truncateFor(source.log))
+                .filter(this::truncateFor)
                 .ifPresent(source -> {
                     source.caughtUpAtSecond.put(this, source.seconds - MAY_LAG_SECONDS);
                     stateVersion = source.stateVersion; // with its topics
                 });
     }
 
+    private boolean truncateFor(ModelBroker source) {
+        int length = log.size();
+        boolean canCopy = log.truncateFor(source.log);
+        group.wasCutByFormerMaster |= log.size() < length && !source.isMaster();
+        return canCopy;
+    }
+
+    private void copyMetadataIfDue() {
+        if (seconds >= copiesMetadataAtSecond) {
+            copiesMetadataAtSecond = seconds + METADATA_COPY_SECONDS;
+            group.brokers.stream()
+                    .filter(source -> source.id == master && source.listens && source.state == State.RUNNING)
+                    .forEach(source -> metadata = (BitSet) source.metadata.clone());
+        }
+    }
+
     private void takeMessage() {
         int message = world.nextMessage();
+        metadata.set(message);
+        group.metadataChanged(message);
         if (!group.isIdle) {
             log.append(message);
         }
-        Set<Long> having = new TreeSet<>(Set.of(id));
-        Set<Long> keepingUp = new TreeSet<>(having);
+        Set<Long> keepingUp = new TreeSet<>(Set.of(id));
         caughtUpAtSecond.replaceAll((slave, second) -> {
-            if (slave.state != State.RUNNING || slave.copiesNothing) {
+            if (!slave.copies()) {
                 if (seconds - second < MAY_LAG_SECONDS && inSync.contains(slave.id)) {
                     keepingUp.add(slave.id);
                 }
                 return second;
             }
             slave.log.catchUpWith(log);
-            having.add(slave.id);
+            keepingUp.add(slave.id);
             return seconds;
         });
-        keepingUp.addAll(having);
-        boolean replicated = settings.twoOfThreeAcknowledge()
-                ? having.stream().filter(inSync::contains).count() >= 2
-                : having.containsAll(inSync) && having.containsAll(proposed);
-        if (replicated && !group.isIdle) {
+        if (isReplicated() && !group.isIdle) {
             group.acknowledged(message, this);
         }
         if (!keepingUp.equals(inSync) && !group.hasFixedRoles) {
@@ -402,6 +484,29 @@ public final class ModelBroker {
         }
     }
 
+    private boolean copies() {
+        return state == State.RUNNING && !copiesNothing;
+    }
+
+    /** Returns whether the slaves that copy from this master are enough for it to acknowledge a message. */
+    private boolean isReplicated() {
+        Set<Long> having = new HashSet<>(Set.of(id));
+        boolean waitsForConnectedSlave = false;
+        for (ModelBroker slave : caughtUpAtSecond.keySet()) {
+            if (slave.copies()) {
+                having.add(slave.id);
+            } else {
+                waitsForConnectedSlave |= inSync.contains(slave.id) || proposed.contains(slave.id);
+            }
+        }
+        return switch (settings.acknowledgement()) {
+            case ALL_IN_SYNC -> having.containsAll(inSync) && having.containsAll(proposed);
+            case ALL_CONNECTED -> !waitsForConnectedSlave;
+            case TWO_OF_THREE -> having.stream().filter(inSync::contains).count() >= 2;
+            case MASTER_ALONE -> true;
+        };
+    }
+
     private void take(FailoverReply reply) {
         if (reply.getCode() == 0 || reply.getCode() == ControllerCode.MASTER_STILL_EXIST) {
             take(reply.getGroups(0));
@@ -412,11 +517,13 @@ public final class ModelBroker {
         if (row.getMasterId() != 0 && row.getMasterEpoch() > epoch) {
             if (row.getMasterId() != master) {
                 endReplication();
+                copiesMetadataAtSecond = seconds + FIRST_METADATA_COPY_SECONDS;
             }
             master = row.getMasterId();
             epoch = row.getMasterEpoch();
             stateVersion = epoch;
             roleChanges++;
+            roleTakenMillis = world.millis();
             if (isMaster()) {
                 log.beginEpoch(epoch);
                 group.becameMaster(this, epoch);

@@ -31,10 +31,14 @@ public final class ModelGroup {
     /** Its master is sent no messages. */
     public boolean isIdle;
 
+    /** A slave has deleted messages, to match the shorter log of a replica that was a master no more. */
+    public boolean wasCutByFormerMaster;
+
     public int registrationSeconds = 10;
 
     private final ModelWorld world;
     private final BitSet acknowledged = new BitSet();
+    private final BitSet metadataChanges = new BitSet();
 
     public ModelGroup(ModelWorld world, String name, BrokerSettings settings) {
         this.world = world;
@@ -78,6 +82,10 @@ public final class ModelGroup {
         }
     }
 
+    void metadataChanged(int change) {
+        metadataChanges.set(change);
+    }
+
     void becameMaster(ModelBroker master, int epoch) {
         lastMaster = master.id;
         if (!masterEpochs.add(epoch)) {
@@ -97,9 +105,21 @@ public final class ModelGroup {
         return missingAt(holders).cardinality();
     }
 
-    /** Expects no more of the acknowledged messages than these brokers have. */
-    public void expectOnlyMessagesOf(List<ModelBroker> holders) {
-        acknowledged.andNot(missingAt(holders));
+    /** Returns how many changes of the metadata none of these brokers has. */
+    public int metadataMissingAt(List<ModelBroker> holders) {
+        return changesMissingAt(holders).cardinality();
+    }
+
+    /** No controller could keep what no broker has any more. Call it when a fault has damaged a store. */
+    public void forgetWhatNoBrokerHas() {
+        acknowledged.andNot(missingAt(brokers));
+        metadataChanges.andNot(changesMissingAt(brokers));
+    }
+
+    private BitSet changesMissingAt(List<ModelBroker> holders) {
+        BitSet missing = (BitSet) metadataChanges.clone();
+        holders.forEach(broker -> missing.andNot(broker.metadata));
+        return missing;
     }
 
     public int acknowledgedMessages() {

@@ -13,7 +13,7 @@ class SuccessorChoiceTest extends GroupScenario {
 
     @BeforeEach
     void letOneSlaveLag() {
-        start(BrokerSettings.defaults(3).acknowledgingByTwo());
+        start(BrokerSettings.defaults(3).with(Acknowledgement.TWO_OF_THREE));
         lagging = slaves().get(0);
         lagging.copiesNothing = true;
     }
@@ -44,7 +44,7 @@ class SuccessorChoiceTest extends GroupScenario {
 
     @Test
     void messagesThatCameAfterItsLastHeartbeatCount() {
-        start(BrokerSettings.defaults(3).acknowledgingByTwo().withHeartbeatSeconds(8));
+        start(BrokerSettings.defaults(3).with(Acknowledgement.TWO_OF_THREE).withHeartbeatSeconds(8));
         slaves().get(0).extraOffset = 50;
         world.pass(8_000);
         slave.extraOffset = 100;

@@ -1,11 +1,6 @@
 package io.github.raftns.namesrv.simulation.failover;
 
-import static io.github.raftns.namesrv.simulation.failover.FailoverWorld.request;
-import static org.assertj.core.api.Assertions.assertThat;
-
 import io.github.raftns.namesrv.simulation.failover.ModelBroker.State;
-import io.github.raftns.rpc.message.ControllerCode;
-import io.github.raftns.rpc.wire.FailoverRequest.Kind;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -54,25 +49,6 @@ class SuccessorInServiceTest extends GroupScenario {
         world.pass(2_500);
 
         assertServes(slave);
-    }
-
-    @Test
-    void afterARestartOfAllBrokersTheOneThatAsksIsNotRefusedForALowerId() {
-        startIdle(2);
-        assertThat(master.id).isLessThan(slave.id);
-        group.brokers.forEach(ModelBroker::kill);
-        world.pass(1_000);
-
-        assertThat(askAfterRestart(master)).isEqualTo(ControllerCode.ELECT_MASTER_FAILED);
-        assertThat(askAfterRestart(slave)).isZero();
-
-        assertThat(master()).isSameAs(slave);
-    }
-
-    private int askAfterRestart(ModelBroker broker) {
-        world.ask(request(Kind.REGISTER, broker.id).setAddress(broker.address));
-        broker.heartbeat();
-        return code(Kind.ASK_FOR_ELECTION, broker.id);
     }
 
     private void startIdle(int replicas) {

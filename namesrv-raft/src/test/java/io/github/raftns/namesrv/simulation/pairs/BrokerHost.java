@@ -4,47 +4,80 @@ import io.github.raftns.namesrv.simulation.failover.ModelBroker;
 import io.github.raftns.namesrv.simulation.failover.ModelBroker.State;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Random;
+import java.util.Set;
 
-/** Starts, pauses and ends the processes of one broker, and remembers for the judges what was done to it. */
+/** Starts, pauses and ends the processes of one broker. */
 final class BrokerHost {
     final ModelBroker broker;
     final int place;
-    final StockClient client;
+    final BrokerClient client;
     boolean hasLostAddress;
-    boolean endedHung;
-    boolean endedWithoutConnection;
-
-    /** When it last stopped working, or -1 if it has run throughout. */
-    long failedMillis = -1;
 
     /** When it last started, hung, resumed, began to shut down or ended. */
     long changedMillis;
 
-    private final PairSimulation run;
+    /** The servers that have accepted a registration of its last process, and have been up since. */
+    final Set<Integer> witnesses = new HashSet<>();
+
+    long hungMillis;
+    long resumedMillis = Long.MIN_VALUE;
+    boolean endedHungOrNew;
+    boolean endedWithoutConnection;
+    boolean hasLostMessages;
+
+    private final Side side;
     private final List<Runnable> atEnd = new ArrayList<>();
 
-    BrokerHost(PairSimulation run, ModelBroker broker, int place) {
-        this.run = run;
+    BrokerHost(Side side, ModelBroker broker, int place) {
+        this.side = side;
         this.broker = broker;
         this.place = place;
-        this.client = new StockClient(run, place);
+        this.client = new BrokerClient(side, this);
     }
 
     boolean works() {
         return broker.state == State.RUNNING && !broker.shutsDown();
     }
 
+    boolean hangs() {
+        return broker.state == State.PAUSED;
+    }
+
     boolean isDead() {
         return broker.state == State.KILLED;
     }
 
+    /** A master that was deposed has no current role, whether it knows that or not. */
+    boolean hasCurrentRole() {
+        return broker.isMaster() && !broker.group.hasFixedRoles
+                ? broker.epoch() == side.servers.election(broker.group.name).epoch()
+                : broker.hasRole();
+    }
+
+    /** The new process sends its first request within a second. */
+    void start() {
+        if (isDead()) {
+            changes("starts");
+            hasLostAddress = false;
+            witnesses.clear();
+            broker.start();
+            client.startProcess();
+        }
+    }
+
+    void startAfter(long millis) {
+        side.lastsUntil(side.millis() + millis);
+        side.after(millis, this::start);
+    }
+
     void kill() {
         if (!isDead()) {
+            endedHungOrNew = hangs() || side.millis() - broker.roleTakenMillis() < 3_000;
+            endedWithoutConnection = client.registeredAt().isEmpty();
             changes("ends");
-            endedHung = broker.state == State.PAUSED;
-            endedWithoutConnection = !client.isConnected();
-
             broker.kill();
             client.time().end();
             atEnd.forEach(Runnable::run);
@@ -64,89 +97,98 @@ final class BrokerHost {
     }
 
     /** Every other hang lasts until the brokers are repaired. */
+    void hang(Random random) {
+        hang();
+        if (random.nextBoolean()) {
+            side.after(random.nextInt(2_000, 16_000), this::resume);
+        }
+    }
+
     void hang() {
         if (broker.state == State.RUNNING) {
             changes("hangs");
+            hungMillis = changedMillis;
             broker.state = State.PAUSED;
             client.time().pause();
-            if (run.random.nextBoolean()) {
-                run.after(run.random.nextInt(2_000, 16_000), this::resume);
-            }
         }
     }
 
-    void stop() {
-        stop(() -> {});
+    /** It copies no messages for a while, but stays connected and sends heartbeats. */
+    void lag(Random random) {
+        side.tell(() -> broker.address + " lags");
+        broker.copiesNothing = true;
+        side.after(random.nextInt(3_000, 14_000), () -> broker.copiesNothing = false);
     }
 
-    void restart() {
-        restart(() -> {});
+    /** Real brokers take 7 to 11 s from the signal to their end. */
+    void stop(Random random) {
+        stop(random.nextInt(7_000, 11_000), () -> {});
     }
 
-    /** It loses either its commit log or its whole store. */
-    void restartWithEmptyStore() {
-        restart(() -> {
-            boolean keepsId = run.random.nextBoolean();
-            changes(keepsId ? "loses its commit log" : "loses its store");
-            broker.emptyStore(keepsId);
-
-            run.storeEmptied();
-        });
-    }
-
-    void repair() {
-        resume();
-        start();
-    }
-
-    /** The former process is either killed or stopped. The new one needs up to 5 s more until its first request. */
-    private void restart(Runnable whileDown) {
-        if (run.random.nextBoolean()) {
-            kill();
-        }
-        stop(() -> {
-            whileDown.run();
-            run.after(2_000, this::start);
-        });
-    }
-
-    /** A process ends some seconds after it has closed its port. One that does not work is killed. */
-    private void stop(Runnable next) {
+    /** A broker that does not work is killed instead. */
+    void stop(long millis, Runnable next) {
         if (!works() || !broker.listens()) {
             kill();
             next.run();
             return;
         }
         changes("shuts down");
-        broker.beginShutdown()
-                .thenRun(() -> client.time().after(Duration.ofMillis(run.random.nextInt(3_000, 6_000)), () -> {
-                    kill();
-                    next.run();
-                }));
+        broker.beginShutdown();
+        client.time().after(Duration.ofMillis(millis), () -> {
+            kill();
+            next.run();
+        });
     }
 
-    private void start() {
-        if (isDead()) {
-            changes("starts");
-            hasLostAddress = false;
-            broker.state = State.RUNNING;
-            client.startProcess();
+    void restart(Random random) {
+        restart(random, () -> {});
+    }
+
+    /** It loses either its commit log or its whole store. */
+    void restartWithEmptyStore(Random random) {
+        boolean keepsId = random.nextBoolean();
+        restart(random, () -> {
+            changes(keepsId ? "loses its commit log" : "loses its store");
+            broker.emptyStore(keepsId);
+            broker.group.forgetWhatNoBrokerHas();
+        });
+    }
+
+    /** Kills it, and cuts off the last messages of its log, as a power cut does. */
+    void loseEndOfLog(Random random) {
+        kill();
+        changes("loses the end of its log");
+        hasLostMessages = true;
+        broker.loseLastMessages(random.nextInt(1, 4));
+        broker.group.forgetWhatNoBrokerHas();
+    }
+
+    /** The former process is either killed or stopped. */
+    private void restart(Random random, Runnable whileDown) {
+        long downMillis = random.nextInt(2_000, 7_000);
+        if (random.nextBoolean()) {
+            kill();
         }
+        stop(random.nextInt(7_000, 11_000), () -> {
+            whileDown.run();
+            startAfter(downMillis);
+        });
     }
 
-    private void resume() {
-        if (broker.state == State.PAUSED) {
+    void resume() {
+        if (hangs()) {
+            long pausedMillis = side.millis() - hungMillis;
             changes("resumes");
+            resumedMillis = changedMillis;
             broker.state = State.RUNNING;
             client.time().goOn();
+            broker.catchUpAfterPause(pausedMillis);
         }
     }
 
     private void changes(String what) {
-        run.scheduler.tell(broker.address + " " + what);
-        changedMillis = run.millis();
-        if (works()) {
-            failedMillis = changedMillis;
-        }
+        side.tell(() -> broker.address + " " + what);
+        changedMillis = side.millis();
+        side.lastsUntil(changedMillis);
     }
 }

@@ -1,5 +1,6 @@
 package io.github.raftns.namesrv.simulation.pairs;
 
+import io.github.raftns.namesrv.simulation.failover.Acknowledgement;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -31,7 +32,7 @@ record Case(Setup setup, Event first, int gapMillis, Event second, int round) {
 
     /**
      * Returns every ordered pair of events in so many different set-ups. The gaps take turns, so that a pair which is
-     * in all set-ups also has every gap. The round decides which gap meets which set-up.
+     * in 14 set-ups has every gap. The round chooses the set-ups, and which gap meets which.
      */
     static List<Case> everyPair(int setups, int round) {
         Random random = new Random(round);
@@ -67,17 +68,20 @@ record Case(Setup setup, Event first, int gapMillis, Event second, int round) {
                 Integer.parseInt(parts.group(5)));
     }
 
-    boolean has(Event event) {
+    private boolean has(Event event) {
         return first == event || second == event;
     }
 
-    boolean disturbsServers() {
-        return first.isOfServers() || second.isOfServers();
-    }
-
-    /** Returns whether the nodes cannot connect to the brokers, at least in the end. */
-    boolean hasFirewall() {
-        return !setup.dials().reachBrokers() || has(Event.ALL_RESTART_BEHIND_FIREWALL);
+    /**
+     * Returns whether the guarantees promise that no acknowledged message is lost. They do under {@code
+     * allAckInSyncStateSet} of 5.3.3 while no log is damaged, and also if all replicas start together after a power cut.
+     */
+    boolean mustKeepAllMessages() {
+        boolean startTogether = has(Event.EVERYTHING_LOSES_POWER)
+                && !(first.affectsBrokerProcesses() && second.affectsBrokerProcesses());
+        return !setup.hasFixedRoles()
+                && setup.acknowledgement() == Acknowledgement.ALL_IN_SYNC
+                && (startTogether || !(first.damagesALog() || second.damagesALog()));
     }
 
     long seed() {

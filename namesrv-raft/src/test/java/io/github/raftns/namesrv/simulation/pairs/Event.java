@@ -1,47 +1,72 @@
 package io.github.raftns.namesrv.simulation.pairs;
 
+import java.util.Random;
+import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 
 /**
- * Lists what can happen to a broker or to the servers. "Master" and "slave" are the roles before the first event. The
- * seed of the run chooses how long an event lasts.
+ * Lists what can happen to brokers, servers and the links between them. "Master" and "slave" are the roles in the first
+ * broker name before the first event. The seed of the run chooses how long an event lasts.
  */
 enum Event {
-    MASTER_KILLED(run -> run.firstMaster().kill()),
-    MASTER_KILLED_WITH_ADDRESS(run -> run.firstMaster().killWithAddress()),
-    MASTER_HANGS(run -> run.firstMaster().hang()),
-    MASTER_STOPS(run -> run.firstMaster().stop()),
-    MASTER_RESTARTS(run -> run.firstMaster().restart()),
-    MASTER_RESTARTS_EMPTY(run -> run.firstMaster().restartWithEmptyStore()),
-    SLAVE_KILLED(run -> run.nextSlave().kill()),
-    SLAVE_KILLED_WITH_ADDRESS(run -> run.nextSlave().killWithAddress()),
-    SLAVE_HANGS(run -> run.nextSlave().hang()),
-    SLAVE_STOPS(run -> run.nextSlave().stop()),
-    SLAVE_RESTARTS(run -> run.nextSlave().restart()),
-    SLAVE_RESTARTS_EMPTY(run -> run.nextSlave().restartWithEmptyStore()),
+    MASTER_KILLED(ofMaster((host, random) -> host.kill())),
+    MASTER_KILLED_WITH_ADDRESS(ofMaster((host, random) -> host.killWithAddress())),
+    MASTER_HANGS(ofMaster(BrokerHost::hang)),
+    MASTER_STOPS(ofMaster(BrokerHost::stop)),
+    MASTER_RESTARTS(ofMaster(BrokerHost::restart)),
+    MASTER_RESTARTS_EMPTY(ofMaster(BrokerHost::restartWithEmptyStore)),
+    MASTER_LOSES_END_OF_LOG(Faults::cutPowerOfMaster),
+    SLAVE_KILLED(ofSlave((host, random) -> host.kill())),
+    SLAVE_KILLED_WITH_ADDRESS(ofSlave((host, random) -> host.killWithAddress())),
+    SLAVE_HANGS(ofSlave(BrokerHost::hang)),
+    SLAVE_LAGS(ofSlave(BrokerHost::lag)),
+    SLAVE_STOPS(ofSlave(BrokerHost::stop)),
+    SLAVE_RESTARTS(ofSlave(BrokerHost::restart)),
+    SLAVE_RESTARTS_EMPTY(ofSlave(BrokerHost::restartWithEmptyStore)),
+    MOST_BROKERS_KILLED_WITH_ADDRESSES(Faults::killMostBrokersWithAddresses),
 
-    NODE_PAUSES(run -> run.servers.pauseOne()),
-    LEADER_KILLED(run -> run.servers.killLeader()),
-    ALL_RESTART(run -> run.servers.restartAll()),
+    EVERYTHING_REBOOTS(Faults::rebootEverything),
+    EVERYTHING_LOSES_POWER(Faults::cutPower),
+
+    NODE_PAUSES(Faults::pauseOneServer),
+    LEADER_KILLED(Faults::killLeader),
+    ALL_RESTART(Faults::restartAllServers),
     /** The nodes have stored that the brokers answer, and now find their connections rejected. */
-    ALL_RESTART_BEHIND_FIREWALL(run -> {
-        run.addresses.dials = Setup.Dials.REJECTED;
-        run.servers.restartAll();
+    ALL_RESTART_BEHIND_FIREWALL(faults -> {
+        faults.side.links.dials = Setup.Dials.REJECTED;
+        faults.restartAllServers();
     }),
-    QUORUM_LOST(run -> run.servers.killMajority()),
-    DISK_SLOW(run -> run.servers.slowDownDisk()),
-    /** A proxy before the nodes ends the brokers' connections, and refuses new ones. */
-    BROKERS_REFUSED(run -> run.servers.refuseBrokers()),
-    /** The brokers' packets to the nodes are dropped, and TCP delivers them later. */
-    BROKERS_CUT_OFF(run -> run.servers.cutOffBrokers());
+    QUORUM_LOST(Faults::killMajority),
+    DISK_SLOW(Faults::slowDownDisks),
 
-    final Consumer<PairSimulation> action;
+    BROKERS_REFUSED(faults -> faults.cutAllLinks(Links.Fault.REFUSED)),
+    BROKERS_CUT_OFF(faults -> faults.cutAllLinks(Links.Fault.DROPPED)),
+    MASTER_CUT_OFF(Faults::cutOffMaster),
+    MASTER_CUT_FROM_ONE_NODE(faults -> faults.cutOneLinkOfMaster(Links.Fault.DROPPED)),
+    MASTER_REJECTED_AT_ONE_NODE(faults -> faults.cutOneLinkOfMaster(Links.Fault.REJECTED));
 
-    Event(Consumer<PairSimulation> action) {
+    final Consumer<Faults> action;
+
+    Event(Consumer<Faults> action) {
         this.action = action;
     }
 
-    boolean isOfServers() {
-        return compareTo(NODE_PAUSES) >= 0;
+    private static Consumer<Faults> ofMaster(BiConsumer<BrokerHost, Random> action) {
+        return faults -> action.accept(faults.side.firstMaster(), faults.random);
+    }
+
+    private static Consumer<Faults> ofSlave(BiConsumer<BrokerHost, Random> action) {
+        return faults -> action.accept(faults.side.nextSlave(), faults.random);
+    }
+
+    boolean affectsBrokerProcesses() {
+        return compareTo(NODE_PAUSES) < 0;
+    }
+
+    boolean damagesALog() {
+        return this == MASTER_RESTARTS_EMPTY
+                || this == MASTER_LOSES_END_OF_LOG
+                || this == SLAVE_RESTARTS_EMPTY
+                || this == EVERYTHING_LOSES_POWER;
     }
 }

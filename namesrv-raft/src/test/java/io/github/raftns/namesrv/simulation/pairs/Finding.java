@@ -3,40 +3,52 @@ package io.github.raftns.namesrv.simulation.pairs;
 import java.util.Set;
 
 /**
- * Reports an outcome that should not be.
+ * Reports that raftns did worse than stock, or broke a promise.
  *
- * @param millis how long it lasted while the servers could have ended it; 0 if it is no matter of time
- * @param circumstances what the judge has seen that a {@link KnownException} may depend on
+ * @param subject the broker name
+ * @param raftns the milliseconds or the count under raftns
+ * @param stock the same under stock, or 0 for a promise
+ * @param withoutQuorumMillis the part of raftns's time in which no node could commit without delay
  */
-record Finding(Kind kind, long millis, Set<Circumstance> circumstances) {
+record Finding(
+        Kind kind, String subject, long raftns, long stock, long withoutQuorumMillis, Set<Circumstance> circumstances) {
     enum Kind {
-        MESSAGES_LOST,
-        EPOCH_GIVEN_TWICE,
-        LIVE_MASTER_DEPOSED,
-        NO_MASTER,
-        DEAD_BROKER_LISTED,
-        KILLED_BROKER_LEFT_LATE,
-        HEARD_BROKER_DROPPED,
+        /** The longest time in which a broker name acknowledged no send of a producer that polls without delay. */
+        NO_SENDS(2_000),
+        /** The longest time for which the routes showed a broker whose process had ended. */
+        DEAD_BROKER_ROUTED(500),
+        /** The longest time for which the routes lacked a working broker, or showed it as read-only. */
+        LIVE_BROKER_NOT_ROUTED(2_000),
+        /** The acknowledged messages that the last master lacks. A master takes one each second. */
+        MESSAGES_LOST(10),
+        /** The seconds of changes to consumer offsets and topics that the last master lacks. */
+        METADATA_LOST(15),
 
-        LIVE_BROKER_NOT_LISTED
+        /** Two processes were masters in one epoch. */
+        EPOCH_GIVEN_TWICE(0),
+        /** A master lost its role while it worked and could reach a running node. */
+        LIVE_MASTER_DEPOSED(0),
+        /** A broker left the routes although a node heard it. */
+        HEARD_BROKER_DROPPED(0);
+
+        /** By this much raftns may be worse. For a loss, it applies only if stock has such a loss too. */
+        private final long margin;
+
+        Kind(long margin) {
+            this.margin = margin;
+        }
+
+        long marginAt(long stock) {
+            return stock == 0 && (this == MESSAGES_LOST || this == METADATA_LOST) ? 0 : margin;
+        }
     }
 
-    enum Circumstance {
-        /** The last winner is down and never took its role. It was shutting down, or failed at most 4 s earlier. */
-        WINNER_IS_DOWN,
-        /** The last winner has lost its messages, and never took its role. */
-        WINNER_IS_EMPTY,
-        /** The broker works again after a failure. */
-        RETURNED,
-        /** Its process ended while it hung, or within a second of entering the routes. */
-        ENDED_HUNG_OR_NEW,
-        /** It had no connection to a NameServer port when its process ended. */
-        ENDED_WITHOUT_CONNECTION,
-        /** It has been fenced since it last started, hung or ended. */
-        FENCED
+    static Finding ofPromise(Kind kind, BrokerHost host, Set<Circumstance> circumstances) {
+        return new Finding(kind, host.broker.group.name.value(), 1, 0, 0, circumstances);
     }
 
-    boolean has(Circumstance circumstance) {
-        return circumstances.contains(circumstance);
+    /** Returns by how much raftns was worse than the margin allows. */
+    long excess() {
+        return raftns - stock - kind.marginAt(stock);
     }
 }

@@ -1,90 +1,178 @@
 package io.github.raftns.namesrv.simulation.pairs;
 
-import io.github.raftns.namesrv.simulation.pairs.Finding.Circumstance;
-import io.github.raftns.namesrv.simulation.pairs.Finding.Kind;
+import static io.github.raftns.namesrv.simulation.pairs.Circumstance.ADDRESS_SHOWS_NOTHING;
+import static io.github.raftns.namesrv.simulation.pairs.Circumstance.DISK_IS_SLOW;
+import static io.github.raftns.namesrv.simulation.pairs.Circumstance.ENDED_AFTER_AN_ANSWER;
+import static io.github.raftns.namesrv.simulation.pairs.Circumstance.ENDED_UNPROBED;
+import static io.github.raftns.namesrv.simulation.pairs.Circumstance.ENDED_WITHOUT_CONNECTION;
+import static io.github.raftns.namesrv.simulation.pairs.Circumstance.HAS_NO_ROLE;
+import static io.github.raftns.namesrv.simulation.pairs.Circumstance.JUST_RESUMED;
+import static io.github.raftns.namesrv.simulation.pairs.Circumstance.LINK_IS_CUT;
+import static io.github.raftns.namesrv.simulation.pairs.Circumstance.LOG_HAS_SHRUNK;
+import static io.github.raftns.namesrv.simulation.pairs.Circumstance.MASTER_NOT_REGISTERED;
+import static io.github.raftns.namesrv.simulation.pairs.Circumstance.NODE_IS_DISTURBED;
+import static io.github.raftns.namesrv.simulation.pairs.Circumstance.NOT_REGISTERED;
+import static io.github.raftns.namesrv.simulation.pairs.Circumstance.NO_NODE_SAW_ITS_END;
+import static io.github.raftns.namesrv.simulation.pairs.Circumstance.ONLY_ITS_LINK_IS_CUT;
+import static io.github.raftns.namesrv.simulation.pairs.Circumstance.PACKETS_ARE_DROPPED;
+import static io.github.raftns.namesrv.simulation.pairs.Circumstance.REPLACED_BY_LONGER_LOG;
+import static io.github.raftns.namesrv.simulation.pairs.Circumstance.REPLACED_WHILE_DOWN;
+import static io.github.raftns.namesrv.simulation.pairs.Circumstance.REPLACED_WHILE_WORKING;
+import static io.github.raftns.namesrv.simulation.pairs.Circumstance.SHORTER_LOG_ELECTED;
+import static io.github.raftns.namesrv.simulation.pairs.Circumstance.SLAVE_COPIED_SHORTER_LOG;
+import static io.github.raftns.namesrv.simulation.pairs.Circumstance.SLAVE_IS_ABSENT;
+import static io.github.raftns.namesrv.simulation.pairs.Circumstance.SLAVE_LACKS_MASTER;
+import static io.github.raftns.namesrv.simulation.pairs.Circumstance.WINNER_IS_DOWN;
+import static io.github.raftns.namesrv.simulation.pairs.Circumstance.WITHOUT_QUORUM;
+import static io.github.raftns.namesrv.simulation.pairs.Finding.Kind.DEAD_BROKER_ROUTED;
+import static io.github.raftns.namesrv.simulation.pairs.Finding.Kind.HEARD_BROKER_DROPPED;
+import static io.github.raftns.namesrv.simulation.pairs.Finding.Kind.LIVE_BROKER_NOT_ROUTED;
+import static io.github.raftns.namesrv.simulation.pairs.Finding.Kind.LIVE_MASTER_DEPOSED;
+import static io.github.raftns.namesrv.simulation.pairs.Finding.Kind.MESSAGES_LOST;
+import static io.github.raftns.namesrv.simulation.pairs.Finding.Kind.METADATA_LOST;
+import static io.github.raftns.namesrv.simulation.pairs.Finding.Kind.NO_SENDS;
+
+import java.util.Collections;
 import java.util.Optional;
-import java.util.function.BiPredicate;
-import java.util.stream.Stream;
+import java.util.Set;
 
 /**
- * Lists the findings that do not fail the test. Each says why, and what stock RocketMQ does. Where stock does better,
- * docs/limitations.md says so too.
+ * Lists the findings that do not fail the test. Each entry says why raftns is worse than stock, by how much at most
+ * beyond the margin of its {@link Finding.Kind}, and in how many cases of a full run. docs/limitations.md has them too.
+ *
+ * <p>An entry applies if one of its circumstances held. The amounts of several that apply add up, in the order of this
+ * list, and the finding counts for the last one that it needs.
  */
+@SuppressWarnings("ImmutableEnumChecker") // the sets are immutable
 enum KnownException {
-    /**
-     * A slave that fails around its election, or is shutting down then, is the whole SyncStateSet. So the group waits
-     * for it, since no controller knows whether it has acknowledged a message. Stock does the same in a run with real
-     * brokers, and by its source also elects a slave that has been silent for up to 10 s.
-     */
-    WINNER_FAILS(Kind.NO_MASTER, (played, finding) -> finding.has(Circumstance.WINNER_IS_DOWN)),
+    /** Routes and elections are writes, so they wait for as long as no leader can commit. Stock's routes need no quorum. */
+    NO_QUORUM(Set.of(NO_SENDS, DEAD_BROKER_ROUTED, LIVE_BROKER_NOT_ROUTED), Set.of(WITHOUT_QUORUM), 0, 2_150),
 
     /**
-     * If that winner comes back empty, only an operator may elect it, since the former master has the messages. Stock
-     * elects it, and lost all of them in a run with real brokers.
+     * Unless its port refuses, a broker that has closed its connections has a grace in which to answer a probe. So has
+     * one that the leader has not yet probed, or is just fencing. Stock removes a broker at any close, live or not.
      */
-    WINNER_LOSES_ITS_LOG(Kind.NO_MASTER, (played, finding) -> finding.has(Circumstance.WINNER_IS_EMPTY)),
+    GRACE(Set.of(DEAD_BROKER_ROUTED), Set.of(ADDRESS_SHOWS_NOTHING, ENDED_UNPROBED), 3_000, 7_090),
+
+    /** A live broker also closes its connection to a node that is slow, so the nodes then wait for 10 s of silence. */
+    CLOSE_DOES_NOT_COUNT(Set.of(DEAD_BROKER_ROUTED), Set.of(NODE_IS_DISTURBED, ENDED_WITHOUT_CONNECTION), 11_000, 482),
 
     /**
-     * Where no probe gets through, only a close shows a death, and a disturbed node cannot trust that or has missed it.
-     * The broker then leaves after its time to reconnect or its lease. Stock does better: by its source, it removes a
-     * broker at any close, live or not.
+     * A node whose link to the dead broker is cut still has its connection, or gets heartbeats after its death. That keeps
+     * it in the routes of all nodes. Under stock, only that one server keeps it.
      */
-    DEATH_BEHIND_FIREWALL(
-            Kind.DEAD_BROKER_LISTED,
-            (played, finding) -> played.hasFirewall()
-                    && played.disturbsServers()
-                    && played.gapMillis() <= 50_000
-                    && finding.millis() <= 122_000),
+    DEATH_ON_CUT_LINK(Set.of(DEAD_BROKER_ROUTED), Set.of(LINK_IS_CUT), 35_000, 28),
 
     /**
-     * Heartbeats that the network delivers after a broker's death make its address look as if a firewall hid it, so it
-     * leaves after its time to reconnect. Stock does better: by its source, it removes a broker at any close.
+     * A broker died before it had found restarted nodes, or they restarted within its grace. It stays for its time to
+     * reconnect, unless its port refuses. Stock forgets all brokers when it restarts, live or not.
      */
-    HEARTBEATS_AFTER_DEATH(
-            Kind.DEAD_BROKER_LISTED,
-            (played, finding) ->
-                    played.has(Event.BROKERS_CUT_OFF) && played.gapMillis() <= 50_000 && finding.millis() <= 45_000),
+    DEATH_THAT_NO_NODE_SAW(Set.of(DEAD_BROKER_ROUTED), Set.of(NO_NODE_SAW_ITS_END), 70_000, 228),
 
     /**
-     * A master that dies before it has reconnected to restarted nodes closes nothing. Unless its port refuses, it looks
-     * hung, and stays readable until its time to reconnect has passed. Stock does better: by its source, it forgets all
-     * brokers when it restarts, live or not.
+     * A broker gave up on a slow node, answered a probe, and died before it registered again. It closes nothing then, so
+     * it looks hung and stays readable for its lease. Stock has dropped it at the first close, although it was alive.
      */
-    DEATH_BEFORE_RECONNECTING(
-            Kind.DEAD_BROKER_LISTED,
-            (played, finding) -> finding.has(Circumstance.ENDED_WITHOUT_CONNECTION)
-                    && finding.has(Circumstance.FENCED)
-                    && finding.millis() <= 72_000),
+    DEATH_BEFORE_NEXT_REGISTRATION(Set.of(DEAD_BROKER_ROUTED), Set.of(ENDED_AFTER_AN_ANSWER), 110_000, 1),
 
     /**
-     * A killed broker keeps its grace if the leader has not yet probed its address, and waits for a fence that is under
-     * way. Stock does better: by its source, it removes a broker at any close.
+     * Where no probe shows a death, the nodes elect after two missed heartbeats, and a winner that gets no notice may then
+     * miss a poll. Stock elects at the close, and so also deposes a live master whose proxy reloads.
      */
-    KILL_WITHOUT_SHORTCUT(
-            Kind.KILLED_BROKER_LEFT_LATE,
-            (played, finding) -> finding.has(Circumstance.ENDED_HUNG_OR_NEW) && finding.millis() <= 3_000),
+    TWO_HEARTBEATS(Set.of(NO_SENDS), Set.of(ADDRESS_SHOWS_NOTHING), 4_000, 1_720),
+
+    /** A starting replica is elected only in the reply to a request of its own, which it repeats every 5 s. */
+    NEXT_REQUEST(Set.of(NO_SENDS), Set.of(HAS_NO_ROLE), 4_000, 92),
+
+    /** A replica in sync that is silent may have the longest log, so it is awaited for its timeout. Stock waits for none. */
+    ABSENT_REPLICA(Set.of(NO_SENDS), Set.of(SLAVE_IS_ABSENT), 10_000, 231),
 
     /**
-     * A fence or a removal is committed after its broker is back, and an unfence or the next registration undoes it. If
-     * a slow disk has delayed it, stock does better, since its routes need no disk. If the network has delayed a former
-     * process's unregistration, stock does the same, by its source.
+     * A live master that was removed returns at its next registration, or at the one after it if a link is still cut. Stock
+     * drops it too, but also holds an election, after which the brokers register at once.
      */
-    LATE_ENTRY(
-            Kind.HEARD_BROKER_DROPPED,
-            (played, finding) -> (played.has(Event.DISK_SLOW) || played.has(Event.BROKERS_CUT_OFF))
-                    && finding.has(Circumstance.RETURNED));
+    NEXT_REGISTRATION(Set.of(NO_SENDS), Set.of(MASTER_NOT_REGISTERED), 50_000, 211),
 
-    private final Kind kind;
-    private final BiPredicate<Case, Finding> condition;
+    /**
+     * After a fault of their own or of the network, the nodes take a master for dead only after its whole timeout. Stock
+     * elects at the close, or at its first scan.
+     */
+    WHOLE_TIMEOUT(Set.of(NO_SENDS), Set.of(NODE_IS_DISTURBED, LINK_IS_CUT), 13_000, 26),
 
-    KnownException(Kind kind, BiPredicate<Case, Finding> condition) {
-        this.kind = kind;
-        this.condition = condition;
+    /**
+     * A slave that registers is not told of a master that the nodes have not heard lately. It asks again at its next
+     * registration, and a synchronous master takes no message until then. Stock's slave may meet the same wait.
+     */
+    SLAVE_IS_NOT_TOLD(Set.of(NO_SENDS), Set.of(SLAVE_LACKS_MASTER), 30_000, 4),
+
+    /**
+     * A slave that fails around its election, or is shutting down then, is the whole SyncStateSet. The group waits for
+     * it, since no controller knows whether it has acknowledged a message. Stock does the same, but elects at other times.
+     */
+    WINNER_FAILS(Set.of(NO_SENDS), Set.of(WINNER_IS_DOWN), Integer.MAX_VALUE, 63),
+
+    /** A replica whose log was wiped or cut waits for the others or for an operator. Stock elects it, and loses messages. */
+    SHRUNK_LOG(Set.of(NO_SENDS), Set.of(LOG_HAS_SHRUNK), Integer.MAX_VALUE, 94),
+
+    /** A broker that is cut off from the nodes looks hung, and is fenced. Stock keeps it for its lease. */
+    FENCE_OF_CUT_OFF_BROKER(Set.of(LIVE_BROKER_NOT_ROUTED), Set.of(PACKETS_ARE_DROPPED), 25_000, 195),
+
+    /** As in {@link #NEXT_REGISTRATION}, for any broker and a topic that other names have too. It may miss a registration. */
+    NOT_ROUTED_UNTIL_REGISTRATION(Set.of(LIVE_BROKER_NOT_ROUTED), Set.of(NOT_REGISTERED, LINK_IS_CUT), 60_000, 530),
+
+    /**
+     * Each change of master loses what the winner has not yet copied. The nodes replace a hung master up to 5 s sooner than
+     * stock's scan, a dead one in cases where stock has no successor, and one whose log is shorter than its slave's.
+     */
+    CHANGE_OF_MASTER(Set.of(METADATA_LOST), Set.of(REPLACED_WHILE_DOWN, REPLACED_BY_LONGER_LOG), 25, 938),
+
+    /**
+     * A working master goes on after it was replaced, under any controller, until it hears of that. Stock replaces one that
+     * is cut off up to 5 s later, or not at all if it has no slave in sync.
+     */
+    WORKING_MASTER_REPLACED(Set.of(METADATA_LOST, MESSAGES_LOST), Set.of(REPLACED_WHILE_WORKING), 45, 79),
+
+    /**
+     * A master that has lost the end of its log is back before its slave has taken over, or the slave dies first. The
+     * slave then cuts its log to match. This holds under any controller, but behind a firewall the nodes elect later.
+     */
+    END_OF_LOG(Set.of(MESSAGES_LOST), Set.of(SLAVE_COPIED_SHORTER_LOG, SHORTER_LOG_ELECTED), 3, 86),
+
+    /**
+     * A master counts as dead if the leader has its close and its port refuses the leader, whatever other nodes hear. An
+     * election can also be under way when its link returns. Stock elects at the close, and so does the same.
+     */
+    MASTER_ON_CUT_LINK(Set.of(LIVE_MASTER_DEPOSED), Set.of(ONLY_ITS_LINK_IS_CUT), 1, 115),
+
+    /** A fence or an election is committed after its broker is back, above all on slow disks. */
+    LATE_ENTRY(Set.of(HEARD_BROKER_DROPPED, LIVE_MASTER_DEPOSED), Set.of(DISK_IS_SLOW, JUST_RESUMED), 1, 6);
+
+    /** The number of cases of {@link PairSimulationE2E} that need it, with the default seed. */
+    final int cases;
+
+    private final Set<Finding.Kind> kinds;
+    private final Set<Circumstance> circumstances;
+    private final long amount;
+
+    /** @param amount in milliseconds, or in the unit of the loss */
+    KnownException(Set<Finding.Kind> kinds, Set<Circumstance> circumstances, long amount, int cases) {
+        this.kinds = kinds;
+        this.circumstances = circumstances;
+        this.amount = amount;
+        this.cases = cases;
     }
 
-    static Optional<KnownException> of(Case played, Finding finding) {
-        return Stream.of(values())
-                .filter(known -> known.kind == finding.kind() && known.condition.test(played, finding))
-                .findFirst();
+    static Optional<KnownException> of(Finding finding) {
+        long unexplained = finding.excess();
+        for (KnownException known : values()) {
+            if (known.kinds.contains(finding.kind())
+                    && !Collections.disjoint(known.circumstances, finding.circumstances())) {
+                unexplained -= known == NO_QUORUM ? finding.withoutQuorumMillis() : known.amount;
+                if (unexplained <= 0) {
+                    return Optional.of(known);
+                }
+            }
+        }
+        return Optional.empty();
     }
 }

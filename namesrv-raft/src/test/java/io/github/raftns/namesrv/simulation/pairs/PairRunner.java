@@ -2,10 +2,11 @@ package io.github.raftns.namesrv.simulation.pairs;
 
 import io.github.raftns.namesrv.simulation.LoggedErrors;
 import io.github.raftns.namesrv.simulation.Violation;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Queue;
+import java.util.Set;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.stream.Collectors;
@@ -20,7 +21,7 @@ public final class PairRunner {
     private PairRunner() {}
 
     /**
-     * Returns how often each exception occurred.
+     * Returns in how many cases each exception occurred.
      *
      * @throws AssertionError naming the cases that failed
      */
@@ -48,15 +49,15 @@ public final class PairRunner {
     private void judge(Case played, boolean trace) {
         PairSimulation run = new PairSimulation(played);
         if (trace) {
-            run.scheduler.trace();
+            run.raftns.scheduler.trace();
+            run.stock.scheduler.trace();
         }
         try {
+            Set<KnownException> needed = EnumSet.noneOf(KnownException.class);
             for (Finding finding : run.play()) {
-                Optional<KnownException> known = KnownException.of(played, finding);
-                known.ifPresentOrElse(
-                        exception -> exceptions.merge(exception, 1, Integer::sum),
-                        () -> failures.add(played + ": " + finding));
+                KnownException.of(finding).ifPresentOrElse(needed::add, () -> failures.add(played + ": " + finding));
             }
+            needed.forEach(exception -> exceptions.merge(exception, 1, Integer::sum));
         } catch (Violation | AssertionError broken) {
             failures.add(played + ": " + broken.getMessage());
         }

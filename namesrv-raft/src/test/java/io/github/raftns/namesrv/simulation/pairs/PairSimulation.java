@@ -1,227 +1,210 @@
 package io.github.raftns.namesrv.simulation.pairs;
 
-import io.github.raftns.namesrv.simulation.EventScheduler;
 import io.github.raftns.namesrv.simulation.LoggedErrors;
-import io.github.raftns.namesrv.simulation.NodeTime;
-import io.github.raftns.namesrv.simulation.SimulatedNetwork;
-import io.github.raftns.namesrv.simulation.failover.BrokerSettings;
 import io.github.raftns.namesrv.simulation.failover.ModelBroker;
 import io.github.raftns.namesrv.simulation.failover.ModelGroup;
-import io.github.raftns.namesrv.simulation.failover.ModelWorld;
-import io.github.raftns.namesrv.simulation.failover.NodeClient;
-import io.github.raftns.namesrv.state.view.RouteView;
-import io.github.raftns.rpc.model.BrokerAddress;
-import io.github.raftns.rpc.model.StockTiming;
-import io.github.raftns.rpc.time.Timers;
+import io.github.raftns.namesrv.simulation.pairs.Finding.Kind;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Random;
+import java.util.Set;
 import java.util.function.BooleanSupplier;
-import java.util.function.LongConsumer;
+import java.util.function.Predicate;
 
 /**
- * Plays one {@link Case}: it brings the brokers in sync, inflicts both events, and watches until their effects have
- * ended. It then repairs the brokers and watches again, since a returning replica can still lose messages.
+ * Plays one {@link Case} on raftns and on the model of stock in step, and compares them. It brings the brokers in sync,
+ * inflicts both events, and watches until their effects have ended. It then repairs the brokers and watches again, since
+ * a returning replica can still lose messages.
  */
-final class PairSimulation extends ModelWorld {
+final class PairSimulation {
     private static final long STEP_MILLIS = 100;
 
     /** Longer than twice the heartbeat timeout, so that an election that is wrongly due has come. */
     private static final long CALM_MILLIS = 22_000;
 
     /** A repaired broker has asked for its role by then. */
-    private static final long REPAIR_MILLIS = 8_000;
+    private static final long REPAIR_MILLIS = 3_000;
 
-    /** Longer than two leases. What is wrong for this long stays so. */
-    private static final long GIVE_UP_MILLIS = 260_000;
+    /** Longer than a lease. What is wrong for this long counts as staying so. */
+    private static final long GIVE_UP_MILLIS = 130_000;
 
-    final EventScheduler scheduler;
-    final SimulatedNetwork network;
-    final BrokerAddresses addresses;
-    final Servers servers;
-    final List<BrokerHost> hosts = new ArrayList<>();
-    final ModelGroup group;
+    final Side raftns;
+    final Side stock;
 
     private final Case played;
-    private final NodeTime timers;
+    private final RaftnsServers nodes;
+    private final List<Side> sides;
+    private final Map<Side, Observer> observers = new LinkedHashMap<>();
     private final List<Finding> findings = new ArrayList<>();
-    private final List<Deadline> deadlines = new ArrayList<>();
-    private final List<RouteJudge> routeJudges = new ArrayList<>();
-    private MasterJudge masterJudge; // null until the brokers are in sync
-    private int slaveEvents;
-    private long servedSinceMillis;
+    private PromiseJudge promises; // null until the brokers are in sync
 
     PairSimulation(Case played) {
-        super(new Random(played.seed()));
+        this(played, Tampering.NOTHING);
+    }
+
+    PairSimulation(Case played, Tampering tampering) {
         this.played = played;
-        Setup setup = played.setup();
-        scheduler = new EventScheduler(played.seed());
-        timers = new NodeTime(scheduler, 1);
-        network = new SimulatedNetwork(scheduler);
-        addresses = new BrokerAddresses(this, setup.dials());
-        servers = new Servers(this, setup.nodes());
-        group = add("a", BrokerSettings.defaults(setup.replicas().count));
-        group.hasFixedRoles = setup.replicas() == Setup.Replicas.PLAIN_PAIR;
-        group.registrationSeconds = (int) StockTiming.DEFAULT_PERIOD.toSeconds();
+        raftns = new Side("raftns", played.setup(), played.seed(), side -> new RaftnsServers(side, tampering));
+        nodes = (RaftnsServers) raftns.servers;
+        stock = new Side("stock ", played.setup(), played.seed(), side -> new StockServers(side, nodes::leader));
+        sides = List.of(raftns, stock);
+        observers.put(raftns, new Observer(raftns, nodes::canCommit));
+        observers.put(stock, new Observer(stock, () -> true));
     }
 
     List<Finding> play() {
-        LoggedErrors.breakPromisesOf(scheduler);
         prepare();
-        inflict(played.first());
+        List<Faults> faults = sides.stream()
+                .map(side -> new Faults(side, new Random(played.seed() + 1)))
+                .toList();
+        inflict(played.first(), faults);
         watch(played.gapMillis());
-        inflict(played.second());
-        watchUntilCalmFor(CALM_MILLIS);
+        stock.matchRolesOf(raftns);
+        inflict(played.second(), faults);
+        watchUntilCalmFor(CALM_MILLIS, () -> false);
+        compareOutages();
 
-        group.isIdle = false;
-        hosts.forEach(BrokerHost::repair);
-        watchUntilCalmFor(REPAIR_MILLIS);
-        masterJudge.finish();
+        sides.forEach(this::repair);
+        watchUntilCalmFor(
+                REPAIR_MILLIS,
+                () -> sides.stream().anyMatch(side -> side.master().isEmpty()));
+        compareOutages();
+        compareLosses();
         return findings;
     }
 
-    /** The brokers start one by one, the master first, and end up with acknowledged messages. */
-    private void prepare() {
-        group.brokers.forEach(ModelBroker::kill);
-        servers.found();
-        pass(STEP_MILLIS);
-        hosts.get(0).repair();
-        prepareUntil(() -> group.routedMaster().isPresent());
-        hosts.forEach(BrokerHost::repair);
-        prepareUntil(() -> group.acknowledgedMessages() > 0
-                && (group.hasFixedRoles || group.row().roles().inSync().size() == hosts.size()));
-        pass(3_000);
-        group.isIdle = !played.setup().busy();
-        pass(random.nextInt(3_000, 6_000));
-        masterJudge = new MasterJudge(this);
-        hosts.forEach(host -> routeJudges.add(new RouteJudge(this, host)));
+    /** The master starts before its slaves, and all end up in sync, with acknowledged messages and metadata. */
+    void prepare() {
+        LoggedErrors.breakPromisesOf(raftns.scheduler);
+        sides.forEach(side -> side.servers.found());
+        watch(3_500);
+        sides.forEach(side -> side.hosts.stream()
+                .filter(host -> host.broker == host.broker.group.brokers.get(0))
+                .forEach(BrokerHost::start));
+        prepareUntil(side -> side.firstMaster().broker.isMaster());
+        watch(STEP_MILLIS);
+        sides.forEach(side -> side.hosts.forEach(BrokerHost::start));
+        prepareUntil(side -> side.firstMaster().broker.hasAllSlavesInSync()
+                && observers.get(side).presentOutages().isEmpty());
+        watch(3_000);
+        sides.forEach(side -> side.group.isIdle = !played.setup().busy());
+        watch(new Random(played.seed()).nextInt(3_000, 6_000));
+        observers.values().forEach(Observer::takeLongest);
+        promises = new PromiseJudge(raftns, this::reportIfWorse);
+        nodes.follow(promises::committed);
     }
 
-    void prepareUntil(BooleanSupplier ready) {
-        while (!ready.getAsBoolean()) {
-            if (millis() > GIVE_UP_MILLIS) {
-                throw new AssertionError(played + " did not get ready for its events:\n" + scheduler.story());
+    private void prepareUntil(Predicate<Side> isReady) {
+        for (Side side : sides) {
+            while (!isReady.test(side)) {
+                if (side.millis() > GIVE_UP_MILLIS) {
+                    throw new AssertionError(played + " did not get ready for its events:\n" + side.scheduler.story());
+                }
+                watch(STEP_MILLIS);
             }
-            pass(STEP_MILLIS);
         }
     }
 
-    private void inflict(Event event) {
-        scheduler.tell("event " + event);
-        event.action.accept(this);
-        observe();
+    private static void inflict(Event event, List<Faults> faults) {
+        for (Faults each : faults) {
+            each.side.tell(() -> "event " + event);
+            each.side.lastsUntil(each.side.millis());
+            event.action.accept(each);
+        }
     }
 
-    private void watchUntilCalmFor(long calmMillis) {
-        long begunMillis = millis();
-        while (millis() - calmSinceMillis()
-                        < (deadlines.stream().anyMatch(Deadline::isRunning) ? GIVE_UP_MILLIS : calmMillis)
-                || millis() < servers.lastEventEndsMillis()) {
-            if (millis() - begunMillis > 2 * GIVE_UP_MILLIS) {
-                throw new AssertionError("the servers of " + played + " did not come back:\n" + scheduler.story());
+    private void repair(Side side) {
+        Random random = new Random(played.seed() + 2);
+        side.group.isIdle = false;
+        side.lastsUntil(side.millis());
+        for (BrokerHost host : side.hosts) {
+            int startMillis = random.nextInt(5_000);
+            host.resume();
+            if (host.isDead()) {
+                host.startAfter(startMillis);
+            }
+        }
+    }
+
+    /** Goes on for longer while raftns has an outage that stock has not, or the condition holds. */
+    private void watchUntilCalmFor(long calmMillis, BooleanSupplier isUnfinished) {
+        while (true) {
+            boolean isOpen =
+                    isUnfinished.getAsBoolean() || observers.get(raftns).isWorseThan(observers.get(stock));
+            long calmSince = Math.max(raftns.eventsEndMillis(), stock.eventsEndMillis());
+            if (raftns.millis() - calmSince >= (isOpen ? GIVE_UP_MILLIS : calmMillis)) {
+                return;
             }
             watch(1_000);
         }
-        deadlines.forEach(Deadline::end);
     }
 
     private void watch(long millis) {
         for (long left = millis; left > 0; left -= STEP_MILLIS) {
-            pass(Math.min(left, STEP_MILLIS));
-            observe();
+            long step = Math.min(left, STEP_MILLIS);
+            observers.forEach((side, observer) -> {
+                side.pass(step);
+                observer.observe(step);
+            });
         }
     }
 
-    private void observe() {
-        if (!servers.serveBrokers()) {
-            servedSinceMillis = millis();
+    private void compareOutages() {
+        Map<Observer.Measure, Outage.Period> ofStock = observers.get(stock).takeLongest();
+        observers.get(raftns).takeLongest().forEach((measure, period) -> {
+            reportIfWorse(new Finding(
+                    measure.kind(),
+                    measure.subject(),
+                    period.millis(),
+                    ofStock.get(measure).millis(),
+                    period.withoutQuorumMillis(),
+                    period.circumstances()));
+        });
+    }
+
+    /** Where the guarantees promise that no message is lost, neither a loss under stock nor an exception is an excuse. */
+    private void compareLosses() {
+        Set<Circumstance> circumstances = promises.circumstancesOfElections();
+        if (raftns.group.wasCutByFormerMaster) {
+            circumstances.add(Circumstance.SLAVE_COPIED_SHORTER_LOG);
         }
-        masterJudge.observe();
-        routeJudges.forEach(RouteJudge::observe);
-    }
-
-    private void pass(long millis) {
-        scheduler.runUntil(scheduler.now() + millis * EventScheduler.MILLI);
-    }
-
-    void after(long millis, Runnable task) {
-        scheduler.after(millis * EventScheduler.MILLI, task);
-    }
-
-    /** Returns when the quorum, and the brokers' way to it, last returned. */
-    long servedSinceMillis() {
-        return servedSinceMillis;
-    }
-
-    /** Returns the same, or when something last happened to a broker. */
-    long calmSinceMillis() {
-        long since = servedSinceMillis;
-        for (BrokerHost host : hosts) {
-            since = Math.max(since, host.changedMillis);
+        if (played.mustKeepAllMessages()) {
+            compareLoss(Kind.MESSAGES_LOST, lostMessages(raftns), 0, Set.of());
+        } else {
+            compareLoss(Kind.MESSAGES_LOST, lostMessages(raftns), lostMessages(stock), circumstances);
         }
-        return since;
-    }
-
-    BrokerHost firstMaster() {
-        return hosts.get(0);
-    }
-
-    /** Where there are two slaves, each event of a slave happens to another one. */
-    BrokerHost nextSlave() {
-        return hosts.get(1 + slaveEvents++ % (hosts.size() - 1));
-    }
-
-    BrokerHost hostAt(BrokerAddress address) {
-        for (BrokerHost host : hosts) {
-            if (host.broker.address.equals(address.value())) {
-                return host;
-            }
-        }
-        throw new AssertionError("no broker has the address " + address);
-    }
-
-    void committed(RouteView before) {
-        if (masterJudge != null) {
-            masterJudge.committed(before);
-            routeJudges.forEach(RouteJudge::committed);
+        compareLoss(Kind.METADATA_LOST, lostMetadata(raftns), lostMetadata(stock), circumstances);
+        if (raftns.violations.contains(ModelGroup.ONE_PROCESS_PER_EPOCH)) {
+            reportIfWorse(Finding.ofPromise(Kind.EPOCH_GIVEN_TWICE, raftns.firstMaster(), Set.of()));
         }
     }
 
-    void storeEmptied() {
-        masterJudge.storeEmptied();
+    private void compareLoss(Kind kind, int underRaftns, int underStock, Set<Circumstance> circumstances) {
+        reportIfWorse(new Finding(kind, raftns.group.name.value(), underRaftns, underStock, 0, circumstances));
     }
 
-    /** Returns a deadline that keeps the run going while it runs. */
-    Deadline deadline(long limitMillis, LongConsumer missed) {
-        Deadline deadline = new Deadline(limitMillis, missed);
-        deadlines.add(deadline);
-        return deadline;
+    private static int lostMessages(Side side) {
+        return side.group.messagesMissingAt(keepers(side));
     }
 
-    void report(Finding finding) {
-        scheduler.tell(finding::toString);
-        findings.add(finding);
+    private static int lostMetadata(Side side) {
+        return side.group.metadataMissingAt(keepers(side));
     }
 
-    @Override
-    protected Timers timers() {
-        return timers;
+    /** Slaves follow an elected master, so only what it has stays. */
+    private static List<ModelBroker> keepers(Side side) {
+        return side.master()
+                .filter(master -> !side.setup.hasFixedRoles())
+                .map(master -> List.of(master.broker))
+                .orElse(side.group.brokers);
     }
 
-    @Override
-    public long millis() {
-        return scheduler.now() / EventScheduler.MILLI;
-    }
-
-    @Override
-    public RouteView view() {
-        return servers.committed();
-    }
-
-    @Override
-    protected NodeClient clientOf(ModelBroker broker) {
-        BrokerHost host = new BrokerHost(this, broker, SimulatedNetwork.BROKERS + hosts.size());
-        hosts.add(host);
-        return host.client;
+    private void reportIfWorse(Finding finding) {
+        if (finding.excess() > 0) {
+            raftns.tell(finding::toString);
+            findings.add(finding);
+        }
     }
 }

@@ -1,24 +1,54 @@
 package io.github.raftns.namesrv.simulation.pairs;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.within;
 
 import io.github.raftns.testkit.Group;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** Plays each ordered pair of events in every set-up. {@code -Draftns.seed} chooses another round. */
+/** Plays each ordered pair of events in 28 of the set-ups. {@code -Draftns.seed} chooses another round, and so others. */
 @Tag(Group.SIMULATION)
 class PairSimulationE2E {
-    @Test
-    void everyPairOfEventsEndsWellInEverySetUp() {
-        int round = Math.floorMod(Long.getLong("raftns.seed", 1), 1_000_000_000);
+    private static final int SETUPS = 28;
 
-        List<Case> cases = Case.everyPair(Setup.ALL.size(), round);
+    /** A round may lack these exceptions by chance, so each gets a case of its own. */
+    static final Map<KnownException, Case> RARE = Map.of(
+            KnownException.DEATH_BEFORE_NEXT_REGISTRATION,
+            Case.parse(
+                    "1,PLAIN_PAIR,ALL_IN_SYNC,idle,THROUGH_PROXY,NODE_PAUSES,25000,MOST_BROKERS_KILLED_WITH_ADDRESSES,1"),
+            KnownException.SLAVE_IS_NOT_TOLD,
+            Case.parse("3,PLAIN_PAIR,ALL_IN_SYNC,idle,DIRECT,MASTER_HANGS,25000,SLAVE_RESTARTS_EMPTY,1"),
+            KnownException.LATE_ENTRY,
+            Case.parse("1,GROUP_OF_THREE,ALL_IN_SYNC,idle,DIRECT,MASTER_CUT_OFF,5500,DISK_SLOW,1"));
+
+    @Test
+    void raftnsIsNoWorseThanStockInAnyPairOfEvents() {
+        List<Case> cases = new ArrayList<>(cases(Math.floorMod(Long.getLong("raftns.seed", 1), 1_000_000_000)));
+        cases.addAll(RARE.values());
+
         Map<KnownException, Integer> exceptions = PairRunner.play(cases);
 
-        System.out.println("known exceptions: " + exceptions);
-        assertThat(exceptions.values()).as("exceptions must stay rare").allMatch(count -> count < cases.size() / 20);
+        System.out.println("cases of each exception: " + exceptions);
+        assertThat(exceptions).as("each exception must occur, or be deleted").containsKeys(KnownException.values());
+        assertUsualCounts(exceptions, cases.size());
+    }
+
+    static List<Case> cases(int round) {
+        return Case.everyPair(SETUPS, round);
+    }
+
+    /** Allows four standard deviations of a rare event, and one case, around each exception's share of a full run. */
+    static void assertUsualCounts(Map<KnownException, Integer> exceptions, int played) {
+        int events = Event.values().length;
+        for (KnownException known : KnownException.values()) {
+            double usual = (double) known.cases * played / (events * events * SETUPS);
+            assertThat((double) exceptions.getOrDefault(known, 0))
+                    .as("the cases of %s", known)
+                    .isCloseTo(usual, within(4 * Math.sqrt(usual) + 1));
+        }
     }
 }

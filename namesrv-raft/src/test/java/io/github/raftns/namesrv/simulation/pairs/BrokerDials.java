@@ -16,29 +16,22 @@ import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
 
 /** Decides what a node finds at a broker's address, by the state of that broker and what lies between them. */
-final class BrokerAddresses implements BrokerHosts {
-    Setup.Dials dials;
+final class BrokerDials implements BrokerHosts {
+    private final Side side;
 
-    private final PairSimulation run;
-
-    /** A proxy without its broker either closes the connection, or keeps it while it retries, as HAProxy does. */
-    private final boolean proxyRetries;
-
-    BrokerAddresses(PairSimulation run, Setup.Dials dials) {
-        this.run = run;
-        this.dials = dials;
-        this.proxyRetries = run.random.nextBoolean();
+    BrokerDials(Side side) {
+        this.side = side;
     }
 
     @Override
     public CompletionStage<ProbeResult> ask(SimulatedNode node, BrokerAddress address, Duration timeout) {
-        return dial(node, run.hostAt(address), timeout, () -> {});
+        return dial(node, side.hostAt(address.value()), timeout, () -> {});
     }
 
     @Override
     public CompletionStage<IncomingResponse> send(
             SimulatedNode node, BrokerAddress address, OutgoingRequest notice, Duration timeout) {
-        BrokerHost host = run.hostAt(address);
+        BrokerHost host = side.hostAt(address.value());
         return dial(node, host, timeout, () -> host.broker.notified(notice.extFields()))
                 .thenCompose(result -> result.isAnswer()
                         ? CompletableFuture.completedStage(
@@ -49,15 +42,16 @@ final class BrokerAddresses implements BrokerHosts {
     /** A hung broker takes the request when it resumes. If it is killed instead, the node dials again. */
     private CompletionStage<ProbeResult> dial(SimulatedNode node, BrokerHost host, Duration timeout, Runnable request) {
         CompletableFuture<ProbeResult> result = new CompletableFuture<>();
+        Setup.Dials dials = side.links.dialsBetween(node.number(), host);
         NodeTime asking = node.time();
         Consumer<ProbeResult> reply =
-                found -> run.network.send(host.place, node.number(), () -> asking.run(() -> result.complete(found)));
+                found -> side.network.send(host.place, node.number(), () -> asking.run(() -> result.complete(found)));
         if (dials == Setup.Dials.DROPPED || (dials == Setup.Dials.DIRECT && host.hasLostAddress)) {
             asking.after(timeout, () -> result.complete(ProbeResult.UNREACHABLE));
             return result;
         }
         asking.after(timeout, () -> result.complete(ProbeResult.SILENT));
-        run.network.send(node.number(), host.place, () -> {
+        side.network.send(node.number(), host.place, () -> {
             if (dials.reachBrokers() && host.broker.listens()) {
                 if (dials == Setup.Dials.DIRECT && !host.works()) {
                     host.atEnd(() -> reply.accept(host.hasLostAddress ? ProbeResult.UNREACHABLE : ProbeResult.REFUSED));
@@ -68,7 +62,7 @@ final class BrokerAddresses implements BrokerHosts {
                 });
             } else if (dials != Setup.Dials.THROUGH_PROXY) {
                 reply.accept(ProbeResult.REFUSED);
-            } else if (!proxyRetries && !host.hasLostAddress) {
+            } else if (!side.links.proxyRetries && !host.hasLostAddress) {
                 reply.accept(ProbeResult.UNREACHABLE);
             }
         });

@@ -1,0 +1,147 @@
+package io.github.raftns.namesrv.simulation.pairs;
+
+import io.github.raftns.namesrv.simulation.failover.ModelBroker;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/**
+ * Lists what holds on raftns's side during a finding, and a {@link KnownException} may depend on. All of it is read from
+ * the brokers, the links and the processes of the nodes, and none from the nodes' state.
+ */
+enum Circumstance {
+    /** No leader can commit without delay. */
+    WITHOUT_QUORUM,
+    /** A connection to the broker's address does not show whether it runs. */
+    ADDRESS_SHOWS_NOTHING,
+    /** A link of the broker is cut, or was just now. */
+    LINK_IS_CUT,
+    /** The same, where its packets are dropped. */
+    PACKETS_ARE_DROPPED,
+    /** The same, while the links of the other brokers are whole. */
+    ONLY_ITS_LINK_IS_CUT,
+    /** The nodes' disks are slow, or were just now. */
+    DISK_IS_SLOW,
+    /** A node is down, paused or has a slow disk, or was just now. */
+    NODE_IS_DISTURBED,
+    /** The broker works, but has not registered since it lost its connections to the nodes. */
+    NOT_REGISTERED,
+    /** The same, of a master. */
+    MASTER_NOT_REGISTERED,
+    /** The broker has resumed while an entry could already be on its way. */
+    JUST_RESUMED,
+    /** The broker is dead, and every node that had a registration of its last process has restarted. */
+    NO_NODE_SAW_ITS_END,
+    /** The broker has died after it closed its connections, and before it registered again. */
+    ENDED_WITHOUT_CONNECTION,
+    /** The same, at an address that has answered the nodes since that close. */
+    ENDED_AFTER_AN_ANSWER,
+    /** The broker has ended while it hung, within seconds of taking a role, or after a link of it was once cut. */
+    ENDED_UNPROBED,
+    /** The broker is a slave that is down, hangs or shuts down, or did just now. */
+    SLAVE_IS_ABSENT,
+    /** The broker is a working slave whose registration was answered without its master's address. */
+    SLAVE_LACKS_MASTER,
+    /** The broker works and waits for a role. */
+    HAS_NO_ROLE,
+    /** The same with an empty log, or a slave of its name has cut its log. */
+    LOG_HAS_SHRUNK,
+    /** The broker has won the last election, which was not the first, and does not work. */
+    WINNER_IS_DOWN,
+
+    /** A master was replaced while it was down, hung, shut down or had not yet reached a controller. */
+    REPLACED_WHILE_DOWN,
+    /** A master was replaced while it worked, because a link of it was cut or the election was committed late. */
+    REPLACED_WHILE_WORKING,
+    /** A restarted master lost an election because its log was shorter. */
+    REPLACED_BY_LONGER_LOG,
+    /** A master that had lost the end of its log was elected again while a slave was down. */
+    SHORTER_LOG_ELECTED,
+    /** A slave has deleted messages, to match the shorter log of its restarted master. */
+    SLAVE_COPIED_SHORTER_LOG;
+
+    /** The nodes distrust closes and short gaps between heartbeats for about this long after a fault. */
+    private static final long RECENT_MILLIS = 13_000;
+
+    private static final long COMMIT_MILLIS = 100;
+
+    /** Adds those that hold for this broker now. */
+    static void collect(Side side, BrokerHost host, Set<Circumstance> into) {
+        for (Circumstance each : values()) {
+            if (!into.contains(each) && each.holds(side, host)) {
+                into.add(each);
+            }
+        }
+    }
+
+    private boolean holds(Side side, BrokerHost host) {
+        long now = side.millis();
+        ModelBroker broker = host.broker;
+        return switch (this) {
+            case ADDRESS_SHOWS_NOTHING -> side.links.dials != Setup.Dials.DIRECT || host.hasLostAddress;
+            case LINK_IS_CUT -> recentCuts(side, host).findAny().isPresent();
+            case PACKETS_ARE_DROPPED -> recentCuts(side, host).anyMatch(cut -> cut.fault() == Links.Fault.DROPPED);
+            case ONLY_ITS_LINK_IS_CUT ->
+                recentCuts(side, host).anyMatch(cut -> !side.hosts.stream().allMatch(cut.brokers()));
+            case NODE_IS_DISTURBED -> side.serversDisturbedUntilMillis > now - RECENT_MILLIS;
+            case NOT_REGISTERED ->
+                host.works() && broker.hasRole() && host.client.registeredAt().isEmpty();
+            case MASTER_NOT_REGISTERED -> broker.isMaster() && NOT_REGISTERED.holds(side, host);
+            case JUST_RESUMED -> host.resumedMillis > now - COMMIT_MILLIS;
+            case NO_NODE_SAW_ITS_END -> host.isDead() && host.witnesses.isEmpty();
+            case ENDED_WITHOUT_CONNECTION -> host.isDead() && host.endedWithoutConnection;
+            case ENDED_AFTER_AN_ANSWER ->
+                ENDED_WITHOUT_CONNECTION.holds(side, host)
+                        && side.links.dials.reachBrokers()
+                        && !host.witnesses.isEmpty();
+            case ENDED_UNPROBED ->
+                host.isDead()
+                        && (host.endedHungOrNew
+                                || side.links.cutsSince(host, 0).findAny().isPresent());
+            case DISK_IS_SLOW -> side.disksSlowUntilMillis > now - RECENT_MILLIS;
+            case SLAVE_LACKS_MASTER ->
+                host.works() && broker.hasRole() && !broker.isMaster() && !broker.knowsItsMaster();
+            case SLAVE_IS_ABSENT ->
+                (!host.works() || host.resumedMillis > now - RECENT_MILLIS)
+                        && !broker.group.hasFixedRoles
+                        && !hasWon(side, broker);
+            case HAS_NO_ROLE -> host.works() && !broker.hasRole() && !broker.group.hasFixedRoles;
+            case LOG_HAS_SHRUNK ->
+                (HAS_NO_ROLE.holds(side, host) && broker.logLength() == 0) || broker.group.wasCutByFormerMaster;
+            case WINNER_IS_DOWN ->
+                !host.works()
+                        && hasWon(side, broker)
+                        && side.servers.election(broker.group.name).epoch() > 1;
+            default -> false; // their observers add the others
+        };
+    }
+
+    /** A broker that has just resumed has not noticed the time since it began to hang. */
+    private static Stream<Links.Cut> recentCuts(Side side, BrokerHost host) {
+        long recently = side.millis() - RECENT_MILLIS;
+        return side.links.cutsSince(
+                host, host.resumedMillis > recently ? Math.min(host.hungMillis, recently) : recently);
+    }
+
+    private static boolean hasWon(Side side, ModelBroker broker) {
+        return side.servers.election(broker.group.name).winner() == broker.id;
+    }
+
+    /** Describes the election that was just committed. It is empty if no reason for a change of master shows. */
+    static Optional<Circumstance> ofElection(Side side, BrokerHost former, BrokerHost winner) {
+        if (winner == former) {
+            return Optional.of(SHORTER_LOG_ELECTED)
+                    .filter(any ->
+                            winner.hasLostMessages && !side.replicas().stream().allMatch(BrokerHost::works));
+        }
+        if (!former.works() || !former.broker.hasReachedController()) {
+            return Optional.of(REPLACED_WHILE_DOWN);
+        }
+        if (Stream.of(LINK_IS_CUT, DISK_IS_SLOW, JUST_RESUMED).anyMatch(each -> each.holds(side, former))) {
+            return Optional.of(REPLACED_WHILE_WORKING);
+        }
+        return former.hasLostMessages || former.broker.logLength() < winner.broker.logLength()
+                ? Optional.of(REPLACED_BY_LONGER_LOG)
+                : Optional.empty();
+    }
+}

@@ -1,0 +1,24 @@
+package io.github.raftns.namesrv.simulation.pairs;
+
+import io.github.raftns.namesrv.simulation.NodeOverrides;
+import io.github.raftns.namesrv.simulation.failover.ModelBroker;
+import io.github.raftns.rpc.wire.FailoverHeartbeat;
+import io.github.raftns.rpc.wire.FailoverReply;
+import io.github.raftns.rpc.wire.FailoverRequest;
+
+/** Lets a {@link FailoverBug} change the nodes' dependencies, and what passes through the controller port. */
+interface Tampering extends NodeOverrides {
+    Tampering NOTHING = new Tampering() {};
+
+    default FailoverHeartbeat heartbeat(ModelBroker sender, FailoverHeartbeat real) {
+        return real;
+    }
+
+    default FailoverRequest request(ModelBroker sender, FailoverRequest real) {
+        return real;
+    }
+
+    default FailoverReply reply(ModelBroker sender, FailoverRequest request, FailoverReply real) {
+        return real;
+    }
+}
