@@ -61,9 +61,9 @@ final class ControllerHeartbeats {
     /**
      * Records a heartbeat at this node.
      *
-     * @param registered whether the routes have the replica
+     * @param unregistered whether the replica is a master that has unregistered
      */
-    synchronized void add(FailoverHeartbeat heartbeat, long connection, FailoverGroup row, boolean registered) {
+    synchronized void add(FailoverHeartbeat heartbeat, long connection, FailoverGroup row, boolean unregistered) {
         boolean stored = row.replicas().containsKey(heartbeat.getId()); // the state's quota bounds the number of those
         Seen last = latest.get(sourceOf(self, heartbeat));
         if (last == null && !stored && idsHeardOutside(row) >= ReplicaIdRules.IDS_MAX) {
@@ -81,7 +81,7 @@ final class ControllerHeartbeats {
                 .filter(seen -> !isOld(seen))
                 .map(Seen::heartbeat);
         HeartbeatHistory history = goesOn
-                ? last.history().next(heartbeat, previous, ageMillis(last), registered)
+                ? last.history().next(heartbeat, previous, ageMillis(last), unregistered)
                 : HeartbeatHistory.first(heartbeat);
         ReachedOffset reached =
                 (last == null ? ReachedOffset.NONE : last.reached()).next(heartbeat, previous, ofMaster, row.roles());

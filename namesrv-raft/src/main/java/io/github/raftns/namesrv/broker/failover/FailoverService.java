@@ -17,6 +17,7 @@ import io.github.raftns.namesrv.state.cluster.Member;
 import io.github.raftns.namesrv.state.cluster.NodeId;
 import io.github.raftns.namesrv.state.command.Proposer;
 import io.github.raftns.namesrv.state.row.FailoverGroup;
+import io.github.raftns.namesrv.state.view.GroupView;
 import io.github.raftns.namesrv.state.view.RouteView;
 import io.github.raftns.namesrv.state.view.RouteViewHolder;
 import io.github.raftns.rpc.message.ControllerCode;
@@ -177,11 +178,16 @@ public final class FailoverService implements FailoverRequests, FailoverPeers.Ha
         boolean foreign = (row.exists() && !row.cluster().value().equals(heartbeat.getCluster()))
                 || (stored != null && !row.isHeld() && !stored.address().value().equals(heartbeat.getAddress()));
         if (RequestRules.isValidId(heartbeat.getId()) && !foreign) {
-            boolean registered =
-                    ports.views().view().replicaByAddress(row.name(), new BrokerAddress(heartbeat.getAddress()))
-                            != null;
-            heartbeats.add(heartbeat, connection, row, registered);
+            heartbeats.add(heartbeat, connection, row, hasUnregistered(row.name(), heartbeat));
         }
+    }
+
+    /** A master that the nodes have removed is absent from the routes too, but it is not shutting down. */
+    private boolean hasUnregistered(BrokerName name, FailoverHeartbeat heartbeat) {
+        GroupView group = ports.views().view().group(name);
+        return group != null
+                && group.row().masterUnregistered()
+                && group.replicaByAddress(new BrokerAddress(heartbeat.getAddress())) == null;
     }
 
     /** A registered broker that is yet to be adopted counts too, with the id that it gave last. */

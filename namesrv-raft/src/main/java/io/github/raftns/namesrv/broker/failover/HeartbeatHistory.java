@@ -10,7 +10,7 @@ import java.util.Optional;
  *
  * @param gapMillis the longest recent time between two heartbeats; 0 from a node of an earlier release
  * @param logHasGrown whether the commit log has grown on this connection, which it cannot without a role
- * @param idleUnregisteredMillis for how long its log has kept its length while the routes did not have the replica
+ * @param idleUnregisteredMillis for how long its log has kept its length since the master unregistered
  */
 record HeartbeatHistory(long gapMillis, boolean logHasGrown, long idleUnregisteredMillis) {
     /** Assumes a gap of half the timeout, so that a close does not shorten the wait before real gaps are known. */
@@ -25,12 +25,12 @@ record HeartbeatHistory(long gapMillis, boolean logHasGrown, long idleUnregister
      * @param previous the last heartbeat on the same connection
      */
     HeartbeatHistory next(
-            FailoverHeartbeat heartbeat, Optional<FailoverHeartbeat> previous, long afterMillis, boolean registered) {
+            FailoverHeartbeat heartbeat, Optional<FailoverHeartbeat> previous, long afterMillis, boolean unregistered) {
         Optional<Long> growth = previous.map(last -> heartbeat.getMaxOffset() - last.getMaxOffset());
         return new HeartbeatHistory(
                 Math.max(afterMillis, gapMillis - afterMillis / 2),
                 growth.filter(bytes -> logHasGrown || bytes > 0).isPresent(),
-                !registered && growth.equals(Optional.of(0L)) ? idleUnregisteredMillis + afterMillis : 0);
+                unregistered && growth.equals(Optional.of(0L)) ? idleUnregisteredMillis + afterMillis : 0);
     }
 
     /** Returns whether a gap before this heartbeat was so long and unusual that the nodes may have been cut off. */

@@ -1,6 +1,12 @@
 package io.github.raftns.namesrv.simulation.failover;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import io.github.raftns.namesrv.simulation.failover.ModelBroker.State;
+import io.github.raftns.namesrv.state.command.ExpireBroker;
+import io.github.raftns.namesrv.state.row.ReplicaRecord;
+import io.github.raftns.rpc.model.BrokerId;
+import io.github.raftns.rpc.model.BrokerKey;
 import io.github.raftns.rpc.wire.FailoverRequest.Kind;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
@@ -44,6 +50,24 @@ class EndedMasterTest extends GroupScenario {
             group.brokers.forEach(ModelBroker::closeConnections);
             assertStaysFor(10_900);
         }
+    }
+
+    /** Only its own unregistration shows that a master shuts down. */
+    @Test
+    void aLiveOneThatTheNodesHaveRemovedOutlastsACloseOfItsControllerConnection() {
+        startBehindFirewall(1);
+        group.isIdle = true;
+        group.registrationSeconds = Integer.MAX_VALUE;
+        ReplicaRecord row = world.view().replica(new BrokerKey(group.name, BrokerId.MASTER));
+        world.log.append(new ExpireBroker(row.key(), row.epoch(), world.log.term(), row.dataVersion()));
+        world.pass(3_000);
+        assertThat(group.routedMaster()).isEmpty();
+
+        disconnect(master);
+        world.pass(900);
+        master.cutFrom.clear();
+
+        assertStaysFor(10_000);
     }
 
     @ParameterizedTest
