@@ -13,7 +13,7 @@ import java.util.OptionalLong;
  *     has sent a heartbeat or had a channel since
  * @param unansweredCloseNanos the same, but also empty if it has answered a probe since
  * @param proven whether its address has answered this node
- * @param preserved whether self-preservation protects it
+ * @param preserved whether it is among the brokers for which self-preservation is on
  * @param replies what the members have said about its pending eviction; empty before they are asked
  */
 record BrokerFacts(

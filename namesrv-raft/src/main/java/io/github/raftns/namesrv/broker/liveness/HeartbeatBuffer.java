@@ -20,7 +20,8 @@ import java.util.function.Predicate;
  *
  * <p>A leader knows nothing from before its term, so each new one is told of a disconnect again, until the broker
  * comes back or is removed. One that does not count is told to one leader only, since the next would not know that the
- * broker has answered after it, unless its address has never answered. Thread-safe; the lock is held only for work in memory.
+ * broker has answered after it. Where the address has never answered, it too is told to each leader. Thread-safe; the
+ * lock is held only for work in memory.
  */
 final class HeartbeatBuffer {
     /** How long the leader must confirm a broker's renewals after a disconnect or the start of an eviction. */

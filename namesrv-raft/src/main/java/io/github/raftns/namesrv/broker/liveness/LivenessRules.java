@@ -36,7 +36,7 @@ record LivenessRules(LivenessLimits limits) {
             if (applies(cause, facts) && (replies.isEmpty() || isConfirmed(cause, facts, replies.get()))) {
                 return cause == EXPIRED
                                 && replies.isEmpty()
-                                && facts.preserved()
+                                && isProtected(facts)
                                 && !facts.lease().spared()
                         ? new Due.SecondLease()
                         : new Due.Eviction(cause, stateAfter(cause, facts), delay(cause, facts));
@@ -67,7 +67,7 @@ record LivenessRules(LivenessLimits limits) {
             case DISCONNECTED -> hasStayedClosed(facts);
             case UNHEARD -> hasStayedUnheard(facts);
             case GONE -> hasStayedClosed(facts) || hasStayedUnheard(facts);
-            case SILENT -> ignoresProbes(facts) && facts.isSilentFor(silenceMax()) && !facts.preserved();
+            case SILENT -> ignoresProbes(facts) && facts.isSilentFor(silenceMax()) && !isProtected(facts);
             case CLOSED ->
                 hasClosedUnprobed(facts) && !(hasHungUp(facts) && facts.leader().hearsAllMembers());
             case HUNG_UP -> hasHungUp(facts) || isRefusedWithinGrace(facts) || hasClosedWhileFenced(facts);
@@ -218,6 +218,14 @@ record LivenessRules(LivenessLimits limits) {
                         StockTiming.LONGEST_RECONNECT, facts.leader().heardAnyNanos());
     }
 
+    /**
+     * Self-preservation does not protect a broker that has had no channel since a close, as stock would have dropped it. If
+     * a member has a channel, its reply to the query shows that, and so ends the eviction.
+     */
+    private static boolean isProtected(BrokerFacts facts) {
+        return facts.preserved() && facts.lastCloseNanos().isEmpty();
+    }
+
     private boolean ignoresProbes(BrokerFacts facts) {
         return limits.fences() && facts.probes().areRepeated() && facts.path().isUsable();
     }
@@ -236,8 +244,8 @@ record LivenessRules(LivenessLimits limits) {
     }
 
     /**
-     * Returns whether the broker counts towards self-preservation, because its silence would soon evict it. A refusal
-     * is not silence, and neither is a close that counts or that no sign of life has followed. A second lease counts, or leases that end a little later would lose their protection.
+     * Returns whether the broker counts towards self-preservation, because its silence would soon evict it. A close or
+     * a refusal is not silence. A second lease counts, or leases that end a little later would lose their protection.
      */
     boolean isAtRisk(BrokerFacts facts) {
         Lease lease = facts.lease();
@@ -246,6 +254,6 @@ record LivenessRules(LivenessLimits limits) {
         boolean silent = facts.fence().isEmpty()
                 && ignoresProbes(facts)
                 && !facts.probes().refusing();
-        return !facts.hasClosed() && facts.unansweredCloseNanos().isEmpty() && (leaseEnds || lease.spared() || silent);
+        return !facts.hasClosed() && (leaseEnds || lease.spared() || silent);
     }
 }

@@ -24,9 +24,9 @@ import org.slf4j.LoggerFactory;
  * <p>Liveness thread only.
  *
  * <p>A broker is at risk if it is near the end of its lease, silent to two probes, or already spared. One that has
- * closed all its channels neither counts nor is protected, even if a slow node may have caused the close, unless it has
- * answered since such a close. One that refuses connections counts only by its lease, and
- * is not protected within it. No broker is protected from {@code ADDRESS_TAKEN}, {@code UNHEARD} or {@code GONE}.
+ * closed all its channels neither counts nor is protected. If a slow node may have caused that close, it counts, but is
+ * protected only once it has a channel again. One that refuses connections counts only by its lease, and is not
+ * protected within it. No broker is protected from {@code ADDRESS_TAKEN}, {@code UNHEARD} or {@code GONE}.
  */
 final class SelfPreservation {
     private static final Logger LOG = LoggerFactory.getLogger(SelfPreservation.class);

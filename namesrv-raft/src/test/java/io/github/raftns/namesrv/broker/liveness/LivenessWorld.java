@@ -198,6 +198,10 @@ final class LivenessWorld {
         return given.join().observations();
     }
 
+    Epoch epochOf(String name) {
+        return log.views().view().replica(of(name).identity().key()).epoch();
+    }
+
     boolean isFenced(String name) {
         return log.views().view().replica(of(name).identity().key()).isFenced();
     }

@@ -184,16 +184,42 @@ class SelfPreservationTest {
         world.pass(12_000);
 
         assertThat(List.of("a", "b", "c")).allMatch(world::isFenced);
-        assertThat(world.count(Transition.GUARD_ON)).isZero();
     }
 
     @Test
-    void brokersThatHaveAnsweredAfterSuchACloseAreProtected() {
+    void brokersThatStillHaveChannelsAtOtherMembersAreProtected() {
+        List<String> names = List.of("a", "b", "c");
+        List<LivenessWorld.Channel> channels = connectFive();
+        world.membersReply(1, false, -1);
+
+        channels.subList(0, 3).forEach(channel -> world.service.closed(channel.id, CloseKind.UNCOUNTED));
+        names.forEach(name -> world.behaves(name, ProbeResult.UNREACHABLE));
+        world.passAnswering(60_000);
+
+        assertThat(world.livenessCommands()).isEmpty();
+    }
+
+    /** A 5.x broker gives up on a node that pauses for 3 s, and has no channel until it next registers. */
+    @Test
+    void brokersThatHaveAnsweredAProbeButNotReconnectedAreNotProtectedEither() {
         List<LivenessWorld.Channel> channels = connectFive();
         channels.subList(0, 3).forEach(channel -> world.service.closed(channel.id, CloseKind.UNCOUNTED));
         world.pass(5_000);
 
         List.of("a", "b", "c").forEach(name -> world.behaves(name, ProbeResult.UNREACHABLE));
+        world.pass(12_000);
+
+        assertThat(List.of("a", "b", "c")).allMatch(world::isFenced);
+    }
+
+    @Test
+    void brokersThatHaveSentAHeartbeatAfterSuchACloseAreProtected() {
+        List<String> names = List.of("a", "b", "c");
+        connectFive().subList(0, 3).forEach(channel -> world.service.closed(channel.id, CloseKind.UNCOUNTED));
+        world.pass(1_000);
+        names.forEach(name -> world.heartbeat(name, world.epochOf(name)));
+
+        names.forEach(name -> world.behaves(name, ProbeResult.UNREACHABLE));
         world.pass(60_000);
 
         assertThat(world.livenessCommands()).isEmpty();
