@@ -76,7 +76,7 @@ public final class FaultyPorts {
     }
 
     /** Returns a proposer that gives proposals with an expected term to {@code instead}, and passes the others on. */
-    static Proposer withTerm(Proposer real, BiFunction<Command, Term, CompletionStage<Outcome>> instead) {
+    public static Proposer withTerm(Proposer real, BiFunction<Command, Term, CompletionStage<Outcome>> instead) {
         return new Proposer() {
             @Override
             public CompletionStage<Outcome> propose(Command command, Origin origin) {

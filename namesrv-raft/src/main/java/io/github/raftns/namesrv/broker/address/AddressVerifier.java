@@ -68,8 +68,9 @@ public final class AddressVerifier {
     }
 
     /**
-     * Returns the master that a slave may copy from: it is routed or merely hangs, of the same cluster, and verified. If the slave uses
-     * this controller, it is also elected. A slave cuts its log back to what it shares with any broker at the address.
+     * Returns the master that a slave may copy from: it is routed or merely hangs, of the same cluster, and verified. If
+     * the slave uses this controller, it is also elected. A slave cuts its log back to what it shares with any broker at
+     * the address.
      */
     public CompletionStage<Optional<ReplicaRecord>> masterOf(RouteView view, BrokerIdentity slave) {
         GroupView group = slave.id().isMaster() ? null : view.group(slave.name());

@@ -86,6 +86,7 @@ public final class ModelBroker {
     private int copiesMetadataAtSecond;
     private long heardEverywhereMillis;
     private long roleTakenMillis;
+    private int masterEpochOfSet;
 
     public ModelBroker(ModelWorld world, ModelGroup group, String address) {
         this.world = world;
@@ -164,8 +165,9 @@ public final class ModelBroker {
         return hasRegistered;
     }
 
-    public boolean knowsItsMaster() {
-        return copiesFrom != null;
+    /** Returns whether the last SyncStateSet that it knew, as the master of this epoch, had a slave. */
+    public boolean hadSlaveInSync(int masterEpoch) {
+        return masterEpochOfSet == masterEpoch && inSync.size() > 1;
     }
 
     public long roleTakenMillis() {
@@ -532,6 +534,7 @@ public final class ModelBroker {
         }
         if (isMaster() && row.getMasterEpoch() == epoch && row.getSyncStateSetEpoch() > inSyncEpoch) {
             inSyncEpoch = row.getSyncStateSetEpoch();
+            masterEpochOfSet = epoch;
             inSync = row.getReplicasList().stream()
                     .filter(FailoverStatus.Replica::getInSync)
                     .map(FailoverStatus.Replica::getId)

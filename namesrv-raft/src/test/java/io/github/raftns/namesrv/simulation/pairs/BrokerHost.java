@@ -22,6 +22,12 @@ final class BrokerHost {
     /** The servers that have accepted a registration of its last process, and have been up since. */
     final Set<Integer> witnesses = new HashSet<>();
 
+    /** Whether it was a master when it last stopped working. */
+    boolean wasMaster;
+
+    /** When it last started or resumed, apart from its first start. */
+    long returnedMillis = Long.MIN_VALUE;
+
     long hungMillis;
     long resumedMillis = Long.MIN_VALUE;
     boolean endedHungOrNew;
@@ -60,6 +66,7 @@ final class BrokerHost {
     /** The new process sends its first request within a second. */
     void start() {
         if (isDead()) {
+            returnedMillis = changedMillis > 0 ? side.millis() : returnedMillis;
             changes("starts");
             hasLostAddress = false;
             witnesses.clear();
@@ -180,6 +187,7 @@ final class BrokerHost {
             long pausedMillis = side.millis() - hungMillis;
             changes("resumes");
             resumedMillis = changedMillis;
+            returnedMillis = changedMillis;
             broker.state = State.RUNNING;
             client.time().goOn();
             broker.catchUpAfterPause(pausedMillis);
@@ -188,6 +196,7 @@ final class BrokerHost {
 
     private void changes(String what) {
         side.tell(() -> broker.address + " " + what);
+        wasMaster = works() ? broker.isMaster() : wasMaster;
         changedMillis = side.millis();
         side.lastsUntil(changedMillis);
     }

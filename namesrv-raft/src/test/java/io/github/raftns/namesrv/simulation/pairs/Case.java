@@ -79,8 +79,7 @@ record Case(Setup setup, Event first, int gapMillis, Event second, int round) {
     boolean mustKeepAllMessages() {
         boolean startTogether = has(Event.EVERYTHING_LOSES_POWER)
                 && !(first.affectsBrokerProcesses() && second.affectsBrokerProcesses());
-        return !setup.hasFixedRoles()
-                && setup.acknowledgement() == Acknowledgement.ALL_IN_SYNC
+        return setup.acknowledgement() == Acknowledgement.ALL_IN_SYNC
                 && (startTogether || !(first.damagesALog() || second.damagesALog()));
     }
 

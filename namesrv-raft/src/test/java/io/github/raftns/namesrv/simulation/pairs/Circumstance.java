@@ -6,8 +6,8 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /**
- * Lists what holds on raftns's side during a finding, and a {@link KnownException} may depend on. All of it is read from
- * the brokers, the links and the processes of the nodes, and none from the nodes' state.
+ * Lists what holds on raftns's side during a finding, and a {@link KnownException} may depend on. They are read from
+ * the brokers, the links, the nodes' processes and the winners of elections, and never from the nodes' SyncStateSet.
  */
 enum Circumstance {
     /** No leader can commit without delay. */
@@ -18,16 +18,16 @@ enum Circumstance {
     LINK_IS_CUT,
     /** The same, where its packets are dropped. */
     PACKETS_ARE_DROPPED,
-    /** The same, while the links of the other brokers are whole. */
-    ONLY_ITS_LINK_IS_CUT,
+    /** The same for its link to the leader or, if a node is disturbed, to any node, while the links of the other brokers are whole. */
+    ITS_LINK_TO_LEADER_IS_CUT,
     /** The nodes' disks are slow, or were just now. */
     DISK_IS_SLOW,
     /** A node is down, paused or has a slow disk, or was just now. */
     NODE_IS_DISTURBED,
     /** The broker works, but has not registered since it lost its connections to the nodes. */
     NOT_REGISTERED,
-    /** The same, of a master. */
-    MASTER_NOT_REGISTERED,
+    /** The same, of a master or of a slave that a master with a fixed role may wait for. */
+    SENDS_NEED_ITS_REGISTRATION,
     /** The broker has resumed while an entry could already be on its way. */
     JUST_RESUMED,
     /** The broker is dead, and every node that had a registration of its last process has restarted. */
@@ -38,15 +38,15 @@ enum Circumstance {
     ENDED_AFTER_AN_ANSWER,
     /** The broker has ended while it hung, within seconds of taking a role, or after a link of it was once cut. */
     ENDED_UNPROBED,
-    /** The broker is a slave that is down, hangs or shuts down, or did just now. */
-    SLAVE_IS_ABSENT,
-    /** The broker is a working slave whose registration was answered without its master's address. */
-    SLAVE_LACKS_MASTER,
+    /** The broker is down, hangs or shuts down, or did just now. It is a slave, or others wait for a role. */
+    REPLICA_IS_ABSENT,
     /** The broker works and waits for a role. */
     HAS_NO_ROLE,
-    /** The same with an empty log, or a slave of its name has cut its log. */
+    /** The broker has worked with an empty log for longer than a timeout, or a slave of its name has cut its log. */
     LOG_HAS_SHRUNK,
-    /** The broker has won the last election, which was not the first, and does not work. */
+    /** The broker has just started or resumed, and only its heartbeats show whether it runs. */
+    HEARTBEATS_ARE_NEW,
+    /** The broker has won the last election, which was not the first, and does not work. No slave is in sync with it. */
     WINNER_IS_DOWN,
 
     /** A master was replaced while it was down, hung, shut down or had not yet reached a controller. */
@@ -81,12 +81,16 @@ enum Circumstance {
             case ADDRESS_SHOWS_NOTHING -> side.links.dials != Setup.Dials.DIRECT || host.hasLostAddress;
             case LINK_IS_CUT -> recentCuts(side, host).findAny().isPresent();
             case PACKETS_ARE_DROPPED -> recentCuts(side, host).anyMatch(cut -> cut.fault() == Links.Fault.DROPPED);
-            case ONLY_ITS_LINK_IS_CUT ->
-                recentCuts(side, host).anyMatch(cut -> !side.hosts.stream().allMatch(cut.brokers()));
+            case ITS_LINK_TO_LEADER_IS_CUT ->
+                recentCuts(side, host)
+                        .anyMatch(cut ->
+                                (cut.servers().test(side.servers.leader()) || NODE_IS_DISTURBED.holds(side, host))
+                                        && !side.hosts.stream().allMatch(cut.brokers()));
             case NODE_IS_DISTURBED -> side.serversDisturbedUntilMillis > now - RECENT_MILLIS;
             case NOT_REGISTERED ->
                 host.works() && broker.hasRole() && host.client.registeredAt().isEmpty();
-            case MASTER_NOT_REGISTERED -> broker.isMaster() && NOT_REGISTERED.holds(side, host);
+            case SENDS_NEED_ITS_REGISTRATION ->
+                (broker.isMaster() || broker.group.hasFixedRoles) && NOT_REGISTERED.holds(side, host);
             case JUST_RESUMED -> host.resumedMillis > now - COMMIT_MILLIS;
             case NO_NODE_SAW_ITS_END -> host.isDead() && host.witnesses.isEmpty();
             case ENDED_WITHOUT_CONNECTION -> host.isDead() && host.endedWithoutConnection;
@@ -99,19 +103,15 @@ enum Circumstance {
                         && (host.endedHungOrNew
                                 || side.links.cutsSince(host, 0).findAny().isPresent());
             case DISK_IS_SLOW -> side.disksSlowUntilMillis > now - RECENT_MILLIS;
-            case SLAVE_LACKS_MASTER ->
-                host.works() && broker.hasRole() && !broker.isMaster() && !broker.knowsItsMaster();
-            case SLAVE_IS_ABSENT ->
+            case REPLICA_IS_ABSENT ->
                 (!host.works() || host.resumedMillis > now - RECENT_MILLIS)
                         && !broker.group.hasFixedRoles
-                        && !hasWon(side, broker);
+                        && isAwaited(side, host);
             case HAS_NO_ROLE -> host.works() && !broker.hasRole() && !broker.group.hasFixedRoles;
-            case LOG_HAS_SHRUNK ->
-                (HAS_NO_ROLE.holds(side, host) && broker.logLength() == 0) || broker.group.wasCutByFormerMaster;
-            case WINNER_IS_DOWN ->
-                !host.works()
-                        && hasWon(side, broker)
-                        && side.servers.election(broker.group.name).epoch() > 1;
+            case LOG_HAS_SHRUNK -> hasStayedEmpty(host, now) || broker.group.wasCutByFormerMaster;
+            case HEARTBEATS_ARE_NEW ->
+                ADDRESS_SHOWS_NOTHING.holds(side, host) && host.returnedMillis > now - RECENT_MILLIS;
+            case WINNER_IS_DOWN -> !host.works() && isSoleWinner(broker, side.servers.election(broker.group.name));
             default -> false; // their observers add the others
         };
     }
@@ -123,8 +123,20 @@ enum Circumstance {
                 host, host.resumedMillis > recently ? Math.min(host.hungMillis, recently) : recently);
     }
 
-    private static boolean hasWon(Side side, ModelBroker broker) {
-        return side.servers.election(broker.group.name).winner() == broker.id;
+    private static boolean hasStayedEmpty(BrokerHost host, long nowMillis) {
+        return host.works()
+                && !host.broker.group.hasFixedRoles
+                && host.broker.logLength() == 0
+                && host.returnedMillis < nowMillis - RECENT_MILLIS;
+    }
+
+    private static boolean isSoleWinner(ModelBroker broker, Servers.Election election) {
+        return election.epoch() > 1 && election.winner() == broker.id && !broker.hadSlaveInSync(election.epoch());
+    }
+
+    /** A master that is absent keeps only those replicas waiting that have no role. */
+    private static boolean isAwaited(Side side, BrokerHost host) {
+        return !host.wasMaster || side.replicas().stream().anyMatch(each -> HAS_NO_ROLE.holds(side, each));
     }
 
     /** Describes the election that was just committed. It is empty if no reason for a change of master shows. */

@@ -4,17 +4,22 @@ import io.github.raftns.namesrv.replication.leadership.Forwarder;
 import io.github.raftns.namesrv.simulation.FaultyPorts;
 import io.github.raftns.namesrv.simulation.failover.ModelBroker;
 import io.github.raftns.namesrv.simulation.pairs.Finding.Kind;
+import io.github.raftns.namesrv.state.command.ChangeFailoverGroup;
 import io.github.raftns.namesrv.state.command.Command;
 import io.github.raftns.namesrv.state.command.FenceBroker;
 import io.github.raftns.namesrv.state.command.MarkState;
+import io.github.raftns.namesrv.state.command.Proposer;
 import io.github.raftns.namesrv.state.command.UnfenceBroker;
+import io.github.raftns.namesrv.state.outcome.Outcome;
 import io.github.raftns.namesrv.state.row.FenceCause;
+import io.github.raftns.namesrv.state.row.Origin;
 import io.github.raftns.namesrv.state.view.RouteView;
 import io.github.raftns.rpc.model.Term;
 import io.github.raftns.rpc.server.Ending;
 import io.github.raftns.rpc.wire.FailoverHeartbeat;
 import io.github.raftns.rpc.wire.FailoverReply;
 import io.github.raftns.rpc.wire.FailoverRequest;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.BiFunction;
 import java.util.function.UnaryOperator;
 
@@ -26,10 +31,26 @@ import java.util.function.UnaryOperator;
 enum FailoverBug {
     /** No close counts, so every failover waits for the heartbeat timeout. */
     ALWAYS_WAITS_FOR_TIMEOUT(
-            Kind.NO_SENDS, "1,GROUP_OF_TWO,ALL_IN_SYNC,busy,DIRECT,SLAVE_LAGS,25000,MASTER_KILLED", new Tampering() {
+            Kind.NO_SENDS, "1,GROUP_OF_TWO,ALL_IN_SYNC,busy,DIRECT,SLAVE_LAGS,25000,MASTER_KILLED", ignoringCloses()),
+
+    /** The same where the nodes may be some seconds slower than stock anyway. */
+    ALWAYS_WAITS_FOR_TIMEOUT_BEHIND_FIREWALL(
+            Kind.NO_SENDS, "1,GROUP_OF_TWO,MASTER_ALONE,busy,DROPPED,MASTER_KILLED,0,MASTER_KILLED", ignoringCloses()),
+
+    /** A master that was once replaced is never elected again. */
+    NO_SECOND_FAILOVER(
+            Kind.NO_SENDS,
+            "1,GROUP_OF_TWO,ALL_IN_SYNC,busy,DIRECT,MASTER_RESTARTS,50000,SLAVE_KILLED",
+            new Tampering() {
                 @Override
-                public Ending ending(Ending real) {
-                    return new Ending(false);
+                public Proposer proposer(Proposer real) {
+                    return FaultyPorts.withTerm(
+                            real,
+                            (command, term) -> command instanceof ChangeFailoverGroup change
+                                            && change.next().roles().masterEpoch() > 2
+                                            && change.next().roles().master() == 1
+                                    ? CompletableFuture.completedStage(new Outcome.Unknown("lost"))
+                                    : real.propose(command, Origin.NONE, term));
                 }
             }),
 
@@ -144,6 +165,15 @@ enum FailoverBug {
         this.kind = kind;
         this.events = events;
         this.tampering = tampering;
+    }
+
+    private static Tampering ignoringCloses() {
+        return new Tampering() {
+            @Override
+            public Ending ending(Ending real) {
+                return new Ending(false);
+            }
+        };
     }
 
     private static Tampering heartbeats(

@@ -71,7 +71,9 @@ final class PairSimulation {
                 REPAIR_MILLIS,
                 () -> sides.stream().anyMatch(side -> side.master().isEmpty()));
         compareOutages();
-        compareLosses();
+        if (!played.setup().hasFixedRoles()) { // with fixed roles, no server decides what is kept
+            compareLosses();
+        }
         return findings;
     }
 
@@ -195,10 +197,7 @@ final class PairSimulation {
 
     /** Slaves follow an elected master, so only what it has stays. */
     private static List<ModelBroker> keepers(Side side) {
-        return side.master()
-                .filter(master -> !side.setup.hasFixedRoles())
-                .map(master -> List.of(master.broker))
-                .orElse(side.group.brokers);
+        return side.master().map(master -> List.of(master.broker)).orElse(side.group.brokers);
     }
 
     private void reportIfWorse(Finding finding) {

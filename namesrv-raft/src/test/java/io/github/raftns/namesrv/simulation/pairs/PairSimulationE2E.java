@@ -20,8 +20,8 @@ class PairSimulationE2E {
             KnownException.DEATH_BEFORE_NEXT_REGISTRATION,
             Case.parse(
                     "1,PLAIN_PAIR,ALL_IN_SYNC,idle,THROUGH_PROXY,NODE_PAUSES,25000,MOST_BROKERS_KILLED_WITH_ADDRESSES,1"),
-            KnownException.SLAVE_IS_NOT_TOLD,
-            Case.parse("3,PLAIN_PAIR,ALL_IN_SYNC,idle,DIRECT,MASTER_HANGS,25000,SLAVE_RESTARTS_EMPTY,1"),
+            KnownException.CUT_BEFORE_ELECTION,
+            Case.parse("1,GROUP_OF_THREE,ALL_IN_SYNC,busy,THROUGH_PROXY,MASTER_KILLED,150,BROKERS_REFUSED,1"),
             KnownException.LATE_ENTRY,
             Case.parse("1,GROUP_OF_THREE,ALL_IN_SYNC,idle,DIRECT,MASTER_CUT_OFF,5500,DISK_SLOW,1"));
 

@@ -41,10 +41,7 @@ class PairSimulationTest {
                 .toList();
 
         assertThat(PairRunner.play(cases))
-                .doesNotContainKeys(
-                        KnownException.WINNER_FAILS,
-                        KnownException.DEATH_THAT_NO_NODE_SAW,
-                        KnownException.SLAVE_IS_NOT_TOLD);
+                .doesNotContainKeys(KnownException.WINNER_FAILS, KnownException.DEATH_THAT_NO_NODE_SAW);
     }
 
     @Test

@@ -15,8 +15,8 @@ import java.util.function.Consumer;
  *
  * <ul>
  *   <li>A master that works and can reach a running node is not deposed.
- *   <li>A working broker stays in the routes while a node hears it, unless its own unregistration arrives late. A master with a fixed role also stays readable
- *       while it hangs with an open connection.
+ *   <li>A working broker stays in the routes while a node hears it, unless its own unregistration arrives late.
+ *   <li>A master with a fixed role stays readable while it hangs with an open connection.
  * </ul>
  */
 final class PromiseJudge {

@@ -23,7 +23,7 @@ import java.util.function.BiConsumer;
 final class StockController {
     private static final long NO_MASTER = 0;
 
-    private static final Comparator<FailoverHeartbeat> BEST_FIRST = Comparator.comparingInt(FailoverHeartbeat::getEpoch)
+    static final Comparator<FailoverHeartbeat> BEST_FIRST = Comparator.comparingInt(FailoverHeartbeat::getEpoch)
             .thenComparingLong(FailoverHeartbeat::getMaxOffset)
             .reversed()
             .thenComparingInt(FailoverHeartbeat::getPriority);

@@ -9,7 +9,7 @@ import java.util.function.Predicate;
 
 /**
  * Models the heartbeats that one of stock's controllers has in memory. It forgets a replica when the connection of its
- * first heartbeat closes, or when a scan finds it silent.
+ * first heartbeat closes, or when a scan finds it silent. Until then it keeps the longest log that it has heard of.
  */
 final class StockHeartbeats {
     private record Replica(String name, long id) {}
@@ -26,7 +26,12 @@ final class StockHeartbeats {
         replicas.merge(
                 new Replica(heartbeat.getBroker(), heartbeat.getId()),
                 new Heard(heartbeat, connection, nowMillis),
-                (known, next) -> new Heard(heartbeat, known.connection(), nowMillis));
+                (known, next) -> new Heard(
+                        StockController.BEST_FIRST.compare(heartbeat, known.heartbeat()) <= 0
+                                ? heartbeat
+                                : known.heartbeat(),
+                        known.connection(),
+                        nowMillis));
     }
 
     /** Returns the last heartbeat of a replica that counts as alive. */
