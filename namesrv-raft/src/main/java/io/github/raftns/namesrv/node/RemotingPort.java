@@ -113,8 +113,9 @@ final class RemotingPort {
     /**
      * Closes the ports for good, and passes the server of each open one to {@code closeServer}.
      *
-     * <p>A port can take a second to close, so the controller port goes first. Otherwise, when a whole site shuts down, the
-     * node would go on hearing a slave whose unregistration it has missed, and would elect it as its master's successor.
+     * <p>A port can take a second to close, so the controller port goes first. Otherwise, when a whole site shuts down,
+     * the node would go on hearing a slave whose unregistration it has missed, and would elect it as its master's
+     * successor.
      *
      * @return false when it had been closed before
      */

@@ -68,9 +68,9 @@ public final class AddressVerifier {
     }
 
     /**
-     * Returns the master that a slave may copy from: it is routed or merely hangs, of the same cluster, and verified. If
-     * the slave uses this controller, it is also elected. A slave cuts its log back to what it shares with any broker at
-     * the address.
+     * Returns the master that a slave may copy from: it is routed or merely hangs, of the same cluster, and verified.
+     * If the slave uses this controller, it is also elected. A slave cuts its log back to what it shares with any
+     * broker at the address.
      */
     public CompletionStage<Optional<ReplicaRecord>> masterOf(RouteView view, BrokerIdentity slave) {
         GroupView group = slave.id().isMaster() ? null : view.group(slave.name());
@@ -86,8 +86,9 @@ public final class AddressVerifier {
     }
 
     /**
-     * Stock names a hung master too. A slave that is told of none asks again only at its next registration, and until then
-     * a synchronous master that has resumed fails its sends. In a failover group, only the election says who is the master.
+     * Stock names a hung master too. A slave that is told of none asks again only at its next registration, and until
+     * then a synchronous master that has resumed fails its sends. In a failover group, only the election says who is
+     * the master.
      */
     private static ReplicaRecord masterToCopyFrom(RouteView view, GroupView group) {
         ReplicaRecord holder = group.replicas().get(BrokerId.MASTER);

@@ -134,7 +134,9 @@ public final class BrokerContacts {
         }
     }
 
-    /** Returns whether a replica sends heartbeats to this node's controller port, and has not closed that connection. */
+    /**
+     * Returns whether a replica sends heartbeats to this node's controller port, and has not closed that connection.
+     */
     public synchronized boolean usesController(BrokerSender broker) {
         Seen seen = addresses.get(broker.address());
         return seen != null

@@ -28,8 +28,8 @@ final class ElectionRules {
             .reversed();
 
     /**
-     * A broker that was refused a role asks again 5 s after the reply, which takes 0.3 s. A longer allowance would let a
-     * master that hangs cost its slave two such intervals.
+     * A broker that was refused a role asks again 5 s after the reply, which takes 0.3 s. A longer allowance would let
+     * a master that hangs cost its slave two such intervals.
      */
     private static final long ASKS_AGAIN_WITHIN_MILLIS = 5_600;
 
@@ -91,11 +91,11 @@ final class ElectionRules {
     }
 
     /**
-     * Between equal logs the former master wins while it asks for a role, as under stock. A slave copies consumer offsets
-     * and topics only every 12 s, and as a master it would pass that older state on.
+     * Between equal logs the former master wins while it asks for a role, as under stock. A slave copies consumer
+     * offsets and topics only every 12 s, and as a master it would pass that older state on.
      *
-     * <p>Otherwise the lowest priority wins, and then the replica that asks, since it would ask again only after 5 s. Next
-     * comes one that is in service, because a winner that hangs or shuts down leaves the group without a master.
+     * <p>Otherwise the lowest priority wins, and then the replica that asks, since it would ask again only after 5 s.
+     * Next comes one that is in service, because a winner that hangs or shuts down leaves the group without a master.
      */
     private static Comparator<Long> bestFirst(GroupFacts facts, long asking) {
         return Comparator.<Long, FailoverHeartbeat>comparing(id -> lastHeartbeat(facts, id), BEST_LOG_FIRST)

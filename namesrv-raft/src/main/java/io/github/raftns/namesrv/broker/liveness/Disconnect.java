@@ -8,8 +8,9 @@ import java.time.Duration;
  * Records that a broker closed its last channel to some node.
  *
  * <p>A close by the broker that does not count matters only if the broker answers nothing afterwards, and no running
- * member has a channel of it. The broker's fence then has the cause {@code SEEMS_GONE}, and one that is already fenced as
- * merely silent is removed as {@code HUNG_UP}. If its address has never answered, the close itself leads to that fence.
+ * member has a channel of it. The broker's fence then has the cause {@code SEEMS_GONE}, and one that is already fenced
+ * as merely silent is removed as {@code HUNG_UP}. If its address has never answered, the close itself leads to that
+ * fence.
  *
  * @param atNanos on this node's monotonic clock; if another node reported it, the latest possible time
  * @param period between its requests, as that node has observed it; zero if unknown

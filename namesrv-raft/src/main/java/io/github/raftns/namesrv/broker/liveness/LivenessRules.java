@@ -130,8 +130,8 @@ record LivenessRules(LivenessLimits limits) {
 
     /**
      * Returns whether a fenced broker has shown a recent sign of life. An answer at its address may come from another
-     * process, so it counts only if the broker was merely silent and has closed no channel. The fence for {@code CLOSED}
-     * may follow a heartbeat within seconds, so only a heartbeat after the close lifts it.
+     * process, so it counts only if the broker was merely silent and has closed no channel. The fence for
+     * {@code CLOSED} may follow a heartbeat within seconds, so only a heartbeat after the close lifts it.
      */
     private boolean isAliveAgain(BrokerFacts facts) {
         Silence silence = facts.silence();
@@ -167,7 +167,8 @@ record LivenessRules(LivenessLimits limits) {
 
     /**
      * Where no probe gets through, only a close shows a death, so there even one that did not count is enough, as under
-     * stock. A replica that answers at the controller port instead is asked again, since its death would close no channel.
+     * stock. A replica that answers at the controller port instead is asked again, since its death would close no
+     * channel.
      */
     private boolean hasClosedUnprobed(BrokerFacts facts) {
         return limits.fences()
@@ -219,8 +220,8 @@ record LivenessRules(LivenessLimits limits) {
     }
 
     /**
-     * Self-preservation does not protect a broker that has had no channel since a close, as stock would have dropped it. If
-     * a member has a channel, its reply to the query shows that, and so ends the eviction.
+     * Self-preservation does not protect a broker that has had no channel since a close, as stock would have dropped
+     * it. If a member has a channel, its reply to the query shows that, and so ends the eviction.
      */
     private static boolean isProtected(BrokerFacts facts) {
         return facts.preserved() && facts.lastCloseNanos().isEmpty();

@@ -28,10 +28,10 @@ import java.util.stream.Collectors;
 import java.util.stream.LongStream;
 
 /**
- * Models a broker of 5.x, by default in controller mode. As a master it takes a message each second, and a change of its
- * <em>metadata</em>, which stands for consumer offsets and topics. As a slave it copies messages from whatever broker is
- * at the address that it was given, and every 12 s replaces its metadata with its master's. It obeys any notice with a
- * higher epoch.
+ * Models a broker of 5.x, by default in controller mode. As a master it takes a message each second, and a change of
+ * its <em>metadata</em>, which stands for consumer offsets and topics. As a slave it copies messages from whatever
+ * broker is at the address that it was given, and every 12 s replaces its metadata with its master's. It obeys any
+ * notice with a higher epoch.
  */
 public final class ModelBroker {
     private static final int RETRY_AND_POLL_SECONDS = 5;

@@ -73,8 +73,9 @@ record Case(Setup setup, Event first, int gapMillis, Event second, int round) {
     }
 
     /**
-     * Returns whether the guarantees promise that no acknowledged message is lost. They do under {@code
-     * allAckInSyncStateSet} of 5.3.3 while no log is damaged, and also if all replicas start together after a power cut.
+     * Returns whether the guarantees promise that no acknowledged message is lost. They do under
+     * {@code allAckInSyncStateSet} of 5.3.3 while no log is damaged, and also if all replicas start together after a
+     * power cut.
      */
     boolean mustKeepAllMessages() {
         boolean startTogether = has(Event.EVERYTHING_LOSES_POWER)

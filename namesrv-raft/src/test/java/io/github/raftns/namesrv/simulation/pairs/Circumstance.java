@@ -18,7 +18,7 @@ enum Circumstance {
     LINK_IS_CUT,
     /** The same, where its packets are dropped. */
     PACKETS_ARE_DROPPED,
-    /** The same for its link to the leader or, if a node is disturbed, to any node, while the links of the other brokers are whole. */
+    /** Only this broker's link is cut, and it leads to the leader, or another node is disturbed too. */
     ITS_LINK_TO_LEADER_IS_CUT,
     /** The nodes' disks are slow, or were just now. */
     DISK_IS_SLOW,
@@ -38,7 +38,7 @@ enum Circumstance {
     ENDED_AFTER_AN_ANSWER,
     /** The broker has ended while it hung, within seconds of taking a role, or after a link of it was once cut. */
     ENDED_UNPROBED,
-    /** The broker is down, hangs or shuts down, or did just now. It is a slave, or others wait for a role. */
+    /** The broker is down, hangs, lags or shuts down, or did just now. It is a slave, or others wait for a role. */
     REPLICA_IS_ABSENT,
     /** The broker works and waits for a role. */
     HAS_NO_ROLE,
@@ -46,7 +46,9 @@ enum Circumstance {
     LOG_HAS_SHRUNK,
     /** The broker has just started or resumed, and only its heartbeats show whether it runs. */
     HEARTBEATS_ARE_NEW,
-    /** The broker has won the last election, which was not the first, and does not work. No slave is in sync with it. */
+    /**
+     * The broker has won the last election, which was not the first, and does not work. No slave is in sync with it.
+     */
     WINNER_IS_DOWN,
 
     /** A master was replaced while it was down, hung, shut down or had not yet reached a controller. */
@@ -104,7 +106,7 @@ enum Circumstance {
                                 || side.links.cutsSince(host, 0).findAny().isPresent());
             case DISK_IS_SLOW -> side.disksSlowUntilMillis > now - RECENT_MILLIS;
             case REPLICA_IS_ABSENT ->
-                (!host.works() || host.resumedMillis > now - RECENT_MILLIS)
+                (!host.works() || broker.copiesNothing || host.resumedMillis > now - RECENT_MILLIS)
                         && !broker.group.hasFixedRoles
                         && isAwaited(side, host);
             case HAS_NO_ROLE -> host.works() && !broker.hasRole() && !broker.group.hasFixedRoles;

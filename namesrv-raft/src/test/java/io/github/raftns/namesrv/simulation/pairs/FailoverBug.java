@@ -24,8 +24,8 @@ import java.util.function.BiFunction;
 import java.util.function.UnaryOperator;
 
 /**
- * Lists the bugs that the simulation of pairs must find, with at least one for each kind of finding. Each is planted from
- * outside, by changing what the nodes are told or what they store.
+ * Lists the bugs that the simulation of pairs must find, with at least one for each kind of finding. Each is planted
+ * from outside, by changing what the nodes are told or what they store.
  */
 @SuppressWarnings("ImmutableEnumChecker") // the tamperings keep nothing
 enum FailoverBug {

@@ -6,7 +6,9 @@ import java.util.List;
 import java.util.Random;
 import java.util.stream.IntStream;
 
-/** Inflicts the events that concern servers, links or many brokers on one side. The random numbers choose the details. */
+/**
+ * Inflicts the events that concern servers, links or many brokers on one side. The random numbers choose the details.
+ */
 final class Faults {
     final Side side;
     final Random random;
@@ -75,7 +77,9 @@ final class Faults {
         side.hosts.subList(0, side.hosts.size() - 1).forEach(BrokerHost::killWithAddress);
     }
 
-    /** All processes get a signal at once. The servers return first, then the master, and up to 10 s later its slaves. */
+    /**
+     * All processes get a signal at once. The servers return first, then the master, and up to 10 s later its slaves.
+     */
     void rebootEverything() {
         int serversEndMillis = random.nextInt(2_000);
         int slavesLateMillis = random.nextInt(10_000);

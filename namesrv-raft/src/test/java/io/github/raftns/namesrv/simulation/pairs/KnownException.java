@@ -45,110 +45,125 @@ import java.util.Set;
  */
 @SuppressWarnings("ImmutableEnumChecker") // the sets are immutable
 enum KnownException {
-    /** Routes and elections are writes, so they wait for as long as no leader can commit. Stock's routes need no quorum. */
-    NO_QUORUM(Set.of(NO_SENDS, DEAD_BROKER_ROUTED, LIVE_BROKER_NOT_ROUTED), Set.of(WITHOUT_QUORUM), 0, 2_220),
+    /**
+     * Routes and elections are writes, so they wait for as long as no leader can commit. Stock's routes need no quorum.
+     */
+    NO_QUORUM(Set.of(NO_SENDS, DEAD_BROKER_ROUTED, LIVE_BROKER_NOT_ROUTED), Set.of(WITHOUT_QUORUM), 0, 2_190),
 
     /**
      * Unless its port refuses, a broker that has closed its connections has a grace in which to answer a probe. So has
      * one that the leader has not yet probed, or is just fencing. Stock removes a broker at any close, live or not.
      */
-    GRACE(Set.of(DEAD_BROKER_ROUTED), Set.of(ADDRESS_SHOWS_NOTHING, ENDED_UNPROBED), 3_000, 7_050),
+    GRACE(Set.of(DEAD_BROKER_ROUTED), Set.of(ADDRESS_SHOWS_NOTHING, ENDED_UNPROBED), 3_000, 7_040),
 
     /** A live broker also closes its connection to a node that is slow, so the nodes then wait for 10 s of silence. */
-    CLOSE_DOES_NOT_COUNT(Set.of(DEAD_BROKER_ROUTED), Set.of(NODE_IS_DISTURBED, ENDED_WITHOUT_CONNECTION), 11_000, 475),
+    CLOSE_DOES_NOT_COUNT(Set.of(DEAD_BROKER_ROUTED), Set.of(NODE_IS_DISTURBED, ENDED_WITHOUT_CONNECTION), 11_000, 456),
 
     /**
-     * A node whose link to the dead broker is cut still has its connection, or gets heartbeats after its death. That keeps
-     * it in the routes of all nodes. Under stock, only that one server keeps it.
+     * A node whose link to the dead broker is cut still has its connection, or gets heartbeats after its death. That
+     * keeps it in the routes of all nodes. Under stock, only that one server keeps it.
      */
-    DEATH_ON_CUT_LINK(Set.of(DEAD_BROKER_ROUTED), Set.of(LINK_IS_CUT), 55_000, 29),
+    DEATH_ON_CUT_LINK(Set.of(DEAD_BROKER_ROUTED), Set.of(LINK_IS_CUT), 55_000, 26),
 
     /**
      * A broker died before it had found restarted nodes, or they restarted within its grace. It stays for its time to
      * reconnect, unless its port refuses. Stock forgets all brokers when it restarts, live or not.
      */
-    DEATH_THAT_NO_NODE_SAW(Set.of(DEAD_BROKER_ROUTED), Set.of(NO_NODE_SAW_ITS_END), 70_000, 225),
+    DEATH_THAT_NO_NODE_SAW(Set.of(DEAD_BROKER_ROUTED), Set.of(NO_NODE_SAW_ITS_END), 70_000, 232),
 
     /**
-     * A broker gave up on a slow node, answered a probe, and died before it registered again. It closes nothing then, so
-     * it looks hung and stays readable for its lease. Stock has dropped it at the first close, although it was alive.
+     * A broker gave up on a slow node, answered a probe, and died before it registered again. It closes nothing then,
+     * so it looks hung and stays readable for its lease. Stock has dropped it at the first close, although it was
+     * alive.
      */
-    DEATH_BEFORE_NEXT_REGISTRATION(Set.of(DEAD_BROKER_ROUTED), Set.of(ENDED_AFTER_AN_ANSWER), 120_000, 2),
+    DEATH_BEFORE_NEXT_REGISTRATION(Set.of(DEAD_BROKER_ROUTED), Set.of(ENDED_AFTER_AN_ANSWER), 120_000, 1),
 
     /**
-     * Where no probe shows a death, the nodes elect after two missed heartbeats, and a winner that gets no notice may then
-     * miss a poll. Stock elects at the close, and so also deposes a live master whose proxy reloads.
+     * Where no probe shows a death, the nodes elect after two missed heartbeats, and a winner that gets no notice may
+     * then miss a poll. Stock elects at the close, and so also deposes a live master whose proxy reloads.
      */
-    TWO_HEARTBEATS(Set.of(NO_SENDS), Set.of(ADDRESS_SHOWS_NOTHING), 4_000, 1_780),
+    TWO_HEARTBEATS(Set.of(NO_SENDS), Set.of(ADDRESS_SHOWS_NOTHING), 4_000, 1_770),
 
     /** A starting replica is elected only in the reply to a request of its own, which it repeats every 5 s. */
     NEXT_REQUEST(Set.of(NO_SENDS), Set.of(HAS_NO_ROLE), 4_000, 98),
 
-    /** A replica in sync that is silent may have the longest log, so it is awaited for its timeout. Stock waits for none. */
-    ABSENT_REPLICA(Set.of(NO_SENDS), Set.of(REPLICA_IS_ABSENT), 10_000, 103),
+    /**
+     * A replica in sync that is silent may have the longest log, so it is awaited for its timeout. Stock waits for
+     * none.
+     */
+    ABSENT_REPLICA(Set.of(NO_SENDS), Set.of(REPLICA_IS_ABSENT), 10_000, 98),
 
     /**
-     * A live master that was removed returns at its next registration that gets through. Stock drops it too, but also holds
-     * an election, after which the brokers register at once. Likewise, a slave whose registration found no quorum learns
-     * its master's address only at the next one.
+     * A live master that was removed returns at its next registration that gets through. Stock drops it too, but also
+     * holds an election, after which the brokers register at once. Likewise, a slave whose registration found no quorum
+     * learns its master's address only at the next one.
      */
-    NEXT_REGISTRATION(Set.of(NO_SENDS), Set.of(SENDS_NEED_ITS_REGISTRATION), 50_000, 150),
+    NEXT_REGISTRATION(Set.of(NO_SENDS), Set.of(SENDS_NEED_ITS_REGISTRATION), 50_000, 157),
 
     /**
      * Just after a fault of a node, a link or a replica, the nodes take a master for dead only after its whole timeout.
      * Stock elects at the close, or at its first scan.
      */
-    WHOLE_TIMEOUT(Set.of(NO_SENDS), Set.of(NODE_IS_DISTURBED, LINK_IS_CUT, HEARTBEATS_ARE_NEW), 13_000, 181),
+    WHOLE_TIMEOUT(Set.of(NO_SENDS), Set.of(NODE_IS_DISTURBED, LINK_IS_CUT, HEARTBEATS_ARE_NEW), 13_000, 174),
 
     /**
-     * The brokers' links are cut while the nodes still wait for evidence, so the election waits until they return. Stock
-     * has elected at the close.
+     * The brokers' links are cut while the nodes still wait for evidence, so the election waits until they return.
+     * Stock has elected at the close.
      */
-    CUT_BEFORE_ELECTION(Set.of(NO_SENDS), Set.of(LINK_IS_CUT), 25_000, 12),
+    CUT_BEFORE_ELECTION(Set.of(NO_SENDS), Set.of(LINK_IS_CUT), 25_000, 9),
 
     /**
      * A slave that fails around its election, or is shutting down then, is the whole SyncStateSet. The group waits for
-     * it, since no controller knows whether it has acknowledged a message. Stock does the same, but elects at other times.
+     * it, since no controller knows whether it has acknowledged a message. Stock does the same, but elects at other
+     * times.
      */
-    WINNER_FAILS(Set.of(NO_SENDS), Set.of(WINNER_IS_DOWN), Integer.MAX_VALUE, 58),
+    WINNER_FAILS(Set.of(NO_SENDS), Set.of(WINNER_IS_DOWN), Integer.MAX_VALUE, 65),
 
-    /** A replica whose log was wiped or cut waits for the others or for an operator. Stock elects it, and loses messages. */
-    SHRUNK_LOG(Set.of(NO_SENDS), Set.of(LOG_HAS_SHRUNK), Integer.MAX_VALUE, 80),
+    /**
+     * A replica whose log was wiped or cut waits for the others or for an operator. Stock elects it, and loses
+     * messages.
+     */
+    SHRUNK_LOG(Set.of(NO_SENDS), Set.of(LOG_HAS_SHRUNK), Integer.MAX_VALUE, 100),
 
     /** A broker that is cut off from the nodes looks hung, and is fenced. Stock keeps it for its lease. */
-    FENCE_OF_CUT_OFF_BROKER(Set.of(LIVE_BROKER_NOT_ROUTED), Set.of(PACKETS_ARE_DROPPED), 25_000, 190),
-
-    /** As in {@link #NEXT_REGISTRATION}, for any broker and a topic that other names have too. It may miss a registration. */
-    NOT_ROUTED_UNTIL_REGISTRATION(Set.of(LIVE_BROKER_NOT_ROUTED), Set.of(NOT_REGISTERED, LINK_IS_CUT), 60_000, 537),
+    FENCE_OF_CUT_OFF_BROKER(Set.of(LIVE_BROKER_NOT_ROUTED), Set.of(PACKETS_ARE_DROPPED), 25_000, 194),
 
     /**
-     * Each change of master loses what the winner has not yet copied. The nodes replace a hung master up to 5 s sooner than
-     * stock's scan, a dead one in cases where stock has no successor, and one whose log is shorter than its slave's.
+     * As in {@link #NEXT_REGISTRATION}, for any broker and a topic that other names have too. It may miss a
+     * registration.
      */
-    CHANGE_OF_MASTER(Set.of(METADATA_LOST), Set.of(REPLACED_WHILE_DOWN, REPLACED_BY_LONGER_LOG), 25, 891),
+    NOT_ROUTED_UNTIL_REGISTRATION(
+            Set.of(LIVE_BROKER_NOT_ROUTED), Set.of(NOT_REGISTERED, LINK_IS_CUT, DISK_IS_SLOW), 60_000, 528),
 
     /**
-     * A working master goes on after it was replaced, under any controller, until it hears of that. Stock replaces one that
-     * is cut off up to 5 s later, or not at all if it has no slave in sync.
+     * Each change of master loses what the winner has not yet copied. The nodes replace a hung master up to 5 s sooner
+     * than stock's scan, a dead one in cases where stock has no successor, and one whose log is shorter than its
+     * slave's.
      */
-    WORKING_MASTER_REPLACED(Set.of(METADATA_LOST, MESSAGES_LOST), Set.of(REPLACED_WHILE_WORKING), 45, 145),
+    CHANGE_OF_MASTER(Set.of(METADATA_LOST), Set.of(REPLACED_WHILE_DOWN, REPLACED_BY_LONGER_LOG), 25, 888),
+
+    /**
+     * A working master goes on after it was replaced, under any controller, until it hears of that. Stock replaces one
+     * that is cut off up to 5 s later, or not at all if it has no slave in sync.
+     */
+    WORKING_MASTER_REPLACED(Set.of(METADATA_LOST, MESSAGES_LOST), Set.of(REPLACED_WHILE_WORKING), 45, 156),
 
     /**
      * A master that has lost the end of its log is back before its slave has taken over, or the slave dies first. The
      * slave then cuts its log to match. This holds under any controller, but behind a firewall the nodes elect later.
      */
-    END_OF_LOG(Set.of(MESSAGES_LOST), Set.of(SLAVE_COPIED_SHORTER_LOG, SHORTER_LOG_ELECTED), 3, 82),
+    END_OF_LOG(Set.of(MESSAGES_LOST), Set.of(SLAVE_COPIED_SHORTER_LOG, SHORTER_LOG_ELECTED), 3, 80),
 
     /**
-     * A master counts as dead if the leader has its close and its port refuses the leader, whatever other nodes hear. An
-     * election can also be under way when its link returns. Stock elects at the close, and so does the same.
+     * A master counts as dead if the leader has its close and its port refuses the leader, whatever other nodes hear.
+     * An election can also be under way when its link returns. Stock elects at the close, and so does the same.
      */
-    MASTER_ON_CUT_LINK(Set.of(LIVE_MASTER_DEPOSED), Set.of(ITS_LINK_TO_LEADER_IS_CUT), 1, 111),
+    MASTER_ON_CUT_LINK(Set.of(LIVE_MASTER_DEPOSED), Set.of(ITS_LINK_TO_LEADER_IS_CUT), 1, 115),
 
     /** A fence or an election is committed after its broker is back, above all on slow disks. */
-    LATE_ENTRY(Set.of(HEARD_BROKER_DROPPED, LIVE_MASTER_DEPOSED), Set.of(DISK_IS_SLOW, JUST_RESUMED), 1, 3);
+    LATE_ENTRY(Set.of(HEARD_BROKER_DROPPED, LIVE_MASTER_DEPOSED), Set.of(DISK_IS_SLOW, JUST_RESUMED), 1, 4);
 
-    /** The number of cases of {@link PairSimulationE2E} that need it, with the default seed. */
+    /** The number of cases of {@link PairSimulationE2E} that need it, on average. */
     final int cases;
 
     private final Set<Finding.Kind> kinds;

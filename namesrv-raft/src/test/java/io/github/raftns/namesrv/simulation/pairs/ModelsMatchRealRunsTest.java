@@ -15,8 +15,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * Checks the modelled brokers and the model of stock against runs of real brokers of 5.5.0, under RocketMQ's own servers
- * and under raftns. Those were pairs on loopback, and each ran once.
+ * Checks the modelled brokers and the model of stock against runs of real brokers of 5.5.0, under RocketMQ's own
+ * servers and under raftns. Those were pairs on loopback, and each ran once.
  *
  * <p>A real run has one set of phases of the timers, so its time must lie among those of several rounds.
  */

@@ -15,8 +15,8 @@ import java.util.function.Predicate;
 
 /**
  * Plays one {@link Case} on raftns and on the model of stock in step, and compares them. It brings the brokers in sync,
- * inflicts both events, and watches until their effects have ended. It then repairs the brokers and watches again, since
- * a returning replica can still lose messages.
+ * inflicts both events, and watches until their effects have ended. It then repairs the brokers and watches again,
+ * since a returning replica can still lose messages.
  */
 final class PairSimulation {
     private static final long STEP_MILLIS = 100;
@@ -166,7 +166,9 @@ final class PairSimulation {
         });
     }
 
-    /** Where the guarantees promise that no message is lost, neither a loss under stock nor an exception is an excuse. */
+    /**
+     * Where the guarantees promise that no message is lost, neither a loss under stock nor an exception is an excuse.
+     */
     private void compareLosses() {
         Set<Circumstance> circumstances = promises.circumstancesOfElections();
         if (raftns.group.wasCutByFormerMaster) {

@@ -10,7 +10,9 @@ import java.util.Map;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** Plays each ordered pair of events in 28 of the set-ups. {@code -Draftns.seed} chooses another round, and so others. */
+/**
+ * Plays each ordered pair of events in 28 of the set-ups. {@code -Draftns.seed} chooses another round, and so others.
+ */
 @Tag(Group.SIMULATION)
 class PairSimulationE2E {
     private static final int SETUPS = 28;

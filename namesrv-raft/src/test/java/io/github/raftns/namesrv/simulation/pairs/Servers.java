@@ -52,7 +52,9 @@ interface Servers {
 
     Connection connect(BrokerClient broker, int server, Port port);
 
-    /** Returns the brokers in a server's route by their addresses. It is empty if the server does not know the topic. */
+    /**
+     * Returns the brokers in a server's route by their addresses. It is empty if the server does not know the topic.
+     */
     Map<String, Listing> route(int server, TopicName topic);
 
     Election election(BrokerName name);

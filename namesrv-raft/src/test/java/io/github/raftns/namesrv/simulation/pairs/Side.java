@@ -21,8 +21,8 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 
 /**
- * Holds the brokers, the network and the servers of one kind, with their own time. The two sides of a case have the same
- * seed, so their brokers' timers have the same phases.
+ * Holds the brokers, the network and the servers of one kind, with their own time. The two sides of a case have the
+ * same seed, so their brokers' timers have the same phases.
  */
 final class Side extends ModelWorld {
     final Setup setup;

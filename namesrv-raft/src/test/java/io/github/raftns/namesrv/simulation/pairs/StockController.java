@@ -17,8 +17,9 @@ import java.util.TreeSet;
 import java.util.function.BiConsumer;
 
 /**
- * Models the replicated state and the rules of RocketMQ's controller. It elects as soon as it has lost the master, keeps
- * a former master that is alive, and otherwise takes the best live member of the SyncStateSet. It waits for nobody.
+ * Models the replicated state and the rules of RocketMQ's controller. It elects as soon as it has lost the master,
+ * keeps a former master that is alive, and otherwise takes the best live member of the SyncStateSet. It waits for
+ * nobody.
  */
 final class StockController {
     private static final long NO_MASTER = 0;

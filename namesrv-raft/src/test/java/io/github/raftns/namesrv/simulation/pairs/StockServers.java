@@ -17,8 +17,8 @@ import java.util.stream.Stream;
 
 /**
  * Models RocketMQ's own servers with their default settings: independent NameServers, each with a DLedger controller.
- * This class has the processes and the election of their leader. {@link ModelsMatchRealRunsTest} compares the model with
- * real ones.
+ * This class has the processes and the election of their leader. {@link ModelsMatchRealRunsTest} compares the model
+ * with real ones.
  */
 final class StockServers implements Servers {
     private static final Duration SCAN_INTERVAL = Duration.ofSeconds(5);
@@ -97,7 +97,9 @@ final class StockServers implements Servers {
     private Timers.Timer masterScan = () -> {};
     private long voteEndsMillis;
 
-    /** @param preferredLeader wins a vote if it runs, so that a fault of the leader hits the same server on both sides */
+    /**
+     * @param preferredLeader wins a vote if it runs, so that a fault of the leader hits the same server on both sides
+     */
     StockServers(Side side, IntSupplier preferredLeader) {
         this.side = side;
         this.preferredLeader = preferredLeader;
