@@ -58,7 +58,7 @@ record Case(Setup setup, Event first, int gapMillis, Event second, int round) {
                 .findFirst();
         if (setup.isEmpty()) {
             throw new IllegalArgumentException("'" + text + "' is no case; copy one from a failure, such as "
-                    + everyPair(1, 1).get(0));
+                    + everyPair(1, 1).get(0) + ". The events are " + List.of(Event.values()));
         }
         return new Case(
                 setup.get(),

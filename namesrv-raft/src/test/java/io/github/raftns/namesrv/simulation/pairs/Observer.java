@@ -60,7 +60,12 @@ final class Observer {
     void observe(long stepMillis) {
         poll();
         for (Watch watch : watches) {
-            if (watch.isWrong().getAsBoolean()) {
+            boolean isWrong = watch.isWrong().getAsBoolean();
+            if (watch.measure().kind() == Kind.NO_SENDS
+                    && isWrong != watch.outage().isGoingOn()) {
+                side.tell(() -> "sends to " + watch.measure().subject() + (isWrong ? " fail" : " succeed"));
+            }
+            if (isWrong) {
                 watch.outage().goesOn(stepMillis, !hasQuorum.getAsBoolean(), side, watch.hosts());
             } else {
                 watch.outage().ends();
