@@ -85,6 +85,7 @@ public final class ModelBroker {
     private int seconds;
     private int copiesMetadataAtSecond;
     private long heardEverywhereMillis;
+    private long heardSinceMillis;
     private long roleTakenMillis;
     private int masterEpochOfSet;
 
@@ -221,6 +222,11 @@ public final class ModelBroker {
     /** Returns whether a heartbeat has reached all nodes within its timeout. */
     boolean isHeardEverywhere() {
         return world.millis() - heardEverywhereMillis < settings.timeoutSeconds() * 1_000L;
+    }
+
+    /** Returns whether that has held without a break since this time. */
+    boolean isHeardEverywhereSince(long millis) {
+        return isHeardEverywhere() && heardSinceMillis <= millis;
     }
 
     ProbeResult probed() {
@@ -391,6 +397,7 @@ public final class ModelBroker {
                 .build();
         client.heartbeat(heartbeat);
         if (cutFrom.isEmpty()) {
+            heardSinceMillis = isHeardEverywhere() ? heardSinceMillis : world.millis();
             heardEverywhereMillis = world.millis();
         }
     }

@@ -70,13 +70,18 @@ public final class ModelGroup {
         }
     }
 
-    /** If two of three acknowledge, what only the failed master and replicas beyond their timeout have may be lost. */
+    /**
+     * If two of three acknowledge, what only the failed master and replicas beyond their timeout have may be lost. A
+     * replica that returns while the election is being committed comes too late for it.
+     */
     void masterReplaced(FailoverGroup before) {
         if (settings.twoOfThreeAcknowledge()) {
+            long decidedMillis = row().status().sinceMillis();
             BitSet within = new BitSet();
             brokers.stream()
                     .filter(broker -> before.roles().inSync().contains(broker.id))
-                    .filter(broker -> broker.id != before.roles().master() && broker.isHeardEverywhere())
+                    .filter(broker ->
+                            broker.id != before.roles().master() && broker.isHeardEverywhereSince(decidedMillis))
                     .forEach(broker -> within.or(broker.log.messages()));
             acknowledged.and(within);
         }
