@@ -21,6 +21,7 @@ import io.github.raftns.rpc.message.IncomingResponse;
 import io.github.raftns.rpc.message.OutgoingRequest;
 import io.github.raftns.rpc.message.RequestCode;
 import io.github.raftns.rpc.model.EncodedBody;
+import io.github.raftns.rpc.model.HostPort;
 import io.github.raftns.rpc.time.SystemTime;
 import io.github.raftns.rpc.time.Timers;
 import io.github.raftns.rpc.transport.EventLoops;
@@ -31,6 +32,7 @@ import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.net.HttpURLConnection;
 import java.net.Proxy;
+import java.net.SocketException;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -559,13 +561,19 @@ public final class Cluster implements AutoCloseable {
         return bodies.get(0);
     }
 
-    /** Whether anybody listens on the node's port. */
+    /** Whether nobody listens on the node's port. */
     boolean refuses(int node) {
+        return refuses(member(node).remoting());
+    }
+
+    static boolean refuses(HostPort address) {
         try {
-            new StockConnection(member(node).remoting()).close();
+            new StockConnection(address).close();
             return false;
-        } catch (IOException refused) {
+        } catch (SocketException refusedOrReset) {
             return true;
+        } catch (IOException fault) {
+            throw new UncheckedIOException(fault);
         }
     }
 

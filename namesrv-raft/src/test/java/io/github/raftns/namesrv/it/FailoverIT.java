@@ -10,9 +10,6 @@ import io.github.raftns.rpc.message.ResponseCode;
 import io.github.raftns.rpc.model.HostPort;
 import io.github.raftns.testkit.FreePorts;
 import java.io.IOException;
-import java.net.InetAddress;
-import java.net.Socket;
-import java.net.SocketException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.List;
@@ -133,23 +130,14 @@ class FailoverIT {
             cluster.awaitReady(1);
             try (StockConnection idle = new StockConnection(cluster.member(1).remoting())) {
                 ask(idle, ControllerCode.GET_METADATA_INFO, 0, "");
-                int mainPort = cluster.member(1).remoting().port();
 
                 CompletableFuture<Void> stopped = CompletableFuture.runAsync(() -> cluster.stop(1));
-                Cluster.await(Cluster.PATIENCE).until(() -> !listens(mainPort));
-                boolean controllerListens = listens(ports.get(0));
+                Cluster.await(Cluster.PATIENCE).until(() -> cluster.refuses(1));
+                boolean controllerRefuses = Cluster.refuses(new HostPort("127.0.0.1", ports.get(0)));
                 stopped.join();
 
-                assertThat(controllerListens).isFalse();
+                assertThat(controllerRefuses).isTrue();
             }
-        }
-    }
-
-    private static boolean listens(int port) throws IOException {
-        try (Socket socket = new Socket(InetAddress.getLoopbackAddress(), port)) {
-            return socket.isConnected();
-        } catch (SocketException refusedOrReset) {
-            return false;
         }
     }
 

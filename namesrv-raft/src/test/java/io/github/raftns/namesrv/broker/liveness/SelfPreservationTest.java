@@ -14,6 +14,9 @@ import org.junit.jupiter.api.Test;
 
 /** Tests the protection against mass expiry. */
 class SelfPreservationTest {
+    /** The first three of the brokers that {@link #connectFive} connects. */
+    private static final List<String> MOST = List.of("a", "b", "c");
+
     private final LivenessWorld world = new LivenessWorld();
 
     @Test
@@ -179,21 +182,20 @@ class SelfPreservationTest {
     void brokersThatHaveClosedAndAnsweredNothingSinceAreNotProtectedEvenIfANodeWasSlow() {
         List<LivenessWorld.Channel> channels = connectFive();
 
-        channels.subList(0, 3).forEach(channel -> world.service.closed(channel.id, CloseKind.UNCOUNTED));
-        List.of("a", "b", "c").forEach(name -> world.behaves(name, ProbeResult.UNREACHABLE));
+        closeMost(channels);
+        makeMostUnreachable();
         world.pass(12_000);
 
-        assertThat(List.of("a", "b", "c")).allMatch(world::isFenced);
+        assertThat(MOST).allMatch(world::isFenced);
     }
 
     @Test
     void brokersThatStillHaveChannelsAtOtherMembersAreProtected() {
-        List<String> names = List.of("a", "b", "c");
         List<LivenessWorld.Channel> channels = connectFive();
         world.membersReply(1, false, -1);
 
-        channels.subList(0, 3).forEach(channel -> world.service.closed(channel.id, CloseKind.UNCOUNTED));
-        names.forEach(name -> world.behaves(name, ProbeResult.UNREACHABLE));
+        closeMost(channels);
+        makeMostUnreachable();
         world.passAnswering(60_000);
 
         assertThat(world.livenessCommands()).isEmpty();
@@ -203,23 +205,22 @@ class SelfPreservationTest {
     @Test
     void brokersThatHaveAnsweredAProbeButNotReconnectedAreNotProtectedEither() {
         List<LivenessWorld.Channel> channels = connectFive();
-        channels.subList(0, 3).forEach(channel -> world.service.closed(channel.id, CloseKind.UNCOUNTED));
+        closeMost(channels);
         world.pass(5_000);
 
-        List.of("a", "b", "c").forEach(name -> world.behaves(name, ProbeResult.UNREACHABLE));
+        makeMostUnreachable();
         world.pass(12_000);
 
-        assertThat(List.of("a", "b", "c")).allMatch(world::isFenced);
+        assertThat(MOST).allMatch(world::isFenced);
     }
 
     @Test
     void brokersThatHaveSentAHeartbeatAfterSuchACloseAreProtected() {
-        List<String> names = List.of("a", "b", "c");
-        connectFive().subList(0, 3).forEach(channel -> world.service.closed(channel.id, CloseKind.UNCOUNTED));
+        closeMost(connectFive());
         world.pass(1_000);
-        names.forEach(name -> world.heartbeat(name, world.epochOf(name)));
+        MOST.forEach(name -> world.heartbeat(name, world.epochOf(name)));
 
-        names.forEach(name -> world.behaves(name, ProbeResult.UNREACHABLE));
+        makeMostUnreachable();
         world.pass(60_000);
 
         assertThat(world.livenessCommands()).isEmpty();
@@ -231,6 +232,14 @@ class SelfPreservationTest {
                 .toList();
         world.pass(1_000);
         return channels;
+    }
+
+    private void closeMost(List<LivenessWorld.Channel> channels) {
+        channels.subList(0, MOST.size()).forEach(channel -> world.service.closed(channel.id, CloseKind.UNCOUNTED));
+    }
+
+    private void makeMostUnreachable() {
+        MOST.forEach(name -> world.behaves(name, ProbeResult.UNREACHABLE));
     }
 
     @Test

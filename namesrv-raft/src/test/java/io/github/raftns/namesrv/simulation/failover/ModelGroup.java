@@ -10,6 +10,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /** Holds the modelled brokers of one name and the messages that they have acknowledged, and checks the invariants. */
 public final class ModelGroup {
@@ -107,33 +108,35 @@ public final class ModelGroup {
 
     /** Returns how many acknowledged messages none of these brokers has. */
     public int messagesMissingAt(List<ModelBroker> holders) {
-        return missingAt(holders).cardinality();
+        return missingMessages(holders).cardinality();
     }
 
     /** Returns how many changes of the metadata none of these brokers has. */
     public int metadataMissingAt(List<ModelBroker> holders) {
-        return changesMissingAt(holders).cardinality();
+        return missingChanges(holders).cardinality();
     }
 
     /** No controller could keep what no broker has any more. Call it when a fault has damaged a store. */
     public void forgetWhatNoBrokerHas() {
-        acknowledged.andNot(missingAt(brokers));
-        metadataChanges.andNot(changesMissingAt(brokers));
-    }
-
-    private BitSet changesMissingAt(List<ModelBroker> holders) {
-        BitSet missing = (BitSet) metadataChanges.clone();
-        holders.forEach(broker -> missing.andNot(broker.metadata));
-        return missing;
+        acknowledged.andNot(missingMessages(brokers));
+        metadataChanges.andNot(missingChanges(brokers));
     }
 
     public int acknowledgedMessages() {
         return acknowledged.cardinality();
     }
 
-    private BitSet missingAt(List<ModelBroker> holders) {
-        BitSet missing = (BitSet) acknowledged.clone();
-        holders.forEach(broker -> missing.andNot(broker.log.messages()));
+    private BitSet missingMessages(List<ModelBroker> holders) {
+        return missing(acknowledged, holders.stream().map(broker -> broker.log.messages()));
+    }
+
+    private BitSet missingChanges(List<ModelBroker> holders) {
+        return missing(metadataChanges, holders.stream().map(broker -> broker.metadata));
+    }
+
+    private static BitSet missing(BitSet all, Stream<BitSet> copies) {
+        BitSet missing = (BitSet) all.clone();
+        copies.forEach(missing::andNot);
         return missing;
     }
 

@@ -127,9 +127,13 @@ final class BrokerHost {
         side.after(random.nextInt(3_000, 14_000), () -> broker.copiesNothing = false);
     }
 
-    /** Real brokers take 7 to 11 s from the signal to their end. */
     void stop(Random random) {
-        stop(random.nextInt(7_000, 11_000), () -> {});
+        stop(shutdownMillis(random), () -> {});
+    }
+
+    /** Real brokers take 7 to 11 s from the signal to their end. */
+    private static int shutdownMillis(Random random) {
+        return random.nextInt(7_000, 11_000);
     }
 
     /** A broker that does not work is killed instead. */
@@ -176,7 +180,7 @@ final class BrokerHost {
         if (random.nextBoolean()) {
             kill();
         }
-        stop(random.nextInt(7_000, 11_000), () -> {
+        stop(shutdownMillis(random), () -> {
             whileDown.run();
             startAfter(downMillis);
         });

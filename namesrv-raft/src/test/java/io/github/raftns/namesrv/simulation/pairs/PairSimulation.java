@@ -190,15 +190,15 @@ final class PairSimulation {
     }
 
     private static int lostMessages(Side side) {
-        return side.group.messagesMissingAt(keepers(side));
+        return side.group.messagesMissingAt(brokersWhoseDataStays(side));
     }
 
     private static int lostMetadata(Side side) {
-        return side.group.metadataMissingAt(keepers(side));
+        return side.group.metadataMissingAt(brokersWhoseDataStays(side));
     }
 
     /** Slaves follow an elected master, so only what it has stays. */
-    private static List<ModelBroker> keepers(Side side) {
+    private static List<ModelBroker> brokersWhoseDataStays(Side side) {
         return side.master().map(master -> List.of(master.broker)).orElse(side.group.brokers);
     }
 
