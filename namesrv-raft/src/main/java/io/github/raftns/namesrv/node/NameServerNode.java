@@ -365,13 +365,13 @@ public final class NameServerNode implements AutoCloseable {
         close(RemotingPort::drainAndClose);
     }
 
-    /** Stops the node, with {@code closeServer} deciding what happens to the open connections. */
-    void close(Consumer<RpcServer> closeServer) {
+    /** Stops the node, with {@code closeServers} deciding what happens to the open connections. */
+    void close(Consumer<List<RpcServer>> closeServers) {
         if (closed.getAndSet(true)) {
             return;
         }
         serving.completeExceptionally(new IllegalStateException("the node is closed"));
-        toClose.push(() -> runtime().ifPresent(running -> running.close(closeServer)));
+        toClose.push(() -> runtime().ifPresent(running -> running.close(closeServers)));
         toClose.push(lifecycle::close);
         Closing.inReverseOrder(toClose);
     }

@@ -32,6 +32,7 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Deque;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -297,9 +298,9 @@ final class NodeRuntime implements RaftRuntime {
         close(RemotingPort::drainAndClose);
     }
 
-    /** Stops the runtime, with {@code closeServer} deciding what happens to the open connections. */
-    void close(Consumer<RpcServer> closeServer) {
-        if (port.close(closeServer)) {
+    /** Stops the runtime, with {@code closeServers} deciding what happens to the open connections. */
+    void close(Consumer<List<RpcServer>> closeServers) {
+        if (port.close(closeServers)) {
             try {
                 Closing.inReverseOrder(toClose);
             } finally {

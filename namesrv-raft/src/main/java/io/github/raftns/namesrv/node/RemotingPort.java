@@ -7,14 +7,12 @@ import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Consumer;
-import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -111,40 +109,41 @@ final class RemotingPort {
     }
 
     /**
-     * Closes the ports for good, and passes the server of each open one to {@code closeServer}.
-     *
-     * <p>A port can take a second to close, so the controller port goes first. Otherwise, when a whole site shuts down,
-     * the node would go on hearing a slave whose unregistration it has missed, and would elect it as its master's
-     * successor.
+     * Closes the ports for good, and passes the servers of the open ones to {@code closeServers}.
      *
      * @return false when it had been closed before
      */
-    boolean close(Consumer<RpcServer> closeServer) {
+    boolean close(Consumer<List<RpcServer>> closeServers) {
         List<RpcServer> open;
         synchronized (lock) {
             if (closed) {
                 return false;
             }
             closed = true;
-            open = Stream.of(Port.CONTROLLER, Port.MAIN, Port.OUTER)
-                    .map(servers::get)
-                    .filter(Objects::nonNull)
-                    .toList();
+            open = List.copyOf(servers.values());
         }
         opened.completeExceptionally(new IllegalStateException("the node is closed"));
-        open.forEach(closeServer);
+        closeServers.accept(open);
         return true;
     }
 
-    /** Stops accepting, gives pending requests a few seconds to be answered, and closes all connections. */
-    static void drainAndClose(RpcServer server) {
+    /**
+     * Stops accepting, gives pending requests a few seconds to be answered, and closes all connections.
+     *
+     * <p>A port can take a second to close, so all close together. Otherwise, when a whole site shuts down, the node
+     * could go on hearing a slave whose unregistration it has missed, and would elect it as its master's successor.
+     */
+    static void drainAndClose(List<RpcServer> servers) {
         try {
-            server.closeGracefully(DRAIN_MAX).get(DRAIN_MAX.toMillis() * 2, TimeUnit.MILLISECONDS);
+            CompletableFuture.allOf(servers.stream()
+                            .map(server -> server.closeGracefully(DRAIN_MAX))
+                            .toArray(CompletableFuture<?>[]::new))
+                    .get(DRAIN_MAX.toMillis() * 2, TimeUnit.MILLISECONDS);
         } catch (InterruptedException interrupted) {
             Thread.currentThread().interrupt();
         } catch (ExecutionException | TimeoutException stuck) {
             LOG.warn("connections did not close in time", stuck);
         }
-        server.close();
+        servers.forEach(RpcServer::close);
     }
 }

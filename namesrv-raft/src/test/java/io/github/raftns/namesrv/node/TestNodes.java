@@ -49,7 +49,7 @@ public final class TestNodes {
      * this is as close to a killed process as one JVM allows.
      */
     public static void closeAbruptly(NameServerNode node) {
-        node.close(RpcServer::close);
+        node.close(servers -> servers.forEach(RpcServer::close));
     }
 
     /** Keeps all workers and the watch thread from their further tasks until {@code released} completes. */

@@ -137,7 +137,7 @@ public final class BrokerContacts {
     /**
      * Returns whether a replica sends heartbeats to this node's controller port, and has not closed that connection.
      */
-    public synchronized boolean usesController(BrokerSender broker) {
+    public synchronized boolean getsControllerHeartbeatsFrom(BrokerSender broker) {
         Seen seen = addresses.get(broker.address());
         return seen != null
                 && seen.name().equals(broker.name())

@@ -74,7 +74,7 @@ record BrokerFacts(
         if (fence.isPresent()) {
             return fence.get() == FenceCause.MERELY_SILENT ? LivenessState.FENCED_SILENT : LivenessState.FENCED_GONE;
         }
-        boolean closed = hasClosed() || (!proven && lastCloseNanos.isPresent());
+        boolean closed = hasClosed() || hasClosedAtUnprovenAddress();
         return probes.count() > 0 || probes.refusing() || closed || address.taken() || isUnheardSinceRestart()
                 ? LivenessState.SUSPECT
                 : LivenessState.LIVE;
@@ -82,6 +82,11 @@ record BrokerFacts(
 
     boolean hasClosed() {
         return connection != Connection.OPEN;
+    }
+
+    /** Returns whether it has closed a connection, counted or not, where no probe can tell whether it still runs. */
+    boolean hasClosedAtUnprovenAddress() {
+        return !proven && lastCloseNanos.isPresent();
     }
 
     boolean isUnheardSinceRestart() {

@@ -140,7 +140,7 @@ record LivenessRules(LivenessLimits limits) {
                 && facts.unansweredCloseNanos().isEmpty();
         return facts.fence().isPresent()
                 && silence.confirmed()
-                && (facts.proven() || facts.lastCloseNanos().isEmpty())
+                && !facts.hasClosedAtUnprovenAddress()
                 && !facts.hasPassed(silenceMax(), addressCounts ? silence.beganNanos() : silence.heardNanos());
     }
 
@@ -172,8 +172,8 @@ record LivenessRules(LivenessLimits limits) {
      */
     private boolean hasClosedUnprobed(BrokerFacts facts) {
         return limits.fences()
-                && !facts.proven()
-                && facts.lastCloseNanos().stream().anyMatch(nanos -> facts.hasPassed(limits.disconnectGrace(), nanos))
+                && facts.hasClosedAtUnprovenAddress()
+                && facts.hasPassed(limits.disconnectGrace(), facts.lastCloseNanos().getAsLong())
                 && facts.isSilentFor(
                         facts.unansweredCloseNanos().isPresent() ? limits.queryTimeout() : limits.fenceAfter());
     }
