@@ -132,7 +132,10 @@ final class LastRoutes {
         }
         String instead = kept.map(last ->
                         "the route of " + Duration.ofNanos(now - last.atNanos()).toSeconds() + " s ago")
-                .orElse("nothing, and its connection is closed");
+                .orElse(
+                        key.request().expectsUnknownTopic()
+                                ? "no such topic"
+                                : "nothing, and its connection is closed");
         LOG.warn(
                 "event=no-node-answers topic={} answer=\"{}\" others-before={}: {}",
                 Printable.field(Printable.excerpt(key.request().topic().value())),

@@ -164,9 +164,9 @@ final class Relay implements RequestHandler {
     }
 
     /**
-     * Never replies with an error, or with an uncertain "no such topic", since a stock producer would then create the
-     * topic elsewhere. A native lookup gets {@code TOPIC_NOT_EXIST} (code 17) only from a node that is sure. A cached
-     * route is named by its tag, so any node can confirm it, even without a leader.
+     * Never replies with an error, since a stock producer would then create the topic elsewhere. A relayed lookup gets
+     * {@code TOPIC_NOT_EXIST} (code 17) only from a node that has a leader or provisional routes. A cached route is named
+     * by its tag, so any node can confirm it, even without a leader.
      */
     private void lookUp(Call call, LookupRouteRequest request) {
         LastRoutes.Key key = new LastRoutes.Key(
@@ -215,11 +215,18 @@ final class Relay implements RequestHandler {
     }
 
     /**
-     * Serves the cached route or closes the connection, because no node gave an answer that is safe for a stock client.
+     * Serves the cached route, because no node gave an answer that is safe for a stock client. Without one it closes the
+     * connection, unless the client expects that the topic may be unknown: a close would end a consumer's start.
      */
     private void fallBack(Call call, LastRoutes.Key key, String problem) {
         Optional<LastRoutes.CachedRoute> kept = lastRoutes.get(key).filter(route -> suffices(key.request(), route));
         lastRoutes.logFallback(key, kept, problem);
-        kept.ifPresentOrElse(last -> call.reply(Response.ok(last.route())), call::closeInstead);
+        if (kept.isPresent()) {
+            call.reply(Response.ok(kept.get().route()));
+        } else if (key.request().expectsUnknownTopic()) {
+            call.reply(FrameworkReplies.unknownTopic(key.request().topic().value()));
+        } else {
+            call.closeInstead();
+        }
     }
 }

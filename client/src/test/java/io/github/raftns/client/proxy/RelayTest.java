@@ -298,6 +298,15 @@ class RelayTest {
         assertThat(tooOld.closed).isTrue();
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"TBW102", "%RETRY%billing"})
+    void aTopicThatClientsExpectToBeUnknownIsAnsweredAlthoughNoNodeIsSure(String topic) {
+        StockCall lookup = handle(StockCall.lookup(topic));
+        calls.fail("no node has a leader");
+
+        assertThat(lookup.response).isEqualTo(FrameworkReplies.unknownTopic(topic));
+    }
+
     @Test
     void theLastRouteIsThatOfTheSameDialectAndZone() {
         handle(StockCall.lookup("T", true, null));

@@ -99,6 +99,11 @@ public final class RequestContext {
         return view;
     }
 
+    /** Returns whether {@link #refreshView} now gives provisional routes, and not the committed ones. */
+    public boolean readsProvisionalRoutes() {
+        return node.areViewsProvisional();
+    }
+
     /** Returns which addresses of the brokers the sender gets. */
     public AddressView addresses() {
         return node.addresses();

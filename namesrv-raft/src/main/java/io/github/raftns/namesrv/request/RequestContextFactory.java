@@ -9,6 +9,7 @@ import io.github.raftns.namesrv.state.view.RouteView;
 import io.github.raftns.rpc.message.NodeStamp;
 import io.github.raftns.rpc.server.Call;
 import io.github.raftns.rpc.time.MonotonicClock;
+import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 
 /**
@@ -19,6 +20,7 @@ public final class RequestContextFactory {
     private final String nodeId;
     private final AddressView addresses;
     private final Supplier<RouteView> views;
+    private final BooleanSupplier areViewsProvisional;
     private final LeadershipWatch leadership;
     private final LeaderAge leaderAge;
     private final MonotonicClock clock;
@@ -32,9 +34,22 @@ public final class RequestContextFactory {
             LeaderAge leaderAge,
             MonotonicClock clock,
             RequestTimer timer) {
+        this(nodeId, addresses, views, () -> false, leadership, leaderAge, clock, timer);
+    }
+
+    private RequestContextFactory(
+            String nodeId,
+            AddressView addresses,
+            Supplier<RouteView> views,
+            BooleanSupplier areViewsProvisional,
+            LeadershipWatch leadership,
+            LeaderAge leaderAge,
+            MonotonicClock clock,
+            RequestTimer timer) {
         this.nodeId = nodeId;
         this.addresses = addresses;
         this.views = views;
+        this.areViewsProvisional = areViewsProvisional;
         this.leadership = leadership;
         this.leaderAge = leaderAge;
         this.clock = clock;
@@ -46,13 +61,17 @@ public final class RequestContextFactory {
         return new RequestContext(call, this, access, currentView());
     }
 
-    /** Returns a factory whose contexts read other views. */
-    public RequestContextFactory reading(Supplier<RouteView> other) {
-        return new RequestContextFactory(nodeId, addresses, other, leadership, leaderAge, clock, timer);
+    /** Returns a factory whose contexts read other views, which may have provisional routes. */
+    public RequestContextFactory reading(Supplier<RouteView> other, BooleanSupplier areProvisional) {
+        return new RequestContextFactory(nodeId, addresses, other, areProvisional, leadership, leaderAge, clock, timer);
     }
 
     public RouteView currentView() {
         return views.get();
+    }
+
+    boolean areViewsProvisional() {
+        return areViewsProvisional.getAsBoolean();
     }
 
     AddressView addresses() {

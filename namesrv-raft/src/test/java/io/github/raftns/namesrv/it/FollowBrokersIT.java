@@ -1,13 +1,12 @@
 package io.github.raftns.namesrv.it;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.github.raftns.client.NameServerClient;
-import io.github.raftns.rpc.client.RpcException;
 import io.github.raftns.rpc.message.HeaderForm;
 import io.github.raftns.rpc.message.IncomingResponse;
 import io.github.raftns.rpc.message.RequestCode;
+import io.github.raftns.rpc.message.ResponseCode;
 import io.github.raftns.rpc.model.HostPort;
 import io.github.raftns.testkit.FreePorts;
 import io.github.raftns.testkit.Group;
@@ -63,7 +62,7 @@ class FollowBrokersIT {
 
         awaitRoute("orders", "fresh");
         assertThat(route("audit-2")).contains("\"perm\":4");
-        assertThatThrownBy(() -> route("unknown")).hasCauseInstanceOf(RpcException.class);
+        assertThat(cluster.lookup(1, "unknown").code()).isEqualTo(ResponseCode.TOPIC_NOT_EXIST);
         assertThat(cluster.applied(1)).isEqualTo(applied);
         assertThat(operator.fail("status")).contains("routes are provisional");
         assertThat(operator.run("route", "orders")).contains("this is the committed state");
@@ -107,7 +106,7 @@ class FollowBrokersIT {
             old.unregister(1);
             awaitRoute(() -> routeAt(proxy, "orders"), "fresh");
             awaitRoute(() -> routeAt(proxy, "new-49"), "fresh");
-            assertThatThrownBy(() -> routeAt(proxy, "unknown")).isInstanceOf(IOException.class);
+            assertThat(lookUpAt(proxy, "unknown").code()).isEqualTo(ResponseCode.TOPIC_NOT_EXIST);
             assertThat(client.lookup("orders").value().toString()).doesNotContain("fresh");
 
             fresh.unregister(1);
@@ -212,10 +211,14 @@ class FollowBrokersIT {
     }
 
     private static String routeAt(HostPort proxy, String topic) throws IOException {
+        return StandardCharsets.UTF_8
+                .decode(lookUpAt(proxy, topic).body().buffer())
+                .toString();
+    }
+
+    private static IncomingResponse lookUpAt(HostPort proxy, String topic) throws IOException {
         try (StockConnection connection = new StockConnection(proxy)) {
-            IncomingResponse reply = connection.ask(
-                    RequestCode.LOOKUP_ROUTE, V4_9_7, new TreeMap<>(Map.of("topic", topic)), new byte[0]);
-            return StandardCharsets.UTF_8.decode(reply.body().buffer()).toString();
+            return connection.ask(RequestCode.LOOKUP_ROUTE, V4_9_7, new TreeMap<>(Map.of("topic", topic)), new byte[0]);
         }
     }
 

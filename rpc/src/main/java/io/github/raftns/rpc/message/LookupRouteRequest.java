@@ -13,4 +13,13 @@ public record LookupRouteRequest(TopicName topic, boolean standardJson, String z
     public <R> R accept(RequestVisitor<R> visitor) {
         return visitor.on(this);
     }
+
+    /**
+     * Returns whether stock clients look this topic up by themselves, and expect that it may have no route. That holds
+     * for {@code TBW102}, from which brokers create topics, and for the retry topic of a consumer group. After "no such
+     * topic" for any other name, a producer goes on to create that topic.
+     */
+    public boolean expectsUnknownTopic() {
+        return topic.value().equals("TBW102") || topic.value().startsWith("%RETRY%");
+    }
 }

@@ -98,7 +98,8 @@ final class LivenessQueryResponder implements LivenessQueryHandler {
         return channels.open(broker.broker(), broker.epoch()) == 0
                 && !ports.proven().hasAnsweredSinceStart(broker.address())
                 && ports.contacts()
-                        .getsControllerHeartbeatsFrom(new BrokerSender(broker.broker().name(), broker.address()));
+                        .getsControllerHeartbeatsFrom(
+                                new BrokerSender(broker.broker().name(), broker.address()));
     }
 
     /**

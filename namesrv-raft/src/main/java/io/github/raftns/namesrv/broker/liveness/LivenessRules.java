@@ -173,7 +173,8 @@ record LivenessRules(LivenessLimits limits) {
     private boolean hasClosedUnprobed(BrokerFacts facts) {
         return limits.fences()
                 && facts.hasClosedAtUnprovenAddress()
-                && facts.hasPassed(limits.disconnectGrace(), facts.lastCloseNanos().getAsLong())
+                && facts.hasPassed(
+                        limits.disconnectGrace(), facts.lastCloseNanos().getAsLong())
                 && facts.isSilentFor(
                         facts.unansweredCloseNanos().isPresent() ? limits.queryTimeout() : limits.fenceAfter());
     }

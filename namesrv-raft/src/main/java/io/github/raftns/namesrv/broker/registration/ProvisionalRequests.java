@@ -6,6 +6,7 @@ import io.github.raftns.namesrv.request.BrokerConnection;
 import io.github.raftns.namesrv.request.BrokerSender;
 import io.github.raftns.namesrv.request.OutcomeReply;
 import io.github.raftns.namesrv.request.RequestContext;
+import io.github.raftns.namesrv.request.RequestContextFactory;
 import io.github.raftns.namesrv.request.admission.AdmissionControl;
 import io.github.raftns.namesrv.request.admission.GrowingPermit;
 import io.github.raftns.namesrv.state.outcome.Outcome;
@@ -65,11 +66,17 @@ public final class ProvisionalRequests {
     }
 
     /**
-     * Returns where a stock client's read of routes finds its view, also if {@code ns proxy} relays it. Returns empty if
-     * a request reads the committed state.
+     * Returns the factory for a request's context. A stock client's read of routes, also one that {@code ns proxy}
+     * relays, gets the provisional routes whenever there are any, so a lookup that waits may see them begin.
      */
-    public Optional<Supplier<RouteView>> viewFor(Call call) {
-        if (!routes.isInUse() || (call.header().extended() && !call.isRelayed())) {
+    public RequestContextFactory contextsFor(Call call, RequestContextFactory committed) {
+        return viewFor(call)
+                .map(views -> committed.reading(views, routes::isInUse))
+                .orElse(committed);
+    }
+
+    private Optional<Supplier<RouteView>> viewFor(Call call) {
+        if (call.header().extended() && !call.isRelayed()) {
             return Optional.empty();
         }
         Request request = call.request();

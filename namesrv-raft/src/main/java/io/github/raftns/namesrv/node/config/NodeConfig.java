@@ -24,7 +24,7 @@ import java.util.UUID;
  * @param directoryOwner what to record in the data directory, if that is a default one
  * @param formerReading what raftns 0.1 would have taken from the same configuration
  * @param httpPort 0 means none
- * @param maxStaleness after this long without a leader, the node stops answering "no such topic"
+ * @param maxStaleness after this long without a leader, the node no longer trusts that it knows all topics
  * @param serveStaleFor how old the last leader contact may be for a node to start serving without a leader
  * @param frameBytesMax the largest remoting frame
  * @param inflatedBytesMax the largest compressed registration body after decompression

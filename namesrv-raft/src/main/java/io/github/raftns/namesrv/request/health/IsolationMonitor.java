@@ -5,6 +5,7 @@ import io.github.raftns.namesrv.replication.leadership.LeaderAge;
 import io.github.raftns.namesrv.request.BrokerConnection;
 import io.github.raftns.rpc.server.Peer;
 import java.time.Duration;
+import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -14,7 +15,8 @@ import org.slf4j.LoggerFactory;
 /**
  * Closes the connections of clients, once and after pending replies, when this node has lost contact with the leader.
  * Closing an idle connection moves a stock client to another node at no cost, while an open one keeps it here, with
- * routes that grow stale. A client that reconnects is served and stays, since this node may be the only one left.
+ * routes that grow stale. A client that reconnects is served and stays, since this node may be the only one left, unless
+ * it misses a topic that other nodes may have ({@link #closeWhenIdle}).
  *
  * <pre>
  * connected --- no leader for maxStaleness, at two checks in a row --> isolated: client connections are closed, once
@@ -34,6 +36,12 @@ public final class IsolationMonitor {
     /** How often {@link #check} is to be called. */
     public static final Duration INTERVAL = Duration.ofMillis(500);
 
+    /** A client sends the lookups of one round of polls without a pause, so after 2 s the round has ended. */
+    private static final int IDLE_CHECKS = 5;
+
+    /** A connection that is never idle is closed after 30 s, the period of a client's polls. */
+    private static final int OPEN_CHECKS_MAX = 60;
+
     private static final Logger LOG = LoggerFactory.getLogger(IsolationMonitor.class);
 
     private final LeaderAge leaderAge;
@@ -41,6 +49,7 @@ public final class IsolationMonitor {
     private final boolean followsBrokers;
     private final NodeMetrics metrics;
     private final Set<Peer> open = ConcurrentHashMap.newKeySet();
+    private final Map<Peer, PendingClose> pendingCloses = new ConcurrentHashMap<>();
     private boolean silentAtLastCheck; // checking thread only
     private volatile Episode episode; // null while connected; written by the checking thread
 
@@ -57,6 +66,21 @@ public final class IsolationMonitor {
 
     public void closed(Peer peer) {
         open.remove(peer);
+        pendingCloses.remove(peer);
+    }
+
+    /**
+     * Closes a client's connection after its present round of lookups, unless a leader is heard before that. Call it
+     * when the client is told that a topic does not exist, although this node cannot know.
+     */
+    public void closeWhenIdle(Peer peer) {
+        pendingCloses.putIfAbsent(peer, new PendingClose(0, 0));
+    }
+
+    public void lookupReceived(Peer peer) {
+        if (!pendingCloses.isEmpty()) {
+            pendingCloses.computeIfPresent(peer, (same, pending) -> new PendingClose(pending.checks(), 0));
+        }
     }
 
     /** Whether the last contact with a leader is too long ago, as of now. */
@@ -78,6 +102,20 @@ public final class IsolationMonitor {
             end();
         }
         silentAtLastCheck = silent;
+        if (episode != null) {
+            closeIdle(episode);
+        } else if (!silent) {
+            pendingCloses.clear();
+        }
+    }
+
+    private void closeIdle(Episode current) {
+        pendingCloses.replaceAll((peer, pending) -> new PendingClose(pending.checks() + 1, pending.idleChecks() + 1));
+        pendingCloses.forEach((peer, pending) -> {
+            if (pending.isDue() && pendingCloses.remove(peer, pending)) {
+                peer.execute(() -> closeUnlessSpared(peer, current));
+            }
+        });
     }
 
     private void begin() {
@@ -110,6 +148,13 @@ public final class IsolationMonitor {
     private void end() {
         LOG.info("event=isolation-over closed={} spared={}", episode.closed, episode.spared);
         episode = null;
+    }
+
+    /** Counts the checks since a connection was to be closed, and since its last lookup. */
+    private record PendingClose(int checks, int idleChecks) {
+        boolean isDue() {
+            return idleChecks >= IDLE_CHECKS || checks >= OPEN_CHECKS_MAX;
+        }
     }
 
     /** Counted on event loops, and logged when the isolation ends. */

@@ -1,6 +1,5 @@
 package io.github.raftns.namesrv.server.handler;
 
-import io.github.raftns.namesrv.broker.provisional.ProvisionalRoutes;
 import io.github.raftns.namesrv.broker.registration.BrokerRequestQueues;
 import io.github.raftns.namesrv.broker.registration.HeartbeatHandler;
 import io.github.raftns.namesrv.broker.registration.LeaseRenewals;
@@ -120,7 +119,7 @@ public final class HandlerWiring {
                 new QueryDataVersionHandler(node.liveness(), renewals, node.deletions()),
                 new HeartbeatHandler(node.liveness(), renewals),
                 new LookupRouteHandler(
-                        this::ageOfStockRoutes, node.admission(), node.timers(), node.metrics(), limits, memberGroups),
+                        node.isolation(), node.admission(), node.timers(), node.metrics(), limits, memberGroups),
                 memberGroups,
                 new NativeLookups(
                         node.isolation(),
@@ -221,12 +220,5 @@ public final class HandlerWiring {
                 node.eventLoopLag(),
                 node.watches(),
                 node.clock());
-    }
-
-    /** Provisional routes never prove that a topic does not exist, so they count as having no leader contact. */
-    private long ageOfStockRoutes() {
-        return node.provisional().filter(ProvisionalRoutes::isInUse).isPresent()
-                ? -1
-                : node.leaderAge().millis();
     }
 }

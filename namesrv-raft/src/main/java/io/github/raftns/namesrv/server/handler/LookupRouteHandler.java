@@ -2,11 +2,11 @@ package io.github.raftns.namesrv.server.handler;
 
 import io.github.raftns.namesrv.metrics.LookupResult;
 import io.github.raftns.namesrv.metrics.NodeMetrics;
-import io.github.raftns.namesrv.replication.leadership.LeaderAge;
 import io.github.raftns.namesrv.request.HandlerLimits;
 import io.github.raftns.namesrv.request.RequestContext;
 import io.github.raftns.namesrv.request.admission.AdmissionControl;
 import io.github.raftns.namesrv.request.admission.Permit;
+import io.github.raftns.namesrv.request.health.IsolationMonitor;
 import io.github.raftns.namesrv.state.view.AddressView;
 import io.github.raftns.namesrv.state.view.Configuration;
 import io.github.raftns.namesrv.state.view.RouteView;
@@ -21,13 +21,20 @@ import java.util.Optional;
  * Answers a stock client's route lookup ({@code GET_ROUTEINFO_BY_TOPIC}, code 105) on the event loop, with bytes that
  * the route view has cached.
  *
- * <p>It never replies with an error, and replies "no such topic" only if this node is up to date: a stock producer
- * without a cached route reacts to any error code by creating the topic on default brokers. If this node has had no
- * contact with a leader for too long, it parks a lookup of an unknown topic, retries it once, and then closes the
- * connection, which moves the client to another node. See docs/design/read-path.md.
+ * <p>It never replies with an error, since a stock producer without a cached route reacts to any error code by
+ * creating the topic on default brokers. That includes "no such topic", so the answer to an unknown topic depends on
+ * what this node can know (docs/decisions/0009-no-errors-for-lookups.md):
+ *
+ * <ul>
+ *   <li>With a recent leader contact, or with provisional routes, it is "no such topic", as from stock.
+ *   <li>Otherwise a topic that clients expect to be unknown gets that answer too, since a close would end a consumer's
+ *       start or a round of polls. The {@link IsolationMonitor} closes the connection afterwards.
+ *   <li>A lookup of any other topic waits and is retried once. Then its connection is closed, which moves the client
+ *       to another node.
+ * </ul>
  */
 final class LookupRouteHandler {
-    private final LeaderAge leaderAge;
+    private final IsolationMonitor isolation;
     private final AdmissionControl admission;
     private final Timers timers;
     private final NodeMetrics metrics;
@@ -35,13 +42,13 @@ final class LookupRouteHandler {
     private final MemberGroupHandler memberGroups;
 
     LookupRouteHandler(
-            LeaderAge leaderAge,
+            IsolationMonitor isolation,
             AdmissionControl admission,
             Timers timers,
             NodeMetrics metrics,
             HandlerLimits limits,
             MemberGroupHandler memberGroups) {
-        this.leaderAge = leaderAge;
+        this.isolation = isolation;
         this.admission = admission;
         this.timers = timers;
         this.metrics = metrics;
@@ -50,6 +57,7 @@ final class LookupRouteHandler {
     }
 
     void handle(RequestContext context, LookupRouteRequest request) {
+        isolation.lookupReceived(context.peer());
         if (tryAnswer(context, request) || context.header().oneway()) {
             return;
         }
@@ -73,12 +81,15 @@ final class LookupRouteHandler {
         }
     }
 
-    /** Replies and returns true, unless the topic is unknown and this node may be out of date. */
+    /** Replies and returns true, unless the topic is unknown and saying so could make a producer create it. */
     private boolean tryAnswer(RequestContext context, LookupRouteRequest request) {
         Optional<EncodedBody> route = route(context.view(), request, context.addresses());
         if (route.isEmpty()) {
-            if (!hasRecentLeaderContact()) {
-                return false;
+            if (isolation.isLeaderSilent() && !context.readsProvisionalRoutes()) {
+                if (!request.expectsUnknownTopic()) {
+                    return false;
+                }
+                isolation.closeWhenIdle(context.peer());
             }
             // The leader contact may have added the topic.
             route = route(context.refreshView(), request, context.addresses());
@@ -100,10 +111,5 @@ final class LookupRouteHandler {
 
     private static Optional<EncodedBody> route(RouteView view, LookupRouteRequest request, AddressView addresses) {
         return view.route(request.topic(), request.standardJson(), request.zone(), addresses);
-    }
-
-    private boolean hasRecentLeaderContact() {
-        long age = leaderAge.millis();
-        return age >= 0 && age <= limits.maxStaleness().toMillis();
     }
 }

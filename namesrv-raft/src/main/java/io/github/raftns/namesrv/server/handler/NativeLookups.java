@@ -179,11 +179,15 @@ final class NativeLookups {
         return Response.error(ResponseCode.SYSTEM_ERROR, "the body of the lookup is not readable: " + why);
     }
 
-    /** Returns whether a topic missing here does not exist. A linearizable read has just been confirmed by a quorum. */
+    /**
+     * Returns whether a topic missing here counts as not existing. A linearizable read has just been confirmed by a
+     * quorum. Provisional routes, which only {@code ns proxy} gets here, answer as stock does.
+     */
     private boolean isUpToDate(RequestContext context) {
         return (context.header().extended()
                         && context.header().extensions().freshness().linearizable())
-                || !isolation.isLeaderSilent();
+                || !isolation.isLeaderSilent()
+                || context.readsProvisionalRoutes();
     }
 
     /**

@@ -170,9 +170,7 @@ public final class RequestRouter implements RequestHandler {
     }
 
     private RequestContextFactory contextsFor(Call call) {
-        return provisional.isEmpty()
-                ? contexts
-                : provisional.get().viewFor(call).map(contexts::reading).orElse(contexts);
+        return provisional.isEmpty() ? contexts : provisional.get().contextsFor(call, contexts);
     }
 
     /** A refused request is no heartbeat, and takes no permit. */

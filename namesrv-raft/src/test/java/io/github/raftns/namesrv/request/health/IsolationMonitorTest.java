@@ -7,6 +7,8 @@ import io.github.raftns.namesrv.metrics.NodeMetrics;
 import io.github.raftns.namesrv.testing.TestNode;
 import io.github.raftns.namesrv.testing.TestPeer;
 import io.github.raftns.rpc.message.ClusterInfoRequest;
+import io.github.raftns.rpc.message.LookupRouteRequest;
+import io.github.raftns.rpc.model.TopicName;
 import io.github.raftns.rpc.server.Ending;
 import java.time.Duration;
 import java.util.List;
@@ -91,6 +93,73 @@ class IsolationMonitorTest {
         node.time.advance(Duration.ofSeconds(1));
 
         assertThat(node.isolation.isIsolated()).isTrue();
+    }
+
+    @Test
+    void aClientThatMissesARetryTopicIsClosedOnceAfterItsRoundOfLookups() {
+        TestPeer back = connectDuringIsolation();
+        lookUp("%RETRY%billing", back);
+        for (int second = 0; second < 10; second++) {
+            node.time.advance(Duration.ofSeconds(1));
+            lookUp("orders", back);
+        }
+        node.time.advance(Duration.ofSeconds(2));
+        assertThat(back.closings()).isZero();
+
+        node.time.advance(IsolationMonitor.INTERVAL);
+        assertThat(back.closings()).isEqualTo(1);
+        node.time.advance(Duration.ofMinutes(1));
+        assertThat(back.closings()).isEqualTo(1);
+    }
+
+    @Test
+    void suchAClientIsClosedAfterThirtySecondsIfItIsNeverIdle() {
+        TestPeer back = connectDuringIsolation();
+        for (int second = 0; second < 30; second++) {
+            assertThat(back.closings()).isZero();
+            lookUp("%RETRY%billing", back);
+            node.time.advance(Duration.ofSeconds(1));
+        }
+
+        assertThat(back.closings()).isEqualTo(1);
+    }
+
+    @Test
+    void aLeaderContactEndsTheWaitForSuchAClose() {
+        TestPeer back = connectDuringIsolation();
+        lookUp("TBW102", back);
+        node.leaderAgeMillis = 0;
+        node.time.advance(Duration.ofMinutes(1));
+        assertThat(back.closings()).isZero();
+
+        isolate();
+        node.time.advance(Duration.ofMinutes(1));
+        assertThat(back.closings()).isEqualTo(1);
+    }
+
+    @Test
+    void neitherABrokerNorAClientThatFindsItsTopicsIsClosedForItsLookups() {
+        TestPeer back = connectDuringIsolation();
+        lookUp("orders", back);
+        lookUp("%RETRY%billing", ofBroker);
+        node.time.advance(Duration.ofMinutes(1));
+
+        assertThat(back.closings()).isZero();
+        assertThat(ofBroker.closings()).isZero();
+    }
+
+    private TestPeer connectDuringIsolation() {
+        node.register(broker("a").with("orders"));
+        isolate();
+        TestPeer back = new TestPeer(4);
+        node.router.opened(back);
+        return back;
+    }
+
+    private void lookUp(String topic, TestPeer from) {
+        assertThat(node.ask(new LookupRouteRequest(new TopicName(topic), false, null), from)
+                        .isAnswered())
+                .isTrue();
     }
 
     private void isolate() {

@@ -21,6 +21,8 @@ import java.time.Duration;
 import java.util.Map;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class LookupRouteHandlerTest {
     private final TestNode node = new TestNode();
@@ -93,6 +95,24 @@ class LookupRouteHandlerTest {
         assertThat(call.isAnswered()).isFalse();
         assertThat(results("held")).isEqualTo(1);
         assertThat(results("closed")).isEqualTo(1);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"TBW102", "%RETRY%billing"})
+    void aStaleNodeAnswersAtOnceForATopicThatClientsExpectToBeUnknown(String topic) {
+        node.leaderAgeMillis = 10_001;
+
+        assertThat(lookUp(topic).answer().code()).isEqualTo(ResponseCode.TOPIC_NOT_EXIST);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"TBW1020", "%DLQ%billing", "billing%RETRY%", "RMQ_SYS_TRACE_TOPIC"})
+    void aStaleNodeDoesNotAnswerForSimilarNames(String topic) {
+        node.leaderAgeMillis = 10_001;
+        RecordedCall call = lookUp(topic);
+        node.time.advance(Duration.ofSeconds(2));
+
+        assertThat(call.isClosed()).isTrue();
     }
 
     /** Any error code would make a stock producer create the topic elsewhere. */
