@@ -3,6 +3,7 @@ package io.github.raftns.namesrv.replication;
 import com.alipay.sofa.jraft.entity.Task;
 import io.github.raftns.namesrv.replication.apply.Proposal;
 import io.github.raftns.namesrv.replication.config.ReplicationConfig;
+import io.github.raftns.namesrv.replication.config.ReplicationTiming;
 import io.github.raftns.namesrv.state.cluster.FeatureGate;
 import io.github.raftns.namesrv.state.codec.CommandCodec;
 import io.github.raftns.namesrv.state.codec.OriginCodec;
@@ -105,15 +106,22 @@ final class LogProposer implements Proposer {
             if (proposal.outcome().isDone() || !node.call(open -> open.apply(task))) {
                 proposal.reject();
             } else if (command instanceof RegisterBroker) {
-                expireAfter(deadline, proposal); // only the wait in the window may take longer
+                expireAfter(deadlineBehindReleased(), proposal); // only the wait in the window may take longer
             }
         };
         if (command instanceof ChangeFailoverGroup) {
             window.enterFirst(counted, apply); // an election must not wait behind a flood of registrations
-        } else if (!window.enter(counted, apply)) {
+            return expireAfter(deadlineBehindReleased(), proposal);
+        }
+        if (!window.enter(counted, apply)) {
             return CompletableFuture.completedFuture(new Outcome.Overloaded("proposals in flight"));
         }
         return expireAfter(command instanceof RegisterBroker ? REGISTRATION_TIMEOUT : deadline, proposal);
+    }
+
+    /** A proposal that expires while it crosses a slow link would be repeated, and so cross it twice. */
+    private Duration deadlineBehindReleased() {
+        return deadline.plus(ReplicationTiming.transferTime(window.releasedBytes()));
     }
 
     private static int chunksOf(Command command) {

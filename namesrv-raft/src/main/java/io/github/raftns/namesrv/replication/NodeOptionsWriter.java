@@ -22,7 +22,7 @@ import java.util.Set;
  */
 final class NodeOptionsWriter {
     private static final int APPLY_BATCH = 64;
-    /** Requests of about 512 KiB each. JRaft's 256 would queue a whole flood ahead of a slow follower's heartbeats. */
+    /** Requests of about 512 KiB each. JRaft's 256 would hold a whole flood in memory for a slow follower. */
     private static final int APPENDS_IN_FLIGHT_MAX = 32;
 
     private static final int SNAPSHOT_CHUNK_BYTES = 1 << 20;

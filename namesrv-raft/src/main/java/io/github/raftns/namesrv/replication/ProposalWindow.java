@@ -4,9 +4,9 @@ import java.util.ArrayDeque;
 import java.util.Queue;
 
 /**
- * Limits the proposals that are not yet applied. Only so many bytes are given to JRaft at once, because Raft heartbeats
- * share a connection with the entries, and every ReadIndex waits until all committed entries are applied. Further
- * proposals wait here. Thread-safe; never blocks.
+ * Limits the proposals that are not yet applied. Only so many bytes are given to JRaft at once, because a master's
+ * election waits behind them, and every ReadIndex waits until all committed entries are applied. Further proposals wait
+ * here. Thread-safe; never blocks.
  *
  * <p>They are released strictly in arrival order. A removal, fence or deletion that overtook a registration would have
  * it refused for its base, and the retry would then undo that command.
@@ -71,6 +71,11 @@ final class ProposalWindow {
     /** Returns how many proposals have entered and not left. */
     synchronized int size() {
         return proposals;
+    }
+
+    /** Returns the bytes of the proposals that JRaft holds. */
+    synchronized long releasedBytes() {
+        return bytes;
     }
 
     /** While one call runs a proposal, others return at once. That keeps the order, and the stack shallow. */

@@ -264,7 +264,7 @@ public final class RaftReplication implements AutoCloseable {
         PeerNodeOptions options = NodeOptionsWriter.write(
                 config,
                 new WatchedApply(loop, work.applying()),
-                network.newPeerClient(addresses, new AppendEvents(commits, appendTimes)));
+                network.newRaftClient(addresses, new AppendEvents(commits, appendTimes)));
         options.setServiceFactory(storages);
 
         NodeManager.getInstance().addAddress(PeerIds.endpointOf(config.peer()));

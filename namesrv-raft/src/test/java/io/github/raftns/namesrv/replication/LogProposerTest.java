@@ -86,6 +86,29 @@ class LogProposerTest {
         assertThat(registration).isNotDone();
     }
 
+    /** Eight tables need half a minute at 1 Mbit/s. */
+    @Test
+    void registrationsAndElectionsInTheLogGetTimeForTheBytesAheadOfThem() {
+        String[] topics = IntStream.range(0, 1_000).mapToObj(i -> "topic-" + i).toArray(String[]::new);
+        Command table = new RegisterBroker(broker("b").with(topics).registration(), null, true, 0);
+        LogProposer withDefaults = proposer(ReplicationLimits.DEFAULT);
+        List<CompletableFuture<Outcome>> tables = IntStream.range(0, 8)
+                .mapToObj(broker -> withDefaults.propose(table, Origin.NONE).toCompletableFuture())
+                .toList();
+        FailoverGroup group = FailoverGroup.absent(new BrokerName("a")).nextRevision();
+        CompletableFuture<Outcome> election = withDefaults
+                .propose(new ChangeFailoverGroup(group, EventKind.MASTER_ELECTED, new Term(1)), Origin.NONE)
+                .toCompletableFuture();
+
+        timers.advance(Duration.ofSeconds(20));
+        assertThat(tables.get(0)).isDone();
+        assertThat(tables.get(7)).isNotDone();
+        assertThat(election).isNotDone();
+
+        timers.advance(Duration.ofSeconds(20));
+        assertThat(election.getNow(null)).isInstanceOf(Outcome.Unknown.class);
+    }
+
     @Test
     void anElectionPassesTheRegistrationsThatWait() {
         proposer.propose(Brokers.register("first"), Origin.NONE);

@@ -11,8 +11,8 @@ import java.util.List;
  * @param electionDelayMax the random part on top of it
  * @param connectTimeout how long a forwarded write or a liveness message waits for a connection
  * @param rpcTimeout of a message to a peer, without the syncs that its answer waits for
- * @param proposalTimeout after which the outcome of a proposal is reported as unknown. For a registration it
- *     starts when JRaft gets the entry
+ * @param proposalTimeout after which the outcome of a proposal is reported as unknown. For a registration or an
+ *     election it starts when JRaft gets the entry, and grows by the {@link #transferTime} of all that JRaft holds
  * @param stallTimeout how long one write of the log, or the applying of one entry, may take a leader while proposals
  *     wait
  * @param snapshotInterval between snapshots taken by the clock
@@ -33,6 +33,9 @@ public record ReplicationTiming(
 
     /** The same for a vote. The voter finishes a write to its log, and saves the term and the vote with two syncs each. */
     public static final Duration VOTE_MAX = SYNC_MAX.multipliedBy(5);
+
+    /** The slowest link between two nodes that the timeouts allow for: 1 Mbit/s. */
+    private static final long LINK_BYTES_PER_SECOND_MIN = 125_000;
 
     public static final ReplicationTiming DEFAULT = electing(Duration.ofSeconds(1));
 
@@ -60,6 +63,11 @@ public record ReplicationTiming(
                 Collections.max(List.of(electionTimeout.multipliedBy(5), APPEND_MAX.plusSeconds(1))),
                 electionTimeout.multipliedBy(2),
                 Duration.ofMinutes(20));
+    }
+
+    /** Returns how long this many bytes of entries may need to reach a follower. */
+    public static Duration transferTime(long bytes) {
+        return Duration.ofMillis(bytes * 1_000 / LINK_BYTES_PER_SECOND_MIN);
     }
 
     /**

@@ -2,9 +2,11 @@ package io.github.raftns.namesrv.replication.peer;
 
 import com.alipay.remoting.ExtendedNettyChannelHandler;
 import io.netty.channel.Channel;
+import io.netty.channel.ChannelException;
 import io.netty.channel.ChannelHandler;
 import io.netty.channel.ChannelInitializer;
 import io.netty.channel.epoll.EpollChannelOption;
+import io.netty.channel.epoll.EpollSocketChannel;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -22,6 +24,16 @@ final class DialledConnections implements ExtendedNettyChannelHandler {
     DialledConnections(int frameBytesMax, PeerTls tls) {
         this.tls = tls;
         this.frameBytesMax = frameBytesMax;
+    }
+
+    /** Returns whether the channel's last retransmission timeout has not been followed by an acknowledgement. */
+    static boolean isRetransmitting(Channel channel) {
+        try {
+            return channel instanceof EpollSocketChannel socket
+                    && socket.tcpInfo().retransmits() > 0;
+        } catch (ChannelException closed) {
+            return false; // its requests fail by themselves
+        }
     }
 
     @Override

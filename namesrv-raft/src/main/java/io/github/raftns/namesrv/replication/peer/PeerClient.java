@@ -5,19 +5,13 @@ import com.alipay.remoting.ConnectionPool;
 import com.alipay.remoting.DefaultConnectionManager;
 import com.alipay.remoting.LifeCycleException;
 import com.alipay.remoting.util.FutureTaskUtil;
-import com.alipay.sofa.jraft.ReplicatorGroup;
 import com.alipay.sofa.jraft.error.InvokeTimeoutException;
 import com.alipay.sofa.jraft.error.RemotingException;
 import com.alipay.sofa.jraft.option.RpcOptions;
 import com.alipay.sofa.jraft.rpc.InvokeCallback;
 import com.alipay.sofa.jraft.rpc.InvokeContext;
-import com.alipay.sofa.jraft.rpc.RpcClient;
-import com.alipay.sofa.jraft.rpc.RpcRequests.AppendEntriesRequest;
-import com.alipay.sofa.jraft.rpc.RpcRequests.AppendEntriesResponse;
-import com.alipay.sofa.jraft.rpc.RpcRequests.RequestVoteRequest;
 import com.alipay.sofa.jraft.rpc.impl.BoltRpcClient;
 import com.alipay.sofa.jraft.util.Endpoint;
-import io.github.raftns.namesrv.replication.config.ReplicationTiming;
 import io.github.raftns.rpc.model.HostPort;
 import java.time.Duration;
 import java.util.Objects;
@@ -28,39 +22,35 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Sends this node's requests to its peers through bolt's client. JRaft calls it while it holds its lock for an election,
+ * Sends this node's requests to its peers through bolt's client. JRaft sends while it holds its lock for an election,
  * so it never waits for a name or a connection: without one a call fails at once, and a dial begins in the background.
  * Over a link that the {@link LinkFilter} has cut, nothing is sent and no answer arrives. Any thread.
  *
  * <p>It removes an empty pool through bolt's internals, because bolt's own close call would also abort a dial and
  * switch reconnecting off.
  */
-final class PeerClient implements RpcClient {
+final class PeerClient {
     private static final Logger LOG = LoggerFactory.getLogger(PeerClient.class);
 
     private final BoltRpcClient bolt;
     private final Function<Endpoint, Optional<HostPort>> addresses;
     private final AddressResolver resolver;
     private final LinkFilter links;
-    private final AppendListener appends;
 
     /** @param addresses gives the Raft address for an endpoint, which may be the name of a peer */
     PeerClient(
             com.alipay.remoting.rpc.RpcClient client,
             Function<Endpoint, Optional<HostPort>> addresses,
             AddressResolver resolver,
-            LinkFilter links,
-            AppendListener appends) {
+            LinkFilter links) {
         this.bolt = new BoltRpcClient(client);
         this.addresses = addresses;
         this.resolver = resolver;
         this.links = links;
-        this.appends = appends;
     }
 
-    /** Ignores the options: bolt must not redial by itself, as it would go on dialling an address that a peer has left. */
-    @Override
-    public boolean init(RpcOptions options) {
+    /** Bolt must not redial by itself, as it would go on dialling an address that a peer has left. */
+    boolean start() {
         RpcOptions own = new RpcOptions();
         own.setEnableBoltReconnect(false);
         boolean started = bolt.init(own);
@@ -68,18 +58,11 @@ final class PeerClient implements RpcClient {
         return started;
     }
 
-    @Override
-    public void shutdown() {
+    void shutdown() {
         bolt.shutdown();
     }
 
-    @Override
-    public boolean checkConnection(Endpoint peer) {
-        return checkConnection(peer, false);
-    }
-
-    @Override
-    public boolean checkConnection(Endpoint peer, boolean createIfAbsent) {
+    boolean checkConnection(Endpoint peer, boolean createIfAbsent) {
         return connection(peer, createIfAbsent).isPresent();
     }
 
@@ -123,7 +106,7 @@ final class PeerClient implements RpcClient {
         } catch (com.alipay.remoting.exception.RemotingException | LifeCycleException unreachable) {
             LOG.debug("no connection to {}", peer, unreachable);
         }
-        return checkConnection(peer);
+        return checkConnection(peer, false);
     }
 
     private Optional<HostPort> address(Endpoint peer) {
@@ -144,22 +127,22 @@ final class PeerClient implements RpcClient {
         }
     }
 
-    @Override
-    public void closeConnection(Endpoint peer) {
+    void closeConnection(Endpoint peer) {
         addresses.apply(peer).flatMap(resolver::now).ifPresent(bolt::closeConnection);
     }
 
     /**
-     * Does not report connections to the replicators, as bolt's events name addresses and not peers. A leader retries
-     * its replicators by a timer too.
+     * Returns whether TCP has waited in vain for the acknowledgement of data to this peer, and has got none since. Only
+     * Linux tells; elsewhere this is false.
      */
-    @Override
-    public void registerConnectEventListener(ReplicatorGroup replicators) {
-        appends.started(replicators);
+    boolean isRetransmitting(Endpoint peer) {
+        return connection(peer, false)
+                .map(socket -> connections().get(socket.toString()))
+                .filter(connection -> DialledConnections.isRetransmitting(connection.getChannel()))
+                .isPresent();
     }
 
-    @Override
-    public Object invokeSync(Endpoint peer, Object request, InvokeContext context, long timeoutMs)
+    Object invokeSync(Endpoint peer, Object request, InvokeContext context, long timeoutMs)
             throws InterruptedException, RemotingException {
         Endpoint socket = connection(peer, true).orElseThrow(() -> notConnected(peer));
         Object answer = bolt.invokeSync(socket, request, context, timeoutMs);
@@ -172,26 +155,10 @@ final class PeerClient implements RpcClient {
         return answer;
     }
 
-    @Override
-    public void invokeAsync(
-            Endpoint peer, Object request, InvokeContext context, InvokeCallback callback, long timeoutMs)
+    void invokeAsync(Endpoint peer, Object request, InvokeContext context, InvokeCallback callback, long timeoutMs)
             throws InterruptedException, RemotingException {
         Endpoint socket = connection(peer, true).orElseThrow(() -> notConnected(peer));
-        boolean hasEntries = request instanceof AppendEntriesRequest append && append.getEntriesCount() > 0;
-        bolt.invokeAsync(
-                socket,
-                request,
-                context,
-                new LinkedCallback(peer, callback, hasEntries),
-                timeoutMs + timeForSyncs(request, hasEntries).toMillis());
-    }
-
-    /** JRaft's timeouts leave no time for a slow disk, and it drops an answer that comes later. */
-    private static Duration timeForSyncs(Object request, boolean hasEntries) {
-        if (request instanceof RequestVoteRequest vote && !vote.getPreVote()) {
-            return ReplicationTiming.VOTE_MAX;
-        }
-        return hasEntries ? ReplicationTiming.APPEND_MAX : Duration.ZERO;
+        bolt.invokeAsync(socket, request, context, new LinkedCallback(peer, callback), timeoutMs);
     }
 
     private static InvokeTimeoutException notConnected(Endpoint peer) {
@@ -202,30 +169,20 @@ final class PeerClient implements RpcClient {
     private final class LinkedCallback implements InvokeCallback {
         private final Endpoint peer;
         private final InvokeCallback callback;
-        private final boolean hasEntries;
-        private final Runnable answered;
 
-        LinkedCallback(Endpoint peer, InvokeCallback callback, boolean hasEntries) {
+        LinkedCallback(Endpoint peer, InvokeCallback callback) {
             this.peer = peer;
             this.callback = callback;
-            this.hasEntries = hasEntries;
-            this.answered = hasEntries ? appends.appendSent(peer) : () -> {};
         }
 
         @Override
         public void complete(Object result, Throwable failure) {
-            if (result instanceof AppendEntriesResponse) {
-                answered.run();
-            }
             if (failure == null && address(peer).isEmpty()) {
                 callback.complete(null, notConnected(peer));
             } else if (result instanceof Throwable refused) {
                 callback.complete(null, refused);
             } else {
                 callback.complete(result, failure);
-            }
-            if (hasEntries) {
-                appends.appendAnswered();
             }
         }
 

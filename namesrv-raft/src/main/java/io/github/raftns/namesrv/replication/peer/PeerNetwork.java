@@ -30,6 +30,7 @@ public final class PeerNetwork implements AutoCloseable {
     private final PeerTls tls;
     private final AddressResolver resolver;
     private final MonotonicClock clock;
+    private final PeerClient smallMessages; // started and shut down by the lifecycle's sender
     private final LifecycleClient calls;
     private volatile Optional<RuntimeHandlers> runtime = Optional.empty();
     private PeerServer server; // guarded by this; null until it listens
@@ -49,7 +50,9 @@ public final class PeerNetwork implements AutoCloseable {
         this.tls = tls;
         this.resolver = new AddressResolver(clock);
         this.clock = clock;
-        this.calls = new LifecycleClient(newSender(LifecycleClient.helloTimeout(timing)), timing);
+        this.smallMessages = newClient();
+        this.calls =
+                new LifecycleClient(new PeerSender(smallMessages, LifecycleClient.helloTimeout(timing), clock), timing);
     }
 
     /** @throws IllegalStateException when the address cannot be bound */
@@ -78,18 +81,21 @@ public final class PeerNetwork implements AutoCloseable {
 
     /** Returns a sender with connections of its own, for which a message waits this long. The caller closes it. */
     public PeerSender newSender(Duration connectTimeout) {
-        PeerClient client = new PeerClient(
-                newBoltClient(),
-                endpoint -> Optional.of(new HostPort(endpoint.getIp(), endpoint.getPort())),
-                resolver,
-                links,
-                AppendListener.NONE);
-        return new PeerSender(client, connectTimeout, clock);
+        return new PeerSender(newClient(), connectTimeout, clock);
     }
 
     /** Returns a new client for JRaft, whose endpoints are the names of peers. */
-    public RpcClient newPeerClient(PeerAddresses addresses, AppendListener appends) {
-        return new PeerClient(newBoltClient(), addresses::locate, resolver, links, appends);
+    public RpcClient newRaftClient(PeerAddresses addresses, AppendListener appends) {
+        PeerClient main = new PeerClient(newBoltClient(), addresses::locate, resolver, links);
+        return new RaftClient(main, smallMessages, addresses::locate, appends, clock);
+    }
+
+    private PeerClient newClient() {
+        return new PeerClient(
+                newBoltClient(),
+                endpoint -> Optional.of(new HostPort(endpoint.getIp(), endpoint.getPort())),
+                resolver,
+                links);
     }
 
     private com.alipay.remoting.rpc.RpcClient newBoltClient() {

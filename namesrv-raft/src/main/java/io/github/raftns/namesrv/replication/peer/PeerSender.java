@@ -41,7 +41,7 @@ public final class PeerSender implements AutoCloseable {
         this.client = client;
         this.connectTimeout = connectTimeout;
         this.clock = clock;
-        client.init(null);
+        client.start();
     }
 
     /** Returns whether there is a connection, and begins a dial if there is none. */
@@ -95,7 +95,7 @@ public final class PeerSender implements AutoCloseable {
     }
 
     private CompletableFuture<Boolean> connect(Endpoint peer) {
-        if (client.checkConnection(peer)) {
+        if (client.checkConnection(peer, false)) {
             return CompletableFuture.completedFuture(true);
         }
         CompletableFuture<Boolean> dial = new CompletableFuture<>();
@@ -127,6 +127,7 @@ public final class PeerSender implements AutoCloseable {
             client.invokeAsync(
                     endpointOf(address),
                     request,
+                    null,
                     (answer, failure) -> {
                         if (failure == null) {
                             reply.complete(answer);

@@ -7,16 +7,10 @@ import static org.awaitility.Awaitility.await;
 import com.alipay.remoting.Connection;
 import com.alipay.remoting.ConnectionPool;
 import com.alipay.remoting.DefaultConnectionManager;
-import com.alipay.remoting.InvokeCallback;
-import com.alipay.remoting.InvokeContext;
 import com.alipay.remoting.RandomSelectStrategy;
 import com.alipay.remoting.TimerHolder;
 import com.alipay.remoting.rpc.RpcClient;
 import com.alipay.remoting.util.RunStateRecordedFutureTask;
-import com.alipay.sofa.jraft.entity.RaftOutter.EntryMeta;
-import com.alipay.sofa.jraft.option.RpcOptions;
-import com.alipay.sofa.jraft.rpc.RpcRequests.AppendEntriesRequest;
-import com.alipay.sofa.jraft.rpc.RpcRequests.RequestVoteRequest;
 import com.alipay.sofa.jraft.util.Endpoint;
 import io.github.raftns.namesrv.replication.config.JvmSettings;
 import io.github.raftns.namesrv.replication.config.ReplicationLimits;
@@ -27,8 +21,6 @@ import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayList;
-import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
@@ -42,21 +34,13 @@ import org.junit.jupiter.params.provider.ValueSource;
 class PeerClientIT {
     private static final Duration TIMEOUT = Duration.ofSeconds(60);
 
-    private final List<Duration> callTimeouts = new ArrayList<>();
-    private final RpcClient bolt = new RpcClient() {
-        @Override
-        public void invokeWithCallback(
-                String address, Object request, InvokeContext context, InvokeCallback callback, int timeoutMillis) {
-            callTimeouts.add(Duration.ofMillis(timeoutMillis));
-        }
-    };
+    private final RpcClient bolt = new RpcClient();
     private final AddressResolver resolver = new AddressResolver(System::nanoTime);
     private final PeerClient client = new PeerClient(
             bolt,
             endpoint -> Optional.of(new HostPort(endpoint.getIp(), endpoint.getPort())),
             resolver,
-            LinkFilter.OPEN,
-            AppendListener.NONE);
+            LinkFilter.OPEN);
     private ServerSocket listening;
     private Endpoint peer;
 
@@ -70,7 +54,7 @@ class PeerClientIT {
     void open() throws IOException {
         listening = new ServerSocket(0, 0, InetAddress.getLoopbackAddress());
         peer = new Endpoint(listening.getInetAddress().getHostAddress(), listening.getLocalPort());
-        client.init(new RpcOptions());
+        client.start();
     }
 
     @AfterEach
@@ -109,7 +93,7 @@ class PeerClientIT {
         awaitConnection();
         Connection first = bolt.getConnectionManager().get(peer.toString());
 
-        assertThat(client.checkConnection(peer)).isTrue();
+        assertThat(client.checkConnection(peer, false)).isTrue();
         assertThat(bolt.getConnectionManager().getAll(peer.toString())).containsExactly(first);
     }
 
@@ -122,7 +106,7 @@ class PeerClientIT {
         var pools = ((DefaultConnectionManager) bolt.getConnectionManager()).getConnPools();
         pools.put(peer.toString(), made);
 
-        assertThat(client.checkConnection(peer)).isFalse();
+        assertThat(client.checkConnection(peer, false)).isFalse();
         assertThat(pools).containsEntry(peer.toString(), made);
     }
 
@@ -131,7 +115,7 @@ class PeerClientIT {
         assertThatThrownBy(() -> client.invokeSync(peer, "ping", null, TIMEOUT.toMillis()))
                 .hasMessageContaining("no connection to");
 
-        await().atMost(TIMEOUT).until(() -> client.checkConnection(peer));
+        await().atMost(TIMEOUT).until(() -> client.checkConnection(peer, false));
     }
 
     @Test
@@ -171,27 +155,6 @@ class PeerClientIT {
                 }
             }
         }
-    }
-
-    @Test
-    void onlyCallsThatThePeerMustSyncGetALongerTimeout() throws Exception {
-        awaitConnection();
-        for (Object request : List.of(
-                RequestVoteRequest.newBuilder().setPreVote(true).buildPartial(),
-                RequestVoteRequest.newBuilder().setPreVote(false).buildPartial(),
-                AppendEntriesRequest.getDefaultInstance(),
-                AppendEntriesRequest.newBuilder()
-                        .addEntries(EntryMeta.getDefaultInstance())
-                        .buildPartial())) {
-            client.invokeAsync(peer, request, null, (reply, failure) -> {}, TIMEOUT.toMillis());
-        }
-
-        assertThat(callTimeouts)
-                .containsExactly(
-                        TIMEOUT,
-                        TIMEOUT.plus(ReplicationTiming.VOTE_MAX),
-                        TIMEOUT,
-                        TIMEOUT.plus(ReplicationTiming.APPEND_MAX));
     }
 
     private void awaitConnection() {

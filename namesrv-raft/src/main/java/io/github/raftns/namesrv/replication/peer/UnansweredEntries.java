@@ -1,0 +1,43 @@
+package io.github.raftns.namesrv.replication.peer;
+
+import io.github.raftns.namesrv.replication.config.ReplicationTiming;
+import io.github.raftns.rpc.time.MonotonicClock;
+import java.time.Duration;
+
+/**
+ * Counts the bytes of log entries that one follower has been sent and has not answered, and estimates how long they can
+ * take to get there. Thread-safe.
+ */
+final class UnansweredEntries {
+    private final MonotonicClock clock;
+    private long bytes;
+    /** When the follower last answered, or when it was sent entries after it had answered all. */
+    private long waitingSinceNanos;
+
+    UnansweredEntries(MonotonicClock clock) {
+        this.clock = clock;
+    }
+
+    /** Adds a request, and returns the time in which it crosses the slowest link behind the earlier ones. */
+    synchronized Duration add(int requestBytes) {
+        if (bytes == 0) {
+            waitingSinceNanos = clock.nanoTime();
+        }
+        bytes += requestBytes;
+        return ReplicationTiming.transferTime(bytes);
+    }
+
+    /** Removes a request that was answered, or has failed. */
+    synchronized void remove(int requestBytes, boolean answered) {
+        bytes -= requestBytes;
+        if (answered) {
+            waitingSinceNanos = clock.nanoTime();
+        }
+    }
+
+    /** Returns whether a slow link can explain that they are not answered yet. */
+    synchronized boolean mayBeInTransit() {
+        return clock.nanoTime() - waitingSinceNanos
+                < ReplicationTiming.transferTime(bytes).toNanos();
+    }
+}
