@@ -1,10 +1,12 @@
 package io.github.raftns.application;
 
 import java.io.IOException;
+import java.lang.reflect.Field;
 import java.net.InetSocketAddress;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.TreeSet;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.apache.rocketmq.client.ClientConfig;
 import org.apache.rocketmq.client.consumer.DefaultLitePullConsumer;
 import org.apache.rocketmq.client.consumer.DefaultMQPushConsumer;
@@ -14,6 +16,7 @@ import org.apache.rocketmq.client.consumer.listener.MessageListenerConcurrently;
 import org.apache.rocketmq.client.consumer.listener.MessageListenerOrderly;
 import org.apache.rocketmq.client.consumer.rebalance.AllocateMessageQueueAveragely;
 import org.apache.rocketmq.client.exception.MQClientException;
+import org.apache.rocketmq.client.impl.MQClientManager;
 import org.apache.rocketmq.client.impl.consumer.DefaultMQPushConsumerImpl;
 import org.apache.rocketmq.client.producer.LocalTransactionState;
 import org.apache.rocketmq.client.producer.SendResult;
@@ -23,6 +26,7 @@ import org.apache.rocketmq.common.consumer.ConsumeFromWhere;
 import org.apache.rocketmq.common.message.Message;
 import org.apache.rocketmq.common.message.MessageExt;
 import org.apache.rocketmq.common.message.MessageQueue;
+import org.apache.rocketmq.remoting.RemotingClient;
 
 /** Runs the {@link Plan}s in the given files with the remoting client, 4.7 or newer. */
 public final class PlanMain {
@@ -45,7 +49,8 @@ public final class PlanMain {
         });
     }
 
-    private static <T extends ClientConfig> T configured(T config, Plan.Client client) {
+    private static <T extends ClientConfig> T configured(T config, Plan.Client client)
+            throws ReflectiveOperationException {
         config.setNamesrvAddr(client.server);
         config.setInstanceName(client.instance);
         if (client.role.startsWith("WARM_UP")) {
@@ -53,7 +58,22 @@ public final class PlanMain {
             config.setPollNameServerInterval(WARM_UP_TIMERS_MILLIS);
             config.setHeartbeatBrokerInterval(WARM_UP_TIMERS_MILLIS);
         }
+        if (client.server.contains(";")) {
+            beginAt(config, client.server.substring(0, client.server.indexOf(';')));
+        }
         return config;
+    }
+
+    /** A client shuffles its NameServers and begins at a random one. Afterwards it takes them in turn, as usual. */
+    private static void beginAt(ClientConfig config, String nameServer) throws ReflectiveOperationException {
+        RemotingClient remoting = MQClientManager.getInstance()
+                .getOrCreateMQClientInstance(config)
+                .getMQClientAPIImpl()
+                .getRemotingClient();
+        List<String> shuffled = remoting.getNameServerAddressList();
+        Field lastIndex = remoting.getClass().getDeclaredField("namesrvIndex");
+        lastIndex.setAccessible(true);
+        ((AtomicInteger) lastIndex.get(remoting)).set(shuffled.indexOf(nameServer) + shuffled.size() - 1);
     }
 
     private static void startProducer(Plan.Client client) throws MQClientException, ReflectiveOperationException {
@@ -81,7 +101,8 @@ public final class PlanMain {
         }
     }
 
-    private static void startLitePullConsumer(Plan.Client client) throws MQClientException {
+    private static void startLitePullConsumer(Plan.Client client)
+            throws MQClientException, ReflectiveOperationException {
         DefaultLitePullConsumer consumer = configured(new DefaultLitePullConsumer(client.group), client);
         consumer.setAllocateMessageQueueStrategy(allocation());
         consumer.subscribe(client.topic, "*");
@@ -102,6 +123,9 @@ public final class PlanMain {
         consumer.setAllocateMessageQueueStrategy(allocation());
         consumer.setPostSubscriptionWhenPull(Boolean.getBoolean("lab.postSubscription"));
         consumer.subscribe(client.topic, "*");
+        if (client.role.equals("CONSUMER_WITH_MISSING_TOPIC")) {
+            consumer.subscribe("missing", "*");
+        }
         if (client.role.equals("BROADCASTING_CONSUMER")) {
             consumer.setMessageModel(Enum.valueOf(consumer.getMessageModel().getDeclaringClass(), "BROADCASTING"));
         } else if (client.role.equals("POP_CONSUMER")) {
@@ -118,12 +142,18 @@ public final class PlanMain {
             });
         } else {
             consumer.registerMessageListener((MessageListenerConcurrently) (messages, context) -> {
+                if (client.role.equals("RETRYING_CONSUMER") && messages.get(0).getReconsumeTimes() == 0) {
+                    context.setDelayLevelWhenNextConsume(1);
+                    return ConsumeConcurrentlyStatus.RECONSUME_LATER;
+                }
                 report(client, messages);
                 return ConsumeConcurrentlyStatus.CONSUME_SUCCESS;
             });
         }
         consumer.start();
-        new Thread(() -> completeStart(consumer.getDefaultMQPushConsumerImpl(), client)).start();
+        if (!client.role.equals("RETRYING_CONSUMER")) { // it is to find its retry topic by itself
+            new Thread(() -> completeStart(consumer.getDefaultMQPushConsumerImpl(), client)).start();
+        }
     }
 
     /**

@@ -13,14 +13,26 @@ import java.net.InetSocketAddress;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Where brokers listen, a port on loopback for each: whoever dials one is answered as by a broker that does not know the code. For one thread. */
+/**
+ * Opens a port for each simulated broker, on loopback by default. It answers as a broker does that does not know the
+ * request. For one thread.
+ */
 public final class BrokerPorts implements AutoCloseable {
-    private static final InetAddress HOST = InetAddress.getLoopbackAddress();
     private static final Response UNKNOWN_CODE =
             Response.error(ResponseCode.REQUEST_CODE_NOT_SUPPORTED, "not supported");
 
     private final EventLoops loops = EventLoops.start("broker-ports", 1);
     private final List<RpcServer> servers = new ArrayList<>();
+    private final String host;
+
+    public BrokerPorts() {
+        this(InetAddress.getLoopbackAddress().getHostAddress());
+    }
+
+    /** @param host an address of this machine */
+    public BrokerPorts(String host) {
+        this.host = host;
+    }
 
     /**
      * One more.
@@ -30,9 +42,9 @@ public final class BrokerPorts implements AutoCloseable {
     public HostPort open() {
         try {
             RpcServer server = RpcServer.bind(
-                    new InetSocketAddress(HOST, 0), call -> call.reply(UNKNOWN_CODE), ServerLimits.defaults(), loops);
+                    new InetSocketAddress(host, 0), call -> call.reply(UNKNOWN_CODE), ServerLimits.defaults(), loops);
             servers.add(server);
-            return new HostPort(HOST.getHostAddress(), server.port());
+            return new HostPort(host, server.port());
         } catch (IOException failure) {
             throw new UncheckedIOException(failure);
         }

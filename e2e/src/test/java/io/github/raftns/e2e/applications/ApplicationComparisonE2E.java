@@ -3,6 +3,8 @@ package io.github.raftns.e2e.applications;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.github.raftns.e2e.applications.Part.Releases;
+import io.github.raftns.lab.network.LabNetwork;
+import io.github.raftns.lab.network.RootAccess;
 import io.github.raftns.lab.process.Lab;
 import io.github.raftns.lab.process.TestJvm;
 import io.github.raftns.testkit.Group;
@@ -14,8 +16,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /**
- * Checks that applications fare no worse under raftns than under stock, by the rules of {@link Judgement}. Each test is
- * a part that can run alone, and writes its table to {@code target/figures}. {@code -Draftns.applications.cells=REGEX}
+ * Checks that applications fare no worse under raftns than under stock, by the rules of {@link Judgement} for an
+ * event at a broker, and by those of {@link QuorumRun} for one at the servers. Each test is a part that can run alone, and writes its table to {@code target/figures}. {@code -Draftns.applications.cells=REGEX}
  * chooses cells by their names in that table, such as {@code orderly 4.7.1}.
  */
 @Tag(Group.APPLICATIONS)
@@ -96,9 +98,34 @@ final class ApplicationComparisonE2E {
         assertNoCellFails(Part.of(Event.PAUSE, Releases.V5).withSlave());
     }
 
+    @Test
+    void theMajorityOfTheServersIsLost() throws Exception {
+        assertNoApplicationFails(QuorumRun.Fault.LOST_MAJORITY, "applications-lost-majority");
+    }
+
+    @Test
+    void oneServerIsCutOffFromTheOthers() throws Exception {
+        assertNoApplicationFails(QuorumRun.Fault.CUT_OFF_NODE, "applications-cut-off-node");
+    }
+
+    private static void assertNoApplicationFails(QuorumRun.Fault fault, String label)
+            throws IOException, InterruptedException {
+        try (Lab lab = Lab.open(label, Duration.ofMinutes(15));
+                Lab secondLab = Lab.open(label + "-following", Duration.ofMinutes(15));
+                LabNetwork network = RootAccess.require("network namespaces", () -> LabNetwork.open(lab))) {
+            assertThat(new QuorumRun(lab, secondLab, network, fault).play(tableOf(label)))
+                    .as("the failures in %s", tableOf(label))
+                    .isEmpty();
+        }
+    }
+
+    private static Path tableOf(String label) {
+        return TestJvm.buildDirectory().resolve("figures").resolve(label + ".md");
+    }
+
     private static void assertNoCellFails(Part part) throws IOException, InterruptedException {
         assertThat(part.cells()).as("the chosen cells").isNotEmpty();
-        Path table = TestJvm.buildDirectory().resolve("figures").resolve(part.label() + ".md");
+        Path table = tableOf(part.label());
         try (Lab lab = Lab.open(part.label(), Duration.ofMinutes(15))) {
             assertThat(new PartRun(lab, part).play(table))
                     .as("the failures in %s", table)

@@ -143,7 +143,7 @@ final class Applications {
         String name = warmUpName(client, side);
         return Stream.of(Role.WARM_UP_CONSUMER, Role.WARM_UP_PRODUCER)
                 .map(role -> new PlannedClient(
-                        0, role, name, name + "-" + role, server(client, side), name, Interval.NEVER, 0))
+                        0, role, name, name + "-" + role, servers(client, side), name, Interval.NEVER, 0))
                 .toList();
     }
 
@@ -182,7 +182,7 @@ final class Applications {
                         roles.get(member),
                         cell.group(side),
                         cell.group(side) + "-" + (cell.workload().sharesClientInstance() ? 0 : member),
-                        server(cell.client(), side),
+                        servers(cell.client(), side),
                         cell.topic(side),
                         otherRate(cell, side, timeline.eventMillis()),
                         timeline.stopMillis()))
@@ -231,8 +231,8 @@ final class Applications {
         return lab.directory("plans").resolve(name + "-" + jvm.client() + "-" + jvm.agent() + ".log");
     }
 
-    private HostPort server(Client client, Side side) {
-        return client == Client.GRPC ? proxies.get(side).grpc() : deployment.address(side.server());
+    private List<HostPort> servers(Client client, Side side) {
+        return List.of(client == Client.GRPC ? proxies.get(side).grpc() : deployment.address(side.server()));
     }
 
     /** Names the clients that did not start, or so late that their polls are out of phase with the other sides. */

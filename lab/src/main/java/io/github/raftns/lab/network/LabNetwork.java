@@ -109,6 +109,40 @@ public final class LabNetwork implements AutoCloseable {
     }
 
     /**
+     * Returns hosts of which each two have a link of this quality, as distant sites do. This machine still reaches all of
+     * them at once. Their links bypass the bridge, so only a {@link PacketFilter} cuts them.
+     */
+    public List<Host> sites(int count, LinkQuality quality) throws InterruptedException {
+        List<Host> sites = new ArrayList<>();
+        while (sites.size() < count) {
+            Host site = host();
+            for (Host other : sites) {
+                link(site, other, quality);
+            }
+            sites.add(site);
+        }
+        return sites;
+    }
+
+    private void link(Host one, Host other, LinkQuality quality) throws InterruptedException {
+        startRelay(one.deviceTo(other), other.deviceTo(one), quality);
+        one.routeThroughDeviceTo(other);
+        other.routeThroughDeviceTo(one);
+    }
+
+    /** The relay creates the tap devices on the switch, unless they exist. */
+    private ChildProcess startRelay(String device, String otherDevice, LinkQuality quality)
+            throws InterruptedException {
+        List<String> arguments = new ArrayList<>(List.of(device, otherDevice));
+        arguments.addAll(quality.toArguments());
+        JavaProgram program = new JavaProgram(
+                enter(bridge), TestJvm.classPath(), List.of("-Xmx64m"), LinkRelay.class.getName(), arguments);
+        ChildProcess relay = lab.start("link-" + device, lab.directory("links"), program, Map.of());
+        relay.awaitLine("a link", "READY"::equals, WIRE_TIMEOUT);
+        return relay;
+    }
+
+    /**
      * Known for good, as if there were a router in between: else a host that was cut off is looked for by ARP, once a
      * second, and it is the lab's kernel that keeps it away.
      */
@@ -184,7 +218,7 @@ public final class LabNetwork implements AutoCloseable {
 
         /**
          * All it sends and all that is sent to it takes so much longer, until {@link #quicken()}. It gets a switch of
-         * its own, which a {@link DelayedLink} joins to that of the others.
+         * its own, which a {@link LinkRelay} joins to that of the others.
          *
          * @param delay for each way; a round trip takes twice as long
          */
@@ -195,15 +229,8 @@ public final class LabNetwork implements AutoCloseable {
             onSwitch("ip", "tuntap", "add", "dev", "far" + number, "mode", "tap");
             onSwitch("ip", "link", "set", "near" + number, "master", BRIDGE, "up");
             onSwitch("ip", "link", "set", "far" + number, "master", "aside" + number, "up");
-            JavaProgram program = new JavaProgram(
-                    enter(bridge),
-                    TestJvm.classPath(),
-                    List.of("-Xmx64m"),
-                    DelayedLink.class.getName(),
-                    List.of("near" + number, "far" + number, Long.toString(delay.toMillis())));
-            ChildProcess wire = lab.start("slow-wire-" + number, lab.directory("slow-wire"), program, Map.of());
-            slowWire = Optional.of(wire);
-            wire.awaitLine("a wire", "READY"::equals, WIRE_TIMEOUT);
+            slowWire = Optional.of(
+                    startRelay("near" + number, "far" + number, LinkQuality.ofRoundTrip(delay.multipliedBy(2))));
             onSwitch("ip", "link", "set", port, "master", "aside" + number);
         }
 
@@ -215,6 +242,18 @@ public final class LabNetwork implements AutoCloseable {
             for (String device : List.of("near", "far", "aside")) {
                 onSwitch("ip", "link", "del", device + number);
             }
+        }
+
+        private String deviceTo(Host other) {
+            return "link" + number + "-" + other.number;
+        }
+
+        private void routeThroughDeviceTo(Host other) throws InterruptedException {
+            String device = deviceTo(other);
+            onSwitch("ip", "link", "set", device, "netns", Long.toString(namespace.pid()));
+            run("ip", "link", "set", device, "address", mac(number), "txqueuelen", "20000", "up");
+            run("ip", "route", "add", other.address, "dev", device, "src", address);
+            run(neighbour(other.address, other.number, device));
         }
 
         String run(String... words) throws InterruptedException {

@@ -3,6 +3,7 @@ package io.github.raftns.lab.network;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Silently drops packets that some hosts of a {@link LabNetwork} send to others, until it is removed. The other direction
@@ -24,6 +25,22 @@ public final class PacketFilter {
         return new PacketFilter(receivers).drop(senders, "");
     }
 
+    /** Drops every packet between two sets of hosts, in both directions. */
+    public static PacketFilter dropBetween(List<LabNetwork.Host> some, List<LabNetwork.Host> others)
+            throws InterruptedException {
+        List<LabNetwork.Host> all =
+                Stream.concat(some.stream(), others.stream()).toList();
+        return new PacketFilter(all)
+                .drop(some, "ip daddr " + addressesOf(others))
+                .drop(others, "ip daddr " + addressesOf(some));
+    }
+
+    /** Drops the packets of over 1,000 bytes, as a tunnel with a wrong MTU does. */
+    public static PacketFilter dropLarge(List<LabNetwork.Host> senders, List<LabNetwork.Host> receivers)
+            throws InterruptedException {
+        return new PacketFilter(receivers).drop(senders, "ip length > 1000");
+    }
+
     /** Keeps the senders from opening connections, as a firewall does. They can still reply on those of the receivers. */
     public static PacketFilter dropDials(List<LabNetwork.Host> senders, List<LabNetwork.Host> receivers)
             throws InterruptedException {
@@ -42,10 +59,13 @@ public final class PacketFilter {
     }
 
     private PacketFilter drop(List<LabNetwork.Host> senders, String condition) throws InterruptedException {
-        String addresses = senders.stream().map(LabNetwork.Host::address).collect(Collectors.joining(", "));
-        runAtReceivers("add table %s { chain input { type filter hook input priority 0; ip saddr { %s } %s drop; }; }"
-                .formatted(table, addresses, condition));
+        runAtReceivers("add table %s { chain input { type filter hook input priority 0; ip saddr %s %s drop; }; }"
+                .formatted(table, addressesOf(senders), condition));
         return this;
+    }
+
+    private static String addressesOf(List<LabNetwork.Host> hosts) {
+        return hosts.stream().map(LabNetwork.Host::address).collect(Collectors.joining(", ", "{ ", " }"));
     }
 
     public void remove() throws InterruptedException {

@@ -17,7 +17,8 @@ public enum FormerRelease {
     V0_2_0("0.2.0", "f6944b29fc7c64b3bdc31032a5b7219c6223f3e7"),
     V0_3_0("0.3.0", "0a4c84c78d84b7a35f60453ab254ee72245ee3f6"),
     V0_4_0("0.4.0", "1fe3d5ec5b2f219d12705347572db77a14431dea"),
-    V0_5_0("0.5.0", "8819a88ca283c14164a13034a80201020ed7cfe7");
+    V0_5_0("0.5.0", "8819a88ca283c14164a13034a80201020ed7cfe7"),
+    V0_6_0("0.6.0", "c0da46fdb8fe55cd72bcd9a754e9e54321f291d3");
 
     private static final Duration BUILD_TIMEOUT = Duration.ofMinutes(10);
 

@@ -14,7 +14,7 @@ import java.util.Optional;
  * receipts of a remoting client name the broker by its port.
  *
  * @param instance remoting clients with the same name share their connections, routes and timers
- * @param server the address of its NameServer, or of its proxy
+ * @param servers the addresses of its NameServers, of which it asks the first one first; or that of its proxy
  * @param otherRate when a keyed producer sends nothing, and any other sends ten times a second
  * @param stopMillis when a producer stops sending
  */
@@ -23,10 +23,13 @@ public record PlannedClient(
         Role role,
         String group,
         String instance,
-        HostPort server,
+        List<HostPort> servers,
         String topic,
         Interval otherRate,
         long stopMillis) {
+    /** No broker has this topic. */
+    public static final String MISSING_TOPIC = "missing";
+
     /** Holds a time span, which does not include its end. */
     public record Interval(long fromMillis, long untilMillis) {
         public static final Interval NEVER = new Interval(0, 0);
@@ -47,6 +50,10 @@ public record PlannedClient(
         /** Also reads the messages from before its start. */
         WARM_UP_CONSUMER,
         PUSH_CONSUMER,
+        /** Also subscribes to {@link #MISSING_TOPIC}. */
+        CONSUMER_WITH_MISSING_TOPIC,
+        /** Fails each message once, and reports only its retry. */
+        RETRYING_CONSUMER,
         ORDERLY_CONSUMER,
         BROADCASTING_CONSUMER,
         LITE_PULL_CONSUMER,
@@ -76,7 +83,7 @@ public record PlannedClient(
                         role,
                         group,
                         instance,
-                        server,
+                        ControlledGroup.joined(servers),
                         topic,
                         otherRate.fromMillis(),
                         otherRate.untilMillis(),

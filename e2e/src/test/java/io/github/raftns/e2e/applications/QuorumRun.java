@@ -1,0 +1,288 @@
+package io.github.raftns.e2e.applications;
+
+import static org.awaitility.Awaitility.await;
+
+import io.github.raftns.e2e.applications.QuorumSide.Servers;
+import io.github.raftns.lab.comparison.Traffic;
+import io.github.raftns.lab.network.LabNetwork;
+import io.github.raftns.lab.network.PacketFilter;
+import io.github.raftns.lab.process.DueTime;
+import io.github.raftns.lab.process.Lab;
+import io.github.raftns.lab.rocketmq.ApplicationSpec;
+import io.github.raftns.lab.rocketmq.PlannedClient;
+import io.github.raftns.lab.rocketmq.PlannedClient.Interval;
+import io.github.raftns.lab.rocketmq.PlannedClient.Role;
+import io.github.raftns.lab.rocketmq.Receipt;
+import io.github.raftns.lab.rocketmq.StockApplication;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.EnumMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.OptionalLong;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Predicate;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/**
+ * Plays a part of the comparison in which the third of three servers loses its quorum, under stock and under both values
+ * of {@code raft.withoutQuorum}. All clients have their default timers, and begin at that server.
+ *
+ * <p>Once the node has noticed, the broker moves to another port. Then new producers and consumer groups start, and
+ * the fault lasts for two more of their polls.
+ */
+final class QuorumRun {
+    /** Lists the faults. */
+    enum Fault {
+        /** The other two servers are killed. */
+        LOST_MAJORITY,
+        /** The other two servers cannot exchange packets with it. Brokers and clients reach all three. */
+        CUT_OFF_NODE
+    }
+
+    private enum Kind {
+        /** Runs from before the fault. Its consumer also subscribes to a topic that does not exist. */
+        RUNNING(Role.CONSUMER_WITH_MISSING_TOPIC),
+        /** Starts during the fault. Its consumer fails each message once, so only retries count as read. */
+        NEW(Role.RETRYING_CONSUMER);
+
+        private final Role consumer;
+
+        Kind(Role consumer) {
+            this.consumer = consumer;
+        }
+    }
+
+    /** Names one producer and one consumer group, which have a topic of their own. */
+    private record Application(Kind kind, Client client, Servers servers) {
+        /** A client polls its topics in the order of a hash set. This name comes after those that have no route. */
+        String topic() {
+            String stem = kind + "-" + client + "-" + servers + "-";
+            return IntStream.iterate(0, number -> number + 1)
+                    .mapToObj(number -> stem + number)
+                    .filter(name -> List.copyOf(new HashSet<>(List.of("TBW102", PlannedClient.MISSING_TOPIC, name)))
+                                    .indexOf(name)
+                            == 2)
+                    .findFirst()
+                    .orElseThrow();
+        }
+
+        Application underStock() {
+            return new Application(kind, client, Servers.STOCK);
+        }
+    }
+
+    private static final List<Client> CLIENTS = List.of(Client.V4_7_1, Client.V4_9_7, Client.V5_5_1);
+    private static final long POLL_PERIOD_MILLIS = 30_000;
+    private static final long MARGIN_MILLIS = 10_000;
+    private static final long FAULT_AFTER_MOVE_MILLIS = 2 * POLL_PERIOD_MILLIS;
+
+    private final Lab lab;
+    private final Fault fault;
+    private final List<LabNetwork.Host> hosts;
+    private final Map<Servers, QuorumSide> sides = new EnumMap<>(Servers.class);
+    private final Map<Client, StockApplication> jvms = new EnumMap<>(Client.class);
+    private final List<Application> applications = Stream.of(Kind.values())
+            .flatMap(kind -> CLIENTS.stream()
+                    .flatMap(client ->
+                            Stream.of(Servers.values()).map(servers -> new Application(kind, client, servers))))
+            .toList();
+    private long movedMillis;
+    private long faultEndMillis = Long.MAX_VALUE;
+
+    /** @param secondLab is for the second cluster, since a lab has directories for one */
+    QuorumRun(Lab lab, Lab secondLab, LabNetwork network, Fault fault) throws InterruptedException {
+        this.lab = lab;
+        this.fault = fault;
+        hosts = List.of(network.host(), network.host(), network.host());
+        List<String> topics = applications.stream().map(Application::topic).toList();
+        for (Servers servers : Servers.values()) {
+            Lab own = servers == Servers.RAFTNS_FOLLOWING_BROKERS ? secondLab : lab;
+            sides.put(servers, new QuorumSide(own, servers, hosts, network.ownAddress(), topics));
+        }
+        for (Client client : CLIENTS) {
+            // With the subscription in each pull, a restarted broker need not wait for the consumer's next heartbeat.
+            ApplicationSpec spec = ApplicationSpec.of(client.label(), "")
+                    .withFlags("-Dlab.postSubscription=true")
+                    .following(plan(Kind.RUNNING, client), plan(Kind.NEW, client));
+            jvms.put(client, StockApplication.start(lab, spec));
+        }
+    }
+
+    /** Writes the table of the applications to that file, and returns what has failed. */
+    List<String> play(Path table) throws IOException, InterruptedException {
+        start(Kind.RUNNING);
+        awaitAll(
+                "traffic before the fault",
+                each -> each.kind() == Kind.NEW || firstReadMillis(each).isPresent());
+        List<PacketFilter> filters = new ArrayList<>();
+        if (fault == Fault.CUT_OFF_NODE) {
+            filters.add(PacketFilter.dropBetween(hosts.subList(0, 2), hosts.subList(2, 3)));
+        } else {
+            for (QuorumSide side : sides.values()) {
+                side.killMajority();
+            }
+        }
+        moveBrokers();
+        start(Kind.NEW);
+        DueTime.await(System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(FAULT_AFTER_MOVE_MILLIS));
+
+        faultEndMillis = System.currentTimeMillis();
+        for (PacketFilter filter : filters) {
+            filter.remove();
+        }
+        sides.values().forEach(QuorumSide::restartServers);
+        awaitAll("all messages of the fault", each -> traffic(each).lost().isEmpty());
+
+        Files.createDirectories(table.getParent());
+        Files.write(table, table());
+        return applications.stream().flatMap(each -> failures(each).stream()).toList();
+    }
+
+    /** The guarantees say that no route changes then, so a moved broker would be lost and a new group's retries wait. */
+    private boolean hasFrozenRoutes(Servers servers) {
+        return fault == Fault.LOST_MAJORITY && servers == Servers.RAFTNS;
+    }
+
+    private void moveBrokers() throws InterruptedException {
+        sides.values().forEach(QuorumSide::awaitThirdServerWithoutLeader);
+        List<Servers> moving = sides.keySet().stream()
+                .filter(servers -> !hasFrozenRoutes(servers))
+                .toList();
+        for (Servers servers : moving) {
+            sides.get(servers).moveBroker();
+        }
+        for (Servers servers : moving) {
+            sides.get(servers).awaitBrokerAt(servers == Servers.RAFTNS ? 0 : 2);
+        }
+        movedMillis = System.currentTimeMillis();
+    }
+
+    private void start(Kind kind) throws IOException {
+        long now = System.currentTimeMillis();
+        for (Client client : CLIENTS) {
+            PlannedClient.write(
+                    plan(kind, client),
+                    Stream.of(Servers.values())
+                            .map(servers -> new Application(kind, client, servers))
+                            .flatMap(each -> clients(each, now).stream())
+                            .toList());
+        }
+    }
+
+    private List<PlannedClient> clients(Application application, long startMillis) {
+        String topic = application.topic();
+        return Stream.of(application.kind().consumer, Role.FREE_PRODUCER)
+                .map(role -> new PlannedClient(
+                        startMillis,
+                        role,
+                        topic,
+                        topic + "-" + role,
+                        sides.get(application.servers()).addressesFromTheThird(),
+                        topic,
+                        Interval.NEVER,
+                        Long.MAX_VALUE))
+                .toList();
+    }
+
+    private Path plan(Kind kind, Client client) {
+        return lab.directory("plans").resolve(kind + "-" + client + ".log");
+    }
+
+    private void awaitAll(String what, Predicate<Application> condition) {
+        await(what)
+                .atMost(Deployment.START_TIMEOUT)
+                .pollInterval(Duration.ofSeconds(1))
+                .until(() -> applications.stream().filter(condition.negate()).toList(), List::isEmpty);
+    }
+
+    /** Returns the sends that began before the fault ended. */
+    private Traffic traffic(Application application) {
+        StockApplication jvm = jvms.get(application.client());
+        String topic = application.topic();
+        return new Traffic(
+                        jvm.sends().stream()
+                                .filter(send -> send.topic().equals(topic))
+                                .toList(),
+                        jvm.receipts().stream()
+                                .filter(read -> read.topic().equals(topic))
+                                .toList())
+                .begunBetween(0, faultEndMillis);
+    }
+
+    /** Returns how long after the broker's move a message was read that had been sent after it. */
+    private OptionalLong firstReadMillis(Application application) {
+        Traffic recent = traffic(application).begunBetween(movedMillis, Long.MAX_VALUE);
+        Map<String, Receipt> reads = recent.firstReads();
+        return recent.acknowledged().stream()
+                .filter(send -> reads.containsKey(send.id()))
+                .mapToLong(send -> reads.get(send.id()).millis() - movedMillis)
+                .min();
+    }
+
+    /** A running producer learns of the move at its next poll. Failed sends count from then on. */
+    private int failedSends(Application application) {
+        boolean learns = application.kind() == Kind.RUNNING && !hasFrozenRoutes(application.servers());
+        return traffic(application)
+                .begunBetween(movedMillis + (learns ? POLL_PERIOD_MILLIS : 0), Long.MAX_VALUE)
+                .failed()
+                .size();
+    }
+
+    private boolean hasStarted(Application application) {
+        return clients(application, 0).stream()
+                .allMatch(client -> client.startedIn(jvms.get(application.client()))
+                        .filter(millis -> millis < faultEndMillis)
+                        .isPresent());
+    }
+
+    private List<String> failures(Application application) {
+        List<String> failures = new ArrayList<>();
+        if (!hasStarted(application)) {
+            failures.add(application + " did not start");
+        }
+        if (failedSends(application) > failedSends(application.underStock())) {
+            failures.add(application + " failed more sends than under stock");
+        }
+        long limit = firstReadMaxMillis(application);
+        if (firstReadMillis(application).orElse(Long.MAX_VALUE) > limit) {
+            failures.add(application + " read nothing within " + limit + " ms");
+        }
+        return failures;
+    }
+
+    /**
+     * Under any server, an application may just have missed the broker's registration, and then waits for its next poll.
+     * A new group that has begun at a cut-off node is no slower, because it has left that node by then.
+     */
+    private long firstReadMaxMillis(Application application) {
+        if (application.kind() == Kind.NEW && hasFrozenRoutes(application.servers())) {
+            return Long.MAX_VALUE;
+        }
+        long underStock = firstReadMillis(application.underStock()).orElseThrow();
+        return Math.min(Math.max(underStock, POLL_PERIOD_MILLIS) + MARGIN_MILLIS, faultEndMillis - movedMillis);
+    }
+
+    private List<String> table() {
+        List<String> lines = new ArrayList<>(List.of(
+                "The fault ended %s ms after the brokers had moved.".formatted(faultEndMillis - movedMillis),
+                "",
+                "| application | client | servers | started | acknowledged | failed | first read, ms |",
+                "|---|---|---|---|---|---|---|"));
+        applications.forEach(each -> lines.add("| %s | %s | %s | %s | %s | %s | %s |"
+                .formatted(
+                        each.kind(),
+                        each.client().label(),
+                        each.servers(),
+                        hasStarted(each),
+                        traffic(each).acknowledged().size(),
+                        failedSends(each),
+                        firstReadMillis(each).orElse(-1))));
+        return lines;
+    }
+}

@@ -1,0 +1,227 @@
+package io.github.raftns.e2e.sites;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import io.github.raftns.e2e.Figures;
+import io.github.raftns.lab.comparison.Counts;
+import io.github.raftns.lab.comparison.NameServerSpec;
+import io.github.raftns.lab.comparison.NameServers;
+import io.github.raftns.lab.comparison.Traffic;
+import io.github.raftns.lab.network.LabNetwork;
+import io.github.raftns.lab.network.LinkQuality;
+import io.github.raftns.lab.network.PacketFilter;
+import io.github.raftns.lab.network.RootAccess;
+import io.github.raftns.lab.node.NodePlace;
+import io.github.raftns.lab.process.DueTime;
+import io.github.raftns.lab.process.Lab;
+import io.github.raftns.lab.rocketmq.ApplicationSpec;
+import io.github.raftns.lab.rocketmq.BrokerSpec;
+import io.github.raftns.lab.rocketmq.ControlledGroup;
+import io.github.raftns.lab.rocketmq.OtherRelease;
+import io.github.raftns.lab.rocketmq.PlannedClient;
+import io.github.raftns.lab.rocketmq.PlannedClient.Interval;
+import io.github.raftns.lab.rocketmq.PlannedClient.Role;
+import io.github.raftns.lab.rocketmq.Receipt;
+import io.github.raftns.lab.rocketmq.Send;
+import io.github.raftns.lab.rocketmq.StockApplication;
+import io.github.raftns.lab.rocketmq.StockBroker;
+import io.github.raftns.rpc.model.HostPort;
+import io.github.raftns.testkit.Group;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.assertj.core.api.SoftAssertions;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+
+/**
+ * Runs applications on three sites while each site in turn, and then the link between two, is lost. Each site has a stock
+ * NameServer, a node, and a broker that registers with all six. For each kind of server it also has a producer and a
+ * consumer with default settings, whose topic is on all three brokers. A lost site goes on running, so its own
+ * applications count too.
+ */
+@Tag(Group.APPLICATIONS)
+@Timeout(900)
+final class ThreeSitesE2E {
+    private static final LinkQuality LINK =
+            LinkQuality.ofRoundTrip(Duration.ofMillis(60)).withLoss(0.001).withMegabitsPerSecond(10);
+    private static final List<String> CLIENT_OF_SITE = List.of("4.7.1", "4.9.7", "5.5.1");
+    private static final int SITES = 3;
+    private static final String STOCK = "stock";
+    private static final String RAFTNS = "raftns";
+    private static final Duration PATIENCE = Duration.ofMinutes(3);
+    /** A fence, and then a poll of every client. */
+    private static final Duration FAULT_LENGTH = Duration.ofSeconds(50);
+
+    /** Lasts from the start of a fault until all applications use all brokers again. */
+    private record Period(String fault, long fromMillis, long untilMillis) {}
+
+    private final Map<String, NameServers> sides = new LinkedHashMap<>();
+    private final List<StockApplication> jvms = new ArrayList<>();
+    private List<LabNetwork.Host> sites;
+
+    @Test
+    void applicationsLoseNoMoreThanUnderStock() throws Exception {
+        try (Lab lab = Lab.open("three-sites", Duration.ofMinutes(15));
+                LabNetwork network = RootAccess.require("network namespaces", () -> LabNetwork.open(lab))) {
+            sites = network.sites(SITES, LINK);
+            startServersAndBrokers(lab);
+            startApplications(lab);
+            awaitAllBrokersInUse();
+
+            List<Period> periods = new ArrayList<>();
+            for (int site = 0; site < SITES; site++) {
+                List<LabNetwork.Host> others = new ArrayList<>(sites);
+                periods.add(cut("site " + (site + 1) + " is lost", others.remove(site), others));
+            }
+            int leader = sides.get(RAFTNS).leaderFirst().nodes().get(0).id() - 1;
+            periods.add(
+                    cut("a link of the leader is lost", sites.get(leader), List.of(sites.get((leader + 1) % SITES))));
+
+            long endMillis = System.currentTimeMillis();
+            await("every acknowledged message")
+                    .atMost(PATIENCE)
+                    .pollInterval(Duration.ofSeconds(1))
+                    .untilAsserted(() -> assertThat(
+                                    allTraffic().flatMap(each -> each.begunBetween(0, endMillis).lost().stream()))
+                            .isEmpty());
+            compare(periods);
+        }
+    }
+
+    private void startServersAndBrokers(Lab lab) throws InterruptedException {
+        List<NodePlace> places = sites.stream().map(NodePlace::on).toList();
+        sides.put(
+                STOCK,
+                NameServerSpec.stock(OtherRelease.V5_5_1).at(places).start(lab).awaitReady());
+        sides.put(RAFTNS, NameServerSpec.raftns().at(places).start(lab).awaitReady());
+        List<HostPort> servers = NameServers.addressesOf(sides.values());
+        List<String> topics = IntStream.range(0, SITES)
+                .boxed()
+                .flatMap(site -> sides.keySet().stream().map(side -> topic(side, site)))
+                .toList();
+        List<StockBroker> brokers = new ArrayList<>();
+        for (LabNetwork.Host site : sites) {
+            BrokerSpec spec =
+                    BrokerSpec.master(OtherRelease.V5_5_1, "broker-" + brokers.size(), ControlledGroup.joined(servers));
+            brokers.add(StockBroker.startWithTopics(lab, spec, topics, site.address(), site.wrapper()));
+        }
+        for (StockBroker broker : brokers) {
+            broker.awaitRegistered(servers);
+        }
+    }
+
+    private void startApplications(Lab lab) throws IOException, InterruptedException {
+        for (int site = 0; site < SITES; site++) {
+            Path plan = lab.directory("plans").resolve(site + ".log");
+            ApplicationSpec spec = ApplicationSpec.of(CLIENT_OF_SITE.get(site), "")
+                    .withFlags("-Dlab.postSubscription=true")
+                    .following(plan);
+            jvms.add(StockApplication.start(lab, spec, sites.get(site).wrapper()));
+            List<PlannedClient> clients = new ArrayList<>();
+            for (String side : sides.keySet()) {
+                clients.add(client(Role.PUSH_CONSUMER, side, site));
+                clients.add(client(Role.FREE_PRODUCER, side, site));
+            }
+            PlannedClient.write(plan, clients);
+        }
+    }
+
+    /** It begins at the server of its own site. A producer sends ten times a second. */
+    private PlannedClient client(Role role, String side, int site) {
+        List<HostPort> servers = new ArrayList<>(sides.get(side).addresses());
+        Collections.rotate(servers, -site);
+        String topic = topic(side, site);
+        return new PlannedClient(
+                System.currentTimeMillis(),
+                role,
+                topic,
+                topic + "-" + role,
+                servers,
+                topic,
+                new Interval(0, Long.MAX_VALUE),
+                Long.MAX_VALUE);
+    }
+
+    private static String topic(String side, int site) {
+        return side + "-" + site;
+    }
+
+    private Period cut(String fault, LabNetwork.Host site, List<LabNetwork.Host> others) throws InterruptedException {
+        long fromMillis = System.currentTimeMillis();
+        PacketFilter filter = PacketFilter.dropBetween(List.of(site), others);
+        DueTime.await(System.nanoTime() + FAULT_LENGTH.toNanos());
+        filter.remove();
+        awaitAllBrokersInUse();
+        return new Period(fault, fromMillis, System.currentTimeMillis());
+    }
+
+    /** Waits until every consumer has read from every broker a message that is sent from now on. */
+    private void awaitAllBrokersInUse() {
+        long now = System.currentTimeMillis();
+        await("traffic through all brokers")
+                .atMost(PATIENCE)
+                .pollInterval(Duration.ofSeconds(1))
+                .until(() ->
+                        allTraffic().allMatch(each -> brokersRead(each.begunBetween(now, Long.MAX_VALUE)) == SITES));
+    }
+
+    private static long brokersRead(Traffic traffic) {
+        Map<String, Receipt> reads = traffic.firstReads();
+        return traffic.acknowledged().stream()
+                .filter(send -> reads.containsKey(send.id()))
+                .map(Send::broker)
+                .distinct()
+                .count();
+    }
+
+    private Stream<Traffic> allTraffic() {
+        return IntStream.range(0, SITES)
+                .boxed()
+                .flatMap(site -> sides.keySet().stream().map(side -> traffic(side, site)));
+    }
+
+    private Traffic traffic(String side, int site) {
+        String topic = topic(side, site);
+        StockApplication jvm = jvms.get(site);
+        return new Traffic(
+                jvm.sends().stream().filter(send -> send.topic().equals(topic)).toList(),
+                jvm.receipts().stream()
+                        .filter(read -> read.topic().equals(topic))
+                        .toList());
+    }
+
+    private Counts counts(String side, int site, Period period) {
+        Traffic traffic = traffic(side, site).begunBetween(period.fromMillis(), period.untilMillis());
+        Map<String, Receipt> reads = traffic.firstReads();
+        return traffic.countSince(0, send -> reads.get(send.id()).millis() - send.endMillis());
+    }
+
+    private void compare(List<Period> periods) {
+        Figures figures = new Figures("three-sites");
+        SoftAssertions softly = new SoftAssertions();
+        for (Period period : periods) {
+            for (int site = 0; site < SITES; site++) {
+                Counts stock = counts(STOCK, site, period);
+                Counts raftns = counts(RAFTNS, site, period);
+                figures.round(period.fault(), site + 1, STOCK + " " + stock + "; " + RAFTNS + " " + raftns);
+                for (Counts.Kind kind :
+                        List.of(Counts.Kind.FAILED, Counts.Kind.SLOW, Counts.Kind.LATE, Counts.Kind.REPEATED)) {
+                    softly.assertThat(raftns.of(kind))
+                            .as("%s at site %s when %s", kind, site + 1, period.fault())
+                            .isLessThanOrEqualTo(stock.of(kind) + 50);
+                }
+            }
+        }
+        softly.assertAll();
+    }
+}
