@@ -3,6 +3,7 @@ package io.github.raftns.e2e.applications;
 import static org.awaitility.Awaitility.await;
 
 import io.github.raftns.e2e.applications.QuorumSide.Servers;
+import io.github.raftns.lab.comparison.Counts;
 import io.github.raftns.lab.comparison.Traffic;
 import io.github.raftns.lab.network.LabNetwork;
 import io.github.raftns.lab.network.PacketFilter;
@@ -20,6 +21,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.EnumMap;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -34,7 +36,7 @@ import java.util.stream.Stream;
  * of {@code raft.withoutQuorum}. All clients have their default timers, and begin at that server.
  *
  * <p>Once the node has noticed, the broker moves to another port. Then new producers and consumer groups start, and
- * the fault lasts for two more of their polls.
+ * the fault lasts for three more of their polls.
  */
 final class QuorumRun {
     /** Lists the faults. */
@@ -80,13 +82,13 @@ final class QuorumRun {
     private static final List<Client> CLIENTS = List.of(Client.V4_7_1, Client.V4_9_7, Client.V5_5_1);
     private static final long POLL_PERIOD_MILLIS = 30_000;
     private static final long MARGIN_MILLIS = 10_000;
-    private static final long FAULT_AFTER_MOVE_MILLIS = 2 * POLL_PERIOD_MILLIS;
+    private static final long FAULT_AFTER_MOVE_MILLIS = 3 * POLL_PERIOD_MILLIS;
 
     private final Lab lab;
     private final Fault fault;
     private final List<LabNetwork.Host> hosts;
     private final Map<Servers, QuorumSide> sides = new EnumMap<>(Servers.class);
-    private final Map<Client, StockApplication> jvms = new EnumMap<>(Client.class);
+    private final Map<Path, StockApplication> jvmByPlan = new HashMap<>();
     private final List<Application> applications = Stream.of(Kind.values())
             .flatMap(kind -> CLIENTS.stream()
                     .flatMap(client ->
@@ -105,12 +107,17 @@ final class QuorumRun {
             Lab own = servers == Servers.RAFTNS_FOLLOWING_BROKERS ? secondLab : lab;
             sides.put(servers, new QuorumSide(own, servers, hosts, network.ownAddress(), topics));
         }
-        for (Client client : CLIENTS) {
-            // With the subscription in each pull, a restarted broker need not wait for the consumer's next heartbeat.
-            ApplicationSpec spec = ApplicationSpec.of(client.label(), "")
-                    .withFlags("-Dlab.postSubscription=true")
-                    .following(plan(Kind.RUNNING, client), plan(Kind.NEW, client));
-            jvms.put(client, StockApplication.start(lab, spec));
+        for (Kind kind : Kind.values()) {
+            for (Client client : CLIENTS) {
+                // With the subscription in each pull, a restarted broker need not wait for the consumer's next
+                // heartbeat.
+                ApplicationSpec spec = ApplicationSpec.of(client.label(), "")
+                        .withFlags("-Dlab.postSubscription=true")
+                        .following(plan(kind, client));
+                jvmByPlan.put(
+                        plan(kind, client),
+                        StockApplication.start(lab, spec, network.host().wrapper()));
+            }
         }
     }
 
@@ -194,6 +201,10 @@ final class QuorumRun {
         return lab.directory("plans").resolve(kind + "-" + client + ".log");
     }
 
+    private StockApplication jvmOf(Application application) {
+        return jvmByPlan.get(plan(application.kind(), application.client()));
+    }
+
     private void awaitAll(String what, Predicate<Application> condition) {
         await(what)
                 .atMost(Deployment.START_TIMEOUT)
@@ -203,7 +214,7 @@ final class QuorumRun {
 
     /** Returns the sends that began before the fault ended. */
     private Traffic traffic(Application application) {
-        StockApplication jvm = jvms.get(application.client());
+        StockApplication jvm = jvmOf(application);
         String topic = application.topic();
         return new Traffic(
                         jvm.sends().stream()
@@ -225,18 +236,39 @@ final class QuorumRun {
                 .min();
     }
 
-    /** A running producer learns of the move at its next poll. Failed sends count from then on. */
+    /** Returns whether it has the broker's former address until its next poll. Failed sends count from then on. */
+    private boolean beginsWithFormerAddress(Application application) {
+        return application.kind() == Kind.RUNNING
+                ? !hasFrozenRoutes(application.servers())
+                : startsAtStaleNode(application);
+    }
+
+    /** This is worse than stock, and docs/limitations.md says so: its first route is the cut-off node's. */
+    private boolean startsAtStaleNode(Application application) {
+        return application.kind() == Kind.NEW && application.servers() == Servers.RAFTNS && fault == Fault.CUT_OFF_NODE;
+    }
+
     private int failedSends(Application application) {
-        boolean learns = application.kind() == Kind.RUNNING && !hasFrozenRoutes(application.servers());
+        long fromMillis = movedMillis + (beginsWithFormerAddress(application) ? POLL_PERIOD_MILLIS + MARGIN_MILLIS : 0);
         return traffic(application)
-                .begunBetween(movedMillis + (learns ? POLL_PERIOD_MILLIS : 0), Long.MAX_VALUE)
+                .begunBetween(fromMillis, Long.MAX_VALUE)
                 .failed()
                 .size();
     }
 
+    /** Counts those that were sent after every client had polled again. */
+    private int lateMessages(Application application) {
+        Traffic traffic = traffic(application);
+        Map<String, Receipt> reads = traffic.firstReads();
+        return traffic.countSince(
+                        movedMillis + POLL_PERIOD_MILLIS + MARGIN_MILLIS,
+                        send -> reads.get(send.id()).millis() - send.endMillis())
+                .of(Counts.Kind.LATE);
+    }
+
     private boolean hasStarted(Application application) {
         return clients(application, 0).stream()
-                .allMatch(client -> client.startedIn(jvms.get(application.client()))
+                .allMatch(client -> client.startedIn(jvmOf(application))
                         .filter(millis -> millis < faultEndMillis)
                         .isPresent());
     }
@@ -249,6 +281,9 @@ final class QuorumRun {
         if (failedSends(application) > failedSends(application.underStock())) {
             failures.add(application + " failed more sends than under stock");
         }
+        if (application.kind() == Kind.RUNNING && lateMessages(application) > lateMessages(application.underStock())) {
+            failures.add(application + " read more messages late than under stock");
+        }
         long limit = firstReadMaxMillis(application);
         if (firstReadMillis(application).orElse(Long.MAX_VALUE) > limit) {
             failures.add(application + " read nothing within " + limit + " ms");
@@ -256,25 +291,24 @@ final class QuorumRun {
         return failures;
     }
 
-    /**
-     * Under any server, an application may just have missed the broker's registration, and then waits for its next poll.
-     * A new group that has begun at a cut-off node is no slower, because it has left that node by then.
-     */
+    /** Under any server, an application may just miss a registration of the broker, and then waits for its next poll. */
     private long firstReadMaxMillis(Application application) {
         if (application.kind() == Kind.NEW && hasFrozenRoutes(application.servers())) {
             return Long.MAX_VALUE;
         }
         long underStock = firstReadMillis(application.underStock()).orElseThrow();
-        return Math.min(Math.max(underStock, POLL_PERIOD_MILLIS) + MARGIN_MILLIS, faultEndMillis - movedMillis);
+        long polls =
+                Math.max(underStock, POLL_PERIOD_MILLIS) + (startsAtStaleNode(application) ? POLL_PERIOD_MILLIS : 0);
+        return Math.min(polls + MARGIN_MILLIS, faultEndMillis - movedMillis);
     }
 
     private List<String> table() {
         List<String> lines = new ArrayList<>(List.of(
                 "The fault ended %s ms after the brokers had moved.".formatted(faultEndMillis - movedMillis),
                 "",
-                "| application | client | servers | started | acknowledged | failed | first read, ms |",
-                "|---|---|---|---|---|---|---|"));
-        applications.forEach(each -> lines.add("| %s | %s | %s | %s | %s | %s | %s |"
+                "| application | client | servers | started | acknowledged | failed | late | first read, ms |",
+                "|---|---|---|---|---|---|---|---|"));
+        applications.forEach(each -> lines.add("| %s | %s | %s | %s | %s | %s | %s | %s |"
                 .formatted(
                         each.kind(),
                         each.client().label(),
@@ -282,6 +316,7 @@ final class QuorumRun {
                         hasStarted(each),
                         traffic(each).acknowledged().size(),
                         failedSends(each),
+                        lateMessages(each),
                         firstReadMillis(each).orElse(-1))));
         return lines;
     }

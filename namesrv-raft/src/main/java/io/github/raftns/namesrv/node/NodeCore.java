@@ -268,6 +268,7 @@ public final class NodeCore {
                 new WriteSubmitter.Ports(
                         self,
                         raft.leadership(),
+                        isolation::isIsolated,
                         interceptor.localLeader(proposals),
                         raft.forwarder(),
                         raft.barrier(),

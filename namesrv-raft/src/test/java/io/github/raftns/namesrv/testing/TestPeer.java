@@ -11,6 +11,7 @@ import java.util.concurrent.CompletionStage;
 /** Fakes a connection whose event loop is the test's thread. */
 public final class TestPeer implements Peer {
     private final long id;
+    private final String host;
     private Object attachment;
     private int closings;
     private int probes;
@@ -23,7 +24,12 @@ public final class TestPeer implements Peer {
     private Runnable whenAsked = () -> {};
 
     public TestPeer(long id) {
+        this(id, "127.0.0.1");
+    }
+
+    public TestPeer(long id, String host) {
         this.id = id;
+        this.host = host;
     }
 
     /** Returns how often it was asked to close after its replies. */
@@ -38,7 +44,7 @@ public final class TestPeer implements Peer {
 
     @Override
     public String host() {
-        return "127.0.0.1";
+        return host;
     }
 
     @Override

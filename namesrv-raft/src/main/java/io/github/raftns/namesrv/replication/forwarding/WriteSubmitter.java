@@ -31,11 +31,13 @@ public final class WriteSubmitter {
     /**
      * The dependencies of the submitter.
      *
+     * @param isIsolated whether this node has had no contact with a leader for {@code raft.maxStaleness}
      * @param retryThread runs the retries, each of which may encode a whole topic table; it rejects nothing
      */
     public record Ports(
             NodeId self,
             LeadershipWatch leadership,
+            BooleanSupplier isIsolated,
             LeaderApi leaderApi,
             Forwarder forwarder,
             ReadBarrier barrier,

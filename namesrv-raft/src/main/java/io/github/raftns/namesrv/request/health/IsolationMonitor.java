@@ -15,8 +15,9 @@ import org.slf4j.LoggerFactory;
 /**
  * Closes the connections of clients, once and after pending replies, when this node has lost contact with the leader.
  * Closing an idle connection moves a stock client to another node at no cost, while an open one keeps it here, with
- * routes that grow stale. A client that reconnects is served and stays, since this node may be the only one left, unless
- * it misses a topic that other nodes may have ({@link #closeWhenIdle}).
+ * routes that grow stale. A client that reconnects is served and stays, since this node may be the only one left. Two
+ * kinds of later connection are closed when they are idle: those that miss a topic which other nodes may have
+ * ({@link #closeWhenIdle}), and those of a host that has had none closed, whose clients have tried no other node yet.
  *
  * <pre>
  * connected --- no leader for maxStaleness, at two checks in a row --> isolated: client connections are closed, once
@@ -30,7 +31,7 @@ import org.slf4j.LoggerFactory;
  * <p>A node that follows the brokers skips this. Its routes stay current, and a client that it sent away could
  * spend a poll of 30 s on each lost node.
  *
- * <p>{@link #check} runs on one thread; the rest on any.
+ * <p>{@link #check} runs on one thread; the rest on any, unless it says otherwise.
  */
 public final class IsolationMonitor {
     /** How often {@link #check} is to be called. */
@@ -71,14 +72,21 @@ public final class IsolationMonitor {
 
     /**
      * Closes a client's connection after its present round of lookups, unless a leader is heard before that. Call it
-     * when the client is told that a topic does not exist, although this node cannot know.
+     * on the connection's event loop, when the client is told that a topic does not exist although this node cannot know.
      */
     public void closeWhenIdle(Peer peer) {
-        pendingCloses.putIfAbsent(peer, new PendingClose(0, 0));
+        if (!isSpared(peer)) {
+            pendingCloses.putIfAbsent(peer, new PendingClose(0, 0));
+        }
     }
 
+    /** Call it on the connection's event loop. */
     public void lookupReceived(Peer peer) {
-        if (!pendingCloses.isEmpty()) {
+        Episode current = episode;
+        if (current != null) {
+            if (!current.closedHosts.contains(peer.host())) {
+                closeWhenIdle(peer);
+            }
             pendingCloses.computeIfPresent(peer, (same, pending) -> new PendingClose(pending.checks(), 0));
         }
     }
@@ -136,13 +144,18 @@ public final class IsolationMonitor {
 
     /** On the peer's event loop. */
     private void closeUnlessSpared(Peer peer, Episode begun) {
-        if (followsBrokers || BrokerConnection.find(peer) != null) {
+        if (isSpared(peer)) {
             begun.spared.incrementAndGet();
         } else {
             begun.closed.incrementAndGet();
+            begun.closedHosts.add(peer.host());
             metrics.isolationClosed();
             peer.closeAfterReplies();
         }
+    }
+
+    private boolean isSpared(Peer peer) {
+        return followsBrokers || BrokerConnection.find(peer) != null;
     }
 
     private void end() {
@@ -159,6 +172,7 @@ public final class IsolationMonitor {
 
     /** Counted on event loops, and logged when the isolation ends. */
     private static final class Episode {
+        private final Set<String> closedHosts = ConcurrentHashMap.newKeySet();
         private final AtomicInteger closed = new AtomicInteger();
         private final AtomicInteger spared = new AtomicInteger();
     }

@@ -64,6 +64,7 @@ class WriteSubmitterTest {
                 new WriteSubmitter.Ports(
                         Nodes.N1.id(),
                         leadership,
+                        () -> false,
                         leaderApi,
                         forwarder,
                         (policy, timeout) -> {

@@ -4,10 +4,13 @@ import static io.github.raftns.namesrv.testing.Brokers.broker;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.github.raftns.namesrv.metrics.NodeMetrics;
+import io.github.raftns.namesrv.testing.Nodes;
+import io.github.raftns.namesrv.testing.RecordedCall;
 import io.github.raftns.namesrv.testing.TestNode;
 import io.github.raftns.namesrv.testing.TestPeer;
 import io.github.raftns.rpc.message.ClusterInfoRequest;
 import io.github.raftns.rpc.message.LookupRouteRequest;
+import io.github.raftns.rpc.message.ResponseCode;
 import io.github.raftns.rpc.model.TopicName;
 import io.github.raftns.rpc.server.Ending;
 import java.time.Duration;
@@ -146,6 +149,33 @@ class IsolationMonitorTest {
 
         assertThat(back.closings()).isZero();
         assertThat(ofBroker.closings()).isZero();
+    }
+
+    /** It would otherwise keep stale routes for as long as the node is cut off. */
+    @Test
+    void aClientOnAHostThatIsNewIsClosedOnceAndStaysIfItComesBack() {
+        connectDuringIsolation();
+        TestPeer first = new TestPeer(5, "127.0.0.2");
+        lookUp("orders", first);
+        node.time.advance(Duration.ofSeconds(3));
+        assertThat(first.closings()).isEqualTo(1);
+
+        TestPeer again = new TestPeer(6, "127.0.0.2");
+        lookUp("orders", again);
+        node.time.advance(Duration.ofMinutes(1));
+        assertThat(again.closings()).isZero();
+    }
+
+    @Test
+    void anIsolatedNodeRefusesRegistrationsWithoutWaitingForALeader() {
+        node.leadership.publish(Nodes.noLeader(2));
+        RecordedCall duringElection = node.ask(TestNode.request(broker("b").with("new"), 0), ofBroker);
+        assertThat(duringElection.isAnswered()).isFalse();
+
+        isolate();
+
+        assertThat(duringElection.answer().code()).isEqualTo(ResponseCode.SYSTEM_BUSY);
+        assertThat(node.register(broker("c").with("orders")).answer().code()).isEqualTo(ResponseCode.SYSTEM_BUSY);
     }
 
     private TestPeer connectDuringIsolation() {
