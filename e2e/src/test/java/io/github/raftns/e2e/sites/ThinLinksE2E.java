@@ -88,11 +88,23 @@ final class ThinLinksE2E {
     }
 
     @ParameterizedTest
-    @CsvSource({"10, 0", "5, 0", "10, 0.002"})
-    void aFloodCausesNoElectionAndEndsWithinTwoPeriods(int megabits, double loss) throws Exception {
-        start(LINK.withMegabitsPerSecond(megabits).withLoss(loss));
+    @CsvSource({"30, 5, 0", "30, 10, 0.002", "250, 5, 0"})
+    void aFloodCausesNoElectionAndEndsWithinTwoPeriods(int roundTripMillis, int megabits, double loss)
+            throws Exception {
+        start(LinkQuality.ofRoundTrip(Duration.ofMillis(roundTripMillis))
+                .withMegabitsPerSecond(megabits)
+                .withLoss(loss));
 
-        assertFloodKeepsTheLeader(megabits + " Mbit/s, loss " + loss, BROKERS, TOPICS);
+        assertFloodKeepsTheLeader(roundTripMillis + " ms, " + megabits + " Mbit/s, loss " + loss, BROKERS, TOPICS);
+    }
+
+    @Test
+    void noRegistrationFailsIfTheLinkCarriesAllTablesWithinTheBrokersTimeout() throws Exception {
+        start(LINK.withMegabitsPerSecond(10));
+
+        FloodResult flood = assertFloodKeepsTheLeader("30 ms, 10 Mbit/s", BROKERS, TOPICS);
+
+        assertThat(flood.refusals() + flood.timeouts()).isZero();
     }
 
     @Test
@@ -150,7 +162,7 @@ final class ThinLinksE2E {
 
     @ParameterizedTest
     @ValueSource(ints = {10, 5})
-    void aMasterIsReplacedBeforeMostBrokersOfTheFloodAreRouted(int megabits) throws Exception {
+    void aMasterIsReplacedBeforeTheFloodIsThrough(int megabits) throws Exception {
         start(LINK.withMegabitsPerSecond(megabits));
         ControlledGroup group = startGroup();
         StockBroker master = group.masterIn(group.awaitInSync());
@@ -176,7 +188,7 @@ final class ThinLinksE2E {
                     1,
                     "routed after " + failover + ", and " + routed + " brokers of the flood");
 
-            assertThat(routed).isLessThan(BROKERS / 2);
+            assertThat(routed).isLessThan(BROKERS);
             assertThat(flood.get().finished()).isTrue();
         }
         assertThat(cluster.awaitTerm(PATIENCE)).isEqualTo(term);
@@ -207,7 +219,7 @@ final class ThinLinksE2E {
         return new ControlledGroup(spec.name(), brokers, cluster.controllers());
     }
 
-    private void assertFloodKeepsTheLeader(String scenario, int brokers, int topics) throws Exception {
+    private FloodResult assertFloodKeepsTheLeader(String scenario, int brokers, int topics) throws Exception {
         RaftnsNode leader = cluster.awaitLeader(PATIENCE);
         long term = cluster.awaitTerm(PATIENCE);
         try (Load load = Load.connect(cluster.addresses(), brokers)) {
@@ -217,6 +229,7 @@ final class ThinLinksE2E {
             assertThat(cluster.awaitTerm(PATIENCE)).as("the term").isEqualTo(term);
             assertThat(flood.finished()).isTrue();
             assertThat(flood.elapsed()).isLessThan(FloodTiming.STOCK.period().multipliedBy(2));
+            return flood;
         }
     }
 

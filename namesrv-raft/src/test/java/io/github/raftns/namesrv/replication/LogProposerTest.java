@@ -86,13 +86,15 @@ class LogProposerTest {
         assertThat(registration).isNotDone();
     }
 
-    /** Eight tables need half a minute at 1 Mbit/s. */
+    /** Seven tables of about 400 kB need over 20 s at 1 Mbit/s. No broker waits for more than 24 s. */
     @Test
     void registrationsAndElectionsInTheLogGetTimeForTheBytesAheadOfThem() {
-        String[] topics = IntStream.range(0, 1_000).mapToObj(i -> "topic-" + i).toArray(String[]::new);
+        String[] topics = IntStream.range(0, 10_000)
+                .mapToObj(i -> "payment_refund_ledger_topic-" + i)
+                .toArray(String[]::new);
         Command table = new RegisterBroker(broker("b").with(topics).registration(), null, true, 0);
         LogProposer withDefaults = proposer(ReplicationLimits.DEFAULT);
-        List<CompletableFuture<Outcome>> tables = IntStream.range(0, 8)
+        List<CompletableFuture<Outcome>> tables = IntStream.range(0, 7)
                 .mapToObj(broker -> withDefaults.propose(table, Origin.NONE).toCompletableFuture())
                 .toList();
         FailoverGroup group = FailoverGroup.absent(new BrokerName("a")).nextRevision();
@@ -102,10 +104,13 @@ class LogProposerTest {
 
         timers.advance(Duration.ofSeconds(20));
         assertThat(tables.get(0)).isDone();
-        assertThat(tables.get(7)).isNotDone();
+        assertThat(tables.get(6)).isNotDone();
+
+        timers.advance(Duration.ofSeconds(4));
+        assertThat(tables.get(6)).isDone();
         assertThat(election).isNotDone();
 
-        timers.advance(Duration.ofSeconds(20));
+        timers.advance(Duration.ofSeconds(16));
         assertThat(election.getNow(null)).isInstanceOf(Outcome.Unknown.class);
     }
 

@@ -11,6 +11,8 @@ import java.time.Duration;
 final class UnansweredEntries {
     private final MonotonicClock clock;
     private long bytes;
+    /** Of the requests since the follower had last answered all. */
+    private int largestRequestBytes;
     /** When the follower last answered, or when it was sent entries after it had answered all. */
     private long waitingSinceNanos;
 
@@ -22,7 +24,9 @@ final class UnansweredEntries {
     synchronized Duration add(int requestBytes) {
         if (bytes == 0) {
             waitingSinceNanos = clock.nanoTime();
+            largestRequestBytes = 0;
         }
+        largestRequestBytes = Math.max(largestRequestBytes, requestBytes);
         bytes += requestBytes;
         return ReplicationTiming.transferTime(bytes);
     }
@@ -35,9 +39,9 @@ final class UnansweredEntries {
         }
     }
 
-    /** Returns whether a slow link can explain that they are not answered yet. */
+    /** Returns whether a slow link can explain that not even the first of them has been answered yet. */
     synchronized boolean mayBeInTransit() {
-        return clock.nanoTime() - waitingSinceNanos
-                < ReplicationTiming.transferTime(bytes).toNanos();
+        Duration forOneRequest = ReplicationTiming.transferTime(Math.min(bytes, largestRequestBytes));
+        return clock.nanoTime() - waitingSinceNanos < forOneRequest.toNanos();
     }
 }

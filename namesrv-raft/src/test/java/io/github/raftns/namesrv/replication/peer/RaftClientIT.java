@@ -109,8 +109,9 @@ class RaftClientIT {
     }
 
     @Test
-    void heartbeatsDoNotOvertakeEntriesThatTheSlowestLinkWouldHaveDelivered() throws Exception {
+    void heartbeatsStopOvertakingWhenTheSlowestLinkWouldHaveDeliveredAnotherRequest() throws Exception {
         Sent first = send(entriesOfSeconds(1));
+        send(entriesOfSeconds(4));
         send(entriesOfSeconds(4));
         time.advance(Duration.ofSeconds(3));
         answer(first);
