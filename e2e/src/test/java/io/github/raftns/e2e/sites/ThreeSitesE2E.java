@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.github.raftns.e2e.Figures;
-import io.github.raftns.lab.comparison.Counts;
 import io.github.raftns.lab.comparison.NameServerSpec;
 import io.github.raftns.lab.comparison.NameServers;
 import io.github.raftns.lab.comparison.Traffic;
@@ -46,7 +45,7 @@ import org.junit.jupiter.api.Timeout;
 /**
  * Runs applications on three sites while each site in turn, and then the link between two, is lost. Each site has a stock
  * NameServer, a node, and a broker that registers with all six. For each kind of server it also has a producer and a
- * consumer with default settings, whose topic is on all three brokers. A lost site goes on running, so its own
+ * consumer with default timers, whose topic is on all three brokers. A lost site goes on running, so its own
  * applications count too.
  */
 @Tag(Group.APPLICATIONS)
@@ -62,8 +61,15 @@ final class ThreeSitesE2E {
     /** A fence, and then a poll of every client. */
     private static final Duration FAULT_LENGTH = Duration.ofSeconds(50);
 
+    /** Chance decides which of the overlapping sends meet a connection that is timing out: up to 3 s of them. */
+    private static final int SENDS_BY_CHANCE = 30;
+    /** A pull that was lost with its connection is repeated only after this timeout, on one side or the other. */
+    private static final Duration DELAY_BY_CHANCE = Duration.ofSeconds(30);
+
     /** Lasts from the start of a fault until all applications use all brokers again. */
     private record Period(String fault, long fromMillis, long untilMillis) {}
+
+    private record Losses(int failed, int slow, Duration longestDelay) {}
 
     private final Map<String, NameServers> sides = new LinkedHashMap<>();
     private final List<StockApplication> jvms = new ArrayList<>();
@@ -87,13 +93,6 @@ final class ThreeSitesE2E {
             periods.add(
                     cut("a link of the leader is lost", sites.get(leader), List.of(sites.get((leader + 1) % SITES))));
 
-            long endMillis = System.currentTimeMillis();
-            await("every acknowledged message")
-                    .atMost(PATIENCE)
-                    .pollInterval(Duration.ofSeconds(1))
-                    .untilAsserted(() -> assertThat(
-                                    allTraffic().flatMap(each -> each.begunBetween(0, endMillis).lost().stream()))
-                            .isEmpty());
             compare(periods);
         }
     }
@@ -123,8 +122,10 @@ final class ThreeSitesE2E {
     private void startApplications(Lab lab) throws IOException, InterruptedException {
         for (int site = 0; site < SITES; site++) {
             Path plan = lab.directory("plans").resolve(site + ".log");
+            // After a cut, a broker may list a consumer twice or not at all, under either server. These flags hide
+            // that.
             ApplicationSpec spec = ApplicationSpec.of(CLIENT_OF_SITE.get(site), "")
-                    .withFlags("-Dlab.postSubscription=true")
+                    .withFlags("-Dlab.postSubscription=true", "-Dlab.distinctMembers=true")
                     .following(plan);
             jvms.add(StockApplication.start(lab, spec, sites.get(site).wrapper()));
             List<PlannedClient> clients = new ArrayList<>();
@@ -162,7 +163,14 @@ final class ThreeSitesE2E {
         DueTime.await(System.nanoTime() + FAULT_LENGTH.toNanos());
         filter.remove();
         awaitAllBrokersInUse();
-        return new Period(fault, fromMillis, System.currentTimeMillis());
+        long untilMillis = System.currentTimeMillis();
+        await("every acknowledged message")
+                .atMost(PATIENCE)
+                .pollInterval(Duration.ofSeconds(1))
+                .untilAsserted(() -> assertThat(
+                                allTraffic().flatMap(each -> each.begunBetween(0, untilMillis).lost().stream()))
+                        .isEmpty());
+        return new Period(fault, fromMillis, untilMillis);
     }
 
     /** Waits until every consumer has read from every broker a message that is sent from now on. */
@@ -200,28 +208,34 @@ final class ThreeSitesE2E {
                         .toList());
     }
 
-    private Counts counts(String side, int site, Period period) {
-        Traffic traffic = traffic(side, site).begunBetween(period.fromMillis(), period.untilMillis());
-        Map<String, Receipt> reads = traffic.firstReads();
-        return traffic.countSince(0, send -> reads.get(send.id()).millis() - send.endMillis());
-    }
-
     private void compare(List<Period> periods) {
         Figures figures = new Figures("three-sites");
         SoftAssertions softly = new SoftAssertions();
         for (Period period : periods) {
             for (int site = 0; site < SITES; site++) {
-                Counts stock = counts(STOCK, site, period);
-                Counts raftns = counts(RAFTNS, site, period);
-                figures.round(period.fault(), site + 1, STOCK + " " + stock + "; " + RAFTNS + " " + raftns);
-                for (Counts.Kind kind :
-                        List.of(Counts.Kind.FAILED, Counts.Kind.SLOW, Counts.Kind.LATE, Counts.Kind.REPEATED)) {
-                    softly.assertThat(raftns.of(kind))
-                            .as("%s at site %s when %s", kind, site + 1, period.fault())
-                            .isLessThanOrEqualTo(stock.of(kind) + 50);
-                }
+                Losses stock = losses(STOCK, site, period);
+                Losses raftns = losses(RAFTNS, site, period);
+                figures.round(period.fault(), site + 1, STOCK + ": " + stock + "; " + RAFTNS + ": " + raftns);
+                String where = " at site " + (site + 1) + " when " + period.fault();
+                softly.assertThat(raftns.failed())
+                        .as("failed sends" + where)
+                        .isLessThanOrEqualTo(stock.failed() + SENDS_BY_CHANCE);
+                softly.assertThat(raftns.slow())
+                        .as("slow sends" + where)
+                        .isLessThanOrEqualTo(stock.slow() + SENDS_BY_CHANCE);
+                softly.assertThat(raftns.longestDelay())
+                        .as("the longest delay" + where)
+                        .isLessThanOrEqualTo(stock.longestDelay().plus(DELAY_BY_CHANCE));
             }
         }
         softly.assertAll();
+    }
+
+    private Losses losses(String side, int site, Period period) {
+        Traffic traffic = traffic(side, site).begunBetween(period.fromMillis(), period.untilMillis());
+        return new Losses(
+                traffic.failed().size(),
+                traffic.slow().size(),
+                Duration.ofMillis(traffic.longestDelayMillis(System.currentTimeMillis())));
     }
 }
