@@ -268,7 +268,6 @@ public final class NodeCore {
                 new WriteSubmitter.Ports(
                         self,
                         raft.leadership(),
-                        isolation::isIsolated,
                         interceptor.localLeader(proposals),
                         raft.forwarder(),
                         raft.barrier(),

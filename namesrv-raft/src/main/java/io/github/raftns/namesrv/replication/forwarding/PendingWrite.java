@@ -35,10 +35,6 @@ import java.util.function.BooleanSupplier;
  * <p>When the deadline passes, no leader is known for too long, or the sender no longer wants the write, it completes
  * with the last outcome, or with {@code Unknown} if a response is outstanding.
  *
- * <p>An isolated node does not wait for a leader at all. A broker waits for every node whenever it creates a topic, as
- * for a new consumer group. Its consumers' heartbeats would time out meanwhile, and it would then list those consumers
- * twice for two minutes.
- *
  * <p>At most one attempt is in flight. The result is completed once, by whichever thread is first.
  *
  * <p>An attempt gets 2 s. An offer, or a request with over 4 KiB of topics, waits until the deadline unless the
@@ -124,8 +120,6 @@ final class PendingWrite {
             });
             // A leader change just before this point did not find this write among the forwarded ones.
             onLeaderChange(ports.leadership().current());
-        } else if (ports.isIsolated().getAsBoolean()) {
-            result.complete(lastUnknown == null ? new Outcome.NotLeader("") : lastUnknown);
         } else {
             onOutcome(new Outcome.NotLeader(""), false);
         }

@@ -64,7 +64,6 @@ class WriteSubmitterTest {
                 new WriteSubmitter.Ports(
                         Nodes.N1.id(),
                         leadership,
-                        () -> false,
                         leaderApi,
                         forwarder,
                         (policy, timeout) -> {
@@ -144,6 +143,24 @@ class WriteSubmitterTest {
         barriers.get(0).complete(null);
 
         assertThat(result).isCompletedWithValue(APPLIED);
+    }
+
+    @Test
+    void afterTenSecondsWithoutALeaderAWriteFailsAtOnceUntilOneIsKnownAgain() {
+        leadership.publish(Nodes.follows(Nodes.N2, 1));
+        advance(60_000);
+        leadership.publish(Nodes.noLeader(1));
+        advance(5_000);
+        leadership.publish(Nodes.noLeader(2));
+        advance(4_999);
+        assertThat(submit(REGISTRATION)).isNotDone();
+
+        advance(1);
+        assertThat(submit(REGISTRATION)).isCompletedWithValue(new Outcome.NotLeader(""));
+
+        leadership.publish(Nodes.follows(Nodes.N3, 3));
+        leadership.publish(Nodes.noLeader(3));
+        assertThat(submit(REGISTRATION)).isNotDone();
     }
 
     @Test

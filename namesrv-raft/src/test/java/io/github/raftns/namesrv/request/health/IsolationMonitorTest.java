@@ -4,13 +4,10 @@ import static io.github.raftns.namesrv.testing.Brokers.broker;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.github.raftns.namesrv.metrics.NodeMetrics;
-import io.github.raftns.namesrv.testing.Nodes;
-import io.github.raftns.namesrv.testing.RecordedCall;
 import io.github.raftns.namesrv.testing.TestNode;
 import io.github.raftns.namesrv.testing.TestPeer;
 import io.github.raftns.rpc.message.ClusterInfoRequest;
 import io.github.raftns.rpc.message.LookupRouteRequest;
-import io.github.raftns.rpc.message.ResponseCode;
 import io.github.raftns.rpc.model.TopicName;
 import io.github.raftns.rpc.server.Ending;
 import java.time.Duration;
@@ -164,18 +161,6 @@ class IsolationMonitorTest {
         lookUp("orders", again);
         node.time.advance(Duration.ofMinutes(1));
         assertThat(again.closings()).isZero();
-    }
-
-    @Test
-    void anIsolatedNodeRefusesRegistrationsWithoutWaitingForALeader() {
-        node.leadership.publish(Nodes.noLeader(2));
-        RecordedCall duringElection = node.ask(TestNode.request(broker("b").with("new"), 0), ofBroker);
-        assertThat(duringElection.isAnswered()).isFalse();
-
-        isolate();
-
-        assertThat(duringElection.answer().code()).isEqualTo(ResponseCode.SYSTEM_BUSY);
-        assertThat(node.register(broker("c").with("orders")).answer().code()).isEqualTo(ResponseCode.SYSTEM_BUSY);
     }
 
     private TestPeer connectDuringIsolation() {
