@@ -26,9 +26,8 @@ import java.util.zip.CRC32C;
  * before their topics, so it is looked for in the beginning alone. A compressed body has no such stamp and is covered
  * whole.
  *
- * <p>The beginning, where brokers write the version of their table, is read here, for two checksums of 32 bits. The
- * rest counts by its length and by the CRC-32 that the sender has put into {@code bodyCrc32}, and is not read at all:
- * it was compared with that sum when the fingerprint was remembered. So a broker that changes its table and says so is
+ * <p>The beginning, where brokers write the version of their table, gets two checksums of 32 bits. The rest counts
+ * by its length and its CRC-32. So a broker that changes its table and says so is
  * always noticed; one that changes only what stands behind the beginning, and leaves length and version as they were,
  * is missed in one of 2^31 cases. A broker that sets out to deceive the checksums deceives its own registration alone.
  *
@@ -83,14 +82,12 @@ public record RegistrationFingerprint(long high, long low) {
             length++;
         }
 
-        /** @param bodyCrc32 of the whole body as its sender says, or 0 */
+        /** @param bodyCrc32 of the whole body as its sender says, or 0. A wrong one changes the fingerprint */
         void addRest(ByteBuffer body, ByteBuffer beginning, int bodyCrc32) {
-            int bytes = body.limit() - beginning.limit();
-            int rest = bodyCrc32 == 0
-                    ? crc32(part(body, beginning.limit(), body.limit()))
-                    : TailChecksum.of(bodyCrc32, crc32(beginning.duplicate()), bytes);
-            restCrc32 = rest & RegistrationBodyDecoder.CRC_MASK;
-            length += bytes;
+            int wrongBits = bodyCrc32 == 0 ? 0 : bodyCrc32 ^ crc32(body.duplicate());
+            int rest = crc32(part(body, beginning.limit(), body.limit()));
+            restCrc32 = (rest ^ wrongBits) & RegistrationBodyDecoder.CRC_MASK;
+            length += body.limit() - beginning.limit();
         }
 
         byte[] bytes() {

@@ -135,14 +135,13 @@ class RegistrationFingerprintTest {
     }
 
     @Test
-    void behindTheBeginningTheChecksumOfTheSenderCountsAndNoByteIsRead() {
+    void aRepeatOfALargeBodyIsTheSameAlthoughItsChecksumDiffers() {
         String body = CapturedRegistration.BODY + " ".repeat(20_000) + "x";
         String other = CapturedRegistration.BODY + " ".repeat(20_000) + "y";
 
         String repeated = body.replace(STAMP, "1796072949028");
 
         assertThat(of(summed(repeated, crc32(repeated)))).isEqualTo(of(summed(body, crc32(body))));
-        assertThat(of(summed(other, crc32(body)))).isEqualTo(of(summed(body, crc32(body))));
         assertThat(of(summed(other, crc32(other)))).isNotEqualTo(of(summed(body, crc32(body))));
     }
 
