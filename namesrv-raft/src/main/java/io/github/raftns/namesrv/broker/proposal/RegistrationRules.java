@@ -11,7 +11,6 @@ import io.github.raftns.namesrv.state.row.Tombstone;
 import io.github.raftns.namesrv.state.view.GroupView;
 import io.github.raftns.namesrv.state.view.RouteView;
 import io.github.raftns.rpc.model.BrokerIdentity;
-import io.github.raftns.rpc.model.BrokerKey;
 import io.github.raftns.rpc.model.DataVersion;
 import io.github.raftns.rpc.model.FilterServers;
 import io.github.raftns.rpc.model.LogIndex;
@@ -33,7 +32,7 @@ import java.util.Optional;
  * has waited for longer than its broker does          Shed
  * updates a registration that no longer exists        Reply: refused, STALE_EPOCH
  * is an update that is older than the stored one      Reply: unchanged
- * is a difference from another state                  Reply: refused, BASE_MOVED
+ * is a difference from another state, and not stored  Reply: refused, BASE_MOVED
  * loses its IdClaim                                   RefuseClaim
  * is a repeat that would undo a recent change of id   RefuseRepeat
  * is the first repeat of id 0 since another has it    RefuseRepeat, unless that broker is fenced
@@ -125,11 +124,26 @@ final class RegistrationRules {
                 return Optional.of(new Reply(new Outcome.Unchanged(view.at().index())));
             }
         }
-        BrokerKey broker = facts.broker().key();
-        if (facts.isDifference() && !request.base().equals(RegistrationDifference.base(view, broker))) {
+        if (facts.isDifference() && hasBaseMoved(facts)) {
             return Optional.of(refuse(Refusal.BASE_MOVED, "the state has changed since the difference was computed"));
         }
         return Optional.empty();
+    }
+
+    /**
+     * A broker sends each change to all nodes, so usually another node has just brought this one. The difference then
+     * changes nothing, and is confirmed. Its sender compares the rest of the table once it has applied that state.
+     */
+    private static boolean hasBaseMoved(RegistrationFacts facts) {
+        Base sent = facts.request().base();
+        Base now = RegistrationDifference.base(facts.view(), facts.broker().key());
+        return !sent.equals(now)
+                && !(sent.epoch().equals(now.epoch())
+                        && RegistrationDifference.between(
+                                        facts.view(),
+                                        facts.registration(),
+                                        facts.arrival().endedDeletions())
+                                .isEmpty());
     }
 
     private static Optional<Decision> lostClaim(RegistrationFacts facts) {

@@ -24,7 +24,7 @@ import java.util.concurrent.CompletionStage;
  *
  * <pre>
  * the difference ---> the leader's outcome
- *       |
+ *       |--> another node has brought it ---> compare again; if anything is left, send the whole table
  *       '--> the state has changed, or it is a new process ---> catch up and compare again
  *                                                                 |--> nothing is left: Unchanged
  *                                                                 '--> the whole table ---> the leader's outcome
@@ -98,10 +98,24 @@ public final class RegistrationSubmitter {
                     if (outcome instanceof Outcome.Refused refused && refused.reason() == Refusal.OVERTAKEN) {
                         return sendAgainIfStillRunning(parsed, outcome, deadline);
                     }
+                    if (outcome instanceof Outcome.Unchanged && hasMoreChanges(parsed, request)) {
+                        return sendWhole(parsed, false, deadline);
+                    }
                     return needsWholeTable(request, outcome)
                             ? catchUp(deadline).thenCompose(caughtUp -> sendWhole(parsed, caughtUp, deadline))
                             : CompletableFuture.completedStage(outcome);
                 });
+    }
+
+    /** Returns whether the state has moved under a difference, and now lacks topics that the difference left out. */
+    private boolean hasMoreChanges(ParsedRegistration parsed, LeaderRequest request) {
+        RouteView view = views.view();
+        return request instanceof LeaderRequest.Register sent
+                && sent.base() != null
+                && !sent.base()
+                        .equals(RegistrationDifference.base(
+                                view, parsed.pending().broker().key()))
+                && !parsed.differenceFrom(view).isEmpty();
     }
 
     private static boolean needsWholeTable(LeaderRequest request, Outcome outcome) {

@@ -146,6 +146,17 @@ class ProposalManagerTest {
     }
 
     @Test
+    void aDifferenceThatAnotherNodeHasBroughtIsConfirmedWithoutAnEntry() {
+        register(broker("b").with("t1", "t2"));
+        Base first = new Base(new Epoch(1), new LogIndex(1));
+        differing(broker("b").versioned(2).with("t3"), first);
+
+        assertThat(differing(broker("b").versioned(2).with("t3"), first))
+                .isEqualTo(new Outcome.Unchanged(new LogIndex(2)));
+        assertThat(log.entries()).hasSize(2);
+    }
+
+    @Test
     void aDifferenceCountsInTheStateThatItWasMadeFromAlone() {
         register(broker("b").with("t1", "t2"));
         Base first = new Base(new Epoch(1), new LogIndex(1));

@@ -70,6 +70,29 @@ class RegistrationSubmitterTest {
     }
 
     @Test
+    void aChangeThatTheLeaderConfirmsCostsOneCall() {
+        RecordedCall call = node.register(changed);
+        append(changed);
+        answer(0, new Outcome.Unchanged(new LogIndex(2)));
+
+        assertThat(call.answer().code()).isZero();
+        assertThat(forwardedRequests()).hasSize(1);
+    }
+
+    /** Another table had changed t1 before, which this node had not applied when it left t1 out of its difference. */
+    @Test
+    void theWholeTableFollowsAConfirmedDifferenceIfTheRestHasChangedMeanwhile() {
+        RecordedCall call = node.register(changed);
+        append(BROKER.with(List.of(topic("t1", 16))));
+        append(difference);
+        answer(0, new Outcome.Unchanged(new LogIndex(3)));
+
+        assertThat(forwardedRequests())
+                .containsExactly(differing(1), new LeaderRequest.Register(changed.registration()));
+        assertThat(call.isAnswered()).isFalse();
+    }
+
+    @Test
     void theWholeTableIsSentIfItStillDiffersAfterTheBaseHasMoved() {
         RecordedCall call = node.register(changed);
         append(broker("b", 1));
