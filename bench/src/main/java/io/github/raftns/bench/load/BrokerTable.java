@@ -140,6 +140,11 @@ public final class BrokerTable {
         return OutgoingRequest.of(RequestCode.REGISTER_BROKER, fields, body);
     }
 
+    /** Returns an {@code UNREGISTER_BROKER} (code 104) request. */
+    public OutgoingRequest unregistration() {
+        return OutgoingRequest.of(RequestCode.UNREGISTER_BROKER, identity());
+    }
+
     /** What it says with a registration. */
     public Registration said() {
         BrokerIdentity broker = new BrokerIdentity(

@@ -3,6 +3,7 @@ package io.github.raftns.rpc.model;
 import com.google.protobuf.CodedInputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.Set;
 import java.util.function.IntPredicate;
@@ -119,6 +120,14 @@ public final class TopicChunk {
         }
     }
 
+    /** Returns the name of the topic at an index. A name of under 128 bytes is read without the rest of its record. */
+    public String nameAt(int index) {
+        int start = start(index);
+        return records[start] > 0
+                ? new String(records, start + 1, records[start], StandardCharsets.UTF_8)
+                : topicAt(index).name().value();
+    }
+
     public Stream<ReportedTopic> stream() {
         return IntStream.range(0, size()).mapToObj(this::topicAt);
     }
@@ -181,7 +190,10 @@ public final class TopicChunk {
 
     /** Returns the topics whose names the other chunk lacks. */
     public TopicChunk missingFrom(TopicChunk other) {
-        return equals(other) ? EMPTY : filter(index -> !other.hasNameOf(this, index));
+        if (equals(other)) {
+            return EMPTY;
+        }
+        return other.isEmpty() ? this : filter(index -> !other.hasNameOf(this, index));
     }
 
     public TopicChunk without(Set<TopicName> names) {

@@ -144,6 +144,9 @@ public final class TopicSet implements Iterable<ReportedTopic> {
 
     /** Returns the known topics with these added, each as {@link ReportedTopic#over} says. */
     public TopicSet over(TopicSet known) {
+        if (isEmpty() || known.isEmpty()) {
+            return isEmpty() ? known : this;
+        }
         List<TopicChunk> all = new ArrayList<>(known.chunks);
         all.removeIf(chunk -> !chunk(chunk.bucket()).isEmpty());
         chunks.forEach(chunk -> all.add(chunk.over(known.chunk(chunk.bucket()))));

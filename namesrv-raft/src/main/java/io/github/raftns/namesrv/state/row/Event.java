@@ -5,11 +5,14 @@ import io.github.raftns.rpc.model.BrokerId;
 import io.github.raftns.rpc.model.BrokerName;
 import io.github.raftns.rpc.model.LogIndex;
 import io.github.raftns.rpc.model.ReportedTopic;
+import io.github.raftns.rpc.model.TopicChunk;
 import io.github.raftns.rpc.model.TopicName;
 import io.github.raftns.rpc.model.TopicSet;
 import java.util.Collections;
 import java.util.List;
 import java.util.Objects;
+import java.util.TreeSet;
+import java.util.stream.IntStream;
 
 /**
  * Records one change in the replicated history of changes. It holds facts and no sentences, so that a release can word
@@ -104,11 +107,22 @@ public record Event(long sequence, LogIndex index, Origin origin, Change change)
             return new Topics(1, List.of(topic), TopicHashes.EMPTY);
         }
 
+        /** Names the first topics in the order of their names, and does not sort the others. */
         public static Topics removed(TopicSet topics) {
-            List<TopicName> names = topics.names();
-            int named = Math.min(TOPICS_NAMED_MAX, names.size());
+            TreeSet<String> first = new TreeSet<>();
+            IntStream.Builder others = IntStream.builder();
+            for (TopicChunk chunk : topics.chunks()) {
+                for (int index = 0; index < chunk.size(); index++) {
+                    String name = chunk.nameAt(index);
+                    if (first.size() == TOPICS_NAMED_MAX && name.compareTo(first.last()) > 0) {
+                        others.add(TopicHashes.hash(name));
+                    } else if (first.add(name) && first.size() > TOPICS_NAMED_MAX) {
+                        others.add(TopicHashes.hash(first.pollLast()));
+                    }
+                }
+            }
             return new Topics(
-                    names.size(), names.subList(0, named), TopicHashes.of(names.subList(named, names.size())));
+                    topics.size(), first.stream().map(TopicName::new).toList(), TopicHashes.of(others.build()));
         }
 
         /** Returns whether the topic is known to be among them. */

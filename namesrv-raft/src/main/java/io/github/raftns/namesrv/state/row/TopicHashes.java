@@ -24,15 +24,18 @@ public record TopicHashes(ByteString bytes) {
     }
 
     public static TopicHashes of(List<TopicName> topics) {
-        int[] sorted = topics.stream()
-                .map(TopicName::value)
-                .mapToInt(TopicHashes::hash)
-                .sorted()
-                .distinct()
-                .toArray();
+        return of(topics.stream().map(TopicName::value).mapToInt(TopicHashes::hash));
+    }
+
+    static TopicHashes of(IntStream hashes) {
+        int[] sorted = hashes.sorted().toArray();
         ByteBuffer bytes = ByteBuffer.allocate(sorted.length * Integer.BYTES);
-        bytes.asIntBuffer().put(sorted);
-        return new TopicHashes(ByteString.copyFrom(bytes));
+        for (int at = 0; at < sorted.length; at++) {
+            if (at == 0 || sorted[at] != sorted[at - 1]) { // IntStream.distinct would box each number
+                bytes.putInt(sorted[at]);
+            }
+        }
+        return new TopicHashes(ByteString.copyFrom(bytes.flip()));
     }
 
     public int size() {

@@ -12,8 +12,8 @@ import java.util.concurrent.ConcurrentHashMap;
  * arbitrary routes make room, and are encoded again at their next lookup. Thread-safe; reading takes no lock.
  */
 final class RouteCache {
-    /** The caches of all buckets together may take this part of the heap. */
-    private static final int HEAP_SHARE = 4;
+    /** The caches of all buckets together may take a quarter of the heap. */
+    private static final long BYTES_MAX = Runtime.getRuntime().maxMemory() / 4 / TopicChunk.BUCKETS;
 
     private final Map<TopicName, RouteBodies> registered = new ConcurrentHashMap<>();
     private final Map<TopicName, RouteBodies> outer = new ConcurrentHashMap<>();
@@ -21,7 +21,7 @@ final class RouteCache {
     private long bytes; // guarded by this
 
     RouteCache() {
-        this(Runtime.getRuntime().maxMemory() / HEAP_SHARE / TopicChunk.BUCKETS);
+        this(BYTES_MAX);
     }
 
     /** @param bytesMax a larger route is not cached */

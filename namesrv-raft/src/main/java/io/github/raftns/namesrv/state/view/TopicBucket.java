@@ -82,7 +82,7 @@ final class TopicBucket {
         List<SharedChunk> fewer = new ArrayList<>(chunks);
         int at = indexOf(chunk);
         List<BrokerName> brokers = new ArrayList<>(chunks.get(at).brokers());
-        brokers.remove(broker);
+        brokers.remove(Collections.binarySearch(brokers, broker));
         if (!brokers.isEmpty()) {
             fewer.set(at, new SharedChunk(chunks.get(at).chunk(), brokers));
             return new TopicBucket(fewer, filter, topicCount);

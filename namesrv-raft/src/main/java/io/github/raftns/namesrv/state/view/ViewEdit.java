@@ -71,8 +71,9 @@ final class ViewEdit implements RouteChange.Visitor {
         TopicChunk former = group.chunk(bucket);
         TopicChunk chunk = topics.replace(group.name(), bucket, former, change.chunk());
         group.replaceChunk(bucket, chunk);
-        topicNamesChanged |=
-                chunk.size() != former.size() || !chunk.missingFrom(former).isEmpty();
+        topicNamesChanged = topicNamesChanged
+                || chunk.size() != former.size()
+                || !chunk.missingFrom(former).isEmpty();
     }
 
     @Override

@@ -1,0 +1,106 @@
+package io.github.raftns.e2e.scale;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.github.raftns.bench.load.BrokerPorts;
+import io.github.raftns.bench.load.BrokerTable;
+import io.github.raftns.bench.load.FloodResult;
+import io.github.raftns.bench.load.FloodTiming;
+import io.github.raftns.bench.load.Frames;
+import io.github.raftns.bench.load.Load;
+import io.github.raftns.e2e.Lifecycle;
+import io.github.raftns.lab.node.RaftnsCluster;
+import io.github.raftns.lab.node.RaftnsNode;
+import io.github.raftns.lab.node.ReadyzLeaderLookup;
+import io.github.raftns.lab.process.FormerRelease;
+import io.github.raftns.lab.process.Lab;
+import io.github.raftns.rpc.message.OutgoingRequest;
+import io.github.raftns.testkit.Group;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+
+/** Lets 300 brokers with 1,000 topics each register, change a topic and unregister, each time all at once. */
+@Tag(Group.SCALE)
+@Timeout(600)
+final class MassShutdownE2E {
+    private static final Duration PATIENCE = Duration.ofMinutes(2);
+    private static final int NODES = 3;
+    private static final int BROKERS = 300;
+    private static final int TOPICS = 1_000;
+
+    @Test
+    void everyNodeAcknowledgesEveryUnregistration() throws Exception {
+        try (Lab lab = Lab.open("mass-shutdown")) {
+            RaftnsCluster cluster = start(lab);
+
+            assertThat(registerAndShutDown(cluster).refusals()).isZero();
+        }
+    }
+
+    @Test
+    void aLeaderOfTheFormerReleaseAndItsFollowersWriteTheSameBytes() throws Exception {
+        assertSameBytesUnderLeader(0);
+    }
+
+    @Test
+    void soDoesAFollowerOfTheFormerRelease() throws Exception {
+        assertSameBytesUnderLeader(1);
+    }
+
+    private static void assertSameBytesUnderLeader(int leader) throws InterruptedException, IOException {
+        String formerClasses = FormerRelease.V0_6_0.nodeClassPath();
+        try (Lab lab = Lab.open("mass-shutdown-mixed")) {
+            RaftnsCluster cluster = start(lab);
+            RaftnsNode former = cluster.nodes().get(0);
+            former.process().terminate(PATIENCE);
+            former.process().useClassPath(formerClasses);
+            former.process().restart();
+            cluster.awaitReady(PATIENCE);
+            cluster.makeLeader(cluster.nodes().get(leader), PATIENCE);
+
+            registerAndShutDown(cluster);
+
+            Lifecycle.verifyDeep(lab, cluster);
+            assertThat(cluster.nodes()).flatMap(Lifecycle::setAside).isEmpty();
+        }
+    }
+
+    private static RaftnsCluster start(Lab lab) throws InterruptedException {
+        RaftnsCluster cluster = RaftnsCluster.start(lab, NODES, new ReadyzLeaderLookup(), Map.of(), List.of("-Xmx1g"));
+        cluster.awaitReady(PATIENCE);
+        return cluster;
+    }
+
+    /** Returns the result of the shutdown. */
+    private static FloodResult registerAndShutDown(RaftnsCluster cluster) throws InterruptedException {
+        try (BrokerPorts ports = new BrokerPorts();
+                Load load = Load.connect(cluster.addresses(), BROKERS)) {
+            List<BrokerTable> tables = IntStream.range(0, BROKERS)
+                    .mapToObj(broker -> BrokerTable.realistic(broker, "orders", TOPICS, ports.open()))
+                    .toList();
+            send(load, tables, BrokerTable::registration);
+            send(load, tables, table -> table.changed().registration());
+            return send(load, tables, BrokerTable::unregistration);
+        }
+    }
+
+    private static FloodResult send(Load load, List<BrokerTable> tables, Function<BrokerTable, OutgoingRequest> request)
+            throws InterruptedException {
+        FloodResult result = load.flood(
+                tables.stream()
+                        .flatMap(table -> Frames.of(request.apply(table)).sources(NODES).stream())
+                        .toList(),
+                FloodTiming.STOCK,
+                new CompletableFuture<>());
+        assertThat(result.finished()).isTrue();
+        return result;
+    }
+}
