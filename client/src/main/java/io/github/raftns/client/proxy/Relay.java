@@ -165,8 +165,8 @@ final class Relay implements RequestHandler {
 
     /**
      * Never replies with an error, since a stock producer would then create the topic elsewhere. A relayed lookup gets
-     * {@code TOPIC_NOT_EXIST} (code 17) only from a node that has a leader or provisional routes. A cached route is named
-     * by its tag, so any node can confirm it, even without a leader.
+     * {@code TOPIC_NOT_EXIST} (code 17) only from a node that has a leader or provisional routes. A cached route is
+     * named by its tag, so any node can confirm it, even without a leader.
      */
     private void lookUp(Call call, LookupRouteRequest request) {
         LastRoutes.Key key = new LastRoutes.Key(
@@ -215,8 +215,8 @@ final class Relay implements RequestHandler {
     }
 
     /**
-     * Serves the cached route, because no node gave an answer that is safe for a stock client. Without one it closes the
-     * connection, unless the client expects that the topic may be unknown: a close would end a consumer's start.
+     * Serves the cached route, because no node gave an answer that is safe for a stock client. Without one it closes
+     * the connection, unless the client expects that the topic may be unknown: a close would end a consumer's start.
      */
     private void fallBack(Call call, LastRoutes.Key key, String problem) {
         Optional<LastRoutes.CachedRoute> kept = lastRoutes.get(key).filter(route -> suffices(key.request(), route));

@@ -17,8 +17,9 @@ import org.junit.jupiter.api.Timeout;
 
 /**
  * Checks that applications fare no worse under raftns than under stock, by the rules of {@link Judgement} for an
- * event at a broker, and by those of {@link QuorumRun} for one at the servers. Each test is a part that can run alone, and writes its table to {@code target/figures}. {@code -Draftns.applications.cells=REGEX}
- * chooses cells by their names in that table, such as {@code orderly 4.7.1}.
+ * event at a broker, and by those of {@link QuorumRun} for one at the servers. Each test is a part that can run alone,
+ * and writes its table to {@code target/figures}. {@code -Draftns.applications.cells=REGEX} chooses cells by their
+ * names in that table, such as {@code orderly 4.7.1}.
  */
 @Tag(Group.APPLICATIONS)
 @Timeout(900)

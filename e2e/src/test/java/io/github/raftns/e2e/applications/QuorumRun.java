@@ -32,8 +32,8 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * Plays a part of the comparison in which the third of three servers loses its quorum, under stock and under both values
- * of {@code raft.withoutQuorum}. All clients have their default timers, and begin at that server.
+ * Plays a part of the comparison in which the third of three servers loses its quorum, under stock and under both
+ * values of {@code raft.withoutQuorum}. All clients have their default timers, and begin at that server.
  *
  * <p>Once the node has noticed, the broker moves to another port. Then new producers and consumer groups start, and
  * the fault lasts for three more of their polls.
@@ -151,7 +151,9 @@ final class QuorumRun {
         return applications.stream().flatMap(each -> failures(each).stream()).toList();
     }
 
-    /** The guarantees say that no route changes then, so a moved broker would be lost and a new group's retries wait. */
+    /**
+     * The guarantees say that no route changes then, so a moved broker would be lost and a new group's retries wait.
+     */
     private boolean hasFrozenRoutes(Servers servers) {
         return fault == Fault.LOST_MAJORITY && servers == Servers.RAFTNS;
     }
@@ -291,7 +293,9 @@ final class QuorumRun {
         return failures;
     }
 
-    /** Under any server, an application may just miss a registration of the broker, and then waits for its next poll. */
+    /**
+     * Under any server, an application may just miss a registration of the broker, and then waits for its next poll.
+     */
     private long firstReadMaxMillis(Application application) {
         if (application.kind() == Kind.NEW && hasFrozenRoutes(application.servers())) {
             return Long.MAX_VALUE;

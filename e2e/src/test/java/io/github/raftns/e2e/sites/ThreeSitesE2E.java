@@ -43,9 +43,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /**
- * Runs applications on three sites while each site in turn, and then the link between two, is lost. Each site has a stock
- * NameServer, a node, and a broker that registers with all six. For each kind of server it also has a producer and a
- * consumer with default timers, whose topic is on all three brokers. A lost site goes on running, so its own
+ * Runs applications on three sites while each site in turn, and then the link between two, is lost. Each site has a
+ * stock NameServer, a node, and a broker that registers with all six. For each kind of server it also has a producer
+ * and a consumer with default timers, whose topic is on all three brokers. A lost site goes on running, so its own
  * applications count too.
  */
 @Tag(Group.APPLICATIONS)

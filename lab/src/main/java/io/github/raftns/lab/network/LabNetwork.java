@@ -109,8 +109,8 @@ public final class LabNetwork implements AutoCloseable {
     }
 
     /**
-     * Returns hosts of which each two have a link of this quality, as distant sites do. This machine still reaches all of
-     * them at once. Their links bypass the bridge, so only a {@link PacketFilter} cuts them.
+     * Returns hosts of which each two have a link of this quality, as distant sites do. This machine still reaches all
+     * of them at once. Their links bypass the bridge, so only a {@link PacketFilter} cuts them.
      */
     public List<Host> sites(int count, LinkQuality quality) throws InterruptedException {
         List<Host> sites = new ArrayList<>();

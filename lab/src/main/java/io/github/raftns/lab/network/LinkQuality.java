@@ -7,7 +7,8 @@ import java.util.List;
  * Describes a link of the lab's network. Each direction has its own loss and rate.
  *
  * @param loss the share of packets that are dropped at random, from 0 to 1
- * @param bitsPerSecond a packet that would wait over 100 ms for this rate is dropped, as by a router whose buffer is full
+ * @param bitsPerSecond a packet that would wait over 100 ms for this rate is dropped, as by a router whose buffer is
+ *     full
  */
 public record LinkQuality(Duration roundTrip, double loss, long bitsPerSecond) {
     private static final long UNLIMITED = Long.MAX_VALUE;

@@ -72,7 +72,8 @@ public final class IsolationMonitor {
 
     /**
      * Closes a client's connection after its present round of lookups, unless a leader is heard before that. Call it
-     * on the connection's event loop, when the client is told that a topic does not exist although this node cannot know.
+     * on the connection's event loop, when the client is told that a topic does not exist although this node cannot
+     * know.
      */
     public void closeWhenIdle(Peer peer) {
         if (!isSpared(peer)) {

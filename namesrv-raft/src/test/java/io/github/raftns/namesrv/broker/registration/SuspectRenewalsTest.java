@@ -129,8 +129,8 @@ class SuspectRenewalsTest {
     @Test
     void withoutALeaderARegistrationWaitsAndFailsAndIsAHeartbeatAllTheSame() {
         acknowledged();
-        nobodyLeads();
         node.time.advance(Duration.ofSeconds(60));
+        nobodyLeads();
         RecordedCall call = register();
         node.time.advance(Duration.ofMillis(4_999));
         assertThat(call.isAnswered()).isFalse();
