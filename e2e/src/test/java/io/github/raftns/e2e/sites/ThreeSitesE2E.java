@@ -25,6 +25,7 @@ import io.github.raftns.lab.rocketmq.Receipt;
 import io.github.raftns.lab.rocketmq.Send;
 import io.github.raftns.lab.rocketmq.StockApplication;
 import io.github.raftns.lab.rocketmq.StockBroker;
+import io.github.raftns.lab.traffic.RawClient;
 import io.github.raftns.rpc.model.HostPort;
 import io.github.raftns.testkit.Group;
 import java.io.IOException;
@@ -49,7 +50,7 @@ import org.junit.jupiter.api.Timeout;
  * applications count too.
  */
 @Tag(Group.APPLICATIONS)
-@Timeout(900)
+@Timeout(1_200)
 final class ThreeSitesE2E {
     private static final LinkQuality LINK =
             LinkQuality.ofRoundTrip(Duration.ofMillis(60)).withLoss(0.001).withMegabitsPerSecond(10);
@@ -58,6 +59,7 @@ final class ThreeSitesE2E {
     private static final String STOCK = "stock";
     private static final String RAFTNS = "raftns";
     private static final Duration PATIENCE = Duration.ofMinutes(3);
+    private static final Duration POLL_PERIOD = Duration.ofSeconds(30);
     /** A fence, and then a poll of every client. */
     private static final Duration FAULT_LENGTH = Duration.ofSeconds(50);
 
@@ -77,7 +79,7 @@ final class ThreeSitesE2E {
 
     @Test
     void applicationsLoseNoMoreThanUnderStock() throws Exception {
-        try (Lab lab = Lab.open("three-sites", Duration.ofMinutes(15));
+        try (Lab lab = Lab.open("three-sites", Duration.ofMinutes(20));
                 LabNetwork network = RootAccess.require("network namespaces", () -> LabNetwork.open(lab))) {
             sites = network.sites(SITES, LINK);
             startServersAndBrokers(lab);
@@ -162,6 +164,7 @@ final class ThreeSitesE2E {
         PacketFilter filter = PacketFilter.dropBetween(List.of(site), others);
         DueTime.await(System.nanoTime() + FAULT_LENGTH.toNanos());
         filter.remove();
+        awaitCompleteRoutes();
         awaitAllBrokersInUse();
         long untilMillis = System.currentTimeMillis();
         await("every acknowledged message")
@@ -171,6 +174,24 @@ final class ThreeSitesE2E {
                                 allTraffic().flatMap(each -> each.begunBetween(0, untilMillis).lost().stream()))
                         .isEmpty());
         return new Period(fault, fromMillis, untilMillis);
+    }
+
+    /**
+     * A stock server drops a broker when the close of its old connection arrives, which can be well after the cut. Its
+     * clients would then not use that broker in the next fault.
+     */
+    private void awaitCompleteRoutes() {
+        await("all brokers at all servers")
+                .during(POLL_PERIOD)
+                .atMost(PATIENCE)
+                .pollInterval(Duration.ofSeconds(1))
+                .untilAsserted(() -> {
+                    for (HostPort server : NameServers.addressesOf(sides.values())) {
+                        String route = RawClient.route(server, topic(STOCK, 0), PATIENCE)
+                                .body();
+                        assertThat(route).contains("broker-0", "broker-1", "broker-2");
+                    }
+                });
     }
 
     /** Waits until every consumer has read from every broker a message that is sent from now on. */

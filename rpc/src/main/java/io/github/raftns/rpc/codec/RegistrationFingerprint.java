@@ -84,9 +84,10 @@ public record RegistrationFingerprint(long high, long low) {
 
         /** @param bodyCrc32 of the whole body as its sender says, or 0. A wrong one changes the fingerprint */
         void addRest(ByteBuffer body, ByteBuffer beginning, int bodyCrc32) {
-            int wrongBits = bodyCrc32 == 0 ? 0 : bodyCrc32 ^ crc32(body.duplicate());
-            int rest = crc32(part(body, beginning.limit(), body.limit()));
-            restCrc32 = (rest ^ wrongBits) & RegistrationBodyDecoder.CRC_MASK;
+            if (bodyCrc32 != 0 && bodyCrc32 != (crc32(body.duplicate()) & RegistrationBodyDecoder.CRC_MASK)) {
+                addGap();
+            }
+            restCrc32 = crc32(part(body, beginning.limit(), body.limit())) & RegistrationBodyDecoder.CRC_MASK;
             length += body.limit() - beginning.limit();
         }
 

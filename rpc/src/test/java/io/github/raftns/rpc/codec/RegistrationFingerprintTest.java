@@ -142,6 +142,7 @@ class RegistrationFingerprintTest {
         String repeated = body.replace(STAMP, "1796072949028");
 
         assertThat(of(summed(repeated, crc32(repeated)))).isEqualTo(of(summed(body, crc32(body))));
+        assertThat(of(summed(other, crc32(body)))).isNotEqualTo(of(summed(body, crc32(body))));
         assertThat(of(summed(other, crc32(other)))).isNotEqualTo(of(summed(body, crc32(body))));
     }
 
