@@ -88,21 +88,28 @@ final class ThinLinksE2E {
     }
 
     @ParameterizedTest
-    @CsvSource({"30, 5, 0", "30, 10, 0.002", "250, 5, 0"})
-    void aFloodCausesNoElectionAndEndsWithinTwoPeriods(int roundTripMillis, int megabits, double loss)
-            throws Exception {
-        start(LinkQuality.ofRoundTrip(Duration.ofMillis(roundTripMillis))
-                .withMegabitsPerSecond(megabits)
-                .withLoss(loss));
+    @CsvSource({"5, 0", "10, 0.002"})
+    void aFloodCausesNoElectionAndEndsWithinTwoPeriods(int megabits, double loss) throws Exception {
+        start(LINK.withMegabitsPerSecond(megabits).withLoss(loss));
 
-        assertFloodKeepsTheLeader(roundTripMillis + " ms, " + megabits + " Mbit/s, loss " + loss, BROKERS, TOPICS);
+        assertFloodKeepsTheLeader(megabits + " Mbit/s, loss " + loss, BROKERS, TOPICS);
+    }
+
+    /** A full link drops some heartbeats. At this distance, TCP repeats them too late for the default timeout. */
+    @Test
+    void aLinkThatIsBothLongAndSlowNeedsALongerElectionTimeout() throws Exception {
+        start(
+                LinkQuality.ofRoundTrip(Duration.ofMillis(250)).withMegabitsPerSecond(5),
+                Map.of("raft.electionTimeout", "3s"));
+
+        assertFloodKeepsTheLeader("250 ms, 5 Mbit/s, election timeout 3 s", BROKERS, TOPICS);
     }
 
     @Test
     void noRegistrationFailsIfTheLinkCarriesAllTablesWithinTheBrokersTimeout() throws Exception {
         start(LINK.withMegabitsPerSecond(10));
 
-        FloodResult flood = assertFloodKeepsTheLeader("30 ms, 10 Mbit/s", BROKERS, TOPICS);
+        FloodResult flood = assertFloodKeepsTheLeader("10 Mbit/s", BROKERS, TOPICS);
 
         assertThat(flood.refusals() + flood.timeouts()).isZero();
     }
@@ -195,9 +202,14 @@ final class ThinLinksE2E {
     }
 
     private void start(LinkQuality quality) throws InterruptedException {
+        start(quality, Map.of());
+    }
+
+    private void start(LinkQuality quality, Map<String, String> settings) throws InterruptedException {
         sites = network.sites(SITES, quality);
         cluster = NameServerSpec.raftns()
                 .at(sites.stream().map(NodePlace::on).toList())
+                .with(settings)
                 .withControllers(true)
                 .withFlags(List.of("-Xms1g", "-Xmx1g"))
                 .start(lab)
