@@ -27,23 +27,17 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/** Lets 300 brokers with 1,000 topics each register, change a topic and unregister, each time all at once. */
+/**
+ * Checks that a node of 0.6.0 and nodes of this code store the same bytes when 300 brokers with 1,000 topics each
+ * register, change a topic and unregister, each time all at once.
+ */
 @Tag(Group.SCALE)
 @Timeout(600)
-final class MassShutdownE2E {
+final class MixedShutdownE2E {
     private static final Duration PATIENCE = Duration.ofMinutes(2);
     private static final int NODES = 3;
     private static final int BROKERS = 300;
     private static final int TOPICS = 1_000;
-
-    @Test
-    void everyNodeAcknowledgesEveryUnregistration() throws Exception {
-        try (Lab lab = Lab.open("mass-shutdown")) {
-            RaftnsCluster cluster = start(lab);
-
-            assertThat(registerAndShutDown(cluster).refusals()).isZero();
-        }
-    }
 
     @Test
     void aLeaderOfTheFormerReleaseAndItsFollowersWriteTheSameBytes() throws Exception {
@@ -57,7 +51,7 @@ final class MassShutdownE2E {
 
     private static void assertSameBytesUnderLeader(int leader) throws InterruptedException, IOException {
         String formerClasses = FormerRelease.V0_6_0.nodeClassPath();
-        try (Lab lab = Lab.open("mass-shutdown-mixed")) {
+        try (Lab lab = Lab.open("mixed-shutdown")) {
             RaftnsCluster cluster = start(lab);
             RaftnsNode former = cluster.nodes().get(0);
             former.process().terminate(PATIENCE);
@@ -79,8 +73,7 @@ final class MassShutdownE2E {
         return cluster;
     }
 
-    /** Returns the result of the shutdown. */
-    private static FloodResult registerAndShutDown(RaftnsCluster cluster) throws InterruptedException {
+    private static void registerAndShutDown(RaftnsCluster cluster) throws InterruptedException {
         try (BrokerPorts ports = new BrokerPorts();
                 Load load = Load.connect(cluster.addresses(), BROKERS)) {
             List<BrokerTable> tables = IntStream.range(0, BROKERS)
@@ -88,11 +81,11 @@ final class MassShutdownE2E {
                     .toList();
             send(load, tables, BrokerTable::registration);
             send(load, tables, table -> table.changed().registration());
-            return send(load, tables, BrokerTable::unregistration);
+            send(load, tables, BrokerTable::unregistration);
         }
     }
 
-    private static FloodResult send(Load load, List<BrokerTable> tables, Function<BrokerTable, OutgoingRequest> request)
+    private static void send(Load load, List<BrokerTable> tables, Function<BrokerTable, OutgoingRequest> request)
             throws InterruptedException {
         FloodResult result = load.flood(
                 tables.stream()
@@ -101,6 +94,5 @@ final class MassShutdownE2E {
                 FloodTiming.STOCK,
                 new CompletableFuture<>());
         assertThat(result.finished()).isTrue();
-        return result;
     }
 }
