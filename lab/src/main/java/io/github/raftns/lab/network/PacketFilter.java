@@ -35,10 +35,10 @@ public final class PacketFilter {
                 .drop(others, "ip daddr " + addressesOf(some));
     }
 
-    /** Drops the packets of over 1,000 bytes, as a tunnel with a wrong MTU does. */
+    /** Drops the packets of over 1,400 bytes, as a tunnel with a wrong MTU does. */
     public static PacketFilter dropLarge(List<LabNetwork.Host> senders, List<LabNetwork.Host> receivers)
             throws InterruptedException {
-        return new PacketFilter(receivers).drop(senders, "ip length > 1000");
+        return new PacketFilter(receivers).drop(senders, "ip length > 1400");
     }
 
     /** Keeps the senders from opening connections, as a firewall does. They can still reply on those of the receivers. */
