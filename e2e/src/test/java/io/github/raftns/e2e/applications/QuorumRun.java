@@ -216,16 +216,7 @@ final class QuorumRun {
 
     /** Returns the sends that began before the fault ended. */
     private Traffic traffic(Application application) {
-        StockApplication jvm = jvmOf(application);
-        String topic = application.topic();
-        return new Traffic(
-                        jvm.sends().stream()
-                                .filter(send -> send.topic().equals(topic))
-                                .toList(),
-                        jvm.receipts().stream()
-                                .filter(read -> read.topic().equals(topic))
-                                .toList())
-                .begunBetween(0, faultEndMillis);
+        return Traffic.ofTopic(jvmOf(application), application.topic()).begunBetween(0, faultEndMillis);
     }
 
     /** Returns how long after the broker's move a message was read that had been sent after it. */

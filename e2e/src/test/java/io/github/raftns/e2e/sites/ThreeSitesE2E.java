@@ -220,13 +220,7 @@ final class ThreeSitesE2E {
     }
 
     private Traffic traffic(String side, int site) {
-        String topic = topic(side, site);
-        StockApplication jvm = jvms.get(site);
-        return new Traffic(
-                jvm.sends().stream().filter(send -> send.topic().equals(topic)).toList(),
-                jvm.receipts().stream()
-                        .filter(read -> read.topic().equals(topic))
-                        .toList());
+        return Traffic.ofTopic(jvms.get(site), topic(side, site));
     }
 
     private void compare(List<Period> periods) {

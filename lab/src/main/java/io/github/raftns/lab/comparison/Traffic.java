@@ -41,6 +41,17 @@ public record Traffic(List<Send> sends, List<Receipt> receipts) {
                         .toList());
     }
 
+    /** Takes what one application has sent to a topic and read from it so far. */
+    public static Traffic ofTopic(StockApplication application, String topic) {
+        return new Traffic(
+                application.sends().stream()
+                        .filter(send -> send.topic().equals(topic))
+                        .toList(),
+                application.receipts().stream()
+                        .filter(read -> read.topic().equals(topic))
+                        .toList());
+    }
+
     /** Keeps only these sends. */
     public Traffic where(Predicate<Send> wanted) {
         return new Traffic(select(wanted), receipts);
