@@ -45,7 +45,7 @@ final class MixedShutdownE2E {
     }
 
     @Test
-    void soDoesAFollowerOfTheFormerRelease() throws Exception {
+    void aFollowerOfTheFormerReleaseAndItsLeaderWriteTheSameBytes() throws Exception {
         assertSameBytesUnderLeader(1);
     }
 

@@ -115,7 +115,7 @@ final class ThinLinksE2E {
     }
 
     @Test
-    void soDoesOneTableThatTakesLongerThanAnyFixedTimeout() throws Exception {
+    void oneTableThatTakesLongerThanAnyFixedTimeoutCausesNoElection() throws Exception {
         start(LINK.withMegabitsPerSecond(2));
 
         assertFloodKeepsTheLeader("2 Mbit/s, one table", 1, 6 * TOPICS);
