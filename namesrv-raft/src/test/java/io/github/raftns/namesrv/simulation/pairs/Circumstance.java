@@ -53,6 +53,8 @@ enum Circumstance {
 
     /** A master was replaced while it was down, hung, shut down or had not yet reached a controller. */
     REPLACED_WHILE_DOWN,
+    /** The same, in a case in which stock's controller found no successor. */
+    REPLACED_WHERE_STOCK_COULD_NOT,
     /** A master was replaced while it worked, because a link of it was cut or the election was committed late. */
     REPLACED_WHILE_WORKING,
     /** A restarted master lost an election because its log was shorter. */

@@ -16,6 +16,7 @@ import static io.github.raftns.namesrv.simulation.pairs.Circumstance.NOT_REGISTE
 import static io.github.raftns.namesrv.simulation.pairs.Circumstance.NO_NODE_SAW_ITS_END;
 import static io.github.raftns.namesrv.simulation.pairs.Circumstance.PACKETS_ARE_DROPPED;
 import static io.github.raftns.namesrv.simulation.pairs.Circumstance.REPLACED_BY_LONGER_LOG;
+import static io.github.raftns.namesrv.simulation.pairs.Circumstance.REPLACED_WHERE_STOCK_COULD_NOT;
 import static io.github.raftns.namesrv.simulation.pairs.Circumstance.REPLACED_WHILE_DOWN;
 import static io.github.raftns.namesrv.simulation.pairs.Circumstance.REPLACED_WHILE_WORKING;
 import static io.github.raftns.namesrv.simulation.pairs.Circumstance.REPLICA_IS_ABSENT;
@@ -147,6 +148,12 @@ enum KnownException {
      * that is cut off up to 5 s later, or not at all if it has no slave in sync.
      */
     WORKING_MASTER_REPLACED(Set.of(METADATA_LOST, MESSAGES_LOST), Set.of(REPLACED_WHILE_WORKING), 45, 156),
+
+    /**
+     * A hung master that was replaced acknowledges a message when it resumes, under any controller. Stock keeps that
+     * message if it had no successor, and so accepted no sends during the hang.
+     */
+    RESUMED_MASTER(Set.of(MESSAGES_LOST), Set.of(REPLACED_WHERE_STOCK_COULD_NOT), 1, 1),
 
     /**
      * A master that has lost the end of its log is back before its slave has taken over, or the slave dies first. The

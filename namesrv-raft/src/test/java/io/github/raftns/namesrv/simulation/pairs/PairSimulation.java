@@ -174,6 +174,10 @@ final class PairSimulation {
         if (raftns.group.wasCutByFormerMaster) {
             circumstances.add(Circumstance.SLAVE_COPIED_SHORTER_LOG);
         }
+        if (((StockServers) stock.servers).hadNoSuccessor()
+                && circumstances.contains(Circumstance.REPLACED_WHILE_DOWN)) {
+            circumstances.add(Circumstance.REPLACED_WHERE_STOCK_COULD_NOT);
+        }
         if (played.mustKeepAllMessages()) {
             compareLoss(Kind.MESSAGES_LOST, lostMessages(raftns), 0, Set.of());
         } else {

@@ -44,6 +44,9 @@ final class StockController {
         }
     }
 
+    /** Whether it has ever lost a master and found no successor. */
+    boolean hadNoSuccessor;
+
     private final Side side;
     private final BiConsumer<String, Map<String, String>> notices;
     private final Map<String, Group> groups = new TreeMap<>();
@@ -93,6 +96,7 @@ final class StockController {
         if (elect(group, NO_MASTER, heard) == ControllerCode.ELECT_MASTER_FAILED) {
             group.master = NO_MASTER;
             group.masterEpoch++;
+            hadNoSuccessor = true;
             side.tell(() -> "no replica can be elected");
         }
     }

@@ -114,6 +114,10 @@ final class StockServers implements Servers {
         side.timers().every(Duration.ofMillis(TICK_MILLIS), this::watchLeader);
     }
 
+    boolean hadNoSuccessor() {
+        return controller.hadNoSuccessor;
+    }
+
     private void watchLeader() {
         long now = side.millis();
         boolean isAlone = processes.length == 1; // nobody replaces it while it pauses
