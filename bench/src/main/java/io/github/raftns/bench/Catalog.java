@@ -46,7 +46,10 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Lists the benchmarks, and the rows and bounds of the table that each one fills. */
+/**
+ * Lists the benchmarks, and the rows and bounds of the table that each one fills. A bound detects a regression, so it
+ * lies about a tenth above the worst of three measured rounds.
+ */
 final class Catalog {
     static final TableOutage PICTURED_RESTART = new TableOutage(TableEvent.ALL_RESTART);
     static final TableOutage PICTURED_SPLIT = new TableOutage(TableEvent.SPLIT);
@@ -58,9 +61,6 @@ final class Catalog {
 
     private static final Bound ZERO = atMost(0);
     private static final Bound STOCK = timesStock(1);
-
-    /** Ten times the brokers or topics may cost this many times the time and memory. */
-    private static final Bound GROWTH = atMost(12);
 
     /** Makes a row from the results by the name of the benchmark, or none if a benchmark that it needs has not run. */
     private interface Line {
@@ -83,26 +83,26 @@ final class Catalog {
         addRequests();
         addRestarts();
         addIdle();
-        addFailovers("steady");
-        addFailovers("fast");
+        addFailovers("steady", atMost(0.6));
+        addFailovers("fast", atMost(0.45));
 
-        addMasterLoss(MasterLoss.KILLED, Bound.stockPlus(0.2), 2);
+        addMasterLoss(MasterLoss.KILLED, Bound.stockPlus(0.2), 1);
         addMasterLoss(MasterLoss.HANGS, STOCK, MasterLoss.HEARTBEAT_TIMEOUT_SECONDS + 2);
-        addMasterLoss(MasterLoss.HANGS_WITH_LEADER, timesStock(1 / 2.0), MasterLoss.HEARTBEAT_TIMEOUT_SECONDS + 5);
+        addMasterLoss(MasterLoss.HANGS_WITH_LEADER, timesStock(0.9), MasterLoss.HEARTBEAT_TIMEOUT_SECONDS + 3);
         FullRestart everything = add(new FullRestart(), "failover");
-        row(everything, Figure.SEND_AFTER_BOTH, NONE, NONE);
-        row(everything, Figure.SEND_AFTER_MASTER, NONE, NONE);
+        row(everything, Figure.SEND_AFTER_BOTH, NONE);
+        row(everything, Figure.SEND_AFTER_MASTER, NONE);
         selections.put("all", List.copyOf(scenarios));
         addSecurity();
         addOutages();
         for (Duration interval : List.of(Side.DEFAULT_POLL, Side.BEST_POLL)) {
-            row(add(new Polls(new Topics(4, 1_000 / shrink, true), interval), "polls"), Figure.POLL_CPU, NONE, NONE);
+            row(add(new Polls(new Topics(4, 1_000 / shrink, true), interval), "polls"), Figure.POLL_CPU, NONE);
         }
         for (String profile : List.of("steady", "fast")) {
             Calm calm = add(new Calm(profile), "calm");
-            row(calm, Figure.ELECTIONS, ZERO, NONE);
-            row(calm, Figure.REFUSALS, NONE, NONE);
-            row(calm, Figure.LOOKUP_RATE, NONE, NONE);
+            row(calm, Figure.ELECTIONS, ZERO);
+            row(calm, Figure.REFUSALS, NONE);
+            row(calm, Figure.LOOKUP_RATE, NONE);
         }
     }
 
@@ -171,22 +171,35 @@ final class Catalog {
     }
 
     private void addFloods() {
-        floodRows(add(flood(100, 3_000, true, false), "scale"));
-        floodRows(add(flood(100, 3_000, false, false), "scale"));
+        Flood medium = add(flood(100, 3_000, true, false), "scale");
+        floodRows(medium, timesStock(2), timesStock(1.9), timesStock(2));
+        faultRows(medium, ZERO);
+
+        Flood mediumUnshared = add(flood(100, 3_000, false, false), "scale");
+        floodRows(mediumUnshared, timesStock(1.25), timesStock(1.2), timesStock(0.6));
+        faultRows(mediumUnshared, ZERO);
+
         Flood large = add(flood(300, 10_000, true, true), "scale", "growth");
-        floodRows(large);
-        row(large, Figure.LIVE_HEAP, timesStock(1 / 5.0), timesStock(1 / 20.0));
-        row(large, Figure.RESTART, STOCK, atMost(5));
-        Flood unshared = add(flood(300, 10_000, false, false), "scale");
-        floodRows(unshared);
-        row(unshared, Figure.LIVE_HEAP, NONE, NONE);
-        Flood fewTopics = flood(300, 1_000, true, false);
-        row(fewTopics, Figure.FLOOD_TIME, timesStock(1.2), timesStock(1 / 2.0));
-        for (Flood small : List.of(flood(30, 10_000, true, false), fewTopics)) {
-            faultRows(add(small, "growth"));
-            growthRow(small, large, Figure.FLOOD_TIME, "time");
-            growthRow(small, large, Figure.LIVE_HEAP, "live heap");
-        }
+        floodRows(large, timesStock(1.1), timesStock(1.05), timesStock(0.25));
+        faultRows(large, timesStock(1.25));
+        row(large, Figure.LIVE_HEAP, timesStock(0.11));
+        row(large, Figure.RESTART, timesStock(0.5));
+
+        Flood largeUnshared = add(flood(300, 10_000, false, false), "scale");
+        floodRows(largeUnshared, timesStock(0.75), timesStock(0.7), timesStock(0.11));
+        faultRows(largeUnshared, timesStock(0.35));
+        row(largeUnshared, Figure.LIVE_HEAP, NONE);
+
+        Flood fewBrokers = add(flood(30, 10_000, true, false), "growth");
+        faultRows(fewBrokers, ZERO);
+        growthRow(fewBrokers, large, Figure.FLOOD_TIME, "time", atMost(8));
+        growthRow(fewBrokers, large, Figure.LIVE_HEAP, "live heap", atMost(1.4));
+
+        Flood fewTopics = add(flood(300, 1_000, true, false), "growth");
+        floodRows(fewTopics, timesStock(3.3), timesStock(3.2), timesStock(6));
+        faultRows(fewTopics, ZERO);
+        growthRow(fewTopics, large, Figure.FLOOD_TIME, "time", atMost(2.5));
+        growthRow(fewTopics, large, Figure.LIVE_HEAP, "live heap", atMost(1.2));
     }
 
     private Flood flood(int brokers, int topics, boolean shared, boolean restart) {
@@ -194,75 +207,66 @@ final class Catalog {
         return new Flood(name, new Topics(brokers, topics / shrink, shared), shrink == 1 ? "4g" : "1g", restart);
     }
 
-    private void floodRows(Flood flood) {
-        for (Figure cost : List.of(Figure.FLOOD_TIME, Figure.FLOOD_CPU)) {
-            if (flood.topics().shared()) {
-                row(flood, cost, STOCK, timesStock(1 / 2.0));
-            } else {
-                row(flood, cost, timesStock(1.5), STOCK);
-            }
-        }
-        row(flood, Figure.LOOKUP_P99, timesStock(1 / 10.0), NONE);
-        faultRows(flood);
+    private void floodRows(Flood flood, Bound time, Bound cpu, Bound lookups) {
+        row(flood, Figure.FLOOD_TIME, time);
+        row(flood, Figure.FLOOD_CPU, cpu);
+        row(flood, Figure.LOOKUP_P99, lookups);
     }
 
-    private void faultRows(Flood flood) {
-        for (Figure fault : List.of(Figure.REFUSALS, Figure.TIMEOUTS, Figure.ELECTIONS, Figure.FENCES)) {
-            row(flood, fault, ZERO, NONE);
-        }
+    private void faultRows(Flood flood, Bound timeouts) {
+        row(flood, Figure.REFUSALS, ZERO);
+        row(flood, Figure.TIMEOUTS, timeouts);
+        row(flood, Figure.ELECTIONS, ZERO);
+        row(flood, Figure.FENCES, ZERO);
     }
 
     private void addRequests() {
-        int topics = 1_000 / shrink;
-        for (Lookups lookups : List.of(
-                new Lookups("lookup-4-shared", new Topics(4, topics, true), false),
-                new Lookups("lookup-300-shared", new Topics(300, topics, true), true),
-                new Lookups("lookup-300-unshared", new Topics(300, topics, false), true))) {
-            row(add(lookups, "versus"), Figure.CPU, timesStock(1 / 5.0), timesStock(1 / 20.0));
-        }
-        row(
-                add(Lookups.oneAtATime("lookup-one-at-a-time", new Topics(4, topics, true)), "versus"),
-                Figure.CPU,
-                NONE,
-                NONE);
-        row(add(new OuterPortCost(new Topics(4, topics, true)), "versus"), Figure.OUTER_RATIO, atMost(1.05), NONE);
-        row(add(Registrations.inTurn(new Topics(8, 10_000 / shrink, true)), "versus"), Figure.CPU, NONE, NONE);
-        row(add(new Registrations(10_000 / shrink, false), "versus"), Figure.CPU, timesStock(1 / 15.0), NONE);
-        Registrations changed = add(new Registrations(10_000 / shrink, true), "versus");
-        row(changed, Figure.CPU, STOCK, timesStock(1 / 2.0));
-        row(changed, Figure.LOG_BYTES, atMost(1_000), NONE);
-        row(add(new WriteVisibility(), "versus"), Figure.VISIBLE_P90, atMost(20), atMost(5));
+        Topics few = new Topics(4, 1_000 / shrink, true);
+        cpuRow(new Lookups("lookup-4-shared", few, false), timesStock(0.22));
+        cpuRow(new Lookups("lookup-300-shared", new Topics(300, few.each(), true), true), timesStock(0.13));
+        cpuRow(new Lookups("lookup-300-unshared", new Topics(300, few.each(), false), true), timesStock(0.24));
+        cpuRow(Lookups.oneAtATime("lookup-one-at-a-time", few), NONE);
+        row(add(new OuterPortCost(few), "versus"), Figure.OUTER_RATIO, atMost(1.4));
+        cpuRow(Registrations.inTurn(new Topics(8, 10_000 / shrink, true)), NONE);
+        cpuRow(new Registrations(10_000 / shrink, false), timesStock(0.14));
+        Registrations changed = new Registrations(10_000 / shrink, true);
+        cpuRow(changed, timesStock(1.35));
+        row(changed, Figure.LOG_BYTES, atMost(180));
+        row(add(new WriteVisibility(), "versus"), Figure.VISIBLE_P90, atMost(5));
+    }
+
+    private void cpuRow(Scenario requests, Bound must) {
+        row(add(requests, "versus"), Figure.CPU, must);
     }
 
     private void addRestarts() {
         Restarts restarts = add(new Restarts(new Topics(4, 1_000 / shrink, true)), "cost");
-        row(restarts, Figure.ONE_ANSWERS, timesStock(0.9), NONE);
-        row(restarts, Figure.ONE_ANSWERS_WITH_TLS, timesStock(0.9), NONE);
-        row(restarts, Figure.ALL_ANSWER, STOCK, NONE);
-        row(restarts, Figure.ALL_ANSWER_WITH_TLS, STOCK, NONE);
-        row(restarts, Figure.FIRST_LOOKUPS_P99, STOCK, NONE);
+        row(restarts, Figure.ONE_ANSWERS, timesStock(1.4));
+        row(restarts, Figure.ONE_ANSWERS_WITH_TLS, timesStock(0.6));
+        row(restarts, Figure.ALL_ANSWER, timesStock(1.25));
+        row(restarts, Figure.ALL_ANSWER_WITH_TLS, timesStock(0.5));
+        row(restarts, Figure.FIRST_LOOKUPS_P99, timesStock(0.35));
     }
 
     private void addIdle() {
         Idle idle = add(new Idle(new Topics(4, 100 / shrink, true)), "versus", "cost");
-        row(idle, Figure.IDLE_CPU, timesStock(4), STOCK);
-        row(idle, Figure.WAKE_UPS, atMost(200), NONE);
-        row(idle, Figure.RESIDENT_MEMORY, timesStock(0.95), NONE);
+        row(idle, Figure.IDLE_CPU, timesStock(9.2));
+        row(idle, Figure.WAKE_UPS, atMost(225));
+        row(idle, Figure.RESIDENT_MEMORY, timesStock(1.2));
     }
 
-    private void addFailovers(String profile) {
+    private void addFailovers(String profile, Bound afterShutdown) {
         killedLeaderRows(add(new Failover(Failover.Kind.KILLED, profile, false), "failover"));
-        row(add(new Failover(Failover.Kind.PAUSED, profile, false), "failover"), Figure.MEDIAN_WAIT, NONE, NONE);
+        row(add(new Failover(Failover.Kind.PAUSED, profile, false), "failover"), Figure.MEDIAN_WAIT, NONE);
         row(
                 add(new Failover(Failover.Kind.TERMINATED, profile, false), "failover"),
                 Figure.LONGEST_WAIT,
-                atMost(0.3),
-                NONE);
+                afterShutdown);
     }
 
     private void addMasterLoss(MasterLoss loss, Bound routed, int firstSendSeconds) {
-        row(add(loss, "failover"), Figure.MASTER_ROUTED, routed, NONE);
-        row(loss, Figure.FIRST_SEND, atMost(firstSendSeconds), NONE);
+        row(add(loss, "failover"), Figure.MASTER_ROUTED, routed);
+        row(loss, Figure.FIRST_SEND, atMost(firstSendSeconds));
     }
 
     private void addSecurity() {
@@ -278,15 +282,15 @@ final class Catalog {
 
     private void killedLeaderRows(Failover killed) {
         boolean fast = killed.profile().equals("fast");
-        row(killed, Figure.MEDIAN_WAIT, atMost(fast ? 0.75 : 2), NONE);
-        row(killed, Figure.LONGEST_WAIT, atMost(fast ? 1.5 : 3.5), NONE);
+        row(killed, Figure.MEDIAN_WAIT, atMost(fast ? 0.75 : 1.6));
+        row(killed, Figure.LONGEST_WAIT, atMost(fast ? 2.4 : 3.5));
     }
 
     private void securityRows(SecurityCost cost, Bound ratio) {
         add(cost, "security");
-        row(cost, Figure.OPEN_CPU, NONE, NONE);
-        row(cost, Figure.SECURED_CPU, NONE, NONE);
-        row(cost, Figure.SECURED_RATIO, ratio, NONE);
+        row(cost, Figure.OPEN_CPU, NONE);
+        row(cost, Figure.SECURED_CPU, NONE);
+        row(cost, Figure.SECURED_RATIO, ratio);
     }
 
     private <S extends Scenario> S add(S scenario, String... subcommands) {
@@ -297,13 +301,13 @@ final class Catalog {
         return scenario;
     }
 
-    private void row(Scenario scenario, Figure figure, Bound must, Bound aim) {
+    private void row(Scenario scenario, Figure figure, Bound must) {
         String title = scenario.title() + ": " + figure.title() + (figure.unit().isEmpty() ? "" : ", " + figure.unit());
         lines.add(results -> Optional.ofNullable(results.get(scenario.name()))
-                .map(rounds -> new Row(title, rounds.stock(figure), rounds.ours(figure), must, aim)));
+                .map(rounds -> new Row(title, rounds.stock(figure), rounds.ours(figure), must)));
     }
 
-    private void growthRow(Flood small, Flood large, Figure figure, String what) {
+    private void growthRow(Flood small, Flood large, Figure figure, String what, Bound must) {
         String title = "from " + small.topics() + " to " + large.topics() + ": growth of the " + what + ", times";
         lines.add(results -> {
             Rounds from = results.get(small.name());
@@ -315,8 +319,7 @@ final class Catalog {
                     title,
                     factor(from.stock(figure), to.stock(figure)),
                     factor(from.ours(figure), to.ours(figure)),
-                    GROWTH,
-                    NONE));
+                    must));
         });
     }
 

@@ -99,12 +99,7 @@ final class OutageRows {
     }
 
     private Row must(Side side, Figure figure, double most) {
-        return new Row(
-                side.title(),
-                Optional.empty(),
-                Optional.of(value(sides.get(side), figure)),
-                Bound.atMost(most),
-                Bound.NONE);
+        return new Row(side.title(), Optional.empty(), Optional.of(value(sides.get(side), figure)), Bound.atMost(most));
     }
 
     private static Function<Figures, String> seconds(Figure figure) {

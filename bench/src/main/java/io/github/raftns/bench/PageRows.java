@@ -23,7 +23,7 @@ final class PageRows {
     private record Choice(String group, String benchmark, Figure figure, String title) {
         Row row(String words, Map<String, Rounds> results) {
             Rounds rounds = results.get(benchmark);
-            return new Row(words, rounds.stock(figure), rounds.ours(figure), Bound.NONE, Bound.NONE);
+            return new Row(words, rounds.stock(figure), rounds.ours(figure), Bound.NONE);
         }
     }
 

@@ -82,7 +82,7 @@ final class ProxyOutageRows {
     }
 
     private Row must(Side side, Figure figure, Bound bound) {
-        return new Row(side.title(), value(Side.STOCK, figure), value(side, figure), bound, Bound.NONE);
+        return new Row(side.title(), value(Side.STOCK, figure), value(side, figure), bound);
     }
 
     private Optional<Value> value(Side side, Figure figure) {

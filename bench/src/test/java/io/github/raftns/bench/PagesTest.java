@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
 
 import io.github.raftns.bench.report.JsonResult;
+import io.github.raftns.bench.scenario.Pace;
 import io.github.raftns.lab.process.TestJvm;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -40,6 +41,20 @@ final class PagesTest {
         for (String command : Pages.COMMANDS) {
             Path file = TestJvm.projectDirectory().resolve("bench/results").resolve(Pages.fileOf(command));
             assertThat(JsonResult.read(file).failures()).as(command).isEmpty();
+        }
+    }
+
+    @Test
+    void theSavedResultsMissNoBound() throws IOException {
+        for (String command : Pages.COMMANDS) {
+            Path file = TestJvm.projectDirectory().resolve("bench/results").resolve(Pages.fileOf(command));
+            assertThat(new Catalog(Pace.FULL)
+                            .report(JsonResult.read(file))
+                            .text()
+                            .lines())
+                    .as(command)
+                    .filteredOn(line -> line.contains("**missed**"))
+                    .isEmpty();
         }
     }
 

@@ -36,7 +36,7 @@ public record OutageRow(String table, String title, Map<Side, String> figures, L
 
     List<String> cells() {
         String bounds = musts.stream()
-                .map(must -> must.title() + " " + must.must() + must.outcome(must.must()))
+                .map(must -> must.title() + " " + must.must() + must.outcome())
                 .collect(Collectors.joining("; "));
         return Stream.of(
                         Stream.of(title),

@@ -6,7 +6,6 @@ import java.util.List;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -33,7 +32,7 @@ public record Report(
         few.keySet().removeIf(name -> !PUBLISHED_SETTINGS.contains(name.split(JsonResult.OF, 2)[0]));
         return new Report(
                 rows.stream()
-                        .map(row -> new Row(row.title(), row.stock(), row.ours(), Bound.NONE, Bound.NONE))
+                        .map(row -> new Row(row.title(), row.stock(), row.ours(), Bound.NONE))
                         .toList(),
                 outages.stream().map(OutageRow::withoutMusts).toList(),
                 List.of(),
@@ -50,8 +49,7 @@ public record Report(
     }
 
     public String text() {
-        String remarks = tally("Musts", Row::must)
-                + tally("Aims", Row::aim)
+        String remarks = tally()
                 + failures.stream()
                         .map(failure -> "- **Failed:** " + failure + "\n")
                         .collect(Collectors.joining());
@@ -86,16 +84,16 @@ public record Report(
                                 cpuShares.stream().map(CpuShareRow::cells).toList()) + "\n";
     }
 
-    private String tally(String kind, Function<Row, Bound> bound) {
+    private String tally() {
         List<Bound.Outcome> outcomes = checkedRows()
-                .filter(row -> !bound.apply(row).equals(Bound.NONE))
-                .map(row -> bound.apply(row).check(row.stock(), row.ours()))
+                .filter(row -> !row.must().equals(Bound.NONE))
+                .map(Row::check)
                 .toList();
         if (outcomes.isEmpty()) {
             return "";
         }
         int unknown = Collections.frequency(outcomes, Bound.Outcome.UNKNOWN);
-        return "- " + kind + ": " + Collections.frequency(outcomes, Bound.Outcome.MET) + " met, "
+        return "- Musts: " + Collections.frequency(outcomes, Bound.Outcome.MET) + " met, "
                 + Collections.frequency(outcomes, Bound.Outcome.MISSED) + " missed"
                 + (unknown == 0 ? "" : ", " + unknown + " not measured") + ".\n";
     }

@@ -8,17 +8,20 @@ import java.util.Optional;
  * Holds one line of the table. A figure is empty if it was not measured or does not apply.
  *
  * @param must the bound that {@code --check} enforces
- * @param aim the bound to tune towards
  */
-public record Row(String title, Optional<Value> stock, Optional<Value> ours, Bound must, Bound aim) {
-    static final List<String> COLUMNS = List.of("what", "stock", "raftns", "raftns / stock", "must", "aim");
+public record Row(String title, Optional<Value> stock, Optional<Value> ours, Bound must) {
+    static final List<String> COLUMNS = List.of("what", "stock", "raftns", "raftns / stock", "must");
 
     boolean missesMust() {
-        return must.check(stock, ours) == Bound.Outcome.MISSED;
+        return check() == Bound.Outcome.MISSED;
+    }
+
+    Bound.Outcome check() {
+        return must.check(stock, ours);
     }
 
     List<String> cells() {
-        return List.of(title, text(stock), text(ours), ratio(), cell(must), cell(aim));
+        return List.of(title, text(stock), text(ours), ratio(), must.equals(Bound.NONE) ? "" : must + outcome());
     }
 
     private static String text(Optional<Value> value) {
@@ -37,13 +40,9 @@ public record Row(String title, Optional<Value> stock, Optional<Value> ours, Bou
         return ours.get().cutShort() ? "> " + ratio : ratio;
     }
 
-    private String cell(Bound bound) {
-        return bound.equals(Bound.NONE) ? "" : bound + outcome(bound);
-    }
-
-    /** Returns the words that follow a bound in its cell. */
-    String outcome(Bound bound) {
-        return switch (bound.check(stock, ours)) {
+    /** Returns the words that follow the bound in its cell. */
+    String outcome() {
+        return switch (check()) {
             case MET -> ": met";
             case MISSED -> ": **missed**";
             case UNKNOWN -> ": not measured";

@@ -48,7 +48,7 @@ final class OutageReportTest {
     }
 
     private static Report report() {
-        Row must = new Row("agent", Optional.empty(), Optional.of(Value.of(7)), Bound.atMost(5), Bound.NONE);
+        Row must = new Row("agent", Optional.empty(), Optional.of(Value.of(7)), Bound.atMost(5));
         List<OutageRow> rows = List.of(
                 new OutageRow("failed sends", "a hang", Map.of(Side.RAFTNS, "7 in 9.5 s"), List.of(must)),
                 new OutageRow("seconds until", "a drain", Map.of(Side.STOCK, "23.0"), List.of()));

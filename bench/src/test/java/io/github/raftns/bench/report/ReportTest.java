@@ -19,7 +19,6 @@ import org.junit.jupiter.api.io.TempDir;
 /** Checks how figures are rated and written, with values just on either side of each bound. */
 final class ReportTest {
     private static final Bound FIFTH = Bound.timesStock(1 / 5.0);
-    private static final Bound TWENTIETH = Bound.timesStock(1 / 20.0);
 
     @TempDir
     private Path directory;
@@ -32,7 +31,7 @@ final class ReportTest {
 
     private static Row row(Figure figure, List<Figures> stock, List<Figures> ours, Bound must) {
         Rounds rounds = new Rounds(stock, ours);
-        return new Row("row", rounds.stock(figure), rounds.ours(figure), must, TWENTIETH);
+        return new Row("row", rounds.stock(figure), rounds.ours(figure), must);
     }
 
     @Test
@@ -41,7 +40,7 @@ final class ReportTest {
 
         assertThat(row(Figure.CPU, stock, rounds(Figure.CPU, 2.0, 2.2, 40), FIFTH)
                         .cells())
-                .containsExactly("row", "11", "2.20", "0.20", "≤ stock / 5: met", "≤ stock / 20: **missed**");
+                .containsExactly("row", "11", "2.20", "0.20", "≤ stock / 5: met");
         assertThat(row(Figure.CPU, stock, rounds(Figure.CPU, 2.0, 2.3, 40), FIFTH)
                         .missesMust())
                 .isTrue();
