@@ -171,40 +171,45 @@ final class Catalog {
     }
 
     private void addFloods() {
-        Flood medium = add(flood(100, 3_000, true, false), "scale");
+        Flood medium = add(flood(100, 3_000, true, Flood.Then.NOTHING), "scale");
         floodRows(medium, timesStock(2), timesStock(1.9), timesStock(2));
         faultRows(medium, ZERO);
 
-        Flood mediumUnshared = add(flood(100, 3_000, false, false), "scale");
+        Flood mediumUnshared = add(flood(100, 3_000, false, Flood.Then.NOTHING), "scale");
         floodRows(mediumUnshared, timesStock(1.25), timesStock(1.2), timesStock(0.6));
         faultRows(mediumUnshared, ZERO);
 
-        Flood large = add(flood(300, 10_000, true, true), "scale", "growth");
+        Flood large = add(flood(300, 10_000, true, Flood.Then.RESTART), "scale", "growth");
         floodRows(large, timesStock(1.1), timesStock(1.05), timesStock(0.25));
         faultRows(large, timesStock(1.25));
         row(large, Figure.LIVE_HEAP, timesStock(0.11));
         row(large, Figure.RESTART, timesStock(0.5));
 
-        Flood largeUnshared = add(flood(300, 10_000, false, false), "scale");
+        Flood largeUnshared = add(flood(300, 10_000, false, Flood.Then.NOTHING), "scale");
         floodRows(largeUnshared, timesStock(0.75), timesStock(0.7), timesStock(0.11));
         faultRows(largeUnshared, timesStock(0.35));
         row(largeUnshared, Figure.LIVE_HEAP, NONE);
 
-        Flood fewBrokers = add(flood(30, 10_000, true, false), "growth");
+        Flood fewBrokers = add(flood(30, 10_000, true, Flood.Then.NOTHING), "growth");
         faultRows(fewBrokers, ZERO);
         growthRow(fewBrokers, large, Figure.FLOOD_TIME, "time", atMost(8));
         growthRow(fewBrokers, large, Figure.LIVE_HEAP, "live heap", atMost(1.4));
 
-        Flood fewTopics = add(flood(300, 1_000, true, false), "growth");
+        Flood fewTopics = add(flood(300, 1_000, true, Flood.Then.SECOND_FLOOD), "growth");
         floodRows(fewTopics, timesStock(3.3), timesStock(3.2), timesStock(6));
         faultRows(fewTopics, ZERO);
+        row(fewTopics, Figure.SHUTDOWN_TIME, NONE);
+        row(fewTopics, Figure.SHUTDOWN_CPU, NONE);
+        row(fewTopics, Figure.SHUTDOWN_REFUSALS, ZERO);
+        row(fewTopics, Figure.SECOND_FLOOD_TIME, NONE);
+        row(fewTopics, Figure.SECOND_FLOOD_CPU, NONE);
         growthRow(fewTopics, large, Figure.FLOOD_TIME, "time", atMost(2.5));
         growthRow(fewTopics, large, Figure.LIVE_HEAP, "live heap", atMost(1.2));
     }
 
-    private Flood flood(int brokers, int topics, boolean shared, boolean restart) {
+    private Flood flood(int brokers, int topics, boolean shared, Flood.Then then) {
         String name = "flood-" + brokers + "x" + topics + (shared ? "-shared" : "-unshared");
-        return new Flood(name, new Topics(brokers, topics / shrink, shared), shrink == 1 ? "4g" : "1g", restart);
+        return new Flood(name, new Topics(brokers, topics / shrink, shared), shrink == 1 ? "4g" : "1g", then);
     }
 
     private void floodRows(Flood flood, Bound time, Bound cpu, Bound lookups) {

@@ -7,6 +7,7 @@ import io.github.raftns.bench.outage.FullRestart;
 import io.github.raftns.bench.outage.MasterLoss;
 import io.github.raftns.bench.outage.ProxyEvent;
 import io.github.raftns.bench.outage.ProxyOutage;
+import io.github.raftns.bench.report.JsonResult;
 import io.github.raftns.bench.report.Report;
 import io.github.raftns.bench.report.Row;
 import io.github.raftns.bench.scenario.ApplicationKind;
@@ -100,6 +101,18 @@ final class CatalogTest {
                 .filteredOn(row -> row.title().endsWith("refusals"))
                 .extracting(Row::ours)
                 .containsExactly(Optional.of(Value.of(1)));
+    }
+
+    @Test
+    void oneRefusedUnregistrationInAMassShutdownMissesItsBound() {
+        assertThat(Stream.of(0, 1).map(refused -> {
+                    Rounds rounds =
+                            new Rounds(List.of(), List.of(Figures.NONE.with(Figure.SHUTDOWN_REFUSALS, refused)));
+                    JsonResult run =
+                            new JsonResult(new TreeMap<>(), Map.of("flood-300x1000-shared", rounds), List.of());
+                    return catalog.report(run).missesAMust();
+                }))
+                .containsExactly(false, true);
     }
 
     @Test

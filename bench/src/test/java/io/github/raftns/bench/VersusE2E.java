@@ -29,6 +29,7 @@ final class VersusE2E {
     @ParameterizedTest
     @CsvSource({
         "all,  flood-300x10000-shared,    1",
+        "all,  flood-300x1000-shared,     3",
         "all,  lookup-300-unshared,       1",
         "all,  registration-changed,      1",
         "all,  lookup-outer-port,         1",

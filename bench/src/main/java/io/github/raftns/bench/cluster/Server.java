@@ -9,6 +9,7 @@ import io.github.raftns.lab.traffic.FirstAnswer;
 import io.github.raftns.lab.traffic.RawClient;
 import io.github.raftns.lab.traffic.RawResponse;
 import io.github.raftns.rpc.message.RequestCode;
+import io.github.raftns.rpc.message.ResponseCode;
 import io.github.raftns.rpc.model.HostPort;
 import io.github.raftns.rpc.time.DaemonThreads;
 import io.github.raftns.store.Disk;
@@ -23,6 +24,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
+import org.awaitility.Awaitility;
 
 /**
  * Measures the {@link NameServers} of one side, and owns their lab. If nodes make flight recordings, it saves them before
@@ -150,6 +152,15 @@ public final class Server implements AutoCloseable {
     public static String route(HostPort address, String topic) {
         return RawClient.require(address, RequestCode.LOOKUP_ROUTE, Map.of("topic", topic))
                 .body();
+    }
+
+    /** Waits until a process answers that the topic does not exist. */
+    public static void awaitNoRoute(HostPort address, String topic) {
+        Awaitility.await(address + " drops the route of " + topic)
+                .atMost(READY_TIMEOUT)
+                .pollDelay(Duration.ZERO)
+                .pollInterval(Duration.ofMillis(20))
+                .until(() -> RawClient.route(address, topic, READY_TIMEOUT).code() == ResponseCode.TOPIC_NOT_EXIST);
     }
 
     /** Returns the bytes that the first process has on its heap after a full collection. */

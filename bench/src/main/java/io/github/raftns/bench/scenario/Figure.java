@@ -4,6 +4,11 @@ package io.github.raftns.bench.scenario;
 public enum Figure {
     FLOOD_TIME("until all are on all servers", "s"),
     FLOOD_CPU("CPU until then", "s"),
+    SHUTDOWN_TIME("mass shutdown, until all are gone", "s"),
+    SHUTDOWN_CPU("mass shutdown, CPU", "s"),
+    SHUTDOWN_REFUSALS("mass shutdown, refused unregistrations", ""),
+    SECOND_FLOOD_TIME("second flood, until all are back", "s"),
+    SECOND_FLOOD_CPU("second flood, CPU", "s"),
     REFUSALS("refusals", ""),
     TIMEOUTS("timeouts", ""),
     ELECTIONS("elections", ""),

@@ -9,6 +9,7 @@ import io.github.raftns.bench.load.Frames;
 import io.github.raftns.bench.load.Load;
 import io.github.raftns.bench.load.LoadResult;
 import io.github.raftns.bench.load.RequestSource;
+import io.github.raftns.lab.process.DueTime;
 import io.github.raftns.rpc.message.HeaderForm;
 import io.github.raftns.rpc.message.OutgoingRequest;
 import io.github.raftns.rpc.model.HostPort;
@@ -28,9 +29,20 @@ import java.util.stream.IntStream;
  * of a few other brokers. Each round has new servers, and one side runs at a time, because the heaps are large.
  *
  * @param heap of each server, as the JVM's flags want it
- * @param restart whether a server is killed and started again afterwards
  */
-public record Flood(String name, Topics topics, String heap, boolean restart) implements Scenario {
+public record Flood(String name, Topics topics, String heap, Then then) implements Scenario {
+    /** Says what else is measured on the servers of each round. */
+    public enum Then {
+        NOTHING,
+        /** One server is killed and started again. */
+        RESTART,
+        /** All brokers unregister at once, and then return at once on new connections with a newer data version. */
+        SECOND_FLOOD
+    }
+
+    /** Holds a request of each broker in each list. The last two are empty unless there is a second flood. */
+    private record Requests(List<Frames> registrations, List<Frames> unregistrations, List<Frames> returns) {}
+
     private static final int RESIDENT_BROKERS = 4;
     private static final int RESIDENT_TOPICS = 1_000;
     private static final String RESIDENT_PREFIX = "resident";
@@ -51,30 +63,42 @@ public record Flood(String name, Topics topics, String heap, boolean restart) im
         List<Figures> stock = new ArrayList<>();
         List<Figures> ours = new ArrayList<>();
         try (BrokerPorts ports = new BrokerPorts()) {
-            List<Frames> registrations = IntStream.range(0, topics.brokers())
-                    .mapToObj(broker -> Frames.of(topics.table(broker, ports).registration()))
-                    .toList();
+            Requests requests = requests(ports);
             List<BrokerTable> residents = IntStream.range(topics.brokers(), topics.brokers() + RESIDENT_BROKERS)
                     .mapToObj(broker -> BrokerTable.realistic(broker, RESIDENT_PREFIX, RESIDENT_TOPICS, ports.open()))
                     .toList();
             for (int round = 1; round <= setup.pace().rounds(); round++) {
                 if (setup.withStock()) {
                     try (Server server = setup.launcher().stock(name, heap)) {
-                        stock.add(setup.show(Setup.STOCK, round, round(server, registrations, residents, setup)));
+                        stock.add(setup.show(Setup.STOCK, round, round(server, requests, residents, setup)));
                     }
                 }
                 try (Server server = setup.launcher().raftns(name, heap)) {
-                    ours.add(setup.show(Setup.OURS, round, round(server, registrations, residents, setup)));
+                    ours.add(setup.show(Setup.OURS, round, round(server, requests, residents, setup)));
                 }
             }
         }
         return new Rounds(stock, ours);
     }
 
-    private Figures round(Server server, List<Frames> registrations, List<BrokerTable> residents, Setup setup)
+    /** Keeps no table after it is encoded, because those of a large flood do not fit the heap together. */
+    private Requests requests(BrokerPorts ports) {
+        Requests requests = new Requests(new ArrayList<>(), new ArrayList<>(), new ArrayList<>());
+        for (int broker = 0; broker < topics.brokers(); broker++) {
+            BrokerTable table = topics.table(broker, ports);
+            requests.registrations().add(Frames.of(table.registration()));
+            if (then == Then.SECOND_FLOOD) {
+                requests.unregistrations().add(Frames.of(table.unregistration()));
+                requests.returns().add(Frames.of(table.changed().registration()));
+            }
+        }
+        return requests;
+    }
+
+    private Figures round(Server server, Requests requests, List<BrokerTable> residents, Setup setup)
             throws InterruptedException {
         List<HostPort> addresses = server.addresses();
-        List<RequestSource> registering = sources(registrations, addresses.size());
+        List<RequestSource> registering = sources(requests.registrations(), addresses.size());
         List<OutgoingRequest> lookups = IntStream.range(0, RESIDENT_TOPICS)
                 .mapToObj(number -> BrokerTable.lookup(BrokerTable.topic(RESIDENT_PREFIX, number)))
                 .toList();
@@ -107,8 +131,51 @@ public record Flood(String name, Topics topics, String heap, boolean restart) im
                         .with(Figure.FENCES, (double)
                                 (now.fences() - counted.get().fences()));
             }
-            return flood.finished() ? withAftermath(figures, server, registrations) : figures;
+            if (!flood.finished()) {
+                return figures;
+            }
+            addresses.forEach(this::requireAllBrokers);
+            if (then == Then.SECOND_FLOOD) {
+                // The pauses keep the compilations that one step has caused out of the CPU time of the next.
+                DueTime.after(setup.pace().each());
+                figures = withShutdown(figures, server, brokers, requests.unregistrations());
+                brokers.close();
+                Load returned = resources.add(Load.connect(addresses, topics.brokers()), Load::close);
+                DueTime.after(setup.pace().each());
+                figures = withSecondFlood(figures, server, returned, requests.returns());
+            }
+            return withAftermath(figures, server, requests.registrations());
         }
+    }
+
+    /** Stock acknowledges an unregistration before it removes the broker, so the time runs until the routes are gone. */
+    private Figures withShutdown(Figures figures, Server server, Load brokers, List<Frames> unregistrations)
+            throws InterruptedException {
+        List<RequestSource> sources =
+                sources(unregistrations, server.addresses().size());
+        CpuMeter.Measurement cpu = CpuMeter.of(server).start();
+        long begun = System.nanoTime();
+        long refusals =
+                brokers.untilAccepted(sources, LiveBrokers.AFTER_REFUSAL).failures();
+        for (HostPort address : server.addresses()) {
+            Server.awaitNoRoute(address, lastTopic(topics.brokers() - 1));
+        }
+        return figures.with(Figure.SHUTDOWN_TIME, (System.nanoTime() - begun) / 1e9)
+                .with(Figure.SHUTDOWN_CPU, seconds(cpu.finish().time()))
+                .with(Figure.SHUTDOWN_REFUSALS, (double) refusals);
+    }
+
+    private Figures withSecondFlood(Figures figures, Server server, Load brokers, List<Frames> registrations)
+            throws InterruptedException {
+        List<RequestSource> sources = sources(registrations, server.addresses().size());
+        CpuMeter.Measurement measurement = CpuMeter.of(server).start();
+        FloodResult flood = brokers.flood(sources, FloodTiming.STOCK, new CompletableFuture<>());
+        Duration cpu = measurement.finish().time();
+        if (flood.finished()) {
+            server.addresses().forEach(this::requireAllBrokers);
+        }
+        return figures.with(Figure.SECOND_FLOOD_TIME, new Value(seconds(flood.elapsed()), !flood.finished()))
+                .with(Figure.SECOND_FLOOD_CPU, new Value(seconds(cpu), !flood.finished()));
     }
 
     /** Adds the latency, and the refusals of brokers and clients together. A client's lost connection is one of those. */
@@ -130,11 +197,8 @@ public record Flood(String name, Topics topics, String heap, boolean restart) im
     /** Adds the heap and the restart. A server that forgets its routes gets a flood of its own after its start. */
     private Figures withAftermath(Figures figures, Server server, List<Frames> registrations)
             throws InterruptedException {
-        for (HostPort address : server.addresses()) {
-            requireAllBrokers(address);
-        }
         Figures withHeap = figures.with(Figure.LIVE_HEAP, server.liveHeapBytes() / MEBIBYTE);
-        if (!restart) {
+        if (then != Then.RESTART) {
             return withHeap;
         }
         Duration start = server.restart(lastTopic(topics.brokers() - 1));
