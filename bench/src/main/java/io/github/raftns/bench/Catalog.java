@@ -256,6 +256,7 @@ final class Catalog {
     private void addIdle() {
         Idle idle = add(new Idle(new Topics(4, 100 / shrink, true)), "versus", "cost");
         row(idle, Figure.IDLE_CPU, timesStock(9.2));
+        row(idle, Figure.LATER_IDLE_CPU, NONE);
         row(idle, Figure.WAKE_UPS, atMost(225));
         row(idle, Figure.RESIDENT_MEMORY, timesStock(1.2));
     }

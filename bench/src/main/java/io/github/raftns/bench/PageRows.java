@@ -45,6 +45,7 @@ final class PageRows {
             new Choice(START, "restart", Figure.ONE_ANSWERS_WITH_TLS, "the same, if stock has its default TLS"),
             new Choice(START, "restart", Figure.ALL_ANSWER, "all servers restart: until they answer"),
             new Choice(IDLE, "idle", Figure.IDLE_CPU, "an idle server: CPU"),
+            new Choice(IDLE, "idle", Figure.LATER_IDLE_CPU, "the same after ten minutes"),
             new Choice(IDLE, "idle", Figure.WAKE_UPS, "an idle server: wake-ups"),
             new Choice(IDLE, "idle", Figure.RESIDENT_MEMORY, "an idle server: resident memory"),
             new Choice(

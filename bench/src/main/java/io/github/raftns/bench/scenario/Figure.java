@@ -19,6 +19,7 @@ public enum Figure {
     LIVE_HEAP("live heap", "MiB"),
     RESIDENT_MEMORY("resident memory", "MiB"),
     IDLE_CPU("CPU", "% of a core"),
+    LATER_IDLE_CPU("CPU after ten minutes", "% of a core"),
     POLL_CPU("CPU of all servers", "% of a core"),
     WAKE_UPS("wake-ups", "per second"),
     RESTART("restart to the first right answer", "s"),

@@ -18,6 +18,9 @@ public record Idle(Topics topics) implements Scenario {
     /** So many rounds pass unmeasured, while the JIT compilers finish most of the code of the start. */
     private static final int ROUNDS_TO_SETTLE = 3;
 
+    /** The CPU time is measured again after the time of so many rounds, which is ten minutes at the full pace. */
+    private static final int ROUNDS_UNTIL_LATER = 20;
+
     private static final double MEBIBYTE = 1 << 20;
 
     private record Side(String name, Server server, LiveBrokers brokers, List<Figures> rounds) {}
@@ -62,20 +65,42 @@ public record Idle(Topics topics) implements Scenario {
             sides.add(side(Setup.OURS, setup.launcher().raftns(name(), Launcher.NODE_HEAP), ours, resources));
             // At the full pace a round takes 30 s, and so has one registration of each broker.
             Duration each = setup.pace().warmUp().multipliedBy(3).dividedBy(2);
+            Duration untilLater =
+                    each.multipliedBy(ROUNDS_UNTIL_LATER).dividedBy(setup.pace().shrink());
+            long later = System.nanoTime() + untilLater.toNanos();
             DueTime.after(each.multipliedBy(ROUNDS_TO_SETTLE));
             for (int round = 1; round <= setup.pace().rounds(); round++) {
-                List<Start> starts =
-                        sides.stream().map(side -> new Start(side.server())).toList();
-                DueTime.after(each);
+                List<Figures> measured = measure(sides, each);
                 for (int i = 0; i < sides.size(); i++) {
                     Side side = sides.get(i);
-                    side.rounds()
-                            .add(setup.show(side.name(), round, starts.get(i).finish()));
-                    side.brokers().requireAlive();
+                    side.rounds().add(setup.show(side.name(), round, measured.get(i)));
+                }
+            }
+            setup.progress().println("  waiting for the later rounds ...");
+            DueTime.await(later);
+            for (int round = 1; round <= setup.pace().rounds(); round++) {
+                List<Figures> measured = measure(sides, each);
+                for (int i = 0; i < sides.size(); i++) {
+                    Side side = sides.get(i);
+                    Value cpu = measured.get(i).values().get(Figure.IDLE_CPU);
+                    Figures both = side.rounds().get(round - 1).with(Figure.LATER_IDLE_CPU, cpu);
+                    side.rounds().set(round - 1, setup.show(side.name(), round, both));
                 }
             }
         }
         return new Rounds(stock, ours);
+    }
+
+    /** Measures all sides in the same round. */
+    private static List<Figures> measure(List<Side> sides, Duration time) throws InterruptedException {
+        List<Start> starts =
+                sides.stream().map(side -> new Start(side.server())).toList();
+        DueTime.after(time);
+        List<Figures> figures = starts.stream().map(Start::finish).toList();
+        for (Side side : sides) {
+            side.brokers().requireAlive();
+        }
+        return figures;
     }
 
     private Side side(String name, Server server, List<Figures> rounds, Resources resources)
