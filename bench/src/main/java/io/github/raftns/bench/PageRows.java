@@ -23,7 +23,7 @@ final class PageRows {
     private record Choice(String group, String benchmark, Figure figure, String title) {
         Row row(String words, Map<String, Rounds> results) {
             Rounds rounds = results.get(benchmark);
-            return new Row(words, rounds.stock(figure), rounds.ours(figure), Bound.NONE, Bound.NONE);
+            return new Row(words, rounds.stock(figure), rounds.ours(figure), Bound.NONE);
         }
     }
 
@@ -33,6 +33,9 @@ final class PageRows {
             new Choice(REQUESTS, "registration-unchanged-in-turn", Figure.CPU, "a broker repeats 10,000 topics: CPU"),
             new Choice(REQUESTS, "registration-changed", Figure.CPU, "a broker changes one of 10,000 topics: CPU"),
             new Choice(FLOOD, "flood-300x1000-shared", Figure.FLOOD_TIME, "a flood of 300 brokers x 1,000 topics"),
+            new Choice(FLOOD, "flood-300x1000-shared", Figure.SHUTDOWN_TIME, "those brokers shut down at once"),
+            new Choice(FLOOD, "flood-300x1000-shared", Figure.SECOND_FLOOD_TIME, "they return in a second flood"),
+            new Choice(FLOOD, "flood-300x1000-shared", Figure.SECOND_FLOOD_CPU, "that second flood: CPU"),
             new Choice(FLOOD, "flood-100x3000-shared", Figure.FLOOD_TIME, "a flood of 100 brokers x 3,000 topics"),
             new Choice(FLOOD, "flood-300x10000-shared", Figure.FLOOD_TIME, "a flood of 300 brokers x 10,000 topics"),
             new Choice(FLOOD, "flood-300x10000-shared", Figure.LOOKUP_P99, "lookups during that flood: p99"),
@@ -42,6 +45,7 @@ final class PageRows {
             new Choice(START, "restart", Figure.ONE_ANSWERS_WITH_TLS, "the same, if stock has its default TLS"),
             new Choice(START, "restart", Figure.ALL_ANSWER, "all servers restart: until they answer"),
             new Choice(IDLE, "idle", Figure.IDLE_CPU, "an idle server: CPU"),
+            new Choice(IDLE, "idle", Figure.LATER_IDLE_CPU, "the same after ten minutes"),
             new Choice(IDLE, "idle", Figure.WAKE_UPS, "an idle server: wake-ups"),
             new Choice(IDLE, "idle", Figure.RESIDENT_MEMORY, "an idle server: resident memory"),
             new Choice(
