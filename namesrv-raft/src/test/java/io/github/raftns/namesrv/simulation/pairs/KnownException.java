@@ -79,11 +79,14 @@ enum KnownException {
      */
     DEATH_BEFORE_NEXT_REGISTRATION(Set.of(DEAD_BROKER_ROUTED), Set.of(ENDED_AFTER_AN_ANSWER), 120_000, 1),
 
+    /** A paused node resumes just before a dead broker's fence, and takes the heartbeats that it then reads for new. */
+    DELAYED_HEARTBEAT(Set.of(DEAD_BROKER_ROUTED), Set.of(NODE_IS_DISTURBED), 10_000, 1),
+
     /**
      * Where no probe shows a death, the nodes elect after two missed heartbeats, and a winner that gets no notice may
-     * then miss a poll. Stock elects at the close, and so also deposes a live master whose proxy reloads.
+     * then wait 5 s for its next poll. Stock elects at the close, and so also deposes a live master whose proxy reloads.
      */
-    TWO_HEARTBEATS(Set.of(NO_SENDS), Set.of(ADDRESS_SHOWS_NOTHING), 4_000, 1_770),
+    TWO_HEARTBEATS(Set.of(NO_SENDS), Set.of(ADDRESS_SHOWS_NOTHING), 5_000, 1_770),
 
     /** A starting replica is elected only in the reply to a request of its own, which it repeats every 5 s. */
     NEXT_REQUEST(Set.of(NO_SENDS), Set.of(HAS_NO_ROLE), 4_000, 98),
@@ -145,9 +148,10 @@ enum KnownException {
 
     /**
      * A working master goes on after it was replaced, under any controller, until it hears of that. Stock replaces one
-     * that is cut off up to 5 s later, or not at all if it has no slave in sync.
+     * that is cut off up to 5 s later, or not at all if it has no slave in sync. The amount is the longest cut, the
+     * period of the slave's copies and that of the master's polls.
      */
-    WORKING_MASTER_REPLACED(Set.of(METADATA_LOST, MESSAGES_LOST), Set.of(REPLACED_WHILE_WORKING), 45, 156),
+    WORKING_MASTER_REPLACED(Set.of(METADATA_LOST, MESSAGES_LOST), Set.of(REPLACED_WHILE_WORKING), 30 + 12 + 5, 156),
 
     /**
      * A hung master that was replaced acknowledges a message when it resumes, under any controller. Stock keeps that

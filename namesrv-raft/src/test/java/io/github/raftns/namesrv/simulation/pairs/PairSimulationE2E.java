@@ -26,6 +26,8 @@ class PairSimulationE2E {
             Case.parse("1,GROUP_OF_THREE,ALL_IN_SYNC,busy,THROUGH_PROXY,MASTER_KILLED,150,BROKERS_REFUSED,1"),
             KnownException.RESUMED_MASTER,
             Case.parse("3,GROUP_OF_THREE,MASTER_ALONE,idle,REJECTED,EVERYTHING_REBOOTS,80000,MASTER_HANGS,5"),
+            KnownException.DELAYED_HEARTBEAT,
+            Case.parse("3,GROUP_OF_THREE,MASTER_ALONE,idle,DIRECT,NODE_PAUSES,4000,SLAVE_KILLED_WITH_ADDRESS,5"),
             KnownException.LATE_ENTRY,
             Case.parse("1,GROUP_OF_THREE,ALL_IN_SYNC,idle,DIRECT,MASTER_CUT_OFF,5500,DISK_SLOW,1"));
 
