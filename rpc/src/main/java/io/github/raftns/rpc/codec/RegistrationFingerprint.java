@@ -50,7 +50,7 @@ public record RegistrationFingerprint(long high, long low) {
         Checksums sums = new Checksums();
         int from = beginning.position();
         if (!RegistrationBodyDecoder.isCompressed(body, request.compressed())) {
-            from = addWithoutStamps(sums, beginning);
+            from = addUpToStamp(sums, beginning);
         }
         sums.add(beginning, from, beginning.limit());
         sums.addRest(body, beginning, request.bodyCrc32());
@@ -138,8 +138,8 @@ public record RegistrationFingerprint(long high, long low) {
         }
     }
 
-    /** Adds what stands before the last stamp; returns where the rest begins. */
-    private static int addWithoutStamps(Checksums sums, ByteBuffer body) {
+    /** Adds what stands before the first stamp, and returns where the rest begins. */
+    private static int addUpToStamp(Checksums sums, ByteBuffer body) {
         int from = body.position();
         for (int at = find(body, from); at >= 0; at = find(body, at)) {
             at += START.length;
@@ -147,8 +147,7 @@ public record RegistrationFingerprint(long high, long low) {
             if (stamp != null) {
                 sums.add(body, from, stamp.start());
                 sums.addGap();
-                from = stamp.end();
-                at = from;
+                return stamp.end();
             }
         }
         return from;
