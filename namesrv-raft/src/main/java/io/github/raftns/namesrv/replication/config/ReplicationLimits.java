@@ -29,7 +29,7 @@ public record ReplicationLimits(
         int ringEntriesMax,
         int replayEntriesMax) {
     public static final ReplicationLimits DEFAULT = new ReplicationLimits(
-            16 << 20, 32 << 20, 4_096, 4 << 20, 4_096, 16_384, 512, 64 << 10, 256L << 20, 8_192, 50_000);
+            16 << 20, 32 << 20, 4_096, 3 << 20, 4_096, 16_384, 512, 64 << 10, 256L << 20, 8_192, 50_000);
 
     /** @throws IllegalArgumentException naming the first limit that makes no sense */
     public ReplicationLimits {
