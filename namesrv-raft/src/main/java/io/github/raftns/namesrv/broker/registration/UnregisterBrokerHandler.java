@@ -19,6 +19,7 @@ import io.github.raftns.rpc.message.UnregisterBrokerRequest;
 import io.github.raftns.rpc.model.BrokerIdentity;
 import io.github.raftns.rpc.model.Epoch;
 import io.github.raftns.rpc.time.MonotonicClock;
+import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -40,6 +41,9 @@ import java.util.function.Consumer;
  * nothing to remove; a broker that is shutting down could not act on an error.
  */
 public final class UnregisterBrokerHandler {
+    /** When hundreds of brokers shut down at once, the leader has their unregisters long before it has applied all. */
+    private static final Duration OUTCOME_TIMEOUT = Duration.ofSeconds(5);
+
     private final WriteSubmitter submitter;
     private final AdmissionControl admission;
     private final MonotonicClock clock;
@@ -206,7 +210,9 @@ public final class UnregisterBrokerHandler {
         return submitter
                 .submit(
                         new LeaderRequest.Direct(command, context.requester()),
-                        submitter.limits().adminTimeout(),
+                        submitter.knowsLeader()
+                                ? OUTCOME_TIMEOUT
+                                : submitter.limits().adminTimeout(),
                         () -> isWithinTimeout(sinceNanos))
                 .whenComplete((outcome, fault) -> permit.get().close())
                 .thenApply(outcome -> outcome.isSuccess() ? Response.ok() : context.failure(outcome));

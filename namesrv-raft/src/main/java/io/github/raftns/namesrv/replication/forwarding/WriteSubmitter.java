@@ -107,6 +107,10 @@ public final class WriteSubmitter {
         return ports.barrier().await(ReadPolicy.LINEARIZABLE, timeout);
     }
 
+    public boolean knowsLeader() {
+        return leaderlessSinceNanos.isEmpty();
+    }
+
     public SubmitLimits limits() {
         return limits;
     }

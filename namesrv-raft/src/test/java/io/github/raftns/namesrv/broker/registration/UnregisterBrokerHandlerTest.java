@@ -238,6 +238,18 @@ class UnregisterBrokerHandlerTest {
     }
 
     @Test
+    void anUnregisterThatTheLeaderHasTakenIsAcknowledgedThoughOthersDelayIt() {
+        node.register(broker("b"));
+        node.log.pause();
+        RecordedCall call = unregister(broker("b"), node.peer);
+
+        node.time.advance(Duration.ofSeconds(4));
+        node.log.resume();
+
+        assertThat(call.answer()).isEqualTo(SUCCESS);
+    }
+
+    @Test
     void aFullAdmissionLimitIsBusyAtOnceAndFreeAgainLater() {
         TestNode small = new TestNode(new AdmissionLimits(8, 1 << 20, 1, 1, 1, 1));
         small.register(broker("a"));
