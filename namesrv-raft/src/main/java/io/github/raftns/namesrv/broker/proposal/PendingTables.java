@@ -1,12 +1,12 @@
 package io.github.raftns.namesrv.broker.proposal;
 
+import io.github.raftns.namesrv.state.outcome.Outcome;
+import io.github.raftns.namesrv.state.outcome.Refusal;
 import io.github.raftns.namesrv.state.request.LeaderRequest;
-import io.github.raftns.rpc.model.LogIndex;
 import io.github.raftns.rpc.time.Timers;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
-import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BooleanSupplier;
 
@@ -19,11 +19,15 @@ public final class PendingTables {
     /** An offer waits for this node's copy until no table has come for this long: in a flood a node reads hundreds. */
     public static final Duration ARRIVAL_TIMEOUT = Duration.ofSeconds(1);
 
+    /** Tells a follower to parse the table itself. */
+    public static final Outcome NOT_STORED =
+            new Outcome.Refused(Refusal.BODY_REQUIRED, "the leader has not stored that table");
+
     /** After this many of those timeouts it ends in any case, and leaves its node the time to send the table. */
     private static final int ARRIVAL_CHECKS_MAX = 10;
 
     private static final class Table {
-        private final CompletableFuture<Optional<LogIndex>> result = new CompletableFuture<>();
+        private final CompletableFuture<Outcome> result = new CompletableFuture<>();
         private boolean received; // guarded by the tables
         private int checks; // guarded by the tables
     }
@@ -42,10 +46,10 @@ public final class PendingTables {
         receivedCount++;
     }
 
-    /** @param storedAt an index at which the state has all of the table; empty if the registration has not led to one */
-    public synchronized void end(LeaderRequest.Offer table, Optional<LogIndex> storedAt) {
+    /** @param result what the table's offers are told; a success has an index at which the state has all of it */
+    public synchronized void end(LeaderRequest.Offer table, Outcome result) {
         Table ended = tables.get(table);
-        ended.result.complete(storedAt);
+        ended.result.complete(result);
         timers.after(ARRIVAL_TIMEOUT, () -> forget(table, ended));
     }
 
@@ -54,13 +58,13 @@ public final class PendingTables {
     }
 
     /**
-     * Returns what {@link #end} will be given, or empty if this node does not get the table. Continue on an executor,
+     * Returns what {@link #end} will be given, or {@link #NOT_STORED} if this node does not get the table. Continue on an executor,
      * since the stage completes under this object's lock.
      *
      * @param connected whether the broker has a connection to this node, so that its table is awaited for one timeout
      * @param isNew whether the broker is still unknown, so that its table is awaited while others keep coming
      */
-    synchronized CompletableFuture<Optional<LogIndex>> resultOf(
+    synchronized CompletableFuture<Outcome> resultOf(
             LeaderRequest.Offer offer, boolean connected, BooleanSupplier isNew) {
         if ((connected || isNew.getAsBoolean()) && !tables.containsKey(offer)) {
             Table awaited = new Table();
@@ -68,7 +72,7 @@ public final class PendingTables {
             checkLater(offer, awaited, isNew);
         }
         Table table = tables.get(offer);
-        return table == null ? CompletableFuture.completedFuture(Optional.empty()) : table.result;
+        return table == null ? CompletableFuture.completedFuture(NOT_STORED) : table.result;
     }
 
     private synchronized void checkLater(LeaderRequest.Offer offer, Table awaited, BooleanSupplier isNew) {
@@ -83,7 +87,7 @@ public final class PendingTables {
         awaited.checks++;
         if (receivedCount == countBefore || awaited.checks == ARRIVAL_CHECKS_MAX || !isNew.getAsBoolean()) {
             forget(offer, awaited);
-            awaited.result.complete(Optional.empty());
+            awaited.result.complete(NOT_STORED);
         } else {
             checkLater(offer, awaited, isNew);
         }

@@ -34,7 +34,6 @@ import io.github.raftns.rpc.time.MonotonicClock;
 import io.github.raftns.rpc.time.WallClock;
 import java.time.Duration;
 import java.util.List;
-import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
@@ -199,13 +198,17 @@ public final class ProposalManager implements LeaderApi {
 
     private CompletionStage<Outcome> awaitOwnCopy(LeaderRequest.Offer offer) {
         ReplicaRecord replica = ports.views().view().replica(offer.broker());
-        CompletableFuture<Optional<LogIndex>> result = ports.pendingTables()
+        CompletableFuture<Outcome> result = ports.pendingTables()
                 .resultOf(
                         offer,
                         replica != null && ports.liveness().hasChannel(replica.key(), replica.epoch()),
                         () -> ports.views().view().replica(offer.broker()) == null);
         boolean waits = !result.isDone();
-        return result.thenComposeAsync(storedAt -> answer(offer, storedAt, waits), ports.thread());
+        return result.thenComposeAsync(
+                own -> own instanceof Outcome.Success stored
+                        ? answer(offer, stored.index(), waits)
+                        : CompletableFuture.completedStage(own),
+                ports.thread());
     }
 
     /**
@@ -213,19 +216,18 @@ public final class ProposalManager implements LeaderApi {
      *
      * @param waited whether that copy was acknowledged after the offer came, which has renewed the lease already
      */
-    private CompletionStage<Outcome> answer(LeaderRequest.Offer offer, Optional<LogIndex> storedAt, boolean waited) {
+    private CompletionStage<Outcome> answer(LeaderRequest.Offer offer, LogIndex storedAt, boolean waited) {
         ReplicaRecord replica = ports.views().view().replica(offer.broker());
-        if (storedAt.isEmpty() || replica == null || replica.epoch().beganAfter(storedAt.get())) {
-            return CompletableFuture.completedStage(
-                    new Outcome.Refused(Refusal.BODY_REQUIRED, "the leader has not stored that table"));
+        if (replica == null || replica.epoch().beganAfter(storedAt)) {
+            return CompletableFuture.completedStage(PendingTables.NOT_STORED);
         }
         if (waited
                 && queues.last(replica.key().name(), earlier -> unregisters(earlier, replica))
                         .isEmpty()) {
-            return CompletableFuture.completedStage(new Outcome.Unchanged(storedAt.get()));
+            return CompletableFuture.completedStage(new Outcome.Unchanged(storedAt));
         }
         return confirm(new LeaderRequest.Confirm(replica.key(), replica.epoch(), true))
-                .thenApply(confirmed -> confirmed.isSuccess() ? new Outcome.Unchanged(storedAt.get()) : confirmed);
+                .thenApply(confirmed -> confirmed.isSuccess() ? new Outcome.Unchanged(storedAt) : confirmed);
     }
 
     /** A confirmation waits for the broker's unregistration, so that the broker is not acknowledged and then lost. */

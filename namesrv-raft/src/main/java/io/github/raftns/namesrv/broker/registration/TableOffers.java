@@ -15,7 +15,6 @@ import io.github.raftns.rpc.model.BrokerKey;
 import io.github.raftns.rpc.model.LogIndex;
 import io.github.raftns.rpc.time.MonotonicClock;
 import java.time.Duration;
-import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 
@@ -123,14 +122,15 @@ public final class TableOffers {
         ports.pendingTables().begin(offer);
         return CompletableFuture.completedStage(pending)
                 .thenCompose(ports.processor()::process)
-                .whenComplete((answered, fault) -> ports.pendingTables().end(offer, storedAt(pending)));
+                .whenComplete((answered, fault) -> ports.pendingTables().end(offer, resultOf(pending)));
     }
 
     /**
-     * Returns the index at which the leader has this table stored. Returns empty if the table omits stored topics or
-     * has skipped ones, because each node must parse such a table to count and name those topics.
+     * Returns what the leader tells the followers about this table. If it omits stored topics or has skipped ones, each
+     * node must parse it to count and name those topics. If it has timed out here, their copies would only wait behind
+     * the same backlog.
      */
-    private Optional<LogIndex> storedAt(PendingRegistration pending) {
+    private Outcome resultOf(PendingRegistration pending) {
         RouteView view = ports.views().view();
         BrokerKey broker = pending.broker().key();
         TopicReconciler reconciler = pending.reconciler();
@@ -141,14 +141,17 @@ public final class TableOffers {
                                 .takesTopicsFrom(
                                         pending.broker(), pending.request().actingMaster()))
                 && ports.skippedTopics().of(view.replica(broker)).isEmpty();
-        return stored ? Optional.of(view.at().index()) : Optional.empty();
+        if (stored) {
+            return new Outcome.Unchanged(view.at().index());
+        }
+        return isLate(pending) ? new Outcome.Overloaded("earlier registrations") : PendingTables.NOT_STORED;
     }
 
     /** Runs on the connection's event loop. After a success this node has applied the index of the outcome. */
     private CompletionStage<Void> onOutcome(PendingRegistration pending, LeaderRequest.Offer offer, Outcome outcome) {
         if (outcome instanceof Outcome.Unchanged stored && isSettled(pending, stored.index())) {
             ports.replies().recognised(pending.context(), pending.request());
-        } else if (outcome.isSuccess() || outcome instanceof Outcome.Refused || isWorthParsing(pending)) {
+        } else if (outcome.isSuccess() || outcome instanceof Outcome.Refused || isWorthParsing(pending, outcome)) {
             return isLeader()
                     ? parseForFollowers(pending, offer)
                     : ports.processor().process(pending);
@@ -158,10 +161,16 @@ public final class TableOffers {
         return CompletableFuture.completedStage(null);
     }
 
-    private boolean isWorthParsing(PendingRegistration pending) {
+    /** A registered broker's table may turn out to be unchanged. A new one's is of use only if a leader takes it. */
+    private boolean isWorthParsing(PendingRegistration pending, Outcome outcome) {
         boolean registered = ports.views().view().replica(pending.broker().key()) != null;
-        return (registered || ports.leadership().current().leader().isPresent())
-                && ports.clock().nanoTime() - pending.deadlineNanos() < 0;
+        boolean mayBeTaken =
+                ports.leadership().current().leader().isPresent() && !(outcome instanceof Outcome.Overloaded);
+        return (registered || mayBeTaken) && !isLate(pending);
+    }
+
+    private boolean isLate(PendingRegistration pending) {
+        return ports.clock().nanoTime() - pending.deadlineNanos() >= 0;
     }
 
     private boolean isLeader() {

@@ -37,7 +37,7 @@ import java.util.function.BooleanSupplier;
  *
  * <p>At most one attempt is in flight. The result is completed once, by whichever thread is first.
  *
- * <p>An attempt gets 2 s. An offer, or a request with over 4 KiB of topics, waits until the deadline unless the
+ * <p>An attempt gets 2 s more than the write has waited already, so that a slow leader gets ever fewer repeats. An offer, or a request with over 4 KiB of topics, waits until the deadline unless the
  * connection or the leader is lost, so that a slow leader gets no copies of tables.
  */
 final class PendingWrite {
@@ -144,7 +144,8 @@ final class PendingWrite {
     private Duration attemptTimeout() {
         Duration left = timeLeft();
         boolean repeats = safeToRetry && RetryPolicy.isCheapToRepeat(request);
-        return repeats && left.compareTo(limits.attemptTimeout()) > 0 ? limits.attemptTimeout() : left;
+        Duration limit = limits.attemptTimeout().plus(timeout.minus(left));
+        return repeats && left.compareTo(limit) > 0 ? limit : left;
     }
 
     private Duration timeLeft() {

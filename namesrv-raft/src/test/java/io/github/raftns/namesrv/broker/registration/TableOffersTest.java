@@ -104,11 +104,17 @@ class TableOffersTest {
     }
 
     @Test
-    void aTableIsSentIfTheLeaderWasTooBusyForItsOffer() {
-        follower.register(BROKER);
-        answerOffer(CompletableFuture.completedFuture(new Outcome.Overloaded("forwarded requests")));
+    void aNewBrokersTableIsNotSentIfTheLeaderHadNoTimeForItsOwnCopy() {
+        RecordedCall call = follower.register(BROKER);
+        leader.log.pause();
+        leader.register(BROKER);
+        CompletableFuture<Outcome> outcome = deliverOffer();
 
-        assertThat(lastForwardedTable()).isEqualTo(BROKER.registration());
+        leader.time.advance(PendingRegistration.LONG_TIMEOUT);
+        answerOffer(outcome);
+
+        assertThat(follower.forwarder.forwarded()).as("the offer alone").hasSize(1);
+        assertThat(call.answer().code()).isEqualTo(ResponseCode.SYSTEM_BUSY);
     }
 
     @Test

@@ -374,6 +374,21 @@ class WriteSubmitterTest {
     }
 
     @Test
+    void eachRepeatWaitsLongerSoThatASlowLeaderGetsFew() {
+        leadership.publish(Nodes.follows(Nodes.N2, 1));
+        submitter.submit(REGISTRATION, Duration.ofSeconds(23));
+        for (int attempt = 0; attempt < 2; attempt++) {
+            advance(forwarder.forwarded().get(attempt).timeout().toMillis());
+            answerLast(UNKNOWN);
+            advance(100);
+        }
+
+        assertThat(forwarder.forwarded())
+                .extracting(sent -> sent.timeout().toSeconds())
+                .containsExactly(2L, 4L, 8L);
+    }
+
+    @Test
     void refusedAndOverloadedAreAnswersAndNotTriedAgain() {
         leadership.publish(Nodes.follows(Nodes.N2, 1));
         for (Outcome answer :
