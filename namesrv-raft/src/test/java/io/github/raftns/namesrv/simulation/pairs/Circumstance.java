@@ -32,6 +32,8 @@ enum Circumstance {
     JUST_RESUMED,
     /** The broker is dead, and every node that had a registration of its last process has restarted. */
     NO_NODE_SAW_ITS_END,
+    /** The broker has died while a node was paused, and that node has resumed. */
+    ENDED_DURING_A_PAUSE,
     /** The broker has died after it closed its connections, and before it registered again. */
     ENDED_WITHOUT_CONNECTION,
     /** The same, at an address that has answered the nodes since that close. */
@@ -97,6 +99,10 @@ enum Circumstance {
                 (broker.isMaster() || broker.group.hasFixedRoles) && NOT_REGISTERED.holds(side, host);
             case JUST_RESUMED -> host.resumedMillis > now - COMMIT_MILLIS;
             case NO_NODE_SAW_ITS_END -> host.isDead() && host.witnesses.isEmpty();
+            case ENDED_DURING_A_PAUSE ->
+                host.isDead()
+                        && host.changedMillis < side.serverPausedUntilMillis
+                        && side.serverPausedUntilMillis <= now;
             case ENDED_WITHOUT_CONNECTION -> host.isDead() && host.endedWithoutConnection;
             case ENDED_AFTER_AN_ANSWER ->
                 ENDED_WITHOUT_CONNECTION.holds(side, host)

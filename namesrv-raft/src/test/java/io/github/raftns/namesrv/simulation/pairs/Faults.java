@@ -23,6 +23,7 @@ final class Faults {
         side.tell(() -> "n" + server + " pauses");
         long millis = lasting(1_500, 3_500, 7_000, 14_000);
         disturbServersFor(millis);
+        side.serverPausedUntilMillis = side.millis() + millis;
         side.servers.pause(server, millis);
     }
 

@@ -3,6 +3,7 @@ package io.github.raftns.namesrv.simulation.pairs;
 import static io.github.raftns.namesrv.simulation.pairs.Circumstance.ADDRESS_SHOWS_NOTHING;
 import static io.github.raftns.namesrv.simulation.pairs.Circumstance.DISK_IS_SLOW;
 import static io.github.raftns.namesrv.simulation.pairs.Circumstance.ENDED_AFTER_AN_ANSWER;
+import static io.github.raftns.namesrv.simulation.pairs.Circumstance.ENDED_DURING_A_PAUSE;
 import static io.github.raftns.namesrv.simulation.pairs.Circumstance.ENDED_UNPROBED;
 import static io.github.raftns.namesrv.simulation.pairs.Circumstance.ENDED_WITHOUT_CONNECTION;
 import static io.github.raftns.namesrv.simulation.pairs.Circumstance.HAS_NO_ROLE;
@@ -80,7 +81,7 @@ enum KnownException {
     DEATH_BEFORE_NEXT_REGISTRATION(Set.of(DEAD_BROKER_ROUTED), Set.of(ENDED_AFTER_AN_ANSWER), 120_000, 1),
 
     /** A paused node resumes just before a dead broker's fence, and takes the heartbeats that it then reads for new. */
-    DELAYED_HEARTBEAT(Set.of(DEAD_BROKER_ROUTED), Set.of(NODE_IS_DISTURBED), 10_000, 1),
+    DELAYED_HEARTBEAT(Set.of(DEAD_BROKER_ROUTED), Set.of(ENDED_DURING_A_PAUSE), 10_000, 1),
 
     /**
      * Where no probe shows a death, the nodes elect after two missed heartbeats, and a winner that gets no notice may

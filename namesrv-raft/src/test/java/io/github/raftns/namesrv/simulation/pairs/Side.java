@@ -43,6 +43,7 @@ final class Side extends ModelWorld {
     long serversDisturbedUntilMillis = Long.MIN_VALUE;
 
     long disksSlowUntilMillis = Long.MIN_VALUE;
+    long serverPausedUntilMillis = Long.MIN_VALUE;
 
     private final String label;
     private final NodeTime timers;
