@@ -34,10 +34,10 @@ final class LogProposer implements Proposer {
 
     /**
      * A chunk of topics takes long to apply however few bytes it has, and the leader's reads wait for all committed
-     * entries. So the window holds only the chunks of 32 whole tables. With 64, a leader on a tenth of a core
+     * entries. So the window holds only the chunks of 16 whole tables. With 32, a leader on a tenth of a core
      * takes itself for isolated.
      */
-    private static final int CHUNKS_IN_WINDOW = 32 * TopicChunk.BUCKETS;
+    private static final int CHUNKS_IN_WINDOW = 16 * TopicChunk.BUCKETS;
 
     private final LiveNode node;
     private final FeatureGate gate;

@@ -132,18 +132,18 @@ class LogProposerTest {
 
     /** The leader's reads wait for all that is committed, and it counts as isolated if they take too long. */
     @Test
-    void only32WholeTablesAreInTheLogUnappliedThoughFarMoreBytesWouldFit() {
+    void onlySixteenWholeTablesAreInTheLogUnappliedThoughFarMoreBytesWouldFit() {
         String[] topics = IntStream.range(0, 1_000).mapToObj(i -> "topic-" + i).toArray(String[]::new);
         Command table = new RegisterBroker(broker("b").with(topics).registration(), null, true, 0);
         LogProposer withDefaults = proposer(ReplicationLimits.DEFAULT);
         for (int broker = 0; broker < 300; broker++) {
             withDefaults.propose(table, Origin.NONE);
         }
-        assertThat(log).hasSize(32);
+        assertThat(log).hasSize(16);
 
         for (int ended = 0; ended < 300; ended++) {
             log.get(ended).getDone().run(new Status(1, "lost"));
-            assertThat(log).hasSize(Math.min(300, ended + 33));
+            assertThat(log).hasSize(Math.min(300, ended + 17));
         }
         assertThat(withDefaults.inFlight()).isZero();
     }
