@@ -19,7 +19,7 @@ import java.util.zip.CRC32C;
  *   <li>the part that they have in {@code bodyCrc32}.
  * </ul>
  *
- * <p>Those digits are left out only inside an object of exactly the shape
+ * <p>Those digits are left out only inside the first object of exactly the shape
  * {@code "mappingDataVersion":{"counter":N,"stateVersion":N,"timestamp":N}}, fields in any order, digits only. That is
  * safe wherever it stands: inside a JSON string the quotes would be escaped, a topic or mapping of that shape has no
  * name and is skipped by {@link RegistrationBodyDecoder}, and elsewhere such an object is never read. Brokers write it

@@ -13,7 +13,11 @@ import java.util.function.Consumer;
  * that arrive while one read index is in flight share the next. Liveness thread only.
  */
 final class LeadershipConfirmations {
-    private static final Duration READ_INDEX_TIMEOUT = Duration.ofSeconds(1);
+    /**
+     * A read index waits until the entries before it are applied, which takes an overloaded leader seconds. If the
+     * renewals failed meanwhile, their repeats would slow it further. JRaft ends it sooner if the quorum is lost.
+     */
+    private static final Duration READ_INDEX_TIMEOUT = Duration.ofSeconds(10);
 
     private final ReadBarrier barrier;
     private final Executor owner;

@@ -23,6 +23,9 @@ public final class PendingTables {
     public static final Outcome NOT_STORED =
             new Outcome.Refused(Refusal.BODY_REQUIRED, "the leader has not stored that table");
 
+    /** Tells a follower that the leader's copy has timed out. Its own would only wait behind the same backlog. */
+    public static final Outcome TIMED_OUT = new Outcome.Overloaded("earlier tables");
+
     /** After this many of those timeouts it ends in any case, and leaves its node the time to send the table. */
     private static final int ARRIVAL_CHECKS_MAX = 10;
 
@@ -58,8 +61,8 @@ public final class PendingTables {
     }
 
     /**
-     * Returns what {@link #end} will be given, or {@link #NOT_STORED} if this node does not get the table. Continue on an executor,
-     * since the stage completes under this object's lock.
+     * Returns what {@link #end} will be given, or {@link #NOT_STORED} if this node does not get the table. Continue on
+     * an executor, since the stage completes under this object's lock.
      *
      * @param connected whether the broker has a connection to this node, so that its table is awaited for one timeout
      * @param isNew whether the broker is still unknown, so that its table is awaited while others keep coming

@@ -127,8 +127,7 @@ public final class TableOffers {
 
     /**
      * Returns what the leader tells the followers about this table. If it omits stored topics or has skipped ones, each
-     * node must parse it to count and name those topics. If it has timed out here, their copies would only wait behind
-     * the same backlog.
+     * node must parse it to count and name those topics.
      */
     private Outcome resultOf(PendingRegistration pending) {
         RouteView view = ports.views().view();
@@ -144,7 +143,7 @@ public final class TableOffers {
         if (stored) {
             return new Outcome.Unchanged(view.at().index());
         }
-        return isLate(pending) ? new Outcome.Overloaded("earlier registrations") : PendingTables.NOT_STORED;
+        return isLate(pending) ? PendingTables.TIMED_OUT : PendingTables.NOT_STORED;
     }
 
     /** Runs on the connection's event loop. After a success this node has applied the index of the outcome. */
@@ -165,7 +164,7 @@ public final class TableOffers {
     private boolean isWorthParsing(PendingRegistration pending, Outcome outcome) {
         boolean registered = ports.views().view().replica(pending.broker().key()) != null;
         boolean mayBeTaken =
-                ports.leadership().current().leader().isPresent() && !(outcome instanceof Outcome.Overloaded);
+                ports.leadership().current().leader().isPresent() && !outcome.equals(PendingTables.TIMED_OUT);
         return (registered || mayBeTaken) && !isLate(pending);
     }
 

@@ -37,8 +37,8 @@ import java.util.function.BooleanSupplier;
  *
  * <p>At most one attempt is in flight. The result is completed once, by whichever thread is first.
  *
- * <p>An attempt gets 2 s more than the write has waited already, so that a slow leader gets ever fewer repeats. An offer, or a request with over 4 KiB of topics, waits until the deadline unless the
- * connection or the leader is lost, so that a slow leader gets no copies of tables.
+ * <p>An attempt gets 2 s if the request is {@linkplain RetryPolicy#isCheapToRepeat cheap to repeat}. Any other waits
+ * until the deadline, unless the connection or the leader is lost.
  */
 final class PendingWrite {
     private final WriteSubmitter.Ports ports;
@@ -144,8 +144,7 @@ final class PendingWrite {
     private Duration attemptTimeout() {
         Duration left = timeLeft();
         boolean repeats = safeToRetry && RetryPolicy.isCheapToRepeat(request);
-        Duration limit = limits.attemptTimeout().plus(timeout.minus(left));
-        return repeats && left.compareTo(limit) > 0 ? limit : left;
+        return repeats && left.compareTo(limits.attemptTimeout()) > 0 ? limits.attemptTimeout() : left;
     }
 
     private Duration timeLeft() {

@@ -18,19 +18,16 @@ import io.github.raftns.namesrv.state.request.LeaderRequest;
  * could undo a write that came in between, so it is retried only as part of a session. Stateless.
  */
 final class RetryPolicy {
-
-    private static final long CHEAP_TOPIC_BYTES_MAX = 4 << 10;
-
     private RetryPolicy() {}
 
     /**
-     * Returns whether a request may be sent again just because the leader is slow. Tables would slow it further, and an
-     * offer takes as long as its table.
+     * Returns whether a request is sent again just because the leader is slow. Brokers register and unregister by the
+     * hundred, and each repeat would wait at the leader behind its original.
      */
     static boolean isCheapToRepeat(LeaderRequest request) {
-        return request instanceof LeaderRequest.Register register
-                ? register.registration().table().topics().bytes() <= CHEAP_TOPIC_BYTES_MAX
-                : !(request instanceof LeaderRequest.Offer);
+        return request instanceof LeaderRequest.Direct direct
+                ? !(direct.command() instanceof UnregisterBroker)
+                : request instanceof LeaderRequest.Confirm;
     }
 
     static boolean isSafeToRetry(LeaderRequest request) {

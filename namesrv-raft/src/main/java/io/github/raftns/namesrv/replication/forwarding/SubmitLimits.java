@@ -9,8 +9,8 @@ import java.time.Duration;
  *     which is cut off does not hold up the brokers
  * @param adminTimeout how long an unregister or admin request waits for a leader; their senders wait 3 s or more
  * @param nativeTimeout the same for requests of the native client
- * @param attemptTimeout how long one attempt of a request that is safe to retry waits for the leader's response, unless
- *     it carries or offers a large table
+ * @param attemptTimeout how long one attempt of a request that is safe and cheap to repeat waits for the leader's
+ *     response
  * @param retryInterval how soon a waiting request is retried if the leader does not change
  */
 public record SubmitLimits(

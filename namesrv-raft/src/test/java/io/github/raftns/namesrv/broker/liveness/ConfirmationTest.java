@@ -14,6 +14,7 @@ import io.github.raftns.namesrv.testing.Nodes;
 import io.github.raftns.rpc.model.BrokerKey;
 import io.github.raftns.rpc.model.Epoch;
 import io.github.raftns.rpc.model.LogIndex;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -132,6 +133,21 @@ class ConfirmationTest {
         world.pass(1_000);
 
         assertThat(result.join()).isInstanceOf(Outcome.Unknown.class);
+    }
+
+    @Test
+    void aConfirmationWaitsForALeaderThatIsSecondsBehindWithApplying() {
+        Epoch epoch = world.registered("a");
+        world.pass(500);
+        world.barrier.pause();
+
+        CompletableFuture<Outcome> result = confirm(epoch);
+        world.pass(0);
+        assertThat(world.barrier.patience()).isEqualTo(Duration.ofSeconds(10));
+        world.barrier.resume();
+        world.pass(0);
+
+        assertThat(result).isCompletedWithValueMatching(Outcome::isSuccess);
     }
 
     @Test

@@ -105,6 +105,7 @@ class TableOffersTest {
 
     @Test
     void aNewBrokersTableIsNotSentIfTheLeaderHadNoTimeForItsOwnCopy() {
+        follower.workers.pause();
         RecordedCall call = follower.register(BROKER);
         leader.log.pause();
         leader.register(BROKER);
@@ -115,6 +116,14 @@ class TableOffersTest {
 
         assertThat(follower.forwarder.forwarded()).as("the offer alone").hasSize(1);
         assertThat(call.answer().code()).isEqualTo(ResponseCode.SYSTEM_BUSY);
+    }
+
+    @Test
+    void aTableIsSentIfTheLeaderWasTooBusyForItsOffer() {
+        follower.register(BROKER);
+        answerOffer(CompletableFuture.completedFuture(new Outcome.Overloaded("forwarded requests")));
+
+        assertThat(lastForwardedTable()).isEqualTo(BROKER.registration());
     }
 
     @Test

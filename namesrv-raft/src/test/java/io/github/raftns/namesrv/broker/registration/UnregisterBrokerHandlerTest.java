@@ -250,6 +250,18 @@ class UnregisterBrokerHandlerTest {
     }
 
     @Test
+    void aFollowerSendsAnUnregisterOnceAndWaitsFiveSecondsForTheLeader() {
+        node.register(broker("b"));
+        node.leadership.publish(Nodes.follows(Nodes.N2, 2));
+
+        unregister(broker("b"), node.peer);
+
+        assertThat(node.forwarder.forwarded())
+                .extracting(sent -> sent.timeout())
+                .containsExactly(Duration.ofSeconds(5));
+    }
+
+    @Test
     void aFullAdmissionLimitIsBusyAtOnceAndFreeAgainLater() {
         TestNode small = new TestNode(new AdmissionLimits(8, 1 << 20, 1, 1, 1, 1));
         small.register(broker("a"));

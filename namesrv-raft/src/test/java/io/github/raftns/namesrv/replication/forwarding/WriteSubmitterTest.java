@@ -31,7 +31,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
@@ -276,16 +275,12 @@ class WriteSubmitterTest {
     }
 
     @Test
-    void aLargeTableIsNotSentAgainToALeaderThatIsOnlySlow() {
-        String[] topics = IntStream.range(0, 1_000).mapToObj(i -> "topic-" + i).toArray(String[]::new);
+    void aRegistrationIsNotSentAgainToALeaderThatIsOnlySlow() {
         leadership.publish(Nodes.follows(Nodes.N2, 1));
 
-        started.add(submit(REGISTRATION));
-        started.add(submit(new LeaderRequest.Register(broker("c").with(topics).registration())));
+        begin(REGISTRATION);
 
-        assertThat(forwarder.forwarded())
-                .extracting(ScriptedForwarder.Forwarded::timeout)
-                .containsExactly(Duration.ofSeconds(2), Duration.ofSeconds(5));
+        assertThat(forwarder.forwarded().get(0).timeout()).isEqualTo(Duration.ofSeconds(5));
     }
 
     @Test
@@ -366,26 +361,11 @@ class WriteSubmitterTest {
     @Test
     void oneAttemptDoesNotUseTheWholeTimeoutOfARepeatableWrite() {
         leadership.publish(Nodes.follows(Nodes.N2, 1));
-        begin(REGISTRATION);
+        begin(new LeaderRequest.Direct(new MarkState()));
         begin(WIPE);
 
         assertThat(forwarder.forwarded().get(0).timeout()).isEqualTo(Duration.ofSeconds(2));
         assertThat(forwarder.forwarded().get(1).timeout()).isEqualTo(Duration.ofSeconds(5));
-    }
-
-    @Test
-    void eachRepeatWaitsLongerSoThatASlowLeaderGetsFew() {
-        leadership.publish(Nodes.follows(Nodes.N2, 1));
-        submitter.submit(REGISTRATION, Duration.ofSeconds(23));
-        for (int attempt = 0; attempt < 2; attempt++) {
-            advance(forwarder.forwarded().get(attempt).timeout().toMillis());
-            answerLast(UNKNOWN);
-            advance(100);
-        }
-
-        assertThat(forwarder.forwarded())
-                .extracting(sent -> sent.timeout().toSeconds())
-                .containsExactly(2L, 4L, 8L);
     }
 
     @Test
