@@ -5,7 +5,8 @@ import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
-import java.util.Arrays;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.zip.CRC32;
 import java.util.zip.CRC32C;
 
@@ -31,17 +32,17 @@ import java.util.zip.CRC32C;
  * always noticed; one that changes only what stands behind the beginning, and leaves length and version as they were,
  * is missed in one of 2^31 cases. A broker that sets out to deceive the checksums deceives its own registration alone.
  *
- * <p>Neither the body is copied nor its topic table parsed. Any thread.
+ * <p>Only the beginning is copied, and the topic table is not parsed. Any thread.
  */
 public record RegistrationFingerprint(long high, long low) {
-    private static final byte[] START = "\"mappingDataVersion\":{".getBytes(StandardCharsets.US_ASCII);
-    private static final String[] FIELDS = {"counter", "stateVersion", "timestamp"};
-    private static final int TIMESTAMP = 2;
+    private static final String FIELD = "\"(?:counter|stateVersion|timestamp)\":\\d++";
+
+    /** Matches an object of three fields, among which each name occurs. The group has the digits of the timestamp. */
+    private static final Pattern STAMP = Pattern.compile("\"mappingDataVersion\":\\{(?=" + FIELD + "," + FIELD + ","
+            + FIELD + "})(?=[^}]*\"counter\")(?=[^}]*\"stateVersion\")[^}]*\"timestamp\":(\\d+)");
+
     /** How much of a body is read; the stamp of a 5.x broker without filter servers stands in the first 200 bytes. */
     private static final int BEGINNING_BYTES = 16 << 10;
-
-    /** How far a search may jump ahead for each byte found under the end of {@link #START} (Horspool). */
-    private static final int[] JUMPS = jumps();
 
     /** @param version ordinal of the sender's RocketMQ version: it decides how the body is read */
     public static RegistrationFingerprint of(RegisterBrokerRequest request, int version) {
@@ -139,98 +140,17 @@ public record RegistrationFingerprint(long high, long low) {
     }
 
     /** Adds what stands before the first stamp, and returns where the rest begins. */
-    private static int addUpToStamp(Checksums sums, ByteBuffer body) {
-        int from = body.position();
-        for (int at = find(body, from); at >= 0; at = find(body, at)) {
-            at += START.length;
-            Digits stamp = stampDigits(body, at);
-            if (stamp != null) {
-                sums.add(body, from, stamp.start());
-                sums.addGap();
-                return stamp.end();
-            }
+    private static int addUpToStamp(Checksums sums, ByteBuffer beginning) {
+        int from = beginning.position();
+        byte[] bytes = new byte[beginning.remaining()];
+        beginning.duplicate().get(bytes);
+        Matcher stamp = STAMP.matcher(new String(bytes, StandardCharsets.ISO_8859_1));
+        if (!stamp.find()) {
+            return from;
         }
-        return from;
-    }
-
-    private static int find(ByteBuffer body, int from) {
-        int last = START.length - 1;
-        int at = from;
-        while (at + last < body.limit()) {
-            int i = last;
-            while (i >= 0 && body.get(at + i) == START[i]) {
-                i--;
-            }
-            if (i < 0) {
-                return at;
-            }
-            at += JUMPS[body.get(at + last) & 0xFF];
-        }
-        return -1;
-    }
-
-    private record Digits(int start, int end) {}
-
-    /**
-     * The timestamp's digits when all three fields and nothing else stand from here to the closing brace; else null.
-     */
-    private static Digits stampDigits(ByteBuffer body, int from) {
-        Digits stamp = null;
-        int seen = 0;
-        int at = from;
-        for (int n = 0; n < FIELDS.length; n++) {
-            int field = fieldAt(body, at);
-            if (field < 0 || (seen & (1 << field)) != 0) {
-                return null;
-            }
-            seen |= 1 << field;
-            int start = at + FIELDS[field].length() + 3;
-            int end = start;
-            while (end < body.limit() && body.get(end) >= '0' && body.get(end) <= '9') {
-                end++;
-            }
-            char expected = n == FIELDS.length - 1 ? '}' : ',';
-            if (end == start || end == body.limit() || body.get(end) != expected) {
-                return null;
-            }
-            if (field == TIMESTAMP) {
-                stamp = new Digits(start, end);
-            }
-            at = end + 1;
-        }
-        return stamp;
-    }
-
-    private static int fieldAt(ByteBuffer body, int at) {
-        for (int field = 0; field < FIELDS.length; field++) {
-            if (matches(body, at, FIELDS[field])) {
-                return field;
-            }
-        }
-        return -1;
-    }
-
-    /** Whether {@code "name":} stands here. */
-    private static boolean matches(ByteBuffer body, int at, String name) {
-        int length = name.length();
-        if (at + length + 3 > body.limit() || body.get(at) != '"') {
-            return false;
-        }
-        for (int i = 0; i < length; i++) {
-            if (body.get(at + 1 + i) != name.charAt(i)) {
-                return false;
-            }
-        }
-        return body.get(at + length + 1) == '"' && body.get(at + length + 2) == ':';
-    }
-
-    private static int[] jumps() {
-        int[] jumps = new int[256];
-        Arrays.fill(jumps, START.length);
-        for (int i = 0; i < START.length - 1; i++) {
-            jumps[START[i] & 0xFF] = START.length - 1 - i;
-        }
-        return jumps;
+        sums.add(beginning, from, from + stamp.start(1));
+        sums.addGap();
+        return from + stamp.end(1);
     }
 
     private static MessageDigest sha256() {
