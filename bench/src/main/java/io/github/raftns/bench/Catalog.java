@@ -83,12 +83,12 @@ final class Catalog {
         addRequests();
         addRestarts();
         addIdle();
-        addFailovers("steady", atMost(0.6));
-        addFailovers("fast", atMost(0.45));
+        addFailovers("steady", atMost(0.3));
+        addFailovers("fast", atMost(0.35));
 
         addMasterLoss(MasterLoss.KILLED, Bound.stockPlus(0.2), 1);
         addMasterLoss(MasterLoss.HANGS, STOCK, MasterLoss.HEARTBEAT_TIMEOUT_SECONDS + 2);
-        addMasterLoss(MasterLoss.HANGS_WITH_LEADER, timesStock(0.9), MasterLoss.HEARTBEAT_TIMEOUT_SECONDS + 3);
+        addMasterLoss(MasterLoss.HANGS_WITH_LEADER, timesStock(0.96), MasterLoss.HEARTBEAT_TIMEOUT_SECONDS + 3);
         FullRestart everything = add(new FullRestart(), "failover");
         row(everything, Figure.SEND_AFTER_BOTH, NONE);
         row(everything, Figure.SEND_AFTER_MASTER, NONE);
@@ -172,21 +172,21 @@ final class Catalog {
 
     private void addFloods() {
         Flood medium = add(flood(100, 3_000, true, Flood.Then.NOTHING), "scale");
-        floodRows(medium, timesStock(2), timesStock(1.9), timesStock(2));
+        floodRows(medium, timesStock(1.9), timesStock(1.85), timesStock(1.3));
         faultRows(medium, ZERO);
 
         Flood mediumUnshared = add(flood(100, 3_000, false, Flood.Then.NOTHING), "scale");
-        floodRows(mediumUnshared, timesStock(1.25), timesStock(1.2), timesStock(0.6));
+        floodRows(mediumUnshared, timesStock(1.05), timesStock(1), timesStock(0.95));
         faultRows(mediumUnshared, ZERO);
 
         Flood large = add(flood(300, 10_000, true, Flood.Then.RESTART), "scale", "growth");
-        floodRows(large, timesStock(1.1), timesStock(1.05), timesStock(0.25));
+        floodRows(large, timesStock(1.1), timesStock(1.05), timesStock(0.22));
         faultRows(large, timesStock(1.25));
         row(large, Figure.LIVE_HEAP, timesStock(0.11));
         row(large, Figure.RESTART, timesStock(0.5));
 
         Flood largeUnshared = add(flood(300, 10_000, false, Flood.Then.NOTHING), "scale");
-        floodRows(largeUnshared, timesStock(0.75), timesStock(0.7), timesStock(0.11));
+        floodRows(largeUnshared, timesStock(0.7), timesStock(0.67), timesStock(0.11));
         faultRows(largeUnshared, timesStock(0.35));
         row(largeUnshared, Figure.LIVE_HEAP, NONE);
 
@@ -196,13 +196,13 @@ final class Catalog {
         growthRow(fewBrokers, large, Figure.LIVE_HEAP, "live heap", atMost(1.4));
 
         Flood fewTopics = add(flood(300, 1_000, true, Flood.Then.SECOND_FLOOD), "growth");
-        floodRows(fewTopics, timesStock(3.3), timesStock(3.2), timesStock(6));
+        floodRows(fewTopics, timesStock(3), timesStock(2.95), timesStock(5.5));
         faultRows(fewTopics, ZERO);
-        row(fewTopics, Figure.SHUTDOWN_TIME, NONE);
-        row(fewTopics, Figure.SHUTDOWN_CPU, NONE);
+        row(fewTopics, Figure.SHUTDOWN_TIME, timesStock(7.7));
+        row(fewTopics, Figure.SHUTDOWN_CPU, timesStock(7.9));
         row(fewTopics, Figure.SHUTDOWN_REFUSALS, ZERO);
-        row(fewTopics, Figure.SECOND_FLOOD_TIME, NONE);
-        row(fewTopics, Figure.SECOND_FLOOD_CPU, NONE);
+        row(fewTopics, Figure.SECOND_FLOOD_TIME, timesStock(3.1));
+        row(fewTopics, Figure.SECOND_FLOOD_CPU, timesStock(3.05));
         growthRow(fewTopics, large, Figure.FLOOD_TIME, "time", atMost(2.5));
         growthRow(fewTopics, large, Figure.LIVE_HEAP, "live heap", atMost(1.2));
     }
@@ -231,11 +231,11 @@ final class Catalog {
         cpuRow(new Lookups("lookup-300-shared", new Topics(300, few.each(), true), true), timesStock(0.13));
         cpuRow(new Lookups("lookup-300-unshared", new Topics(300, few.each(), false), true), timesStock(0.24));
         cpuRow(Lookups.oneAtATime("lookup-one-at-a-time", few), NONE);
-        row(add(new OuterPortCost(few), "versus"), Figure.OUTER_RATIO, atMost(1.4));
+        row(add(new OuterPortCost(few), "versus"), Figure.OUTER_RATIO, atMost(1.3));
         cpuRow(Registrations.inTurn(new Topics(8, 10_000 / shrink, true)), NONE);
-        cpuRow(new Registrations(10_000 / shrink, false), timesStock(0.14));
+        cpuRow(new Registrations(10_000 / shrink, false), timesStock(0.16));
         Registrations changed = new Registrations(10_000 / shrink, true);
-        cpuRow(changed, timesStock(1.35));
+        cpuRow(changed, timesStock(1.3));
         row(changed, Figure.LOG_BYTES, atMost(180));
         row(add(new WriteVisibility(), "versus"), Figure.VISIBLE_P90, atMost(5));
     }
@@ -246,19 +246,19 @@ final class Catalog {
 
     private void addRestarts() {
         Restarts restarts = add(new Restarts(new Topics(4, 1_000 / shrink, true)), "cost");
-        row(restarts, Figure.ONE_ANSWERS, timesStock(1.4));
-        row(restarts, Figure.ONE_ANSWERS_WITH_TLS, timesStock(0.6));
+        row(restarts, Figure.ONE_ANSWERS, timesStock(1.25));
+        row(restarts, Figure.ONE_ANSWERS_WITH_TLS, timesStock(0.55));
         row(restarts, Figure.ALL_ANSWER, timesStock(1.25));
         row(restarts, Figure.ALL_ANSWER_WITH_TLS, timesStock(0.5));
-        row(restarts, Figure.FIRST_LOOKUPS_P99, timesStock(0.35));
+        row(restarts, Figure.FIRST_LOOKUPS_P99, timesStock(0.21));
     }
 
     private void addIdle() {
         Idle idle = add(new Idle(new Topics(4, 100 / shrink, true)), "versus", "cost");
-        row(idle, Figure.IDLE_CPU, timesStock(9.2));
-        row(idle, Figure.LATER_IDLE_CPU, NONE);
+        row(idle, Figure.IDLE_CPU, timesStock(10.4));
+        row(idle, Figure.LATER_IDLE_CPU, timesStock(9.4));
         row(idle, Figure.WAKE_UPS, atMost(225));
-        row(idle, Figure.RESIDENT_MEMORY, timesStock(1.2));
+        row(idle, Figure.RESIDENT_MEMORY, timesStock(1.12));
     }
 
     private void addFailovers(String profile, Bound afterShutdown) {
@@ -289,6 +289,7 @@ final class Catalog {
     private void killedLeaderRows(Failover killed) {
         boolean fast = killed.profile().equals("fast");
         row(killed, Figure.MEDIAN_WAIT, atMost(fast ? 0.75 : 1.6));
+        // A split vote adds a round of the election, which three runs need not show.
         row(killed, Figure.LONGEST_WAIT, atMost(fast ? 2.4 : 3.5));
     }
 
