@@ -5,16 +5,12 @@ import org.rocksdb.BloomFilter;
 import org.rocksdb.ColumnFamilyOptions;
 import org.rocksdb.CompressionType;
 import org.rocksdb.DBOptions;
-import org.rocksdb.InfoLogLevel;
 import org.rocksdb.LRUCache;
 import org.rocksdb.WALRecoveryMode;
 
 /** Translates {@link RocksSettings} into RocksDB's options, for a small state that changes often. */
 final class RocksTuning {
     private static final long BLOCK_BYTES = 8 << 10;
-    private static final long OWN_LOG_BYTES = 2 << 20;
-    private static final int OWN_LOGS_KEPT = 3;
-    private static final long MANIFEST_BYTES = 8 << 20;
 
     private RocksTuning() {}
 
@@ -28,19 +24,13 @@ final class RocksTuning {
     }
 
     static DBOptions database(RocksSettings settings, NativeObjects owner) {
-        return opening(owner)
+        return RocksLimits.applyTo(opening(owner))
                 .setCreateIfMissing(true)
                 .setCreateMissingColumnFamilies(true)
                 .setParanoidChecks(true)
                 .setMaxTotalWalSize(settings.walBytesMax())
                 .setDbWriteBufferSize(settings.memtableBytes() * settings.memtablesMax())
-                .setMaxBackgroundJobs(settings.backgroundJobs())
-                .setMaxManifestFileSize(MANIFEST_BYTES)
-                .setInfoLogLevel(InfoLogLevel.WARN_LEVEL)
-                .setMaxLogFileSize(OWN_LOG_BYTES)
-                .setKeepLogFileNum(OWN_LOGS_KEPT)
-                .setStatsDumpPeriodSec(0)
-                .setStatsPersistPeriodSec(0);
+                .setMaxBackgroundJobs(settings.backgroundJobs());
     }
 
     static ColumnFamilyOptions rows(RocksSettings settings, NativeObjects owner) {

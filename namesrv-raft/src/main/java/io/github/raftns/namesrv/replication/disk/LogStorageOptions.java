@@ -2,6 +2,7 @@ package io.github.raftns.namesrv.replication.disk;
 
 import com.alipay.sofa.jraft.storage.impl.RocksDBLogStorage;
 import com.alipay.sofa.jraft.util.StorageOptionsFactory;
+import io.github.raftns.store.rocksdb.RocksLimits;
 import org.rocksdb.ColumnFamilyOptions;
 import org.rocksdb.DBOptions;
 
@@ -13,13 +14,11 @@ final class LogStorageOptions {
     private static final long MEMTABLE_BYTES = 16L << 20;
     private static final int MEMTABLES_MAX = 2;
     private static final long WAL_BYTES_MAX = 64L << 20;
-    private static final int LOG_FILES_MAX = 4;
 
     static {
-        DBOptions database = StorageOptionsFactory.getDefaultRocksDBOptions();
+        DBOptions database = RocksLimits.applyTo(StorageOptionsFactory.getDefaultRocksDBOptions());
         database.setMaxTotalWalSize(WAL_BYTES_MAX);
         database.setMaxFileOpeningThreads(1); // RocksDB aborts the process if it cannot start a thread
-        database.setKeepLogFileNum(LOG_FILES_MAX);
         StorageOptionsFactory.registerRocksDBOptions(RocksDBLogStorage.class, database);
         ColumnFamilyOptions family = StorageOptionsFactory.getDefaultRocksDBColumnFamilyOptions();
         family.setWriteBufferSize(MEMTABLE_BYTES);

@@ -18,6 +18,7 @@ import io.github.raftns.namesrv.replication.lifecycle.Founding;
 import io.github.raftns.namesrv.state.cluster.LogPosition;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -47,6 +48,19 @@ class DurableLogTest {
     @AfterEach
     void close() {
         log.shutdown();
+    }
+
+    @Test
+    void theTextLogOfRocksDbIsLimitedAndGetsNoStatistics() throws Exception {
+        try (Stream<Path> files = Files.list(layout.log())) {
+            Path options = files.filter(file -> file.getFileName().toString().startsWith("OPTIONS-"))
+                    .findFirst()
+                    .orElseThrow();
+
+            assertThat(Files.readAllLines(options))
+                    .map(String::strip)
+                    .contains("max_log_file_size=2097152", "keep_log_file_num=3", "stats_dump_period_sec=0");
+        }
     }
 
     @Test
