@@ -277,6 +277,7 @@ public final class RaftReplication implements AutoCloseable {
             throw new ReplicationNotStarted(
                     "node " + config.self().id() + " cannot start: " + fault.reason(), fault.cause());
         }
+        loop.onRaftStarted();
         JRaftThreads.start(node);
         if (!group.configuration().voters().contains(config.peer())
                 && group.configuration().voters().size() == 1) {

@@ -374,6 +374,11 @@ class RaftReplicationIT {
             reading.close();
             assertThat(behind.listener().resets()).isEqualTo(2);
             assertThat(behind.listener().brokers()).hasSize(102).contains("last");
+
+            behind.replication().snapshotNow().toCompletableFuture().get(20, TimeUnit.SECONDS);
+            assertThat(behind.config().snapshotDirectory().toFile().list())
+                    .as("the installed snapshot goes with the next one")
+                    .hasSize(1);
         }
     }
 

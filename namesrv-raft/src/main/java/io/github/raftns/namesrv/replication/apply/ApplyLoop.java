@@ -23,6 +23,7 @@ import io.github.raftns.namesrv.state.outcome.Outcome;
 import io.github.raftns.rpc.model.LogIndex;
 import io.github.raftns.rpc.model.Term;
 import io.github.raftns.store.StoreSnapshot;
+import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.atomic.LongAdder;
@@ -48,6 +49,7 @@ public final class ApplyLoop extends StateMachineAdapter {
     private final int supportedLevel;
     private final WatchedSection section;
     private final LongAdder appliedBytes = new LongAdder(); // read by any thread
+    private volatile boolean raftHasStarted;
 
     /** @param section entered by the caller; it advances with each entry, since thousands may come in one call */
     public ApplyLoop(
@@ -162,6 +164,14 @@ public final class ApplyLoop extends StateMachineAdapter {
         snapshots.save(writer, done, faults);
     }
 
+    /**
+     * JRaft closes the reader of the snapshot that it loads at its start, but not that of an installed one, which would
+     * then stay on the disk. So from this call on, the loop closes them.
+     */
+    public void onRaftStarted() {
+        raftHasStarted = true;
+    }
+
     @Override
     @SuppressWarnings("IllegalCatch") // top of the apply thread: any failure halts the node and is reported
     public boolean onSnapshotLoad(SnapshotReader reader) {
@@ -171,8 +181,11 @@ public final class ApplyLoop extends StateMachineAdapter {
                     publisher.reset(state.applied(), rows);
                 }
             }
+            if (raftHasStarted) {
+                reader.close();
+            }
             return true;
-        } catch (RuntimeException | Error fault) {
+        } catch (IOException | RuntimeException | Error fault) {
             faults.report("cannot load the snapshot " + reader.getPath() + ": " + fault.getMessage(), fault);
             return false;
         }
