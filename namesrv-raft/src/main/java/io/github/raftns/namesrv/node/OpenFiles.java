@@ -1,11 +1,16 @@
 package io.github.raftns.namesrv.node;
 
 import com.sun.management.UnixOperatingSystemMXBean;
+import io.github.raftns.namesrv.metrics.SystemBean;
 import io.github.raftns.namesrv.server.http.HttpLimits;
 import io.github.raftns.rpc.server.ServerLimits;
-import java.lang.management.ManagementFactory;
-import java.lang.management.OperatingSystemMXBean;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.OptionalInt;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 /**
  * Divides the process's limit on open files, so that clients cannot take the files that the disk, the peers and the
@@ -29,13 +34,29 @@ record OpenFiles(long limit, int cores) {
 
     private static final int PART_MIN = 16;
 
-    private static final OperatingSystemMXBean SYSTEM = ManagementFactory.getOperatingSystemMXBean();
-    private static final int CORES = SYSTEM.getAvailableProcessors();
+    private static final int CORES = Runtime.getRuntime().availableProcessors();
+    private static final Pattern SOFT_LIMIT = Pattern.compile("Max open files +(\\d+)");
+
+    /** The file is read only once, since that needs one of the files that may be used up later. */
+    private static final long LIMIT_WITHOUT_BEAN =
+            SystemBean.get().isPresent() ? -1 : limitIn(Path.of("/proc/self/limits"));
 
     /** Reads the present limit, which {@code prlimit} can change while the node runs. That is one system call. */
     static OpenFiles ofProcess() {
-        long limit = SYSTEM instanceof UnixOperatingSystemMXBean unix ? unix.getMaxFileDescriptorCount() : -1;
+        long limit = SystemBean.get().orElse(null) instanceof UnixOperatingSystemMXBean unix
+                ? unix.getMaxFileDescriptorCount()
+                : LIMIT_WITHOUT_BEAN;
         return new OpenFiles(limit > 0 ? limit : Integer.MAX_VALUE, CORES);
+    }
+
+    /** Returns -1 if there is no limit. */
+    static long limitIn(Path limits) {
+        try {
+            Matcher line = SOFT_LIMIT.matcher(Files.readString(limits));
+            return line.find() ? Long.parseLong(line.group(1)) : -1;
+        } catch (IOException unreadable) {
+            throw new UncheckedIOException("cannot read the limit on open files from " + limits, unreadable);
+        }
     }
 
     int httpConnections() {

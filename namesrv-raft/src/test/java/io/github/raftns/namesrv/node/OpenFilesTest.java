@@ -2,8 +2,11 @@ package io.github.raftns.namesrv.node;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.nio.file.Path;
 import java.util.OptionalInt;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -19,6 +22,13 @@ class OpenFilesTest {
                         + files.httpConnections();
 
         assertThat(connections).isBetween(limit / 3, limit - 256 - brokers);
+    }
+
+    @Test
+    @EnabledOnOs(OS.LINUX)
+    void theLimitInTheProcessesFileIsTheOneThatTheJvmReports() {
+        assertThat(OpenFiles.limitIn(Path.of("/proc/self/limits")))
+                .isEqualTo(OpenFiles.ofProcess().limit());
     }
 
     @Test
