@@ -8,6 +8,7 @@ import io.github.raftns.rpc.model.HostPort;
 import io.github.raftns.rpc.model.Printable;
 import io.github.raftns.rpc.tls.TlsSettings;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -63,7 +64,7 @@ public final class ConfigReader {
         keys.add(STOCK_FRAME_LIMIT.key());
         this.inputs = inputs;
         this.values = new ConfigValues(new Overrides(inputs, keys), new ValueText(inputs));
-        this.stockHome = inputs.home().resolve("namesrv");
+        this.stockHome = HomeDirectory.ofNameServer(inputs);
     }
 
     /**
@@ -95,6 +96,7 @@ public final class ConfigReader {
         Optional<UUID> clusterId = clusterId(members);
         ChosenDirectory chosen = dataDirectory(nodeId, file);
         Path dataDirectory = chosen.path().toAbsolutePath().normalize();
+        requireUtf8For(dataDirectory);
         deriveStockPaths(file);
         int httpPort = httpPort(self);
         Duration electionTimeout = electionTimeout();
@@ -249,10 +251,13 @@ public final class ConfigReader {
     }
 
     private ChosenDirectory chooseDefaultDirectory(NodeId nodeId, Optional<Path> file) throws ConfigFault {
-
         DirectoryOwner owner = DirectoryOwner.of(values.value(Settings.LISTEN_PORT), file);
         DefaultDataDirectory defaults = new DefaultDataDirectory(defaultDataDirectory(nodeId.value()), nodeId, owner);
         Path path = defaults.choose(values.optional(Settings.PEERS).isPresent());
+        if (!path.isAbsolute()) {
+            values.warn("this user has no home directory, so the data is in " + path.toAbsolutePath()
+                    + ", and a start in another directory would not find it; set raft.dataDir to that path");
+        }
         List<Path> withData = defaults.withData();
         if (!withData.isEmpty() && !withData.contains(path)) {
             values.warn("this node starts empty in " + path + ", because " + withData.get(0)
@@ -260,6 +265,16 @@ public final class ConfigReader {
         }
         return new ChosenDirectory(
                 values.derived(Settings.DATA_DIR, path, "raft.nodeId"), nodeIdSource(), Optional.of(owner));
+    }
+
+    /** Java writes the names of files in the locale's encoding, and RocksDB always in UTF-8. */
+    private void requireUtf8For(Path dataDirectory) throws ConfigFault {
+        String encoding = inputs.system().getProperty("sun.jnu.encoding", "UTF-8");
+        if (!encoding.equals("UTF-8") && !StandardCharsets.US_ASCII.newEncoder().canEncode(dataDirectory.toString())) {
+            throw new ConfigFault("the data directory " + dataDirectory + " has characters outside ASCII, which RocksDB"
+                    + " cannot open in this locale (" + encoding + "); start the node with LC_ALL=C.UTF-8, or set"
+                    + " raft.dataDir to a path in ASCII");
+        }
     }
 
     private ValueSource nodeIdSource() throws ConfigFault {
@@ -270,7 +285,7 @@ public final class ConfigReader {
     }
 
     private Path defaultDataDirectory(String nodeId) {
-        return stockHome.resolve("raftns-" + nodeId);
+        return stockHome.resolve(HomeDirectory.DATA_PREFIX + nodeId);
     }
 
     /**

@@ -1,12 +1,14 @@
 package io.github.raftns.namesrv.node.config;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Properties;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
 
 class DefaultDataDirectoryTest {
@@ -36,6 +38,54 @@ class DefaultDataDirectoryTest {
 
         assertThat(List.of(start("a", "listenPort=9877"), start("b", "listenPort=9876")))
                 .isEqualTo(before);
+    }
+
+    @Test
+    void aUserWithoutAnAccountGetsItsDirectoryBelowTheVariableHome() throws Exception {
+        NodeConfig config =
+                new Invocation(relativeHome()).variable("HOME", home.toString()).read();
+
+        assertThat(config.dataDirectory()).isEqualTo(home.resolve("namesrv/raftns-1"));
+        assertThat(config.warnings()).noneMatch(warning -> warning.contains("raft.dataDir"));
+    }
+
+    @Test
+    void dataThatIsInTheRelativeHomeStaysInUseWithAWarning() throws Exception {
+        Path existing = Files.createDirectories(home.resolve("?/namesrv/raftns-1"));
+
+        NodeConfig config =
+                new Invocation(relativeHome()).variable("HOME", home.toString()).read();
+
+        assertThat(config.dataDirectory()).isEqualTo(existing);
+        assertThat(config.warnings()).anyMatch(warning -> warning.contains("set raft.dataDir"));
+    }
+
+    @Test
+    void aUserWithoutAnyHomeIsToldToSetTheDirectory() throws Exception {
+        NodeConfig config = new Invocation(relativeHome()).read();
+
+        assertThat(config.dataDirectory()).isEqualTo(home.resolve("?/namesrv/raftns-1"));
+        assertThat(config.warnings()).anyMatch(warning -> warning.contains("set raft.dataDir"));
+    }
+
+    @Test
+    @EnabledIfSystemProperty(named = "sun.jnu.encoding", matches = "UTF-8")
+    void aDirectoryOutsideAsciiNeedsALocaleWithUtf8() throws Exception {
+        Path chinese = home.resolve("消息");
+
+        assertThatThrownBy(new Invocation(chinese).property("sun.jnu.encoding", "GBK")::read)
+                .hasMessageContainingAll("locale (GBK)", "LC_ALL=C.UTF-8", "raft.dataDir");
+        assertThat(new Invocation(chinese).read().dataDirectory()).startsWithRaw(chinese);
+        assertThat(new Invocation(home)
+                        .property("sun.jnu.encoding", "GBK")
+                        .read()
+                        .dataDirectory())
+                .startsWithRaw(home);
+    }
+
+    /** Returns a home directory like the one that Java 17 gives a user id without an account. */
+    private Path relativeHome() {
+        return Path.of("").toAbsolutePath().relativize(home.resolve("?"));
     }
 
     private String start(String name, String text) throws Exception {
