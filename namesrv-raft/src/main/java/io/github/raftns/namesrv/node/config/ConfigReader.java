@@ -64,7 +64,7 @@ public final class ConfigReader {
         keys.add(STOCK_FRAME_LIMIT.key());
         this.inputs = inputs;
         this.values = new ConfigValues(new Overrides(inputs, keys), new ValueText(inputs));
-        this.stockHome = HomeDirectory.ofNameServer(inputs);
+        this.stockHome = inputs.home().resolve("namesrv");
     }
 
     /**
@@ -285,7 +285,7 @@ public final class ConfigReader {
     }
 
     private Path defaultDataDirectory(String nodeId) {
-        return stockHome.resolve(HomeDirectory.DATA_PREFIX + nodeId);
+        return HomeDirectory.ofNameServer(inputs).resolve(HomeDirectory.DATA_PREFIX + nodeId);
     }
 
     /**

@@ -16,11 +16,15 @@ final class HomeDirectory {
 
     private HomeDirectory() {}
 
-    /** The path is relative if a node's data is there already, or if {@code HOME} is not absolute either. */
+    /** The path is relative if a node's data is there already, or if {@code HOME} is of no use, as Docker's {@code /} is. */
     static Path ofNameServer(ProcessInputs inputs) {
         Path ofJvm = inputs.home().resolve(NAME);
         String variable = inputs.environment().getOrDefault("HOME", "");
-        return ofJvm.isAbsolute() || hasData(ofJvm) || !variable.startsWith("/") ? ofJvm : Path.of(variable, NAME);
+        if (ofJvm.isAbsolute() || hasData(ofJvm) || !variable.startsWith("/")) {
+            return ofJvm;
+        }
+        Path ofVariable = Path.of(variable, NAME);
+        return Files.isDirectory(ofVariable) || Files.isWritable(Path.of(variable)) ? ofVariable : ofJvm;
     }
 
     private static boolean hasData(Path directory) {

@@ -61,8 +61,10 @@ class DefaultDataDirectoryTest {
     }
 
     @Test
-    void aUserWithoutAnyHomeIsToldToSetTheDirectory() throws Exception {
-        NodeConfig config = new Invocation(relativeHome()).read();
+    void aUserWithoutAWritableHomeIsToldToSetTheDirectory() throws Exception {
+        NodeConfig config = new Invocation(relativeHome())
+                .variable("HOME", home.resolve("missing").toString())
+                .read();
 
         assertThat(config.dataDirectory()).isEqualTo(home.resolve("?/namesrv/raftns-1"));
         assertThat(config.warnings()).anyMatch(warning -> warning.contains("set raft.dataDir"));
