@@ -15,7 +15,7 @@ import java.util.function.Consumer;
 final class LeadershipConfirmations {
     /**
      * A read index waits until the entries before it are applied, which takes an overloaded leader seconds. If the
-     * renewals failed meanwhile, their repeats would slow it further. JRaft ends it sooner if the quorum is lost.
+     * registrations failed meanwhile, their repeats would slow it further. JRaft ends it sooner if the quorum is lost.
      */
     private static final Duration READ_INDEX_TIMEOUT = Duration.ofSeconds(10);
 

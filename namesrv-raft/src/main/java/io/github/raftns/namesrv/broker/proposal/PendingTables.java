@@ -23,7 +23,10 @@ public final class PendingTables {
     public static final Outcome NOT_STORED =
             new Outcome.Refused(Refusal.BODY_REQUIRED, "the leader has not stored that table");
 
-    /** Tells a follower that the leader's copy has timed out. Its own would only wait behind the same backlog. */
+    /**
+     * Tells a follower that the leader's copy has timed out. Its own would only wait behind the same backlog. Followers
+     * of other releases recognise it by its text.
+     */
     public static final Outcome TIMED_OUT = new Outcome.Overloaded("earlier tables");
 
     /** After this many of those timeouts it ends in any case, and leaves its node the time to send the table. */
