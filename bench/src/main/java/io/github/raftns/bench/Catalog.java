@@ -48,7 +48,7 @@ import java.util.stream.Stream;
 
 /**
  * Lists the benchmarks, and the rows and bounds of the table that each one fills. A bound detects a regression, so it
- * lies about a tenth above the worst of three measured rounds.
+ * lies about a tenth above the worst round that was measured, on a slow or on a fast processor.
  */
 final class Catalog {
     static final TableOutage PICTURED_RESTART = new TableOutage(TableEvent.ALL_RESTART);
@@ -186,7 +186,7 @@ final class Catalog {
         row(large, Figure.RESTART, timesStock(0.5));
 
         Flood largeUnshared = add(flood(300, 10_000, false, Flood.Then.NOTHING), "scale");
-        floodRows(largeUnshared, timesStock(0.7), timesStock(0.67), timesStock(0.11));
+        floodRows(largeUnshared, timesStock(0.7), timesStock(0.67), timesStock(0.35));
         faultRows(largeUnshared, timesStock(0.35));
         row(largeUnshared, Figure.LIVE_HEAP, NONE);
 
@@ -203,7 +203,7 @@ final class Catalog {
         row(fewTopics, Figure.SHUTDOWN_REFUSALS, ZERO);
         row(fewTopics, Figure.SECOND_FLOOD_TIME, timesStock(3.1));
         row(fewTopics, Figure.SECOND_FLOOD_CPU, timesStock(3.05));
-        growthRow(fewTopics, large, Figure.FLOOD_TIME, "time", atMost(2.5));
+        growthRow(fewTopics, large, Figure.FLOOD_TIME, "time", atMost(3));
         growthRow(fewTopics, large, Figure.LIVE_HEAP, "live heap", atMost(1.2));
     }
 
@@ -228,7 +228,7 @@ final class Catalog {
     private void addRequests() {
         Topics few = new Topics(4, 1_000 / shrink, true);
         cpuRow(new Lookups("lookup-4-shared", few, false), timesStock(0.22));
-        cpuRow(new Lookups("lookup-300-shared", new Topics(300, few.each(), true), true), timesStock(0.13));
+        cpuRow(new Lookups("lookup-300-shared", new Topics(300, few.each(), true), true), timesStock(0.14));
         cpuRow(new Lookups("lookup-300-unshared", new Topics(300, few.each(), false), true), timesStock(0.24));
         cpuRow(Lookups.oneAtATime("lookup-one-at-a-time", few), NONE);
         row(add(new OuterPortCost(few), "versus"), Figure.OUTER_RATIO, atMost(1.3));
@@ -248,8 +248,8 @@ final class Catalog {
         Restarts restarts = add(new Restarts(new Topics(4, 1_000 / shrink, true)), "cost");
         row(restarts, Figure.ONE_ANSWERS, timesStock(1.25));
         row(restarts, Figure.ONE_ANSWERS_WITH_TLS, timesStock(0.55));
-        row(restarts, Figure.ALL_ANSWER, timesStock(1.25));
-        row(restarts, Figure.ALL_ANSWER_WITH_TLS, timesStock(0.5));
+        row(restarts, Figure.ALL_ANSWER, timesStock(1.65));
+        row(restarts, Figure.ALL_ANSWER_WITH_TLS, timesStock(0.68));
         row(restarts, Figure.FIRST_LOOKUPS_P99, timesStock(0.21));
     }
 
@@ -288,7 +288,7 @@ final class Catalog {
 
     private void killedLeaderRows(Failover killed) {
         boolean fast = killed.profile().equals("fast");
-        row(killed, Figure.MEDIAN_WAIT, atMost(fast ? 0.75 : 1.6));
+        row(killed, Figure.MEDIAN_WAIT, atMost(fast ? 0.75 : 1.65));
         // A split vote adds a round of the election, which three runs need not show.
         row(killed, Figure.LONGEST_WAIT, atMost(fast ? 2.4 : 3.5));
     }
