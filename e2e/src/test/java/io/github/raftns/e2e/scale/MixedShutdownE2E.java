@@ -28,8 +28,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /**
- * Checks that a node of 0.6.0 and nodes of this code store the same bytes when 300 brokers with 1,000 topics each
- * register, change a topic and unregister, each time all at once.
+ * Lets 300 brokers with 1,000 topics each register, change a topic and unregister, each time all at once. Nodes of this
+ * code refuse no unregistration, and store the same bytes as a node of 0.6.0.
  */
 @Tag(Group.SCALE)
 @Timeout(600)
@@ -38,6 +38,13 @@ final class MixedShutdownE2E {
     private static final int NODES = 3;
     private static final int BROKERS = 300;
     private static final int TOPICS = 1_000;
+
+    @Test
+    void noUnregistrationIsRefusedWhenAllBrokersShutDownAtOnce() throws Exception {
+        try (Lab lab = Lab.open("mass-shutdown")) {
+            assertThat(registerAndShutDown(start(lab)).refusals()).isZero();
+        }
+    }
 
     @Test
     void aLeaderOfTheFormerReleaseAndItsFollowersWriteTheSameBytes() throws Exception {
@@ -73,7 +80,8 @@ final class MixedShutdownE2E {
         return cluster;
     }
 
-    private static void registerAndShutDown(RaftnsCluster cluster) throws InterruptedException {
+    /** Returns what the brokers saw of their shutdown. */
+    private static FloodResult registerAndShutDown(RaftnsCluster cluster) throws InterruptedException {
         try (BrokerPorts ports = new BrokerPorts();
                 Load load = Load.connect(cluster.addresses(), BROKERS)) {
             List<BrokerTable> tables = IntStream.range(0, BROKERS)
@@ -81,11 +89,11 @@ final class MixedShutdownE2E {
                     .toList();
             send(load, tables, BrokerTable::registration);
             send(load, tables, table -> table.changed().registration());
-            send(load, tables, BrokerTable::unregistration);
+            return send(load, tables, BrokerTable::unregistration);
         }
     }
 
-    private static void send(Load load, List<BrokerTable> tables, Function<BrokerTable, OutgoingRequest> request)
+    private static FloodResult send(Load load, List<BrokerTable> tables, Function<BrokerTable, OutgoingRequest> request)
             throws InterruptedException {
         FloodResult result = load.flood(
                 tables.stream()
@@ -94,5 +102,6 @@ final class MixedShutdownE2E {
                 FloodTiming.STOCK,
                 new CompletableFuture<>());
         assertThat(result.finished()).isTrue();
+        return result;
     }
 }
