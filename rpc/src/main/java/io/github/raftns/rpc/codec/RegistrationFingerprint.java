@@ -24,8 +24,8 @@ import java.util.zip.CRC32C;
  * {@code "mappingDataVersion":{"counter":N,"stateVersion":N,"timestamp":N}}, fields in any order, digits only. That is
  * safe wherever it stands: inside a JSON string the quotes would be escaped, a topic or mapping of that shape has no
  * name and is skipped by {@link RegistrationBodyDecoder}, and elsewhere such an object is never read. Brokers write it
- * before their topics, so it is looked for in the beginning alone. A compressed body has no such stamp and is covered
- * whole.
+ * before their topics, so it is looked for in the beginning alone. A compressed body has no such timestamp and is
+ * covered whole.
  *
  * <p>The beginning, where brokers write the version of their table, gets two checksums of 32 bits. The rest counts
  * by its length and its CRC-32. So a broker that changes its table and says so is
@@ -38,10 +38,10 @@ public record RegistrationFingerprint(long high, long low) {
     private static final String FIELD = "\"(?:counter|stateVersion|timestamp)\":\\d++";
 
     /** Matches an object of three fields, among which each name occurs. The group has the digits of the timestamp. */
-    private static final Pattern STAMP = Pattern.compile("\"mappingDataVersion\":\\{(?=" + FIELD + "," + FIELD + ","
+    private static final Pattern TIMESTAMP = Pattern.compile("\"mappingDataVersion\":\\{(?=" + FIELD + "," + FIELD + ","
             + FIELD + "})(?=[^}]*\"counter\")(?=[^}]*\"stateVersion\")[^}]*\"timestamp\":(\\d+)");
 
-    /** How much of a body is read; the stamp of a 5.x broker without filter servers stands in the first 200 bytes. */
+    /** How much of a body is read. A 5.x broker without filter servers has the timestamp in the first 200 bytes. */
     private static final int BEGINNING_BYTES = 16 << 10;
 
     /** @param version ordinal of the sender's RocketMQ version: it decides how the body is read */
@@ -51,7 +51,7 @@ public record RegistrationFingerprint(long high, long low) {
         Checksums sums = new Checksums();
         int from = beginning.position();
         if (!RegistrationBodyDecoder.isCompressed(body, request.compressed())) {
-            from = addUpToStamp(sums, beginning);
+            from = addUpToTimestamp(sums, beginning);
         }
         sums.add(beginning, from, beginning.limit());
         sums.addRest(body, beginning, request.bodyCrc32());
@@ -139,18 +139,18 @@ public record RegistrationFingerprint(long high, long low) {
         }
     }
 
-    /** Adds what stands before the first stamp, and returns where the rest begins. */
-    private static int addUpToStamp(Checksums sums, ByteBuffer beginning) {
+    /** Adds what stands before the first timestamp, and returns where the rest begins. */
+    private static int addUpToTimestamp(Checksums sums, ByteBuffer beginning) {
         int from = beginning.position();
         byte[] bytes = new byte[beginning.remaining()];
         beginning.duplicate().get(bytes);
-        Matcher stamp = STAMP.matcher(new String(bytes, StandardCharsets.ISO_8859_1));
-        if (!stamp.find()) {
+        Matcher timestamp = TIMESTAMP.matcher(new String(bytes, StandardCharsets.ISO_8859_1));
+        if (!timestamp.find()) {
             return from;
         }
-        sums.add(beginning, from, from + stamp.start(1));
+        sums.add(beginning, from, from + timestamp.start(1));
         sums.addGap();
-        return from + stamp.end(1);
+        return from + timestamp.end(1);
     }
 
     private static MessageDigest sha256() {
