@@ -5,15 +5,21 @@ import io.github.raftns.namesrv.state.outcome.Refusal;
 import io.github.raftns.namesrv.state.request.LeaderRequest;
 import io.github.raftns.rpc.time.Timers;
 import java.time.Duration;
+import java.util.ArrayDeque;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
 import java.util.function.BooleanSupplier;
 
 /**
  * Tracks the large tables that this node is registering itself. A stock broker sends the same bytes to every
  * node, so on the leader a follower's {@linkplain LeaderRequest.Offer offer} waits here for the result of the
  * leader's own copy. A result stays for a second, for the offers that come late. Thread-safe.
+ *
+ * <p>The tables of new broker names also wait here until the log can take them. One that times out meanwhile is never
+ * parsed. A known name's table does not wait, or it could undo a deletion or a {@code wipeWritePerm} that overtook it.
  */
 public final class PendingTables {
     /** An offer waits for this node's copy until no table has come for this long: in a flood a node reads hundreds. */
@@ -32,6 +38,9 @@ public final class PendingTables {
     /** After this many of those timeouts it ends in any case, and leaves its node the time to send the table. */
     private static final int ARRIVAL_CHECKS_MAX = 10;
 
+    /** Twice as many as the log replicates at once, so that it never waits for the parser. */
+    public static final int NEW_TABLES_PARSED_MAX = 32;
+
     private static final class Table {
         private final CompletableFuture<Outcome> result = new CompletableFuture<>();
         private boolean received; // guarded by the tables
@@ -40,16 +49,27 @@ public final class PendingTables {
 
     private final Timers timers;
     private final Map<LeaderRequest.Offer, Table> tables = new HashMap<>(); // guarded by this
+    private final Queue<CompletionStage<?>> lastNewTables = new ArrayDeque<>(); // their results; guarded by this
     private long receivedCount; // guarded by this
 
     public PendingTables(Timers timers) {
         this.timers = timers;
     }
 
-    /** Records that this node begins to register a table. {@link #end} must follow. */
-    public synchronized void begin(LeaderRequest.Offer table) {
-        tables.compute(table, (same, known) -> known == null || known.received ? new Table() : known).received = true;
+    /**
+     * Records that this node begins to register a table, and returns when it may be parsed. Continue on an executor,
+     * and call {@link #end} in any case.
+     */
+    public synchronized CompletionStage<?> begin(LeaderRequest.Offer offer, boolean isNewName) {
+        Table table = tables.compute(offer, (same, known) -> known == null || known.received ? new Table() : known);
+        table.received = true;
         receivedCount++;
+        if (isNewName) {
+            lastNewTables.add(table.result);
+        }
+        return lastNewTables.size() > NEW_TABLES_PARSED_MAX
+                ? lastNewTables.remove()
+                : CompletableFuture.completedStage(null);
     }
 
     /** @param result what the table's offers are told; a success has an index at which the state has all of it */

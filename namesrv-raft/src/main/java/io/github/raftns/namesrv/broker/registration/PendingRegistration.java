@@ -8,6 +8,7 @@ import io.github.raftns.rpc.message.RegisterBrokerRequest;
 import io.github.raftns.rpc.message.RequestHeader;
 import io.github.raftns.rpc.model.BrokerIdentity;
 import io.github.raftns.rpc.model.Registration;
+import io.github.raftns.rpc.time.MonotonicClock;
 import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.concurrent.atomic.AtomicReference;
@@ -57,6 +58,10 @@ record PendingRegistration(
     /** Returns when the reply is due. The broker times out soon after. */
     long deadlineNanos() {
         return context.receivedNanos() + (hasLongTimeout() ? LONG_TIMEOUT : SHORT_TIMEOUT).toNanos();
+    }
+
+    boolean isLate(MonotonicClock clock) {
+        return clock.nanoTime() - deadlineNanos() >= 0;
     }
 
     /** Returns whether the sender is a stock broker of 5.0 or later. */

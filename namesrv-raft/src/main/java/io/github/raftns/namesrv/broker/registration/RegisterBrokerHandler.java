@@ -40,6 +40,8 @@ import org.slf4j.LoggerFactory;
  *      id 0 without a role ---------> SYSTEM_ERROR                                      FAILED
  *    TableOffers, on a follower: offer a large table by its fingerprint
  *      the leader has stored it ----> success, without parsing                          RENEWAL_RECOGNISED
+ *    TableOffers, on the leader: a new broker's large table waits for those before it
+ *      timed out -------------------> SYSTEM_BUSY, without parsing                      FAILED
  * 2. RegistrationProcessor, on a worker: parse, and diff against the route view
  *      no memory for the table -----> SYSTEM_BUSY                                       FAILED
  *      malformed body --------------> SYSTEM_ERROR                                      REFUSED
@@ -178,7 +180,7 @@ public final class RegisterBrokerHandler {
             context.refreshView();
             replies.recognised(context, pending.request());
             finish(pending, null);
-        } else if (pending.entry().waited() && clock.nanoTime() - pending.deadlineNanos() >= 0) {
+        } else if (pending.entry().waited() && pending.isLate(clock)) {
             giveUp(pending, OutcomeReply.overloaded());
         } else {
             staleRequests.check(

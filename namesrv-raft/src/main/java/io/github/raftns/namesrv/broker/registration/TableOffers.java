@@ -119,7 +119,22 @@ public final class TableOffers {
     }
 
     private CompletionStage<Void> parseForFollowers(PendingRegistration pending, LeaderRequest.Offer offer) {
-        ports.pendingTables().begin(offer);
+        return ports.pendingTables()
+                .begin(offer, ports.views().view().group(offer.broker().name()) == null)
+                .thenComposeAsync(
+                        now -> parseInTurn(pending, offer), pending.context().peer()::execute);
+    }
+
+    /** Runs on the connection's event loop. The wait may have outlasted the broker's timeout or this leader's term. */
+    private CompletionStage<Void> parseInTurn(PendingRegistration pending, LeaderRequest.Offer offer) {
+        if (pending.isLate(ports.clock())) {
+            ports.pendingTables().end(offer, PendingTables.TIMED_OUT);
+            return onOutcome(pending, offer, PendingTables.TIMED_OUT);
+        }
+        if (!isLeader()) {
+            ports.pendingTables().end(offer, new Outcome.NotLeader(""));
+            return process(pending);
+        }
         return CompletableFuture.completedStage(pending)
                 .thenCompose(ports.processor()::process)
                 .whenComplete((answered, fault) -> ports.pendingTables().end(offer, resultOf(pending)));
@@ -143,7 +158,7 @@ public final class TableOffers {
         if (stored) {
             return new Outcome.Unchanged(view.at().index());
         }
-        return isLate(pending) ? PendingTables.TIMED_OUT : PendingTables.NOT_STORED;
+        return pending.isLate(ports.clock()) ? PendingTables.TIMED_OUT : PendingTables.NOT_STORED;
     }
 
     /** Runs on the connection's event loop. After a success this node has applied the index of the outcome. */
@@ -165,11 +180,7 @@ public final class TableOffers {
         boolean registered = ports.views().view().replica(pending.broker().key()) != null;
         boolean mayBeTaken =
                 ports.leadership().current().leader().isPresent() && !outcome.equals(PendingTables.TIMED_OUT);
-        return (registered || mayBeTaken) && !isLate(pending);
-    }
-
-    private boolean isLate(PendingRegistration pending) {
-        return ports.clock().nanoTime() - pending.deadlineNanos() >= 0;
+        return (registered || mayBeTaken) && !pending.isLate(ports.clock());
     }
 
     private boolean isLeader() {

@@ -142,8 +142,9 @@ class ConfirmationTest {
         world.barrier.pause();
 
         CompletableFuture<Outcome> result = confirm(epoch);
-        world.pass(0);
-        assertThat(world.barrier.patience()).isEqualTo(Duration.ofSeconds(10));
+        world.pass(5_000);
+        assertThat(result).isNotDone();
+        assertThat(world.barrier.patience()).isGreaterThan(Duration.ofSeconds(5));
         world.barrier.resume();
         world.pass(0);
 

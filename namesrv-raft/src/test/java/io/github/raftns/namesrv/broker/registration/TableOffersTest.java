@@ -13,6 +13,7 @@ import io.github.raftns.namesrv.testing.Brokers;
 import io.github.raftns.namesrv.testing.Nodes;
 import io.github.raftns.namesrv.testing.RecordedCall;
 import io.github.raftns.namesrv.testing.TestNode;
+import io.github.raftns.namesrv.testing.TestPeer;
 import io.github.raftns.rpc.message.Request;
 import io.github.raftns.rpc.message.ResponseCode;
 import io.github.raftns.rpc.model.Epoch;
@@ -31,6 +32,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Tests how a follower leaves a large table to the leader, with a leader and a follower that talk by hand. */
 class TableOffersTest {
     private static final Brokers BROKER = withTopics("b");
+    private static final int UNPARSED = 8;
 
     private final TestNode leader = new TestNode();
     private final TestNode follower = new TestNode();
@@ -116,6 +118,57 @@ class TableOffersTest {
 
         assertThat(follower.forwarder.forwarded()).as("the offer alone").hasSize(1);
         assertThat(call.answer().code()).isEqualTo(ResponseCode.SYSTEM_BUSY);
+    }
+
+    @Test
+    void theLeaderParsesNewBrokersTablesOnlyAsFastAsItsLogTakesThem() {
+        List<RecordedCall> calls = floodTheLeader();
+        assertThat(leader.proposals.inFlight()).isEqualTo(PendingTables.NEW_TABLES_PARSED_MAX);
+
+        leader.log.resume();
+        leader.time.advance(Duration.ZERO);
+
+        assertThat(calls).allMatch(call -> call.answer().code() == 0);
+        assertThat(leader.log.views().view().brokerCount()).isEqualTo(calls.size());
+    }
+
+    @Test
+    void aTableThatTimesOutBehindOthersIsParsedByNoNode() {
+        floodTheLeader();
+        leader.workers.pause();
+        follower.workers.pause();
+        RecordedCall atLeader = leader.ask(TestNode.request(BROKER, 0), new TestPeer(0));
+        RecordedCall atFollower = follower.register(BROKER);
+        CompletableFuture<Outcome> outcome = deliverOffer();
+
+        leader.time.advance(PendingRegistration.LONG_TIMEOUT);
+        answerOffer(outcome);
+
+        assertThat(atLeader.answer().code()).isEqualTo(ResponseCode.SYSTEM_BUSY);
+        assertThat(atFollower.answer().code()).isEqualTo(ResponseCode.SYSTEM_BUSY);
+    }
+
+    @Test
+    void aFormerLeaderOffersTheTablesThatItHasNotParsedYet() {
+        floodTheLeader();
+        leader.leadership.publish(Nodes.follows(Nodes.N2, 2));
+
+        leader.log.resume();
+        leader.time.advance(Duration.ZERO);
+
+        assertThat(leader.forwarder.forwarded())
+                .hasSize(UNPARSED)
+                .allMatch(sent -> sent.intent() instanceof LeaderRequest.Offer);
+    }
+
+    @Test
+    void aRegisteredBrokersTableIsNotParsedBehindThoseOfNewBrokers() {
+        leader.register(BROKER);
+        floodTheLeader();
+
+        leader.register(BROKER.versioned(2));
+
+        assertThat(leader.proposals.inFlight()).isEqualTo(PendingTables.NEW_TABLES_PARSED_MAX + 1);
     }
 
     @Test
@@ -255,6 +308,15 @@ class TableOffersTest {
         follower.register(BROKER.versioned(2));
 
         assertThat(follower.forwarder.forwarded().get(last()).intent()).isInstanceOf(LeaderRequest.Register.class);
+    }
+
+    /** Stops the leader's log, and registers more brokers than it parses meanwhile. */
+    private List<RecordedCall> floodTheLeader() {
+        leader.log.pause();
+        return IntStream.range(0, PendingTables.NEW_TABLES_PARSED_MAX + UNPARSED)
+                .mapToObj(number ->
+                        leader.ask(TestNode.request(withTopics("new-" + number), 0), new TestPeer(100 + number)))
+                .toList();
     }
 
     private void registerWithBoth() {
