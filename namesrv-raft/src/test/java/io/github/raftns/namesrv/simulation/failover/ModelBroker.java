@@ -447,7 +447,10 @@ public final class ModelBroker {
     private boolean truncateFor(ModelBroker source) {
         int length = log.size();
         boolean canCopy = log.truncateFor(source.log);
-        group.wasCutByFormerMaster |= log.size() < length && !source.isMaster();
+        if (log.size() < length && !source.isMaster()) {
+            group.wasCutByFormerMaster = true;
+            group.lacksMasterSinceCut = true;
+        }
         return canCopy;
     }
 

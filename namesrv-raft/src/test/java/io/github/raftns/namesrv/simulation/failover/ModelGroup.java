@@ -35,6 +35,9 @@ public final class ModelGroup {
     /** A slave has deleted messages, to match the shorter log of a replica that was a master no more. */
     public boolean wasCutByFormerMaster;
 
+    /** No replica has become the master since then. */
+    public boolean lacksMasterSinceCut;
+
     public int registrationSeconds = 10;
 
     private final ModelWorld world;
@@ -94,6 +97,7 @@ public final class ModelGroup {
 
     void becameMaster(ModelBroker master, int epoch) {
         lastMaster = master.id;
+        lacksMasterSinceCut = false;
         if (!masterEpochs.add(epoch)) {
             world.violations.add(ONE_PROCESS_PER_EPOCH);
         }

@@ -44,7 +44,10 @@ enum Circumstance {
     REPLICA_IS_ABSENT,
     /** The broker works and waits for a role. */
     HAS_NO_ROLE,
-    /** The broker has worked with an empty log for longer than a timeout, or a slave of its name has cut its log. */
+    /**
+     * The broker has worked with an empty log for longer than a timeout, or its name has had no master since a slave cut
+     * its log.
+     */
     LOG_HAS_SHRUNK,
     /** The broker has just started or resumed, and only its heartbeats show whether it runs. */
     HEARTBEATS_ARE_NEW,
@@ -61,7 +64,7 @@ enum Circumstance {
     REPLACED_WHILE_WORKING,
     /** A restarted master lost an election because its log was shorter. */
     REPLACED_BY_LONGER_LOG,
-    /** A master that had lost the end of its log was elected again while a slave was down. */
+    /** A master that had lost the end of its log was elected again while a slave with a longer one was down. */
     SHORTER_LOG_ELECTED,
     /** A slave has deleted messages, to match the shorter log of its restarted master. */
     SLAVE_COPIED_SHORTER_LOG;
@@ -118,7 +121,7 @@ enum Circumstance {
                         && !broker.group.hasFixedRoles
                         && isAwaited(side, host);
             case HAS_NO_ROLE -> host.works() && !broker.hasRole() && !broker.group.hasFixedRoles;
-            case LOG_HAS_SHRUNK -> hasStayedEmpty(host, now) || broker.group.wasCutByFormerMaster;
+            case LOG_HAS_SHRUNK -> hasStayedEmpty(host, now) || broker.group.lacksMasterSinceCut;
             case HEARTBEATS_ARE_NEW ->
                 ADDRESS_SHOWS_NOTHING.holds(side, host) && host.returnedMillis > now - RECENT_MILLIS;
             case WINNER_IS_DOWN -> !host.works() && isSoleWinner(broker, side.servers.election(broker.group.name));
@@ -153,8 +156,10 @@ enum Circumstance {
     static Optional<Circumstance> ofElection(Side side, BrokerHost former, BrokerHost winner) {
         if (winner == former) {
             return Optional.of(SHORTER_LOG_ELECTED)
-                    .filter(any ->
-                            winner.hasLostMessages && !side.replicas().stream().allMatch(BrokerHost::works));
+                    .filter(any -> winner.hasLostMessages
+                            && side.replicas().stream()
+                                    .anyMatch(other ->
+                                            !other.works() && other.broker.logLength() > winner.broker.logLength()));
         }
         if (!former.works() || !former.broker.hasReachedController()) {
             return Optional.of(REPLACED_WHILE_DOWN);
@@ -162,7 +167,7 @@ enum Circumstance {
         if (Stream.of(LINK_IS_CUT, DISK_IS_SLOW, JUST_RESUMED).anyMatch(each -> each.holds(side, former))) {
             return Optional.of(REPLACED_WHILE_WORKING);
         }
-        return former.hasLostMessages || former.broker.logLength() < winner.broker.logLength()
+        return former.broker.logLength() < winner.broker.logLength()
                 ? Optional.of(REPLACED_BY_LONGER_LOG)
                 : Optional.empty();
     }
