@@ -62,7 +62,7 @@ enum Circumstance {
     REPLACED_WHERE_STOCK_COULD_NOT,
     /** A master was replaced while it worked, because a link of it was cut or the election was committed late. */
     REPLACED_WHILE_WORKING,
-    /** A restarted master lost an election because its log was shorter. */
+    /** A restarted master lost an election because its log was shorter, though the winner may just have cut its own. */
     REPLACED_BY_LONGER_LOG,
     /** A master that had lost the end of its log was elected again while a slave with a longer one was down. */
     SHORTER_LOG_ELECTED,
@@ -167,7 +167,7 @@ enum Circumstance {
         if (Stream.of(LINK_IS_CUT, DISK_IS_SLOW, JUST_RESUMED).anyMatch(each -> each.holds(side, former))) {
             return Optional.of(REPLACED_WHILE_WORKING);
         }
-        return former.broker.logLength() < winner.broker.logLength()
+        return former.broker.logLength() < winner.broker.logLength() || winner.broker.group.lacksMasterSinceCut
                 ? Optional.of(REPLACED_BY_LONGER_LOG)
                 : Optional.empty();
     }
