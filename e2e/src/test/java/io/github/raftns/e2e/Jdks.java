@@ -14,26 +14,32 @@ import java.util.stream.Stream;
 /** Finds other Java installations under {@code /usr/lib/jvm}, or where a system property says. */
 public final class Jdks {
     private static final Path INSTALLED = Path.of("/usr/lib/jvm");
-    private static final Pattern JAVA_VERSION = Pattern.compile("version \"(?:1\\.)?(\\d+)");
+    private static final Pattern JAVA_VERSION = Pattern.compile("version \"(?:1\\.)?(\\d+(?:\\.0\\.[1-9]\\d*)?)");
 
     private Jdks() {}
 
     public static Path newest() throws IOException, InterruptedException {
-        return find("raftns.newestJdk", "25 or newer", version -> version >= 25);
+        return find("raftns.newestJdk", "25 or newer", version -> version.feature() >= 25);
     }
 
     public static Path java8() throws IOException, InterruptedException {
-        return find("raftns.jdk8", "8", version -> version == 8);
+        return find("raftns.jdk8", "8", version -> version.feature() == 8);
     }
 
-    private static Path find(String property, String needed, Predicate<Integer> fits)
+    /** Returns a Java that fails on the control groups of newer kernels. */
+    public static Path earlyJava17() throws IOException, InterruptedException {
+        return find(
+                "raftns.earlyJdk17", "17.0.0 to 17.0.4", version -> version.feature() == 17 && version.update() < 5);
+    }
+
+    private static Path find(String property, String needed, Predicate<Runtime.Version> fits)
             throws IOException, InterruptedException {
-        TreeMap<Integer, Path> byVersion = new TreeMap<>();
+        TreeMap<Runtime.Version, Path> byVersion = new TreeMap<>();
         for (Path home : candidates(System.getProperty(property))) {
             Path java = home.resolve("bin/java");
             Matcher version = JAVA_VERSION.matcher(Files.exists(java) ? Command.run(java.toString(), "-version") : "");
             if (version.find()) {
-                byVersion.put(Integer.valueOf(version.group(1)), home);
+                byVersion.put(Runtime.Version.parse(version.group(1)), home);
             }
         }
         return byVersion.descendingKeySet().stream()

@@ -4,6 +4,7 @@ import static io.github.raftns.e2e.Lifecycle.PATIENCE;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.github.raftns.e2e.Jdks;
 import io.github.raftns.lab.network.HostNames;
 import io.github.raftns.lab.network.RootAccess;
 import io.github.raftns.lab.node.NodePlace;
@@ -81,6 +82,31 @@ final class HostTroubleE2E {
                                 "a line that was queued at the exit",
                                 line -> line.contains("event=serving node=2"),
                                 PATIENCE);
+            }
+        }
+    }
+
+    @Test
+    void anEarlyJava17ServesRoutesAndMetricsOnAKernelThatListsNoMemoryController() throws Exception {
+        Path controllers = Files.writeString(
+                lab.directory("kernel").resolve("cgroups"),
+                "#subsys_name\thierarchy\tnum_cgroups\tenabled\ncpu\t0\t1\t1\ncpuacct\t0\t1\t1\npids\t0\t1\t1\n");
+        String script = """
+                for old in $(awk '$3 == "cgroup" {print $2}' /proc/mounts); do umount -l "$old"; done
+                mount --bind "$0" /proc/cgroups
+                java=$1/bin/java
+                shift 2
+                exec "$java" "$@"
+                """;
+        String java = Jdks.earlyJava17().toString();
+        NodePlace place = RootAccess.require(
+                "a mount namespace",
+                () -> NodePlace.LOOPBACK.within("unshare", "-m", "sh", "-ec", script, controllers.toString(), java));
+        try (ObservedCluster nodes = new ObservedCluster(lab, id -> place, Map.of())) {
+            nodes.assertRoutesFollowBroker("Second");
+
+            for (RaftnsNode node : nodes.cluster.nodes()) {
+                assertThat(node.metricsText()).contains("raftns_").doesNotContain("process_files_max");
             }
         }
     }
