@@ -9,7 +9,7 @@ import java.util.Set;
  * lock, waits for each hung one, and does not say which have failed.
  */
 public interface HeartbeatSender {
-    /** Returns, by address, the producer groups that each master in the cached routes of these topics should know. */
+    /** Returns, by address, the producer groups that the present master of each broker of these topics should know. */
     Map<String, Set<String>> groupsByMaster(Set<String> topics);
 
     /** Returns the client's open connection to the broker, and opens none. */

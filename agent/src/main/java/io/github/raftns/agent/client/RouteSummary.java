@@ -1,6 +1,7 @@
 package io.github.raftns.agent.client;
 
 import java.util.Collection;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;
@@ -63,7 +64,11 @@ public final class RouteSummary {
         return addresses;
     }
 
-    public Set<String> masterAddresses() {
+    public Set<String> brokerNames() {
+        return Collections.unmodifiableSet(addressesByName.keySet());
+    }
+
+    Set<String> masterAddresses() {
         Set<String> masters = new HashSet<>();
         addressesByName.values().forEach(byId -> masters.add(byId.get(MASTER_ID)));
         masters.remove(null);

@@ -36,7 +36,10 @@ final class BrokerHealth {
 
     private static final Duration PROBE_INTERVAL = Duration.ofSeconds(1);
 
-    /** A sickness ends after this long without evidence, and an avoidance without sends. It is two pauses between trials. */
+    /**
+     * A sickness ends after this long without evidence. An avoidance, and the dials to a silent broker, end after this long
+     * without sends. It is two pauses between trials.
+     */
     private static final Duration FORGET_AFTER = Duration.ofSeconds(20);
 
     final String address;
@@ -47,6 +50,7 @@ final class BrokerHealth {
     private final Deadline nextProbe;
     private final Deadline endOfSickness;
     private final Deadline endOfAvoidance;
+    private final Deadline endOfDemand;
 
     private volatile String name = "";
     private volatile State state = State.HEALTHY;
@@ -58,6 +62,8 @@ final class BrokerHealth {
     private long longestWaitMillis; // since it became sick
     private boolean isBeingProbed;
     private long probeWaitMillis;
+    private boolean isInNewRoute; // since the last probe began
+    private boolean hasBeenProbed; // since it last stored a message
 
     BrokerHealth(String address, LongSupplier nanoClock, Listener listener) {
         this.address = address;
@@ -67,6 +73,7 @@ final class BrokerHealth {
         this.nextProbe = new Deadline(nanoClock);
         this.endOfSickness = new Deadline(nanoClock);
         this.endOfAvoidance = new Deadline(nanoClock);
+        this.endOfDemand = new Deadline(nanoClock);
         // The send that makes a broker known has begun before.
         this.healthySinceNanos = nanoClock.getAsLong() - Duration.ofDays(1).toNanos();
     }
@@ -110,6 +117,7 @@ final class BrokerHealth {
     synchronized void sendEnded(long startNanos, SendOutcome outcome) {
         isUsed = true;
         if (outcome == SendOutcome.STORED) {
+            hasBeenProbed = false;
             boolean works = sends.stored(
                     startNanos,
                     nanoClock.getAsLong(),
@@ -186,21 +194,53 @@ final class BrokerHealth {
         return answers && trials.takeIfDue();
     }
 
-    /**
-     * Returns whether the caller must now probe it, and then call {@link #probeEnded} or {@link #probeCancelled}. Sends
-     * that cannot connect are not seen, so a broker without a connection is probed too.
-     */
+    /** Notes that a send has one of its queues to choose from, whether it avoids that queue or not. */
+    void sendCouldUse() {
+        if (state != State.HEALTHY) { // so that the sends to a healthy broker take no lock here
+            synchronized (this) {
+                endOfDemand.reset(FORGET_AFTER);
+            }
+        }
+    }
+
+    /** Notes that a NameServer has just listed it in a route, so a silent broker may be back. */
+    synchronized void foundInNewRoute() {
+        isInNewRoute = true;
+    }
+
+    /** Returns whether the caller must now probe it, and then call {@link #probeEnded} or {@link #probeCancelled}. */
     synchronized boolean startProbeIfDue(boolean isConnected) {
-        if (isBeingProbed || (isConnected && state == State.HEALTHY) || !nextProbe.hasPassed()) {
+        if (isBeingProbed || !needsProbe(isConnected) || !nextProbe.hasPassed()) {
             return false;
         }
         isBeingProbed = true;
+        isInNewRoute = false;
         probeWaitMillis = 0;
         nextProbe.reset(PROBE_INTERVAL);
         return true;
     }
 
+    /**
+     * Sends that cannot connect are not seen, so a healthy broker without a connection is probed. A silent one is dialled
+     * only for a reason, because the client keeps the last route of a deleted topic, and so its retired brokers, for ever.
+     */
+    private boolean needsProbe(boolean isConnected) {
+        if (state == State.HEALTHY) {
+            return !isConnected;
+        }
+        return state == State.SICK || isConnected || isInNewRoute || !endOfDemand.hasPassed();
+    }
+
+    /**
+     * Returns whether a probe needs an answer. A healthy broker only has to accept a connection, but not twice without
+     * storing a message, because a relay such as a service mesh also accepts connections for a broker that is gone.
+     */
+    synchronized boolean mustAnswerProbe() {
+        return state != State.HEALTHY || hasBeenProbed;
+    }
+
     synchronized void probeEnded(boolean answered) {
+        hasBeenProbed = true;
         if (!answered) {
             worsenTo(State.SILENT);
         } else if (state == State.SILENT && !isProbeOverdue()) {

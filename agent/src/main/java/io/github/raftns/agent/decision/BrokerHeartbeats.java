@@ -4,6 +4,7 @@ import io.github.raftns.agent.client.Connection;
 import io.github.raftns.agent.client.HeartbeatSender;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
@@ -26,6 +27,12 @@ final class BrokerHeartbeats {
 
     private static final long BACKOFF_MAX_SECONDS = 30;
 
+    /**
+     * A new master is dialled for this long at most. By then the client's own heartbeat has begun to dial it, and a master
+     * that is gone may stay in the route of a deleted topic for ever.
+     */
+    private static final Duration DIAL_FOR = Duration.ofMinutes(1);
+
     private final HeartbeatSender sender;
     private final LongSupplier nanoClock;
     private final Supplier<BackgroundTask> newTask;
@@ -39,11 +46,11 @@ final class BrokerHeartbeats {
         this.newTask = newTask;
     }
 
-    /** Finds the masters of these topics, and forgets the heartbeats to former masters and of other groups. */
+    /** Finds the masters of these topics, and forgets former masters. */
     void scan(Set<String> topics) {
         Map<String, Set<String>> wanted = sender.groupsByMaster(topics);
-        brokers.values().removeIf(broker -> !broker.groups.equals(wanted.get(broker.address)));
-        wanted.forEach((address, groups) -> brokers.computeIfAbsent(address, absent -> new Broker(address, groups)));
+        brokers.keySet().retainAll(wanted.keySet());
+        wanted.forEach((address, groups) -> brokers.computeIfAbsent(address, Broker::new).groups = groups);
     }
 
     /** Starts the heartbeats that are due. */
@@ -64,21 +71,24 @@ final class BrokerHeartbeats {
     /** Holds the state of the heartbeat to one master. */
     private final class Broker {
         final String address;
-        final Set<String> groups;
         final BackgroundTask task = newTask.get();
+        Set<String> groups = Collections.emptySet();
+        private Set<String> sentGroups = Collections.emptySet();
+        private final Deadline endOfDials = new Deadline(nanoClock);
         private final Deadline nextAttempt = new Deadline(nanoClock);
         private Optional<Connection> acceptedOn = Optional.empty();
         private Optional<Connection> failedOn = Optional.empty();
         private long backoffSeconds;
 
-        Broker(String address, Set<String> groups) {
+        Broker(String address) {
             this.address = address;
-            this.groups = groups;
+            endOfDials.reset(DIAL_FOR);
         }
 
         /**
          * A broker forgets a client whose connection closes. The agent leaves it to the client to open another, because
-         * recent clients send a heartbeat of their own on each new connection, also to a hung broker.
+         * recent clients send a heartbeat of their own on each new connection, also to a hung broker. A new producer
+         * group waits for that connection too, since its first send to the broker opens one.
          */
         boolean isDue() {
             if (!task.isIdle()) {
@@ -86,16 +96,19 @@ final class BrokerHeartbeats {
             }
             Optional<Connection> open = sender.connection(address);
             if (!open.isPresent()) {
-                return !acceptedOn.isPresent() && nextAttempt.hasPassed();
+                return !endOfDials.hasPassed() && nextAttempt.hasPassed();
             }
-            return !open.equals(acceptedOn) && (!open.equals(failedOn) || nextAttempt.hasPassed());
+            return !groups.equals(sentGroups)
+                    || (!open.equals(acceptedOn) && (!open.equals(failedOn) || nextAttempt.hasPassed()));
         }
 
         void startHeartbeat() {
+            sentGroups = groups;
+            acceptedOn = Optional.empty(); // for the case that the work throws or is rejected
             task.run(() -> {
-                Optional<Connection> connection = sender.send(address, groups);
-                if (connection.isPresent()) {
-                    acceptedOn = connection;
+                acceptedOn = sender.send(address, sentGroups);
+                if (acceptedOn.isPresent()) {
+                    endOfDials.reset(Duration.ZERO);
                     backoffSeconds = 0;
                 } else {
                     backOff(); // the task's own backoff would count as in flight

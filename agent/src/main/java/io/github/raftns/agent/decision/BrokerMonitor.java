@@ -6,7 +6,6 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Queue;
-import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.ConcurrentMap;
@@ -29,8 +28,8 @@ final class BrokerMonitor implements BrokerHealth.Listener {
     /** For this long, a stored message shows that the errors of another topic are that topic's own. */
     private static final Duration STORING_FOR = Duration.ofSeconds(10);
 
-    /** Beyond this the stored topics are learned anew, since a proxy's may come and go. */
-    private static final int TOPICS_MAX = 100_000;
+    /** Topics come and go, so one is forgotten when no broker has stored it for a whole period of this length. */
+    private static final Duration TOPIC_PERIOD = Duration.ofHours(1);
 
     private static final class Entry {
         final BrokerHealth health;
@@ -57,9 +56,11 @@ final class BrokerMonitor implements BrokerHealth.Listener {
     private final LongSupplier nanoClock;
     private final Runnable countAvoidance;
     private final Deadline nextPoll; // guarded by this
+    private final Deadline endOfTopicPeriod; // guarded by this
     private final ConcurrentMap<String, Entry> brokers = new ConcurrentHashMap<>();
 
-    private final Set<String> storedTopics = ConcurrentHashMap.newKeySet();
+    /** Says for each topic that a broker has stored whether that was in the present period. */
+    private final Map<String, Boolean> storedTopics = new ConcurrentHashMap<>();
 
     /** Lines wait here for the next poll, so that no thread of the application waits for a log. */
     private final Queue<Consumer<AgentLog>> lines = new ConcurrentLinkedQueue<>();
@@ -68,6 +69,7 @@ final class BrokerMonitor implements BrokerHealth.Listener {
         this.nanoClock = nanoClock;
         this.countAvoidance = countAvoidance;
         this.nextPoll = new Deadline(nanoClock);
+        this.endOfTopicPeriod = new Deadline(nanoClock);
     }
 
     BrokerHealth at(String address) {
@@ -75,24 +77,22 @@ final class BrokerMonitor implements BrokerHealth.Listener {
     }
 
     /**
-     * Takes the end of a send. A system error is the fault of its topic, such as a forbidden one, if no broker has ever
-     * stored that topic, or if this broker goes on storing others.
+     * Takes the end of a send. A system error is the fault of its topic, such as a forbidden one, if no broker has
+     * stored that topic lately, or if this broker goes on storing others.
      */
     void sendEnded(PendingSend send, SendOutcome outcome) {
         Entry broker = entry(send.address);
         long now = nanoClock.getAsLong();
         SendOutcome meaning = outcome;
         if (outcome == SendOutcome.SYSTEM_ERROR) {
-            boolean isOfTopic = !storedTopics.contains(send.topic) || broker.storesOthersWhileFailing(send.topic, now);
+            boolean isOfTopic =
+                    !storedTopics.containsKey(send.topic) || broker.storesOthersWhileFailing(send.topic, now);
             meaning = isOfTopic ? SendOutcome.MESSAGE_REJECTED : SendOutcome.REFUSED;
         } else if (outcome == SendOutcome.STORED) {
             broker.storedAtNanos = now;
             broker.failingSinceNanos.remove(send.topic);
-            if (!storedTopics.contains(send.topic)) { // unlike adding, this takes no lock
-                if (storedTopics.size() >= TOPICS_MAX) {
-                    storedTopics.clear();
-                }
-                storedTopics.add(send.topic);
+            if (!storedTopics.getOrDefault(send.topic, false)) { // unlike writing, this takes no lock
+                storedTopics.put(send.topic, true);
             }
         }
         broker.health.sendEnded(send.startNanos, meaning);
@@ -122,6 +122,7 @@ final class BrokerMonitor implements BrokerHealth.Listener {
                 entry.health.poll(interval.toMillis());
             }
         });
+        forgetFormerTopics();
         for (Consumer<AgentLog> line = lines.poll(); line != null; line = lines.poll()) {
             line.accept(log);
         }
@@ -133,6 +134,15 @@ final class BrokerMonitor implements BrokerHealth.Listener {
             nextPoll.reset(interval);
         }
         return isDue;
+    }
+
+    private synchronized void forgetFormerTopics() {
+        if (endOfTopicPeriod.hasPassed()) {
+            endOfTopicPeriod.reset(TOPIC_PERIOD);
+            storedTopics.values().removeIf(isOfThisPeriod -> !isOfThisPeriod);
+            storedTopics.replaceAll((topic, isOfThisPeriod) -> false);
+            brokers.values().forEach(entry -> entry.failingSinceNanos.keySet().retainAll(storedTopics.keySet()));
+        }
     }
 
     List<String> avoidedNames() {

@@ -14,6 +14,7 @@ import java.util.concurrent.Executor;
 import java.util.function.LongSupplier;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Logs and reports the state of all client instances that list the same NameServers, so that an application with fifty
@@ -85,13 +86,17 @@ final class ClusterReporter {
         return fields;
     }
 
+    /** Silent brokers that no send avoids come last, so that retired ones cannot fill the field. */
     private static String names(Collection<BrokerHealth> brokers, Predicate<BrokerHealth> wanted) {
         StringJoiner text = new StringJoiner(",");
-        brokers.stream()
+        Map<Boolean, Set<String>> byMayBeRetired = brokers.stream()
                 .filter(wanted)
-                .map(broker -> encoded(broker.name()))
+                .collect(Collectors.partitioningBy(
+                        broker -> broker.state() == BrokerHealth.State.SILENT && !broker.isAvoided(),
+                        Collectors.mapping(broker -> encoded(broker.name()), Collectors.toSet())));
+        Stream.of(false, true)
+                .flatMap(mayBeRetired -> byMayBeRetired.get(mayBeRetired).stream().sorted())
                 .distinct()
-                .sorted()
                 .filter(name -> text.length() + 1 + name.length() <= LENGTH_MAX)
                 .forEachOrdered(text::add);
         return text.length() == 0 ? "," : text.toString(); // an empty field counts as absent

@@ -25,6 +25,7 @@ final class QueueChoice {
     static OptionalInt of(List<String> queues, Map<String, BrokerHealth> known, OptionalInt next, Runnable countTrial) {
         Map<String, BrokerHealth> brokers = new LinkedHashMap<>();
         queues.forEach(name -> brokers.computeIfAbsent(name, known::get));
+        brokers.values().forEach(BrokerHealth::sendCouldUse);
         List<BrokerHealth> best = best(brokers.values());
         Set<String> avoided = new HashSet<>();
         for (String name : brokers.keySet()) {

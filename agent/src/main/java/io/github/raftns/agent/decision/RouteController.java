@@ -50,6 +50,7 @@ final class RouteController implements PartController {
         all.removeIf(topic -> !agent.serves(topic));
         topics = all.equals(topics) ? topics : all; // each poll compares the set, which is quick for the same object
         routes.evictEmptyRoutes(topics);
+        refresher.retain(topics);
         heartbeats.scan(topics);
     }
 

@@ -50,6 +50,12 @@ final class RouteRefresher {
         stale.add(topic);
     }
 
+    /** Forgets all other topics. */
+    void retain(Set<String> topics) {
+        stale.retainAll(topics);
+        hasDefaultRouteSince.keySet().retainAll(topics);
+    }
+
     /** Takes the connection that lookups use now, and the topics that the instance still has. */
     void poll(Connection connection, Predicate<String> topics) {
         if (stale.isEmpty() || !task.isIdle()) {

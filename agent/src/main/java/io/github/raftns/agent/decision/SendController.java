@@ -7,17 +7,21 @@ import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
  * Connects the sends of one client instance or proxy with the {@link BrokerMonitor}. It reports them, probes brokers on
- * their connections, and gives their topics a {@link QueueChoice} once one of their brokers is sick.
+ * their connections, and gives each topic a {@link QueueChoice} while one of its brokers is sick.
  */
 final class SendController implements PartController {
     /** A broker answers this request without touching its store. */
@@ -32,10 +36,11 @@ final class SendController implements PartController {
     private final BackgroundTask closedConnectionTask;
 
     private List<TopicQueues> topics = Collections.emptyList();
-    private Map<String, BrokerHealth> brokers = Collections.emptyMap();
+    private Set<String> sickNames = Collections.emptySet();
 
-    // The application's threads read this.
-    private volatile Map<String, BrokerHealth> brokersWhileSick = Collections.emptyMap();
+    // The application's threads read these.
+    private volatile Map<String, BrokerHealth> brokers = Collections.emptyMap();
+    private volatile Set<String> topicsWithSickBroker = Collections.emptySet();
 
     SendController(PartContext part) {
         this.part = part;
@@ -57,6 +62,7 @@ final class SendController implements PartController {
     }
 
     private void findBrokers() {
+        Set<TopicQueues> former = new HashSet<>(topics);
         topics = sends.topicQueues();
         topics.removeIf(queues -> !agent.serves(queues.topic));
         Map<String, BrokerHealth> found = new HashMap<>();
@@ -67,8 +73,35 @@ final class SendController implements PartController {
                             .ifPresent(address -> found.put(name, agent.brokers.routed(name, address)));
                 }
             }
+            if (!former.contains(queues)) {
+                queues.brokerNames.stream()
+                        .map(found::get)
+                        .filter(Objects::nonNull)
+                        .forEach(BrokerHealth::foundInNewRoute);
+            }
         }
         brokers = found;
+        installChoices();
+    }
+
+    /** Sends to other topics pay nothing for a sick broker, which may stay in the route of a deleted topic for ever. */
+    private void installChoices() {
+        sickNames = findSickNames();
+        Set<String> affected = new HashSet<>();
+        for (TopicQueues queues : topics) {
+            if (!sickNames.isEmpty() && !Collections.disjoint(sickNames, queues.brokerNames)) {
+                queues.chooseBy(this::choose);
+                affected.add(queues.topic);
+            }
+        }
+        topicsWithSickBroker = affected;
+    }
+
+    private Set<String> findSickNames() {
+        return brokers.entrySet().stream()
+                .filter(named -> named.getValue().state() != BrokerHealth.State.HEALTHY)
+                .map(Map.Entry::getKey)
+                .collect(Collectors.toSet());
     }
 
     @Override
@@ -81,12 +114,11 @@ final class SendController implements PartController {
 
     @Override
     public void poll() {
-        if (brokers().allMatch(broker -> broker.state() == BrokerHealth.State.HEALTHY)) {
-            brokersWhileSick = Collections.emptyMap();
-        } else {
-            findBrokers(); // a changed route has new queues, which lack the choice
-            topics.forEach(queues -> queues.chooseBy(this::choose));
-            brokersWhileSick = brokers;
+        // A changed route has new queues, which lack the choice. An avoidance cannot wait for the next scan.
+        if (brokers().anyMatch(BrokerHealth::isAvoided) || !findSickNames().equals(sickNames)) {
+            findBrokers();
+        }
+        if (!sickNames.isEmpty()) {
             agent.options().resendAfter().ifPresent(this::repeatWaitingSends);
         }
         brokers().forEach(this::probeIfDue);
@@ -107,16 +139,17 @@ final class SendController implements PartController {
     }
 
     private void stopAvoiding() {
+        topics = Collections.emptyList();
         brokers = Collections.emptyMap();
-        brokersWhileSick = brokers;
+        installChoices();
         sends.stopWatching();
     }
 
     /** Runs on the application's threads. */
     private OptionalInt choose(TopicQueues queues, OptionalInt next) {
-        Map<String, BrokerHealth> known = brokersWhileSick;
+        Map<String, BrokerHealth> known = brokers;
         AtomicReference<OptionalInt> chosen = new AtomicReference<>(OptionalInt.empty());
-        if (!known.isEmpty() && agent.serves(queues.topic)) {
+        if (topicsWithSickBroker.contains(queues.topic) && agent.serves(queues.topic)) {
             Runnable countTrial = () -> agent.count(Metric.TRIAL_SENDS);
             part.guard("choose a queue", () -> chosen.set(QueueChoice.of(queues.brokerNames, known, next, countTrial)));
         }
@@ -158,13 +191,12 @@ final class SendController implements PartController {
         }
     }
 
-    /** A healthy broker only has to accept a connection. */
     private void probe(BrokerHealth broker) {
         byte[] body = "{}".getBytes(StandardCharsets.UTF_8);
         Optional<Boolean> answered = Optional.empty();
         try {
             boolean result = sends.connect(broker.address)
-                    .filter(connection -> broker.state() == BrokerHealth.State.HEALTHY
+                    .filter(connection -> !broker.mustAnswerProbe()
                             || connection.askBroker(CHECK_CLIENT_CONFIG, body).isPresent())
                     .isPresent();
             answered = Optional.of(result).filter(any -> part.client.isRunning());

@@ -5,10 +5,10 @@ import static io.github.raftns.agent.stock.Reflection.get;
 
 import io.github.raftns.agent.client.Consumers;
 import io.github.raftns.agent.client.RouteSummary;
-import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -29,7 +29,9 @@ final class ClientConsumers implements Consumers {
     private final ConsumerMembers members;
     private final BroadcastOffsets offsets;
     private final ClusteringOffsets clusteringOffsets;
-    private final List<Object> changedSettings = new ArrayList<>();
+
+    /** Holds the running consumers whose setting the agent has turned on. One that was shut down cannot start again. */
+    private Set<Object> changedSettings = Collections.emptySet();
 
     ClientConsumers(ClientInstance client, Executor guard) {
         this.client = client;
@@ -41,9 +43,7 @@ final class ClientConsumers implements Consumers {
 
     @Override
     public Map<String, RouteSummary> routes(Set<String> topics) {
-        Map<String, RouteSummary> summaries = new HashMap<>();
-        topics.forEach(topic -> routes.summary(topic).ifPresent(summary -> summaries.put(topic, summary)));
-        return summaries;
+        return routes.summariesOf(topics);
     }
 
     @Override
@@ -59,14 +59,17 @@ final class ClientConsumers implements Consumers {
     @Override
     public void postSubscriptions(boolean posts) {
         if (posts) {
+            Set<Object> changed = Collections.newSetFromMap(new IdentityHashMap<>());
             pushConsumers()
                     .map(consumer -> get(members.defaultMQPushConsumer, consumer))
-                    .filter(settings -> !Reflection.<Boolean>call(members.isPostSubscriptionWhenPull, settings))
-                    .forEach(changedSettings::add);
+                    .filter(settings -> changedSettings.contains(settings)
+                            || !Reflection.<Boolean>call(members.isPostSubscriptionWhenPull, settings))
+                    .forEach(changed::add);
+            changedSettings = changed;
         }
         changedSettings.forEach(settings -> call(members.setPostSubscriptionWhenPull, settings, posts));
         if (!posts) {
-            changedSettings.clear();
+            changedSettings = Collections.emptySet();
         }
     }
 

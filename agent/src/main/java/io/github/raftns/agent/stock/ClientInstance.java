@@ -7,12 +7,14 @@ import io.github.raftns.agent.client.Client;
 import io.github.raftns.agent.client.Consumers;
 import io.github.raftns.agent.client.NameServers;
 import io.github.raftns.agent.client.Part;
+import io.github.raftns.agent.client.RouteSummary;
 import io.github.raftns.agent.client.Routes;
 import io.github.raftns.agent.client.Sends;
 import java.lang.reflect.Field;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.Executor;
 import java.util.function.BiConsumer;
@@ -69,6 +71,12 @@ final class ClientInstance implements Client {
 
     <T> Map<String, T> table(Field field) {
         return get(field, instance);
+    }
+
+    /** Returns the address to which the client sends for a broker name. It is that of the latest route with the name. */
+    Optional<String> masterAddress(Field brokerAddrTable, String brokerName) {
+        Map<String, Map<Long, String>> brokers = table(brokerAddrTable);
+        return Optional.ofNullable(brokers.get(brokerName)).map(byId -> byId.get(RouteSummary.MASTER_ID));
     }
 
     /** Returns a new map of the producers that send the application's messages, by group. */

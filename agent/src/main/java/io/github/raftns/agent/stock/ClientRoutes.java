@@ -72,7 +72,15 @@ final class ClientRoutes implements Routes, HeartbeatSender {
         return call(members.updateTopicRouteInfo, client.instance, topic);
     }
 
-    Optional<RouteSummary> summary(String topic) {
+    /** Returns a summary for each of these topics that has a cached route, and forgets those of all other topics. */
+    Map<String, RouteSummary> summariesOf(Set<String> topics) {
+        summaries.keySet().retainAll(topics);
+        Map<String, RouteSummary> found = new HashMap<>();
+        topics.forEach(topic -> summary(topic).ifPresent(summary -> found.put(topic, summary)));
+        return found;
+    }
+
+    private Optional<RouteSummary> summary(String topic) {
         Object route = client.table(members.topicRouteTable).get(topic);
         Map.Entry<Object, RouteSummary> known = summaries.get(topic);
         if (known == null || known.getKey() != route) {
@@ -101,15 +109,19 @@ final class ClientRoutes implements Routes, HeartbeatSender {
         return this;
     }
 
+    /** The last route of a deleted topic keeps former addresses, so a master is found by its name, as for a send. */
     @Override
     public Map<String, Set<String>> groupsByMaster(Set<String> topics) {
         Set<String> groups = client.applicationProducers(members.producerTable).keySet();
-        Set<String> masters = new HashSet<>();
+        Set<String> names = new HashSet<>();
+        summariesOf(topics).values().forEach(summary -> names.addAll(summary.brokerNames()));
+        Map<String, Set<String>> byMaster = new HashMap<>();
         if (!groups.isEmpty()) {
-            topics.forEach(
-                    topic -> summary(topic).map(RouteSummary::masterAddresses).ifPresent(masters::addAll));
+            for (String name : names) {
+                client.masterAddress(members.brokerAddrTable, name).ifPresent(master -> byMaster.put(master, groups));
+            }
         }
-        return masters.stream().collect(Collectors.toMap(address -> address, address -> groups));
+        return byMaster;
     }
 
     @Override

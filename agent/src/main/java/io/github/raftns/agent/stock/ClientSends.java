@@ -3,7 +3,6 @@ package io.github.raftns.agent.stock;
 import static io.github.raftns.agent.stock.Reflection.call;
 import static io.github.raftns.agent.stock.Reflection.get;
 
-import io.github.raftns.agent.client.RouteSummary;
 import io.github.raftns.agent.client.TopicQueues;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -92,8 +91,7 @@ final class ClientSends extends RemotingSends {
     }
 
     Optional<String> masterAddress(String brokerName) {
-        Map<String, Map<Long, String>> brokers = client.table(sends.brokerAddrTable);
-        return Optional.ofNullable(brokers.get(brokerName)).map(byId -> byId.get(RouteSummary.MASTER_ID));
+        return client.masterAddress(sends.brokerAddrTable, brokerName);
     }
 
     /** Turns the address of a master's VIP channel into the one that routes show. */

@@ -17,6 +17,7 @@ final class RouteMembers extends Binding {
     final Field producerTable = field(type(INSTANCE), "producerTable");
     final Field consumerTable = field(type(INSTANCE), "consumerTable");
     final Field topicRouteTable = field(type(INSTANCE), "topicRouteTable");
+    final Field brokerAddrTable = field(type(INSTANCE), "brokerAddrTable");
     final Method updateTopicRouteInfo = method(type(INSTANCE), "updateTopicRouteInfoFromNameServer", String.class);
     final Method getClientId = method(type(INSTANCE), "getClientId");
     final Method getPublishTopicList = method(type("client.impl.producer.MQProducerInner"), "getPublishTopicList");

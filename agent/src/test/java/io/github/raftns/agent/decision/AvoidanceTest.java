@@ -377,6 +377,21 @@ final class AvoidanceTest {
     }
 
     @Test
+    void retiredBrokersDoNotPushThoseInUseOutOfTheReport() {
+        List<BrokerHealth> brokers = new ArrayList<>(List.of(a, b, c));
+        for (int number = 0; number < 2_000; number++) {
+            BrokerHealth retired = monitor.routed(Integer.toString(number), "retired:" + number);
+            end(retired, 2, SendOutcome.STORED);
+            retired.probeEnded(false);
+            brokers.add(retired);
+        }
+
+        String used = ClusterReporter.fields(brokers).get(ExtensionFields.BROKERS);
+
+        assertThat(used.split(",", -1)).contains("a", "b", "c");
+    }
+
+    @Test
     void aNodeReadsTheReportWhateverTheNamesAre() {
         waitFor(200, b);
         round();

@@ -26,6 +26,7 @@ final class BrokerHeartbeatsTest {
     private final Map<String, Set<String>> routed = new TreeMap<>();
     private final Map<String, Connection> connections = new HashMap<>();
     private final Set<String> failing = new HashSet<>();
+    private final Set<String> unreachable = new HashSet<>();
     private final List<String> attempts = new ArrayList<>();
     private final Queue<Runnable> work = new ArrayDeque<>();
     private final BrokerHeartbeats heartbeats =
@@ -46,6 +47,56 @@ final class BrokerHeartbeatsTest {
         addKnown("a");
         routed.put("a", Collections.singleton("refunds"));
 
+        assertThat(attemptsAfter(0)).containsExactly("a");
+    }
+
+    @Test
+    void aNewProducerGroupDialsNoKnownMasterButIsAnnouncedOnItsNextConnection() {
+        addKnown("a");
+        connections.clear();
+        routed.put("a", Set.of("payments", "refunds"));
+        assertThat(attemptsAfter(1)).isEmpty();
+        assertThat(attemptsAfter(60)).isEmpty();
+
+        connections.put("a", new FakeConnection("a"));
+        assertThat(attemptsAfter(0)).containsExactly("a");
+    }
+
+    @Test
+    void aFailedHeartbeatForANewGroupIsRepeatedOnTheSameConnection() {
+        addKnown("a");
+        failing.add("a");
+        routed.put("a", Set.of("payments", "refunds"));
+        assertThat(attemptsAfter(0)).containsExactly("a");
+        assertThat(attemptsAfter(0)).isEmpty();
+
+        failing.clear();
+        assertThat(attemptsAfter(1)).containsExactly("a");
+        assertThat(attemptsAfter(60)).isEmpty();
+    }
+
+    @Test
+    void changingGroupsStartNoFurtherHeartbeatWhileOneWaits() {
+        for (int number = 0; number < 10; number++) {
+            routed.put("a", Set.of("group-" + number));
+            poll();
+        }
+
+        assertThat(work).hasSize(1);
+    }
+
+    @Test
+    void aMasterThatNeverAcceptsAConnectionIsLeftToTheClientAfterAMinute() {
+        routed.put("a", GROUPS);
+        unreachable.add("a");
+        for (int seconds : new int[] {0, 1, 2, 4, 8, 16}) {
+            assertThat(attemptsAfter(seconds)).containsExactly("a");
+        }
+        assertThat(attemptsAfter(30)).isEmpty();
+        assertThat(attemptsAfter(3_600)).isEmpty();
+
+        unreachable.clear();
+        connections.put("a", new FakeConnection("a"));
         assertThat(attemptsAfter(0)).containsExactly("a");
     }
 
@@ -172,6 +223,9 @@ final class BrokerHeartbeatsTest {
         @Override
         public Optional<Connection> send(String address, Set<String> groups) {
             attempts.add(address);
+            if (unreachable.contains(address)) {
+                return Optional.empty();
+            }
             connections.putIfAbsent(address, new FakeConnection(address));
             return failing.contains(address) ? Optional.empty() : connection(address);
         }

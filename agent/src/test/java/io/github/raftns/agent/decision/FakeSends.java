@@ -16,20 +16,44 @@ import java.util.function.LongSupplier;
 
 /** Sends to the topic {@code orders}, which has one queue on each of the brokers {@code a} and {@code b}. */
 final class FakeSends extends TopicQueues implements Sends {
+    static final Choice NO_CHOICE = (queues, next) -> OptionalInt.empty();
+
     final List<PendingSend> waiting = new ArrayList<>();
     final Set<String> unreachable = new HashSet<>();
+
+    /** These accept a connection, answer nothing, and close it at once. */
+    final Set<String> behindRelay = new HashSet<>();
+
+    final List<String> probes = new ArrayList<>();
     List<TopicQueues> topics = List.of(this);
+    int listingsOfTopics;
     boolean retriesBusy;
     boolean hasRequestsOnClosedConnections;
     BiConsumer<PendingSend, SendOutcome> ended;
     private final LongSupplier nanoClock;
+    private final Set<String> undialled = new HashSet<>();
     private boolean recordsOrigins;
-    Choice choice = (queues, next) -> OptionalInt.empty();
+    Choice choice = NO_CHOICE;
 
     FakeSends(LongSupplier nanoClock) {
-        super("orders");
-        brokerNames.addAll(List.of("a", "b"));
+        this(nanoClock, "orders", "a", "b");
+    }
+
+    private FakeSends(LongSupplier nanoClock, String topic, String... brokers) {
+        super(topic);
+        brokerNames.addAll(List.of(brokers));
         this.nanoClock = nanoClock;
+    }
+
+    /** Returns the queues of a new route, with one on each of these brokers. */
+    FakeSends route(String ofTopic, String... brokers) {
+        return new FakeSends(nanoClock, ofTopic, brokers);
+    }
+
+    /** Makes an unreachable broker accept connections, of which the client opens none by itself. */
+    void acceptsAgain(String broker) {
+        unreachable.remove(broker);
+        undialled.add(broker);
     }
 
     PendingSend begin(String broker, String topic, long timeoutMillis, boolean isRepeatable) {
@@ -91,17 +115,22 @@ final class FakeSends extends TopicQueues implements Sends {
 
     @Override
     public List<TopicQueues> topicQueues() {
+        listingsOfTopics++;
         return new ArrayList<>(topics);
     }
 
     @Override
     public boolean isConnected(String address) {
-        return !unreachable.contains(address);
+        return !unreachable.contains(address) && !behindRelay.contains(address) && !undialled.contains(address);
     }
 
     @Override
     public Optional<Connection> connect(String address) {
-        return Optional.of(address).filter(this::isConnected).map(FakeConnection::new);
+        probes.add(address);
+        undialled.remove(address);
+        FakeConnection connection = new FakeConnection(address);
+        connection.answers = !behindRelay.contains(address);
+        return unreachable.contains(address) ? Optional.empty() : Optional.of(connection);
     }
 
     @Override

@@ -97,6 +97,22 @@ final class RouteControllerTest {
     }
 
     @Test
+    void nothingIsRememberedOfATopicThatTheClientNoLongerHas() {
+        client.routes.withDefaultRoute.add("orders");
+        client.run(1_000);
+        client.servers.push(node, "orders");
+        client.run(1_000);
+        client.routes.requested.remove("orders");
+        client.run(60_000);
+
+        client.routes.requested.add("orders");
+        client.run(1_000);
+        client.servers.push(node, "orders");
+
+        assertThat(lookupsIn(20_000)).doesNotContain("orders");
+    }
+
+    @Test
     void aLookupThatMayHaveTimedOutIsRepeated() {
         client.run(1_000);
         client.servers.push(node, "orders");

@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.github.raftns.agent.client.PendingSend;
 import io.github.raftns.agent.client.SendOutcome;
+import java.time.Duration;
+import java.util.List;
 import java.util.OptionalInt;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeEach;
@@ -53,9 +55,153 @@ final class SendControllerTest {
         sends.unreachable.add("b");
         client.run(200);
         assertThat(sends.usesB()).isFalse();
-        sends.unreachable.clear();
+        sends.acceptsAgain("b");
         client.run(1_000);
         assertThat(sends.usesB()).isTrue();
+    }
+
+    @Test
+    void aRetiredBrokerInTheRouteOfADeletedTopicIsDialledOnce() {
+        sends.topics = List.of(sends, sends.route("deleted", "a", "retired"));
+        client.run(500);
+        sends.send("retired", "deleted", SendOutcome.STORED);
+
+        sends.unreachable.add("retired");
+        for (int second = 0; second < 120; second++) {
+            assertThat(sends.usesB()).isTrue();
+            client.run(1_000);
+        }
+
+        assertThat(sends.probes).containsExactly("retired");
+        assertThat(client.lines).noneMatch(line -> line.contains("avoids"));
+    }
+
+    @Test
+    void aRetiredBrokerForWhichARelayAcceptsConnectionsIsDialledTwice() {
+        sends.topics = List.of(sends, sends.route("deleted", "retired"));
+        sends.behindRelay.add("retired");
+        client.run(120_000);
+        assertThat(sends.probes).containsExactly("retired", "retired");
+    }
+
+    @Test
+    void aBrokerThatStoresMessagesOnlyHasToAcceptEachNewConnection() {
+        sends.behindRelay.add("b");
+        for (int second = 0; second < 5; second++) {
+            client.run(1_000);
+            assertThat(sends.usesB()).isTrue();
+            sends.send("b", "orders", SendOutcome.STORED);
+        }
+        assertThat(sends.probes).hasSize(5);
+    }
+
+    @Test
+    void aRetiredBrokerCostsOtherTopicsNothing() {
+        sends.listingsOfTopics = 0;
+        client.run(5_000);
+        int usualListings = sends.listingsOfTopics;
+        sends.topics = List.of(sends, sends.route("deleted", "retired"));
+        sends.unreachable.add("retired");
+        client.run(1_000);
+
+        sends.listingsOfTopics = 0;
+        client.run(5_000);
+
+        assertThat(sends.listingsOfTopics).isEqualTo(usualListings);
+        assertThat(sends.choice).isSameAs(FakeSends.NO_CHOICE);
+    }
+
+    @Test
+    void anAvoidedBrokerIsDialledEachSecondUntilTheSendsEnd() {
+        sends.unreachable.add("b");
+        client.run(200);
+        for (int second = 0; second < 60; second++) {
+            assertThat(sends.usesB()).isFalse();
+            client.run(1_000);
+        }
+        assertThat(sends.probes).hasSize(61);
+
+        client.run(20_000);
+        sends.probes.clear();
+        client.run(60_000);
+        assertThat(sends.probes).isEmpty();
+    }
+
+    @Test
+    void theFirstOfTwoUnreachableBrokersToReturnGetsAllSends() {
+        sends.unreachable.addAll(List.of("a", "b"));
+        client.run(60_000);
+        assertThat(sends.usesB()).isTrue();
+        client.run(10_000);
+
+        sends.acceptsAgain("a");
+        client.run(1_000);
+
+        assertThat(sends.usesB()).isFalse();
+    }
+
+    @Test
+    void anIdleProducerAvoidsAnUnreachableBrokerFromItsFirstSendAndThenDialsItAtOnce() {
+        sends.unreachable.add("b");
+        client.run(60_000);
+        sends.probes.clear();
+
+        assertThat(sends.usesB()).isFalse();
+        client.run(100);
+
+        assertThat(sends.probes).containsExactly("b");
+    }
+
+    @Test
+    void anIdleProducerUsesABrokerAgainOnceTheClientHasConnectedToIt() {
+        sends.unreachable.add("b");
+        client.run(60_000);
+
+        sends.unreachable.clear();
+        client.run(100);
+
+        assertThat(sends.usesB()).isTrue();
+        assertThat(client.status("Avoidances")).isEqualTo(0L);
+    }
+
+    @Test
+    void aSilentBrokerIsDialledOnceWhenANewRouteListsIt() {
+        sends.unreachable.addAll(List.of("a", "b"));
+        client.run(60_000);
+        sends.probes.clear();
+
+        sends.topics = List.of(sends, sends.route("refunds", "b"));
+        client.run(60_000);
+
+        assertThat(sends.probes).containsExactly("b");
+    }
+
+    @Test
+    void theNewQueuesOfAChangedRouteAvoidABrokerFromTheNextPollOn() {
+        threeSendsToB("orders", SendOutcome.REFUSED);
+        assertThat(sends.usesB()).isFalse();
+
+        for (int poll = 0; poll < 5; poll++) {
+            FakeSends changed = sends.route("orders", "a", "b");
+            sends.topics = List.of(changed);
+            client.run(100);
+            assertThat(changed.usesB()).isFalse();
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource({"orders, false", "former, true"})
+    void aTopicIsForgottenWhenNoBrokerHasStoredItForHours(String topic, boolean isForgotten) {
+        sends.send("a", "former", SendOutcome.STORED);
+        for (int hour = 0; hour < 3; hour++) {
+            sends.send("a", "orders", SendOutcome.STORED);
+            client.nanos.addAndGet(Duration.ofHours(1).toNanos());
+            client.run(100);
+        }
+
+        threeSendsToB(topic, SendOutcome.SYSTEM_ERROR);
+
+        assertThat(sends.usesB()).isEqualTo(isForgotten);
     }
 
     @Test
