@@ -95,7 +95,8 @@ final class ClusterReporter {
                         broker -> broker.state() == BrokerHealth.State.SILENT && !broker.isAvoided(),
                         Collectors.mapping(broker -> encoded(broker.name()), Collectors.toSet())));
         Stream.of(false, true)
-                .flatMap(mayBeRetired -> byMayBeRetired.get(mayBeRetired).stream().sorted())
+                .flatMap(mayBeRetired ->
+                        byMayBeRetired.get(mayBeRetired).stream().sorted())
                 .distinct()
                 .filter(name -> text.length() + 1 + name.length() <= LENGTH_MAX)
                 .forEachOrdered(text::add);
