@@ -37,14 +37,9 @@ raftns_jar() {
 raftns_stale() {
   local built=$RAFTNS_HOME/$1/target/lib module source
   raftns_jar "$1" > /dev/null && [[ -d $built ]] || return 0
-  if [[ $RAFTNS_HOME/pom.xml -nt $built ]]; then
-    return 0
-  fi
   for module in "$@"; do
-    for source in "$RAFTNS_HOME/$module/pom.xml" "$RAFTNS_HOME/$module"/src/main/**; do
-      if [[ $source -nt $built ]]; then
-        return 0
-      fi
+    for source in "$RAFTNS_HOME"/{,"$module/"}pom.xml "$RAFTNS_HOME/$module"/src/main/**; do
+      [[ ! $source -nt $built ]] || return 0
     done
   done
   return 1
@@ -99,8 +94,8 @@ raftns_build() {
     for module in "${built_modules[@]}"; do
       set_aside "$module"
     done
-    (cd "$RAFTNS_HOME" && exec "$mvn" -B -q -DskipTests -Dtests.uncompiled=true -pl "$projects" -am package) \
-      > "$RAFTNS_HOME/target/bin-build.log" 2>&1 {lock}>&- || failed=yes
+    (cd "$RAFTNS_HOME" && drop_server_flags && exec "$mvn" -B -q -DskipTests -Dtests.uncompiled=true \
+      -pl "$projects" -am package) > "$RAFTNS_HOME/target/bin-build.log" 2>&1 {lock}>&- || failed=yes
     if [[ -n $failed ]]; then
       for module in "${built_modules[@]}"; do
         bring_back "$module"

@@ -19,53 +19,54 @@ archive_inputs() {
   stat -Lc '%n %s %Y' "$(readlink -f "$JAVA")" "${1%%:*}" "${libraries%\*}"*.jar | LC_ALL=C sort | cksum
 }
 
+# is_trusted PATH...: whether those that exist belong to this user or to root. HOME may be that of another user.
+is_trusted() {
+  [[ $(stat --printf '%u,' "$@" 2> /dev/null) =~ ^((0|$EUID),)*$ ]]
+}
+
 # archive_places CLASSPATH: sets places to the directories that may hold the archive, the preferred one first.
 archive_places() {
   local jar=${1%%:*} installation cache
   places=("${jar%/*}")
   installation=$(cksum <<< "$RAFTNS_HOME")
-  if cache=$(user_directory "${XDG_CACHE_HOME:-}" .cache "${installation%% *}"); then
+  if cache=$(user_directory "${XDG_CACHE_HOME:-}" .cache "${installation%% *}") && is_trusted "$cache"; then
     places+=("$cache")
   fi
 }
 
-# describe_archive ARCHIVE INPUTS: prints the content of ARCHIVE.of. The sizes reveal an interrupted copy.
+# describe_archive ARCHIVE INPUTS: prints the content of ARCHIVE.of. A JVM crashes on a damaged archive or library, so
+# each file has a checksum.
 describe_archive() {
   printf '%s\n' "$2"
-  stat -Lc %s "$1" "$1.path"
+  (cd "${1%/*}" && LC_ALL=C && cksum "${1##*/}"{,.path,.native/*})
 }
 
-# was_recorded ARCHIVE INPUTS: whether the archive is whole, and was recorded from these inputs.
+# was_recorded ARCHIVE INPUTS: whether the archive is whole and was recorded from these inputs. Whoever may write beside
+# the jars could also replace them, so the owner of the files counts only in the cache.
 was_recorded() {
-  [[ -r $1 && -r $1.path && -r $1.of && $(< "$1.of") == "$(describe_archive "$1" "$2")" ]]
-}
+  [[ ${1%/*} == */lib || ${1%/*} == */target ]] || is_trusted "$1"* "$1".native/* || return 1
+  [[ -r $1.of && $(< "$1.of") == "$(describe_archive "$1" "$2")" ]]
+} 2> /dev/null
 
-# find_class_archive NAME CLASSPATH: prints the archive that fits, and fails when there is none.
-find_class_archive() {
-  local inputs place places
-  inputs=$(archive_inputs "$2" 2> /dev/null) || return 1 # no archive fits if a jar is missing, which the JVM reports
-  archive_places "$2"
-  for place in "${places[@]}"; do
-    if was_recorded "$place/$1" "$inputs"; then
-      printf '%s' "$place/$1"
-      return 0
-    fi
-  done
-  return 1
-}
-
-# use_class_archive ARCHIVE: sets archive_flags, and classpath to the one that the archive was recorded with.
+# use_class_archive NAME: finds the archive that fits classpath, and fails when there is none. Sets archive_flags, and
+# classpath to the one that the archive was recorded with.
 use_class_archive() {
-  # shellcheck disable=SC2034 # the caller's variables
-  classpath=@$1.path archive_flags=(
-    "-XX:SharedArchiveFile=$1"
+  local inputs place places archive=''
+  inputs=$(archive_inputs "$classpath" 2> /dev/null) || return 1 # a jar is missing, which the JVM reports
+  archive_places "$classpath"
+  for place in "${places[@]}"; do
+    was_recorded "$place/$1" "$inputs" && archive=$place/$1 && break
+  done
+  [[ -n $archive ]] || return 1
+  classpath=@$archive.path archive_flags=(
+    "-XX:SharedArchiveFile=$archive"
     # The JVM ignores an archive that does not fit its other flags, and need not say so.
     '-Xlog:cds*=off'
     # At a random address, the JVM would rewrite the whole archive, which takes time and 25 MiB of private memory.
     -XX:+UnlockDiagnosticVMOptions -XX:ArchiveRelocationMode=0
   )
-  if [[ -d $1.native ]]; then
+  if [[ -d $archive.native ]]; then
     # RocksDB and Netty look here first, and would otherwise unpack their libraries at each start.
-    archive_flags+=("-Djava.library.path=$1.native${LD_LIBRARY_PATH:+:$LD_LIBRARY_PATH}")
+    archive_flags+=("-Djava.library.path=$archive.native${LD_LIBRARY_PATH:+:$LD_LIBRARY_PATH}")
   fi
 }

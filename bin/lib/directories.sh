@@ -13,14 +13,14 @@ may_write() {
 }
 
 # user_directory XDG_VALUE DEFAULT NAME: prints raftns/NAME under the value of an XDG variable, or else under DEFAULT in
-# the home directory. Fails when this user cannot write there.
+# the home directory. Fails without a home directory.
 user_directory() {
   local base=$1
   if [[ $base != /* ]]; then
     [[ ${HOME:-} == /* ]] || return 1
     base=$HOME/$2
   fi
-  may_write "$base/raftns/$3" && printf '%s' "$base/raftns/$3"
+  printf '%s' "$base/raftns/$3"
 }
 
 # as_property PATH: prints it as the value in a properties file, where a backslash escapes and " #" starts a comment.

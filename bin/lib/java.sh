@@ -3,6 +3,9 @@
 # shellcheck shell=bash
 
 JAVA_VERSION_MIN=17
+# Every JVM reads these variables itself: the first two before its command line, and the last one after it.
+JVM_VARIABLES=(JAVA_TOOL_OPTIONS JDK_JAVA_OPTIONS _JAVA_OPTIONS)
+COLLECTOR_FLAG='-XX:\+Use(G1|Z|Serial|Parallel|Shenandoah)GC'
 
 # java_version JAVA: prints its version, such as 17.0.15 or 1.8.0_452. Reading the "release" file saves starting a JVM,
 # but a wrapper script has none.
@@ -61,28 +64,50 @@ is_obsolete_flag() {
   [[ $said == *Unrecognized* && $said != *RaftnsLastFlag* ]]
 }
 
+# inherits PATTERN: whether the JVM's own variables hold such a flag. BASH_REMATCH[1] is then the last one.
+inherits() {
+  [[ " ${JAVA_TOOL_OPTIONS:-} ${JDK_JAVA_OPTIONS:-} ${_JAVA_OPTIONS:-} " =~ .*[[:space:]][\"\']?($1)[\"\']?[[:space:]] ]]
+}
+
+# take_flags PATTERN VARIABLE...: removes such flags from the variables, and sets taken to them. A variable that becomes
+# empty is unset, because the JVM would still announce it.
+take_flags() {
+  local name text
+  taken=()
+  for name in "${@:2}"; do
+    while text=" ${!name:-} " && [[ $text =~ [[:space:]][\"\']?($1)[\"\']?[[:space:]] ]]; do
+      taken+=("${BASH_REMATCH[1]}")
+      read -r -d '' "${name?}" <<< "${text/"${BASH_REMATCH[0]}"/ }" || [[ -n ${!name} ]] || unset "$name"
+    done
+  done
+}
+
+# drop_server_flags: removes the collector and the initial sizes of the heap from the JVM's own variables. They are meant
+# for a server, and a tool's JVM refuses them beside its own collector and small heap.
+drop_server_flags() {
+  take_flags "$COLLECTOR_FLAG|(-Xm[ns]|-XX:((Initial|Min|SoftMax)Heap|(Max)?New)Size=)[[:alnum:]]+" "${JVM_VARIABLES[@]}"
+}
+
 # user_flags: sets users to the JVM flags in the environment, with one collector. Stock's variables often hold flags of
 # Java 8. As in stock's script, the heap in JAVA_OPT yields to the script's own setting.
 user_flags() {
   local name flag collector=-XX:+UseG1GC # on a single core the JVM would take one with long pauses
-  local -a flags
+  local -a flags taken
   users=()
+  take_flags "$COLLECTOR_FLAG" "${JVM_VARIABLES[@]}"
+  ((${#taken[@]} == 0)) || collector=${taken[-1]}
   for name in JAVA_OPT JAVA_OPT_EXT RAFTNS_JAVA_OPTS; do
     read -r -d '' -a flags <<< "${!name:-}" || true # it wants a NUL at the end, and goes over lines so
     for flag in "${flags[@]}"; do
       if [[ $name == JAVA_OPT* ]] && is_obsolete_flag "$flag"; then
         printf '%s: warning: %s in %s is skipped, because this JVM does not know it\n' "${0##*/}" "$flag" "$name" >&2
-      elif [[ $flag =~ ^-XX:\+Use(G1|Z|Serial|Parallel|Shenandoah)GC$ ]]; then
+      elif [[ $flag =~ ^$COLLECTOR_FLAG$ ]]; then
         collector=$flag # the JVM refuses two
       elif [[ $name != JAVA_OPT || $flag != -Xm[nsx]* || -z ${RAFTNS_HEAP:-} ]]; then
         users+=("$flag")
       fi
     done
   done
-  users=("$collector" "${users[@]}")
-}
-
-raftns_java() {
-  find_java
-  printf '%s' "$JAVA"
+  take_flags '(-Xm[sx]|-XX:MaxHeapSize=)[[:alnum:]]+' _JAVA_OPTIONS # there, heap_flags could not make the sizes agree
+  users=("$collector" "${users[@]}" "${taken[@]}")
 }

@@ -7,7 +7,6 @@
 #   RAFTNS_JAVA_OPTS        the same, after those
 #   RAFTNS_HEAP             heap of a node, default 1g (512m under bin/cluster), or less under a memory limit
 #   RAFTNS_BUILD=never      runs the jars that are there, and builds none
-#   RAFTNS_RECORD_CLASSES=never   a start records no class archive
 # For tests: run from these class paths instead of the built jars; nothing is built then.
 #   RAFTNS_NS_CLASSPATH, RAFTNS_NODE_CLASSPATH, RAFTNS_NODE_MAIN
 #
@@ -30,36 +29,27 @@ if [[ $RAFTNS_HOME${HOME:-}$PWD$* == *[![:ascii:]]* && ${LC_ALL:-${LC_CTYPE:-${L
   export LC_ALL=C.UTF-8
 fi
 
-# shellcheck source=bin/lib/java.sh
 source "$RAFTNS_HOME/bin/lib/java.sh"
-# shellcheck source=bin/lib/heap.sh
-source "$RAFTNS_HOME/bin/lib/heap.sh"
-# shellcheck source=bin/lib/directories.sh
+source "$RAFTNS_HOME/bin/lib/sizing.sh"
 source "$RAFTNS_HOME/bin/lib/directories.sh"
-# shellcheck source=bin/lib/class-archive.sh
 source "$RAFTNS_HOME/bin/lib/class-archive.sh"
-# shellcheck source=bin/lib/recording.sh
 source "$RAFTNS_HOME/bin/lib/recording.sh"
 if [[ -f $RAFTNS_HOME/pom.xml ]]; then
-  # shellcheck source=bin/lib/checkout.sh
   source "$RAFTNS_HOME/bin/lib/checkout.sh"
 else
-  # shellcheck source=bin/lib/release.sh
   source "$RAFTNS_HOME/bin/lib/release.sh"
 fi
 
 NS_MAIN=io.github.raftns.cli.NsMain
 
-# ns_command: sets NS to the command line that runs ns.
+# ns_command: sets NS to the command line that runs ns. Call drop_server_flags before running it.
 ns_command() {
-  local classpath=${RAFTNS_NS_CLASSPATH:-} archive
+  local classpath=${RAFTNS_NS_CLASSPATH:-}
   local -a archive_flags=()
   find_java
   if [[ -z $classpath ]]; then
     ns_jars
-    if archive=$(find_class_archive "$NS_ARCHIVE" "$classpath"); then
-      use_class_archive "$archive"
-    fi
+    use_class_archive "$NS_ARCHIVE" || true
   fi
   # shellcheck disable=SC2034 # for the caller
   NS=(
@@ -69,22 +59,17 @@ ns_command() {
   )
 }
 
-# node_command DEFAULT_HEAP: sets NODE to the command line that runs one node, without its arguments. Sets lacks_archive
-# and heap_size for record_beside_node.
+# node_command DEFAULT_HEAP: sets NODE to the command line that runs one node, without its arguments.
 node_command() {
-  local classpath=${RAFTNS_NODE_CLASSPATH:-} archive
+  local classpath=${RAFTNS_NODE_CLASSPATH:-} processors
   local -a users heap_size_flags archive_flags=()
   find_java
   user_flags
   heap_flags "$1" "${users[@]}"
-  lacks_archive=''
+  processors=$(processor_flag /proc/self/cgroup /sys/fs/cgroup)
   if [[ -z $classpath ]]; then
     node_jars
-    if archive=$(find_class_archive "$NODE_ARCHIVE" "$classpath"); then
-      use_class_archive "$archive"
-    else
-      lacks_archive=yes
-    fi
+    use_class_archive "$NODE_ARCHIVE" || archive_flags=(-Draftns.lacksClassArchive=true) # the node logs it
   fi
   # HotSpot suspends threads by SIGUSR2, which JRaft takes for its dumps: a flight recording would see no Java code,
   # and have JRaft write a dump for each sample
@@ -101,6 +86,7 @@ node_command() {
     -XX:FreqInlineSize=50 -XX:MaxInlineLevel=5 -XX:InlineSmallCode=500
     # With the default thresholds, compiling code that only the start runs takes a fifth of the start's CPU time.
     -XX:CompileThresholdScaling=3
+    ${processors:+"$processors"}
     "${archive_flags[@]}"
     "${users[@]}"
     "${heap_size_flags[@]}"

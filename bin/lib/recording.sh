@@ -4,9 +4,6 @@
 # shellcheck shell=bash
 
 RECORDING_SECONDS_MAX=300
-RECORDING_MIB=512
-# A node has caught up by then, and the brokers have registered with it.
-RECORDING_DELAY_SECONDS=30
 
 # recording_place CLASSPATH: prints the directory for the archive, and fails if this user can write none.
 recording_place() {
@@ -57,7 +54,8 @@ END
 
 # start_recording_jvm LOG ARGUMENT...: starts a JVM in the background.
 start_recording_jvm() {
-  timeout -k 10 "$RECORDING_SECONDS_MAX" "$JAVA" -XX:+UseG1GC -Xmx256m -XX:TieredStopAtLevel=1 "${@:2}" > "$1" 2>&1 &
+  timeout -k 10 "$RECORDING_SECONDS_MAX" "$JAVA" -XX:+UseG1GC -Xmx256m -XX:TieredStopAtLevel=1 -XX:ActiveProcessorCount=2 \
+    "${@:2}" > "$1" 2>&1 &
 }
 
 # fail_recording EXIT_CODE LOG
@@ -114,10 +112,9 @@ dump_classes() {
   fi
 }
 
-# install_archive PREFIX ARCHIVE INPUTS: ARCHIVE.of is written last, because a JVM crashes on a partial archive.
+# install_archive PREFIX ARCHIVE INPUTS: renames the files, because a running JVM may have mapped the former ones.
 install_archive() {
-  rm -f "$2.of" && sync "$1.jsa" "$1.path" && mv -f "$1.jsa" "$2" && mv -f "$1.path" "$2.path" &&
-    describe_archive "$2" "$3" > "$2.of"
+  rm -f "$2.of" && mv -f "$1.jsa" "$2" && mv -f "$1.path" "$2.path" && describe_archive "$2" "$3" > "$2.of"
 }
 
 # remove_former_caches PLACE: if that is in the user's cache, links it to this installation, and removes the caches of
@@ -133,7 +130,7 @@ remove_former_caches() {
   done
 }
 
-# record_class_archives: records the archives unless they exist, and prints the path of the node's. It sets the shell's
+# record_class_archives: records the archives unless they fit, and prints the path of the node's. It sets the shell's
 # EXIT trap, and holds a lock until then.
 record_class_archives() {
   local classpath node_jars node_place node_inputs ns_place ns_inputs lock
@@ -141,7 +138,7 @@ record_class_archives() {
   node_jars=$classpath
   ns_jars
   if ! node_place=$(recording_place "$node_jars") || ! ns_place=$(recording_place "$classpath"); then
-    die "$RAFTNS_HOME cannot be written, so no class archive was recorded; run bin/record-classes as its owner"
+    die "no class archive was recorded: you can write neither $RAFTNS_HOME nor a cache of your own; run this as its owner"
   fi
   mkdir -p "$node_place" "$ns_place" && exec {lock}< "$node_place" && flock "$lock" || exit
   node_inputs=$(archive_inputs "$node_jars") ns_inputs=$(archive_inputs "$classpath")
@@ -153,48 +150,15 @@ record_class_archives() {
     remove_former_caches "$node_place"
     # These configure the caller's node and ns, and name their data, peers, keys, log and supervisor.
     unset "${!RAFTNS_@}" "${!NS_TLS@}" NS_CREDENTIALS NS_TOKEN_FILE NOTIFY_SOCKET JAVA_TOOL_OPTIONS JDK_JAVA_OPTIONS
+    drop_server_flags
     rm -rf "$home" && mkdir "$home" || exit
     write_class_path "$node_jars" "$home/node.path" && write_class_path "$classpath" "$home/ns.path" || exit
     list_classes "$home"
     dump_classes "$home/node" "${NODE_FLAGS[@]}"
     dump_classes "$home/ns" "${LIBRARY_FLAGS[@]}"
-    rm -rf "$node_place/$NODE_ARCHIVE".{of,native} && sync "$home"/native/* &&
-      mv "$home/native" "$node_place/$NODE_ARCHIVE.native" &&
+    rm -rf "$node_place/$NODE_ARCHIVE".{of,native} && mv "$home/native" "$node_place/$NODE_ARCHIVE.native" &&
       install_archive "$home/node" "$node_place/$NODE_ARCHIVE" "$node_inputs" &&
       install_archive "$home/ns" "$ns_place/$NS_ARCHIVE" "$ns_inputs" || exit
   fi
   printf '%s\n' "$node_place/$NODE_ARCHIVE"
-}
-
-# has_memory_for_recording HEAP LIMIT_MIB...: whether a recording fits under each limit beside a node with a full heap.
-# HEAP is empty if the JVM chooses it.
-has_memory_for_recording() {
-  local limit
-  [[ -n $1 ]] || return 1
-  for limit in "${@:2}"; do
-    ((limit >= $(mebibytes "$1") + OUTSIDE_HEAP_MIB + RECORDING_MIB)) || return 1
-  done
-}
-
-# record_beside_node PROCESS: if the node of node_command lacks an archive, records one in the background for its next
-# start, at the lowest priority. The recording ends with that process.
-record_beside_node() {
-  local -a limits
-  [[ -n $lacks_archive && ${RAFTNS_RECORD_CLASSES:-} != never ]] || return 0
-  (
-    local code=0 recording host_kib
-    timeout "$RECORDING_DELAY_SECONDS" tail --pid="$1" -s 0.1 -f /dev/null || code=$?
-    ((code == 124)) || exit 0
-    read -r _ host_kib _ < /proc/meminfo
-    mapfile -t limits <<< "$(memory_limits /proc/self/cgroup /sys/fs/cgroup; echo $((host_kib / 1024)))"
-    if ! has_memory_for_recording "${heap_size:-}" "${limits[@]}"; then
-      die 'no class archive is recorded, because memory may be short; run bin/record-classes for quicker starts'
-    fi
-    RAFTNS_BUILD=never nice -n 19 bash "$RAFTNS_HOME/bin/record-classes" > /dev/null &
-    recording=$!
-    while kill -0 "$recording" && kill -0 "$1"; do
-      sleep 0.2
-    done 2> /dev/null
-    kill "$recording" 2> /dev/null || true
-  ) < /dev/null > /dev/null &
 }

@@ -9,13 +9,18 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests what {@code bin/lib/launch.sh} prepares for a JVM. */
 class LaunchScriptIT {
+    private static final String SOURCE = "set -euo pipefail; source bin/lib/launch.sh; ";
+
     @ParameterizedTest
     @CsvSource({
         "RAFTNS_HEAP=4g, -Xms32m -Xmx4g",
@@ -34,23 +39,109 @@ class LaunchScriptIT {
     }
 
     @ParameterizedTest
-    @CsvSource({"1g, '', true", "1g, 2048, true", "512m, 1024, false", "1g, 8192 1536, false", "\"\", 8192, false"})
-    void classesAreRecordedBesideANodeOnlyIfTheMemoryLimitLeavesRoom(String heap, String limits, boolean room)
-            throws Exception {
-        assertThat(run("source bin/lib/launch.sh; has_memory_for_recording " + heap + " " + limits
-                        + " && echo true || echo false"))
-                .containsExactly(Boolean.toString(room));
+    @CsvSource({
+        "JAVA_TOOL_OPTIONS=-Xmx3g, 3072",
+        "JDK_JAVA_OPTIONS=-XX:MaxHeapSize=3g, 3072",
+        "JAVA_TOOL_OPTIONS='-Xms2g -Xmx3g', 3072",
+        "JAVA_TOOL_OPTIONS=-Xmx3g JDK_JAVA_OPTIONS=-Xmx2g, 2048",
+        "JAVA_TOOL_OPTIONS=-Xmx64m, 128",
+        "JAVA_TOOL_OPTIONS=-XX:MaxRAMPercentage=0.1, 128",
+        "JAVA_TOOL_OPTIONS=-Xmx3g RAFTNS_HEAP=256m, 256",
+        "JAVA_TOOL_OPTIONS=-Xmx3g MAX_HEAP_SIZE=256m, 256",
+        "JAVA_TOOL_OPTIONS=-Xmx3g JAVA_OPT=-Xmx256m, 256",
+        "_JAVA_OPTIONS=-Xms2g, 2048",
+        "_JAVA_OPTIONS=-Xms2g RAFTNS_HEAP=256m, 256",
+        "_JAVA_OPTIONS=-Xmx64m RAFTNS_HEAP=256m, 64"
+    })
+    void aHeapInTheJvmsOwnVariablesOnlyRaisesTheDefault(String variables, long mebibytes) throws Exception {
+        assertThat(flagsOfNodesJvm(variables)).contains("-XX:MaxHeapSize=" + (mebibytes << 20));
     }
 
     @Test
-    void anArchiveThatWasCutShortIsNotUsed(@TempDir Path directory) throws Exception {
-        assertThat(run("source bin/lib/launch.sh; cd '" + directory + "'" + """
-                ; echo classes > new.jsa; echo jars > new.path; install_archive new classes.jsa inputs
-                was_recorded classes.jsa inputs && echo whole
-                was_recorded classes.jsa others || echo stale
-                echo cl > classes.jsa; was_recorded classes.jsa inputs || echo cut
-                """))
-                .containsExactly("whole", "stale", "cut");
+    void aShareOfTheMemoryInTheJvmsOwnVariablesRaisesTheDefault() throws Exception {
+        assertThat(nodeCommand("JAVA_TOOL_OPTIONS=-XX:MaxRAMPercentage=75.0", "least_memory() { echo 8192; }"))
+                .contains("-Xmx6144m");
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "JAVA_TOOL_OPTIONS=-XX:+UseSerialGC, Serial",
+        "JDK_JAVA_OPTIONS='-Da=b \"-XX:+UseParallelGC\"', Parallel",
+        "_JAVA_OPTIONS=-XX:+UseParallelGC, Parallel",
+        "JAVA_TOOL_OPTIONS=-XX:+UseSerialGC JDK_JAVA_OPTIONS=-XX:+UseParallelGC, Parallel",
+        "_JAVA_OPTIONS=-XX:+UseParallelGC RAFTNS_JAVA_OPTS=-XX:+UseSerialGC, Serial"
+    })
+    void aNodeStartsWithTheCollectorInTheJvmsOwnVariables(String variables, String collector) throws Exception {
+        assertThat(flagsOfNodesJvm(variables)).contains("-XX:+Use" + collector + "GC");
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "8, 0::/, cpu.max, max 100000, ''",
+        "64, 0::/, cpu.max, max 100000, 8",
+        "64, 0::/, cpu.max, 1600000 100000, 8",
+        "64, 0::/, cpu.max, 50000 100000, 1",
+        "64, 0::/pod/node, pod/cpu.max, 250000 100000, 3",
+        "64, '3:cpu,cpuacct:/docker/a', cpu/cpu.cfs_quota_us, 200000, 2",
+        "64, '3:cpu,cpuacct:/', cpu/cpu.cfs_quota_us, -1, 8"
+    })
+    void aNodeGetsAtMostEightProcessorsAndNoMoreThanItsCpuLimit(
+            int cores, String group, String file, String limit, String processors, @TempDir Path root)
+            throws Exception {
+        writeLimit(root, group, "cpu/cpu.cfs_period_us", "100000");
+        writeLimit(root, group, file, limit);
+
+        assertThat(run(SOURCE + "cd '" + root + "'; nproc() { echo " + cores + "; }; processor_flag list .; echo"))
+                .containsExactly(processors.isEmpty() ? "" : "-XX:ActiveProcessorCount=" + processors);
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "OTHER, 8",
+        "JAVA_TOOL_OPTIONS, 32",
+        "JDK_JAVA_OPTIONS, 32",
+        "_JAVA_OPTIONS, 32",
+        "JAVA_OPT, 32",
+        "JAVA_OPT_EXT, 32",
+        "RAFTNS_JAVA_OPTS, 32"
+    })
+    void theUsersNumberOfProcessorsWins(String variable, int processors) throws Exception {
+        String largeHost = "nproc() { echo 64; }; group_limits() { :; }";
+
+        assertThat(flagsOfNodesJvm(variable + "=-XX:ActiveProcessorCount=32", largeHost))
+                .contains("-XX:ActiveProcessorCount=" + processors);
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "echo cl > classes.jsa",
+                "echo clashes > classes.jsa",
+                "echo jams > classes.jsa.path",
+                "echo library > classes.jsa.native/a.so",
+                "echo more > classes.jsa.native/b.so",
+                "rm -r classes.jsa.native",
+                "head -c 64 /dev/zero > classes.jsa.of",
+                "touch -d 2001-01-01 \"$RAFTNS_HOME/lib/a.jar\""
+            })
+    void anArchiveThatIsDamagedOrOutOfDateIsNotUsed(String change, @TempDir Path directory) throws Exception {
+        assertThat(run(withArchiveIn(0, directory) + "try_archive; " + change + "; try_archive"))
+                .containsExactly("used", "ignored");
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "1, ., ignored",
+        "1, classes.jsa, ignored",
+        "1, classes.jsa.path, ignored",
+        "1, classes.jsa.native/a.so, ignored",
+        "0, . classes.jsa*, used"
+    })
+    @EnabledIfSystemProperty(named = "user.name", matches = "root", disabledReason = "only root changes an owner")
+    void theCacheOfAnotherUserIsNotUsed(int place, String files, String outcome, @TempDir Path directory)
+            throws Exception {
+        assertThat(run(withArchiveIn(place, directory) + "try_archive; chown 65534 " + files + "; try_archive"))
+                .containsExactly("used", outcome);
     }
 
     @Test
@@ -104,17 +195,52 @@ class LaunchScriptIT {
     })
     void theDefaultHeapFitsTheMemoryLimit(String group, String file, String limit, String heap, @TempDir Path root)
             throws Exception {
-        Files.writeString(root.resolve("list"), group + "\n");
-        Files.createDirectories(root.resolve(file).getParent());
-        Files.writeString(root.resolve(file), limit + "\n");
+        writeLimit(root, group, file, limit);
 
-        assertThat(run("source bin/lib/launch.sh; cd '" + root + "'; fitted_heap 1g $(memory_limits list .)"))
+        assertThat(run(SOURCE + "cd '" + root + "'; fitted_heap 1g $(least_memory list . 65536)"))
                 .containsExactly(heap);
     }
 
-    private static List<String> nodeCommand(String variables) throws IOException, InterruptedException {
-        return run(
-                "set -eu; " + variables + "; source bin/lib/launch.sh; node_command 1g; printf '%s\\n' \"${NODE[@]}\"");
+    private static void writeLimit(Path root, String group, String file, String limit) throws IOException {
+        Files.writeString(root.resolve("list"), group + "\n");
+        Files.createDirectories(root.resolve(file).getParent());
+        Files.writeString(root.resolve(file), limit + "\n");
+    }
+
+    /**
+     * Returns commands that install an archive and enter its directory, and define {@code try_archive}.
+     *
+     * @param place 0 for the directory of the jars, and 1 for the cache
+     */
+    private static String withArchiveIn(int place, Path directory) {
+        return SOURCE + "RAFTNS_HOME='" + directory + "' place=" + place + """
+                ; XDG_CACHE_HOME=$RAFTNS_HOME/cache jars="$RAFTNS_HOME/lib/a.jar:$RAFTNS_HOME/lib/*"
+                find_java; archive_places "$jars"; mkdir -p "${places[@]}"; touch "$RAFTNS_HOME/lib/a.jar"
+                cd "${places[place]}"; mkdir classes.jsa.native
+                echo classes > new.jsa; echo jars > new.path; echo LIBRARY > classes.jsa.native/a.so
+                install_archive new "$PWD/classes.jsa" "$(archive_inputs "$jars")"
+                try_archive() { classpath=$jars; use_class_archive classes.jsa && echo used || echo ignored; }
+                """;
+    }
+
+    /** @param functions replace those of the scripts, or programs */
+    private static List<String> nodeCommand(String variables, String... functions)
+            throws IOException, InterruptedException {
+        return run(prepare(variables, functions) + "node_command 1g; printf '%s\\n' \"${NODE[@]}\"");
+    }
+
+    /** Starts a JVM with the flags of a node whose default heap is 128 MiB, and returns the flags that it reports. */
+    private static List<String> flagsOfNodesJvm(String variables, String... functions)
+            throws IOException, InterruptedException {
+        String start = "node_command 128m; \"${NODE[@]::${#NODE[@]}-1}\" -XX:+PrintCommandLineFlags -version";
+        return run(prepare(variables, functions) + start).stream()
+                .filter(line -> line.startsWith("-XX:"))
+                .flatMap(line -> Stream.of(line.split(" ", -1)))
+                .toList();
+    }
+
+    private static String prepare(String variables, String... functions) {
+        return "export " + variables + "; " + SOURCE + String.join("\n", functions) + "\n";
     }
 
     private static List<String> run(String script) throws IOException, InterruptedException {

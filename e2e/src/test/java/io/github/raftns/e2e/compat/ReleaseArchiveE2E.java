@@ -27,6 +27,7 @@ import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -58,7 +59,7 @@ final class ReleaseArchiveE2E {
 
     /** All that a healthy node prints. Anything else is an error or a warning of the JVM. */
     private static final Pattern HEALTHY_LINE = Pattern.compile(
-            "(---- node |recording the class archive |load config properties file OK|The Name Server boot success|\\S+ \\S+ (INFO|WARN) ).*");
+            "(---- node |load config properties file OK|The Name Server boot success|\\S+ \\S+ (INFO|WARN) ).*");
 
     /**
      * JRaft's error at a joining node that was too slow to catch up. The leader has then closed the snapshot's reader,
@@ -284,30 +285,68 @@ final class ReleaseArchiveE2E {
         assertThat(cluster()).doesNotExist();
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"JAVA_TOOL_OPTIONS", "JDK_JAVA_OPTIONS", "_JAVA_OPTIONS"})
+    void theScriptsRunWithTheFlagsOfAServerInTheJvmsOwnVariables(String variable) throws Exception {
+        release = UnpackedRelease.unpack(scratch, THIS_JDK);
+        Map<String, String> variables = Map.of(variable, "-XX:+UseParallelGC -Xms600m -Xmn550m -Dkept=true");
+        String port = Integer.toString(FreePorts.clusterBase(1));
+
+        Scripts.Result started = release.run(variables, "cluster", "start", "--nodes", "1", "--secure", "--port", port);
+        Scripts.Result version = release.run(variables, "ns", "--version");
+
+        assertThat(started.code()).as("%s", started).isZero();
+        assertThat(version.out().lines()).singleElement().asString().contains(release.version());
+        assertThat(version.err()).endsWith(variable + ": -Dkept=true\n");
+    }
+
     @Test
-    void theFirstStartRecordsTheClassArchiveThatTheNextOneUses() throws Exception {
+    void aStartWithoutAClassArchiveRecordsNoneAndNamesTheStep() throws Exception {
         release = UnpackedRelease.unpack(scratch, THIS_JDK);
         start(1, FreePorts.clusterBase(1));
 
-        await("the recording of the archives")
-                .atMost(Duration.ofMinutes(5))
-                .until(() -> !cachedFiles("ns-classes.jsa.of").isEmpty());
-        succeeds("cluster", "restart", "1");
+        assertThat(linesOnTheArchive()).singleElement().asString().contains("event=no-class-archive");
+        assertThat(ProcessHandle.allProcesses()
+                        .map(process -> process.info().commandLine().orElse("")))
+                .filteredOn(command -> command.contains(scratch.toString()))
+                .singleElement()
+                .asString()
+                .contains("NodeMain");
+    }
 
-        Path archive = cachedFiles("classes.jsa").get(0);
+    @Test
+    void aDamagedArchiveOrLibraryIsIgnoredUntilTheNextRecordingReplacesIt() throws Exception {
+        release = UnpackedRelease.unpack(scratch, THIS_JDK);
+        Path archive = record(Map.of("_JAVA_OPTIONS", "-XX:+UseParallelGC -Xms600m"));
+        assertThat(archive).startsWith(release.home().resolve(".cache/raftns"));
+        byte[] whole = Files.readAllBytes(archive);
+
+        overwriteAPage(archive);
+        start(1, FreePorts.clusterBase(1));
+        assertThat(mappedFiles()).doesNotContain(archive.toString());
+
+        Files.write(archive, whole);
+        for (Path library : Disk.list(Path.of(archive + ".native"))) {
+            overwriteAPage(library);
+        }
+        succeeds("cluster", "restart", "1");
+        assertThat(mappedFiles()).doesNotContain(archive.toString());
+
+        assertThat(record(Map.of())).isEqualTo(archive);
+        succeeds("cluster", "restart", "1");
         assertThat(mappedFiles())
                 .contains(archive + "\n", archive + ".native/librocksdbjni", archive + ".native/libnetty")
                 .doesNotContain("raftns-rocksdb");
+        assertThat(linesOnTheArchive()).hasSize(2);
         assertThat(succeeds("record-classes")).isEqualTo(archive + "\n");
     }
 
     @Test
     void theNewestJdkUsesBothArchivesUntilAJarChanges() throws Exception {
         release = UnpackedRelease.unpack(scratch, Jdks.newest());
-        Scripts.Result recorded = release.run(Map.of("RAFTNS_RAFT_NODE_ID", "other"), "record-classes");
-        assertThat(recorded.code()).as(recorded.err()).isZero();
+        Path archive = record(Map.of("RAFTNS_RAFT_NODE_ID", "other"));
         start(1, FreePorts.clusterBase(1));
-        assertThat(mappedFiles()).contains(recorded.out());
+        assertThat(mappedFiles()).contains(archive + "\n");
         // Java 17 would archive only its own classes, because the release's path has a space.
         assertThat(release.run(Map.of("JDK_JAVA_OPTIONS", "-Xlog:class+load"), "ns", "--version")
                         .out())
@@ -317,7 +356,7 @@ final class ReleaseArchiveE2E {
                 release.directory().resolve("lib/raftns-store-" + release.version() + ".jar"), FileTime.fromMillis(0));
         succeeds("cluster", "restart", "1");
 
-        assertThat(mappedFiles()).doesNotContain(recorded.out().strip());
+        assertThat(mappedFiles()).doesNotContain(archive.toString());
         assertLogsAreHealthy(1);
     }
 
@@ -339,17 +378,23 @@ final class ReleaseArchiveE2E {
         return Files.readString(Path.of("/proc", pid, "maps"));
     }
 
-    private List<Path> cachedFiles(String name) throws IOException {
-        Path cache = release.home().resolve(".cache/raftns");
-        if (Files.notExists(cache)) {
-            return List.of();
-        }
-        try (Stream<Path> installations = Files.list(cache)) {
-            return installations
-                    .map(directory -> directory.resolve(name))
-                    .filter(Files::exists)
-                    .toList();
-        }
+    private List<String> linesOnTheArchive() throws IOException {
+        return Files.readAllLines(cluster().resolve("node-1/node.log")).stream()
+                .filter(line -> line.contains("record-classes"))
+                .toList();
+    }
+
+    private Path record(Map<String, String> variables) throws IOException, InterruptedException {
+        Scripts.Result recorded = release.run(variables, "record-classes");
+        assertThat(recorded.code()).as(recorded.err()).isZero();
+        return Path.of(recorded.out().strip());
+    }
+
+    /** Keeps the size of the file. */
+    private static void overwriteAPage(Path file) throws IOException {
+        byte[] content = Files.readAllBytes(file);
+        Arrays.fill(content, content.length / 10, content.length / 10 + 4096, (byte) 0);
+        Files.write(file, content);
     }
 
     /** The variables are those of a user who also runs a real node. They must reach no node that the scripts start. */

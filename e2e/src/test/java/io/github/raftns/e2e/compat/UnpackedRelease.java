@@ -31,8 +31,8 @@ final class UnpackedRelease {
             "mkdir",
             "mktemp",
             "mv",
-            "nice",
             "nohup",
+            "nproc",
             "readlink",
             "rm",
             "seq",
@@ -40,7 +40,6 @@ final class UnpackedRelease {
             "sleep",
             "sort",
             "stat",
-            "sync",
             "tail",
             "timeout");
 

@@ -108,6 +108,18 @@ class LaunchScriptsIT {
     }
 
     @Test
+    void aCheckoutBuildsWithoutTheCollectorOfAServer() throws IOException, InterruptedException {
+        Files.writeString(home.resolve("pom.xml"), "<version>1.2</version>");
+        create("maven/bin/mvn");
+        Path maven = Files.writeString(home.resolve("maven/bin/mvn"), "#!/bin/sh\necho \"[$_JAVA_OPTIONS]\"; exit 1\n");
+        Files.setPosixFilePermissions(maven, PosixFilePermissions.fromString("rwx------"));
+
+        Scripts.Result result = run(Map.of("MAVEN_HOME", home + "/maven", "_JAVA_OPTIONS", "-XX:+UseZGC -Da=b"), "ns");
+
+        assertThat(result.err().lines()).contains("[-Da=b]");
+    }
+
+    @Test
     void aCheckoutNeedsNoMavenAfterABuildThatKeptTheJar() throws IOException, InterruptedException {
         Files.writeString(home.resolve("pom.xml"), "<version>1.2</version>");
         create("cli/target/raftns-cli-1.2.jar", "cli/target/lib/raftns-rpc-1.2.jar");

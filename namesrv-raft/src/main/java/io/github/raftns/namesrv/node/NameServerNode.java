@@ -215,7 +215,9 @@ public final class NameServerNode implements AutoCloseable {
                     new InetSocketAddress(config.bindAddress(), config.httpPort()),
                     Stream.concat(nodeRoutes().stream(), consoleRoutes().stream())
                             .toList(),
-                    HttpLimits.DEFAULT.withConnections(OpenFiles.ofProcess().httpConnections()),
+                    HttpLimits.DEFAULT.withConnections(
+                            OpenFiles.ofProcess(config.sockets().selectorThreads())
+                                    .httpConnections()),
                     context.security().http());
             toClose.push(http::close);
         } catch (IOException taken) {

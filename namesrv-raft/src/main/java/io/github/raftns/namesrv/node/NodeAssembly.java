@@ -319,7 +319,7 @@ final class NodeAssembly {
                 security.remoting,
                 ConnectionBound.byOpenFiles(
                         "the controller port",
-                        () -> OpenFiles.ofProcess()
+                        () -> OpenFiles.ofProcess(config.sockets().selectorThreads())
                                 .controllerConnections(views.view().brokerCount(), failoverReplicas())));
     }
 
@@ -346,7 +346,7 @@ final class NodeAssembly {
     }
 
     private OpenFiles.ClientConnections clientConnections() {
-        return OpenFiles.ofProcess()
+        return OpenFiles.ofProcess(config.sockets().selectorThreads())
                 .clientConnections(
                         views.view().brokerCount(),
                         config.failover().isOn() ? OptionalInt.of(failoverReplicas()) : OptionalInt.empty(),

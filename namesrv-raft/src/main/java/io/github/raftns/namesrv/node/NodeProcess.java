@@ -32,6 +32,9 @@ final class NodeProcess {
     /** A clean stop that takes longer is cut off, because scripts and service managers wait for the process to end. */
     private static final Duration STOP_MAX = Duration.ofSeconds(20);
 
+    /** The start script sets this system property if it has found no class archive that is whole and fits. */
+    private static final String LACKS_CLASS_ARCHIVE = "raftns.lacksClassArchive";
+
     private NodeProcess() {}
 
     /** Returns after a clean stop. */
@@ -91,6 +94,9 @@ final class NodeProcess {
                 Runtime.version(),
                 RunningBuild.ID,
                 Printable.quoted(config.dataDirectory().toString()));
+        if (Boolean.getBoolean(LACKS_CLASS_ARCHIVE)) {
+            LOG.info("event=no-class-archive advice=\"run bin/record-classes, and the next start is quicker\"");
+        }
         config.warnings().forEach(LOG::warn);
         config.errors()
                 .all()

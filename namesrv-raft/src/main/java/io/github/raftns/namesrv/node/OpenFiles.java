@@ -23,6 +23,9 @@ record OpenFiles(long limit, int cores) {
     /** An event loop has three files, and there are some loops for each core. */
     private static final int RESERVED_FOR_EACH_CORE = 16;
 
+    /** This many further event loops, with the one that they add to an outer port, take the files of a core. */
+    private static final int FURTHER_LOOPS_OF_A_CORE = 4;
+
     /** A replica sends its heartbeats to the address that it was given, and its requests to the one that a node names. */
     private static final int CONNECTIONS_OF_A_REPLICA = 2;
 
@@ -41,12 +44,17 @@ record OpenFiles(long limit, int cores) {
     private static final long LIMIT_WITHOUT_BEAN =
             SystemBean.get().isPresent() ? -1 : limitIn(Path.of("/proc/self/limits"));
 
-    /** Reads the present limit, which {@code prlimit} can change while the node runs. That is one system call. */
-    static OpenFiles ofProcess() {
+    /**
+     * Reads the present limit, which {@code prlimit} can change while the node runs. That is one system call.
+     *
+     * @param eventLoops of the main port, which {@code serverSelectorThreads} may raise above the number of cores
+     */
+    static OpenFiles ofProcess(int eventLoops) {
         long limit = SystemBean.get().orElse(null) instanceof UnixOperatingSystemMXBean unix
                 ? unix.getMaxFileDescriptorCount()
                 : LIMIT_WITHOUT_BEAN;
-        return new OpenFiles(limit > 0 ? limit : Integer.MAX_VALUE, CORES);
+        int cores = CORES + Math.max(0, eventLoops - CORES) / FURTHER_LOOPS_OF_A_CORE;
+        return new OpenFiles(limit > 0 ? limit : Integer.MAX_VALUE, cores);
     }
 
     /** Returns -1 if there is no limit. */

@@ -28,7 +28,15 @@ class OpenFilesTest {
     @EnabledOnOs(OS.LINUX)
     void theLimitInTheProcessesFileIsTheOneThatTheJvmReports() {
         assertThat(OpenFiles.limitIn(Path.of("/proc/self/limits")))
-                .isEqualTo(OpenFiles.ofProcess().limit());
+                .isEqualTo(OpenFiles.ofProcess(2).limit());
+    }
+
+    @Test
+    void filesAreReservedForMoreEventLoopsThanCores() {
+        int cores = Runtime.getRuntime().availableProcessors();
+
+        assertThat(OpenFiles.ofProcess(1).cores()).isEqualTo(cores);
+        assertThat(OpenFiles.ofProcess(cores + 64).cores()).isEqualTo(cores + 16);
     }
 
     @Test

@@ -22,7 +22,10 @@ final class Overrides {
      */
     static final String DEFAULT_DATA_DIR = PREFIX + "DEFAULT_DATA_DIR";
 
-    /** The variables of the scripts in {@code bin/}, without the prefix. A test compares them with the scripts. */
+    /**
+     * The variables of the scripts in {@code bin/}, without the prefix. A test compares them with the scripts.
+     * {@code RECORD_CLASSES} is deprecated and has no effect.
+     */
     private static final Set<String> OF_SCRIPTS = Set.of(
             "BUILD", "HEAP", "HOME", "JAVA_OPTS", "NODE_CLASSPATH", "NODE_MAIN", "NS_CLASSPATH", "RECORD_CLASSES");
 
