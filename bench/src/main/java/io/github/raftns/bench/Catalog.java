@@ -248,8 +248,10 @@ final class Catalog {
         Restarts restarts = add(new Restarts(new Topics(4, 1_000 / shrink, true)), "cost");
         row(restarts, Figure.ONE_ANSWERS, timesStock(1.25));
         row(restarts, Figure.ONE_ANSWERS_WITH_TLS, timesStock(0.55));
+        row(restarts, Figure.ONE_ANSWERS_WITHOUT_ARCHIVE, NONE);
         row(restarts, Figure.ALL_ANSWER, timesStock(1.65));
         row(restarts, Figure.ALL_ANSWER_WITH_TLS, timesStock(0.68));
+        row(restarts, Figure.ALL_ANSWER_WITHOUT_ARCHIVE, NONE);
         row(restarts, Figure.FIRST_LOOKUPS_P99, timesStock(0.21));
     }
 

@@ -43,6 +43,11 @@ final class PageRows {
             new Choice(FLOOD, "flood-300x10000-shared", Figure.RESTART, "its restart: until it has all routes"),
             new Choice(START, "restart", Figure.ONE_ANSWERS, "one server restarts: until it answers"),
             new Choice(START, "restart", Figure.ONE_ANSWERS_WITH_TLS, "the same, if stock has its default TLS"),
+            new Choice(
+                    START,
+                    "restart",
+                    Figure.ONE_ANSWERS_WITHOUT_ARCHIVE,
+                    "one server restarts without a class archive"),
             new Choice(START, "restart", Figure.ALL_ANSWER, "all servers restart: until they answer"),
             new Choice(IDLE, "idle", Figure.IDLE_CPU, "an idle server: CPU"),
             new Choice(IDLE, "idle", Figure.LATER_IDLE_CPU, "the same after ten minutes"),

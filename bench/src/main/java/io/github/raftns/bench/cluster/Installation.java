@@ -16,6 +16,7 @@ import java.util.stream.Stream;
  * @param directory takes the servers' files, and belongs to their user
  * @param wrapper the command that runs a JVM as that user; empty for the user of this JVM
  * @param nodeFlags the JVM flags of a node, without the largest size of its heap
+ * @param flagsWithoutArchive the same, as the start script gives them before a class archive is recorded
  * @param nodeEnvironment what the start script exports for a node, each as {@code NAME=VALUE}
  */
 public record Installation(
@@ -23,19 +24,24 @@ public record Installation(
         List<String> wrapper,
         String nodeClassPath,
         List<String> nodeFlags,
+        List<String> flagsWithoutArchive,
         List<String> nodeEnvironment) {
     /** Reads what {@code bin/bench} has prepared in this directory. Its files have one word on each line. */
     public static Installation read(Path directory) throws IOException {
         List<String> command = Files.readAllLines(directory.resolve("node-command"));
-        int classPathOption = command.lastIndexOf("-cp");
         return new Installation(
                 directory,
                 Files.readAllLines(directory.resolve("wrapper")),
-                classPath(command.get(classPathOption + 1)),
-                command.subList(1, classPathOption).stream()
-                        .filter(flag -> !flag.startsWith("-Xmx"))
-                        .toList(),
+                classPath(command.get(command.lastIndexOf("-cp") + 1)),
+                flags(command),
+                flags(Files.readAllLines(directory.resolve("node-command-without-archive"))),
                 Files.readAllLines(directory.resolve("node-environment")));
+    }
+
+    private static List<String> flags(List<String> command) {
+        return command.subList(1, command.lastIndexOf("-cp")).stream()
+                .filter(flag -> !flag.startsWith("-Xmx"))
+                .toList();
     }
 
     /** With a class archive, the script names a file that holds the class path in quotes. */
@@ -49,12 +55,14 @@ public record Installation(
 
     /** Runs nodes from the class path of this JVM, where the logging rules of the tests may hide those of the node. */
     public static Installation ofThisJvm() {
+        List<String> flags = List.of("-XX:+UseG1GC", "-Dlogback.configurationFile=logback.xml");
+        return new Installation(TestJvm.buildDirectory(), List.of(), TestJvm.classPath(), flags, flags, List.of());
+    }
+
+    /** Returns the installation as it is if nobody has run {@code bin/record-classes}. */
+    Installation withoutArchive() {
         return new Installation(
-                TestJvm.buildDirectory(),
-                List.of(),
-                TestJvm.classPath(),
-                List.of("-XX:+UseG1GC", "-Dlogback.configurationFile=logback.xml"),
-                List.of());
+                directory, wrapper, nodeClassPath, flagsWithoutArchive, flagsWithoutArchive, nodeEnvironment);
     }
 
     /** Returns the command that runs a node's JVM. Stock servers must not get its environment. */

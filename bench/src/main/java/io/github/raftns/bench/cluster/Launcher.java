@@ -47,6 +47,11 @@ public record Launcher(Installation installation, RocketmqVersion stockVersion, 
         return new Launcher(installation, stockVersion, size, true);
     }
 
+    /** Returns a launcher whose nodes have no class archive, and unpack their native libraries at each start. */
+    public Launcher withoutArchive() {
+        return new Launcher(installation.withoutArchive(), stockVersion, size, withSecurity);
+    }
+
     public Launcher withSize(int other) {
         return new Launcher(installation, stockVersion, other, withSecurity);
     }

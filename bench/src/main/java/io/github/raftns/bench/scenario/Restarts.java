@@ -17,7 +17,7 @@ import java.util.Map;
 /**
  * Measures how soon killed servers answer again, and how fast their first lookups are. Each side has the heap of its own
  * start script, and runs alone. Stock runs twice, with its optional TLS off and on, and the nodes' times stand beside
- * both.
+ * both. The nodes run twice too, with and without their class archive.
  */
 public record Restarts(Topics topics) implements Scenario {
     private static final int CONNECTIONS = 16;
@@ -43,17 +43,27 @@ public record Restarts(Topics topics) implements Scenario {
                     measure("stock with TLS", launcher.stockWithTls(name(), Launcher.STOCK_HEAP), false, setup));
         }
         List<Figures> ours = measure(Setup.OURS, launcher.raftns(name(), Launcher.NODE_HEAP), true, setup);
-        return new Rounds(stock, withTls(ours, ours));
+        Server unrecorded = launcher.withoutArchive().raftns(name() + "-no-archive", Launcher.NODE_HEAP);
+        List<Figures> slower = measure("raftns without a class archive", unrecorded, false, setup);
+        return new Rounds(withoutArchive(stock, stock), withoutArchive(withTls(ours, ours), slower));
     }
 
     /** Adds the times of other rounds under the figures of the rows in which stock has TLS. */
     static List<Figures> withTls(List<Figures> rounds, List<Figures> others) {
+        return join(rounds, others, Figure.ONE_ANSWERS_WITH_TLS, Figure.ALL_ANSWER_WITH_TLS);
+    }
+
+    /** Adds them under the figures of the rows in which the nodes have no class archive. */
+    static List<Figures> withoutArchive(List<Figures> rounds, List<Figures> others) {
+        return join(rounds, others, Figure.ONE_ANSWERS_WITHOUT_ARCHIVE, Figure.ALL_ANSWER_WITHOUT_ARCHIVE);
+    }
+
+    private static List<Figures> join(List<Figures> rounds, List<Figures> others, Figure one, Figure all) {
         List<Figures> joined = new ArrayList<>();
         for (int round = 0; round < rounds.size(); round++) {
             Map<Figure, Value> other = others.get(round).values();
-            joined.add(rounds.get(round)
-                    .with(Figure.ONE_ANSWERS_WITH_TLS, other.get(Figure.ONE_ANSWERS))
-                    .with(Figure.ALL_ANSWER_WITH_TLS, other.get(Figure.ALL_ANSWER)));
+            joined.add(
+                    rounds.get(round).with(one, other.get(Figure.ONE_ANSWERS)).with(all, other.get(Figure.ALL_ANSWER)));
         }
         return joined;
     }
