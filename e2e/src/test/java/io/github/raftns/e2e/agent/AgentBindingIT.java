@@ -68,7 +68,7 @@ final class AgentBindingIT {
                 .map(release -> Named.of(release.getKey(), release.getValue()));
     }
 
-    private static URLClassLoader loaderWithout(String simpleName, String classPath) throws IOException {
+    static URLClassLoader loaderWithout(String simpleName, String classPath) throws IOException {
         List<URL> jars = new ArrayList<>();
         for (String jar : classPath.split(File.pathSeparator, -1)) {
             jars.add(Path.of(jar).toUri().toURL());
