@@ -7,6 +7,7 @@ import io.github.raftns.client.NameServer;
 import io.github.raftns.client.NameServerClient;
 import io.github.raftns.client.api.Route;
 import io.github.raftns.client.registration.BrokerProfile;
+import io.github.raftns.client.registration.BrokerRegistration;
 import io.github.raftns.lab.node.RaftnsNode;
 import io.github.raftns.lab.rocketmq.RawMessageClient;
 import io.github.raftns.lab.traffic.ManyAgents;
@@ -91,22 +92,29 @@ final class Churn {
         List<String> topics = IntStream.range(0, TOPICS_PER_BROKER)
                 .mapToObj(i -> name + "-" + i)
                 .toList();
-        String address = "127.1.%d.%d:%d".formatted(round / 250 % 250, 1 + round % 250, unusedPort);
-        BrokerIdentity broker = new BrokerIdentity(
-                new ClusterName(name), new BrokerName(name), new BrokerId(0), new BrokerAddress(address));
         Map<String, Optional<Route>> routes = new ConcurrentHashMap<>();
         Callable<Long> routed =
                 () -> routes.values().stream().filter(Optional::isPresent).count();
         try (NameServerClient own = secured.newClient()) {
             own.watch(topics, update -> routes.putAll(update.routes()));
-            own.register(
-                    BrokerProfile.of(broker),
-                    topics.stream().map(Churn::reported).toList(),
-                    status -> {});
+            register(own, name, host(1, round) + ":" + unusedPort, topics);
             waitFor("the routes of " + name).until(routed, count -> count == TOPICS_PER_BROKER);
             own.deleteTopic(topics.get(0));
             waitFor("a deletion from " + name).until(routed, count -> count < TOPICS_PER_BROKER);
         }
+    }
+
+    /** Returns an address on loopback that is new in each of the first 62,500 rounds. */
+    static String host(int network, int round) {
+        return "127.%d.%d.%d".formatted(network, round / 250 % 250, 1 + round % 250);
+    }
+
+    /** Keeps a master registered in a cluster of its own name, until the registration or the client is closed. */
+    static BrokerRegistration register(NameServerClient client, String name, String address, List<String> topics) {
+        BrokerIdentity broker = new BrokerIdentity(
+                new ClusterName(name), new BrokerName(name), new BrokerId(0), new BrokerAddress(address));
+        return client.register(
+                BrokerProfile.of(broker), topics.stream().map(Churn::reported).toList(), status -> {});
     }
 
     private static ReportedTopic reported(String topic) {
@@ -123,7 +131,7 @@ final class Churn {
         }
     }
 
-    private static ConditionFactory waitFor(String what) {
+    static ConditionFactory waitFor(String what) {
         return await(what).atMost(Activities.CALL_TIMEOUT).pollInterval(POLL).dontCatchUncaughtExceptions();
     }
 }

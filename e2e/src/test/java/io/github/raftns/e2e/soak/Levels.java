@@ -1,7 +1,5 @@
 package io.github.raftns.e2e.soak;
 
-import io.github.raftns.lab.node.RaftnsNode;
-import io.github.raftns.lab.node.ScrapedMetrics;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -13,67 +11,63 @@ import java.util.List;
 import java.util.Map;
 import java.util.StringJoiner;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Appends samples of the nodes' resources to {@code samples.tsv}, and compares the last third of the run with the middle
+ * Appends samples of the resources of some processes to a table, and compares the last third of the run with the middle
  * one. Used by one thread at a time.
  */
 final class Levels {
     private static final Logger LOG = LoggerFactory.getLogger(Levels.class);
-    private static final String TABLE = "samples.tsv";
     private static final long MIDDLE = 1;
     private static final long LAST = 2;
 
-    /** These only help to explain a sample. */
-    private static final List<String> METRICS = List.of(
-            "leader", "term", "applied_index", "brokers", "topics", "table_bytes", "sessions", "watched_topics");
-
-    private record Sample(int node, long third, Map<Resource, Long> amounts) {}
+    private record Sample(String process, long third, Map<Resource, Long> amounts) {}
 
     private record Result(boolean level, String text) {}
 
     private final long startNanos = System.nanoTime();
     private final List<Sample> samples = new ArrayList<>();
-    private final Path directory;
+    private final Path table;
     private final Duration length;
 
-    Levels(Path directory, Duration length) throws IOException {
-        this.directory = directory;
+    /** @param table beside which each process gets a file with the details of its samples */
+    Levels(Path table, Duration length) {
+        this.table = table;
         this.length = length;
-        StringJoiner header = new StringJoiner("\t").add("second").add("node");
-        Stream.of(Resource.values()).forEach(resource -> header.add(resource.column));
-        METRICS.forEach(header::add);
-        append(TABLE, header.toString());
-        LOG.info("the samples go to {}", directory.resolve(TABLE));
+        LOG.info("samples go to {}", table);
     }
 
-    void sample(RaftnsNode node) throws IOException, InterruptedException {
+    /** All samples must have the columns of the first one. */
+    void add(String process, Usage usage) throws IOException {
         Duration elapsed = Duration.ofNanos(System.nanoTime() - startNanos);
-        ScrapedMetrics metrics = node.meters();
-        NodeUsage usage = NodeUsage.measure(node);
-        samples.add(new Sample(node.id(), elapsed.multipliedBy(3).dividedBy(length), usage.amounts()));
-        StringJoiner row = new StringJoiner("\t").add(elapsed.toSeconds() + "\t" + node.id());
-        Stream.of(Resource.values())
-                .forEach(resource -> row.add(Long.toString(usage.amounts().get(resource))));
-        METRICS.forEach(metric -> row.add(Long.toString(metrics.of("raftns_" + metric))));
-        append(TABLE, row.toString());
-        append("node-" + node.id() + ".log", "second " + elapsed.toSeconds() + "\n" + usage.details());
+        if (samples.isEmpty()) {
+            StringJoiner header = new StringJoiner("\t").add("second").add("process");
+            usage.amounts().keySet().forEach(resource -> header.add(resource.column));
+            usage.figures().keySet().forEach(header::add);
+            append(table, header.toString());
+        }
+        samples.add(new Sample(process, elapsed.multipliedBy(3).dividedBy(length), usage.amounts()));
+        StringJoiner row = new StringJoiner("\t").add(elapsed.toSeconds() + "\t" + process);
+        usage.amounts().values().forEach(amount -> row.add(amount.toString()));
+        usage.figures().values().forEach(figure -> row.add(figure.toString()));
+        append(table, row.toString());
+        append(table.resolveSibling(process + ".log"), "second " + elapsed.toSeconds() + "\n" + usage.details());
     }
 
-    /** Logs the levels of a node, and describes those that have grown too much or are unknown. */
-    List<String> compare(RaftnsNode node) {
-        List<Sample> own =
-                samples.stream().filter(sample -> sample.node() == node.id()).toList();
+    /** Logs the levels of a process, and describes those that have grown too much or are unknown. */
+    List<String> compare(String process) {
+        List<Sample> own = samples.stream()
+                .filter(sample -> sample.process().equals(process))
+                .toList();
         if (!own.stream().map(Sample::third).toList().containsAll(List.of(MIDDLE, LAST))) {
-            return List.of("node " + node.id() + " has no sample in a third of the run");
+            return List.of(process + " has no sample in a third of the run");
         }
         List<String> misses = new ArrayList<>();
-        for (Resource resource : Resource.values()) {
+        for (Resource resource : own.get(0).amounts().keySet()) {
             Result result = resource == Resource.WAL ? checkCycle(own, resource) : compareThirds(own, resource);
-            String line = "node " + node.id() + ", " + resource.column + ": " + result.text();
+            String line = process + ", " + resource.column + ": " + result.text();
             LOG.info("{}", line);
             if (!result.level()) {
                 misses.add(line);
@@ -114,7 +108,7 @@ final class Levels {
         return sorted.get((sorted.size() - 1) / 2);
     }
 
-    private void append(String file, String text) throws IOException {
-        Files.writeString(directory.resolve(file), text + "\n", StandardOpenOption.CREATE, StandardOpenOption.APPEND);
+    private static void append(Path file, String text) throws IOException {
+        Files.writeString(file, text + "\n", StandardOpenOption.CREATE, StandardOpenOption.APPEND);
     }
 }

@@ -18,6 +18,7 @@ import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -51,8 +52,8 @@ record SecuredCluster(RaftnsCluster cluster, Path files) {
             cert.broker.example.role=broker
             """.formatted(OBSERVER.secret(), CLIENT.secret(), APP.secret());
 
-    /** Does not wait. */
-    static SecuredCluster start(Lab lab) throws GeneralSecurityException, IOException {
+    /** Starts the nodes with more JVM flags, and does not wait. */
+    static SecuredCluster start(Lab lab, List<String> moreFlags) throws GeneralSecurityException, IOException {
         Path files = lab.directory("security");
         Instant now = Instant.now();
         TemporaryAuthority authority =
@@ -69,9 +70,9 @@ record SecuredCluster(RaftnsCluster cluster, Path files) {
         settings.put("raft.tls.keyPath", files.resolve("node.key").toString());
         settings.put("raft.tls.trustCertPath", files.resolve(AUTHORITY).toString());
         settings.put("raft.brokerTls", "true");
-        settings.put("raft.snapshotInterval", "20s");
+        settings.put("raft.snapshotInterval", "10s");
         settings.put("raft.electionTimeout", "3s"); // fewer heartbeats, since five nodes share one machine
-        List<String> flags = List.of(
+        List<String> flags = new ArrayList<>(List.of(
                 "-XX:MarkSweepDeadRatio=0", // or a full collection leaves some garbage, which counts as live
                 "-Dtls.test.mode.enable=false",
                 "-Dtls.server.certPath=" + files.resolve("node.pem"),
@@ -79,7 +80,8 @@ record SecuredCluster(RaftnsCluster cluster, Path files) {
                 "-Dtls.server.trustCertPath=" + files.resolve(AUTHORITY),
                 "-Dtls.server.need.client.auth=optional",
                 "-Dtls.server.authClient=true",
-                "-Dlogback.configurationFile=logback.xml");
+                "-Dlogback.configurationFile=logback.xml"));
+        flags.addAll(moreFlags);
         return new SecuredCluster(RaftnsCluster.start(lab, 5, new ReadyzLeaderLookup(), settings, flags), files);
     }
 
@@ -95,10 +97,12 @@ record SecuredCluster(RaftnsCluster cluster, Path files) {
     }
 
     ApplicationSpec application() {
-        return ApplicationSpec.of(RELEASE.number(), cluster.nameServers())
-                .withAgent()
-                .signingWith(APP)
-                .withFlags("-Dtls.enable=true");
+        return anonymousApplication().signingWith(APP).withFlags("-Dtls.enable=true");
+    }
+
+    /** This application has no TLS, so that it can use a {@link SimulatedBroker}. */
+    ApplicationSpec anonymousApplication() {
+        return ApplicationSpec.of(RELEASE.number(), cluster.nameServers()).withAgent();
     }
 
     NameServerClient newClient() {

@@ -21,11 +21,14 @@ import io.github.raftns.lab.rocketmq.StockBroker;
 import io.github.raftns.lab.rocketmq.StockCredentials;
 import io.github.raftns.testkit.Group;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 import org.assertj.core.api.SoftAssertions;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -36,8 +39,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Runs five secured nodes under writes, churn, broker failovers and changes of the leader. No acknowledged write or
- * message may be lost. With {@code -Draftns.soak.minutes=60} or more, each {@link Resource} must also level off.
+ * Runs five secured nodes under writes, churn, broker failovers, changes of the leader and installed snapshots. No
+ * acknowledged write or message may be lost, no node may keep a former snapshot, and the agent may keep nothing of retired
+ * brokers and ended consumers. With {@code -Draftns.soak.minutes=60} or more, each {@link Resource} must also level off.
  */
 @Tag(Group.SCALE)
 @Timeout(value = 7, unit = TimeUnit.DAYS)
@@ -45,6 +49,11 @@ final class SoakE2E {
     private static final Logger LOG = LoggerFactory.getLogger(SoakE2E.class);
     private static final Duration LENGTH =
             Duration.ofMinutes(Long.parseLong(System.getProperty("raftns.soak.minutes", "1")));
+    private static final List<String> NODE_FLAGS = Stream.of(
+                    System.getProperty("raftns.soak.nodeFlags", "").split(" "))
+            .filter(flag -> !flag.isEmpty())
+            .toList();
+    private static final String AGING = "application";
     private static final String TOPIC = "orders";
     private static final int SENDS_PER_SECOND = 2;
 
@@ -57,7 +66,7 @@ final class SoakE2E {
     @BeforeEach
     void start() throws Exception {
         lab = Lab.open("soak", LENGTH.plusHours(1));
-        secured = SecuredCluster.start(lab);
+        secured = SecuredCluster.start(lab, NODE_FLAGS);
         cluster = secured.cluster();
         cluster.awaitReady(PATIENCE);
         group = ControlledGroup.start(lab, secured.broker(TOPIC), 2, cluster.controllers())
@@ -80,35 +89,55 @@ final class SoakE2E {
     void resourcesLevelOffAndNoAcknowledgedWriteIsLost() throws Exception {
         long firstTerm = cluster.awaitTerm(PATIENCE);
         try (NameServerClient client = secured.newClient();
+                AgingApplication aging = new AgingApplication(lab, secured, client);
                 Activities activities = new Activities(LENGTH)) {
-            Levels levels = new Levels(lab.directory("levels"), LENGTH);
+            Levels nodeLevels = new Levels(lab.directory("levels").resolve("nodes.tsv"), LENGTH);
+            Levels agingLevels = new Levels(lab.directory("levels").resolve(AGING + ".tsv"), LENGTH);
             KvWrites writes = new KvWrites(client);
             Churn churn = new Churn(secured, client, TOPIC, lab.freePort());
+            SnapshotInstalls installs = new SnapshotInstalls(cluster, client);
+            Duration samplePeriod = period(Duration.ofMinutes(1), 3);
             // The nodes take turns, so that their collections do not pause a majority.
-            Duration samplePeriod =
-                    period(Duration.ofMinutes(1), 3).dividedBy(cluster.nodes().size());
-            activities.start("samples", samplePeriod, round -> levels.sample(secured.nodeFor(round)));
+            activities.start(
+                    "node samples",
+                    samplePeriod.dividedBy(cluster.nodes().size()),
+                    installs.betweenPauses(round -> sample(secured.nodeFor(round), nodeLevels)));
+            activities.start(
+                    "application samples",
+                    samplePeriod,
+                    round -> agingLevels.add(AGING, Usage.ofApplication(aging.pid())));
             activities.start("writes", KvWrites.PERIOD, writes::write);
             // These periods do not divide a minute, or the samples of one node would always meet the same activity.
-            activities.start("topics", Duration.ofSeconds(7), churn::replaceTopic);
-            activities.start("clients", Duration.ofSeconds(13), churn::runClient);
-            activities.start("agents", Duration.ofSeconds(11), churn::runAgents);
-            activities.start("transfers", period(Duration.ofMinutes(2), 2), this::transferLeadership);
-            activities.runToEnd("failovers", period(Duration.ofMinutes(5), 1), round -> failOver());
+            activities.start("topics", Duration.ofSeconds(7), installs.betweenPauses(churn::replaceTopic));
+            activities.start("clients", Duration.ofSeconds(13), installs.betweenPauses(churn::runClient));
+            activities.start("agents", Duration.ofSeconds(11), installs.betweenPauses(churn::runAgents));
+            activities.start("brokers", Duration.ofSeconds(9), installs.betweenPauses(aging::replaceBroker));
+            activities.start(
+                    "transfers", period(Duration.ofMinutes(2), 2), installs.betweenPauses(this::transferLeadership));
+            activities.runToEnd("faults", period(Duration.ofSeconds(150), 1), round -> {
+                if (round % 2 == 0) {
+                    failOver();
+                }
+                installs.installOnFollower();
+            });
 
             SoftAssertions softly = new SoftAssertions();
             activities.check(softly);
             softly.assertThat(writes.losses()).as("lost writes").isEmpty();
+            List<String> misses = new ArrayList<>(agingLevels.compare(AGING));
             for (RaftnsNode node : cluster.nodes()) {
-                List<String> misses = levels.compare(node);
-                if (LENGTH.toHours() >= 1) {
-                    softly.assertThat(misses)
-                            .as("resources that have not levelled off")
-                            .isEmpty();
-                }
+                misses.addAll(nodeLevels.compare(name(node)));
                 softly.assertThatCode(() -> writes.awaitAllOn(node)).doesNotThrowAnyException();
                 softly.assertThatCode(() -> checkMetrics(node, firstTerm)).doesNotThrowAnyException();
+                softly.assertThatCode(() -> checkTextLogs(node)).doesNotThrowAnyException();
             }
+            if (LENGTH.toHours() >= 1) {
+                softly.assertThat(misses)
+                        .as("resources that have not levelled off")
+                        .isEmpty();
+            }
+            softly.assertThatCode(installs::checkFormerSnapshotsAreDeleted).doesNotThrowAnyException();
+            softly.assertThatCode(aging::awaitNothingKept).doesNotThrowAnyException();
             softly.assertThatCode(this::checkSteadyConsumer).doesNotThrowAnyException();
             softly.assertThatCode(this::checkLateConsumer).doesNotThrowAnyException();
             softly.assertThatCode(this::checkEqualStates).doesNotThrowAnyException();
@@ -120,6 +149,14 @@ final class SoakE2E {
     /** Shortens a period if the run would have fewer rounds than these. */
     private static Duration period(Duration usual, int roundsMin) {
         return Collections.min(List.of(usual, LENGTH.dividedBy(roundsMin)));
+    }
+
+    private static void sample(RaftnsNode node, Levels levels) throws IOException, InterruptedException {
+        levels.add(name(node), Usage.ofNode(node));
+    }
+
+    private static String name(RaftnsNode node) {
+        return "node-" + node.id();
     }
 
     private void transferLeadership(int round) {
@@ -185,6 +222,20 @@ final class SoakE2E {
         assertThat(metrics.snapshotIndex())
                 .as("the snapshot of node %d", node.id())
                 .isPositive();
+    }
+
+    /**
+     * RocksDB's statistics add 6 KB to a text log every ten minutes, which is too little to show in a folder's level. So
+     * this looks for the statistics themselves, of which the first come when a database opens.
+     */
+    private static void checkTextLogs(RaftnsNode node) throws IOException {
+        List<Path> logs = DataFiles.of(node).textLogs();
+        assertThat(logs).as("RocksDB's text logs of node %d", node.id()).isNotEmpty();
+        for (Path log : logs) {
+            assertThat(Files.readAllLines(log).stream().filter(line -> line.contains("DUMPING STATS")))
+                    .as("the statistics in %s", log)
+                    .isEmpty();
+        }
     }
 
     private void checkSteadyConsumer() {

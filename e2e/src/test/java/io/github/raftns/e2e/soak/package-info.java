@@ -1,5 +1,6 @@
 /**
- * Runs a secured cluster under steady churn, and checks that the nodes' resources level off and that no write is lost.
- * The test thread starts and kills the processes. Every other activity has a thread of its own.
+ * Runs a secured cluster under steady churn, and checks that no write is lost and that the resources of the nodes and of
+ * an application level off. The test thread starts, pauses and kills the processes. Every other activity has a thread of
+ * its own.
  */
 package io.github.raftns.e2e.soak;
