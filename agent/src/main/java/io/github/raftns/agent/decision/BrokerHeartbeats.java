@@ -50,6 +50,9 @@ final class BrokerHeartbeats {
     void scan(Set<String> topics) {
         Map<String, Set<String>> wanted = sender.groupsByMaster(topics);
         brokers.keySet().retainAll(wanted.keySet());
+        if (!sender.connectsForNewGroups()) {
+            brokers.values().removeIf(broker -> !broker.groups.equals(wanted.get(broker.address)));
+        }
         wanted.forEach((address, groups) -> brokers.computeIfAbsent(address, Broker::new).groups = groups);
     }
 
@@ -88,10 +91,10 @@ final class BrokerHeartbeats {
         /**
          * A broker forgets a client whose connection closes. The agent leaves it to the client to open another, because
          * recent clients send a heartbeat of their own on each new connection, also to a hung broker. A new producer
-         * group waits for that connection too, since its first send to the broker opens one.
+         * group waits for that connection too, since a producer's start opens one.
          */
         boolean isDue() {
-            if (!task.isIdle()) {
+            if (!task.isIdle() || groups.isEmpty()) {
                 return false;
             }
             Optional<Connection> open = sender.connection(address);

@@ -116,10 +116,8 @@ final class ClientRoutes implements Routes, HeartbeatSender {
         Set<String> names = new HashSet<>();
         summariesOf(topics).values().forEach(summary -> names.addAll(summary.brokerNames()));
         Map<String, Set<String>> byMaster = new HashMap<>();
-        if (!groups.isEmpty()) {
-            for (String name : names) {
-                client.masterAddress(members.brokerAddrTable, name).ifPresent(master -> byMaster.put(master, groups));
-            }
+        for (String name : names) {
+            client.masterAddress(members.brokerAddrTable, name).ifPresent(master -> byMaster.put(master, groups));
         }
         return byMaster;
     }

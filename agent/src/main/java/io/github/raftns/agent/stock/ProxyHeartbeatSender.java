@@ -72,6 +72,12 @@ final class ProxyHeartbeatSender implements HeartbeatSender {
         return byMaster;
     }
 
+    /** The proxy's sends use other connections. Its routes expire, so they list no retired master. */
+    @Override
+    public boolean connectsForNewGroups() {
+        return false;
+    }
+
     private void addMasters(Object route, Map<String, Set<String>> byCluster, Map<String, Set<String>> byMaster) {
         for (Object broker : Reflection.<List<?>>call(members.routes.getBrokerDatas, route)) {
             Map<Long, String> addresses = call(members.routes.getBrokerAddrs, broker);

@@ -31,6 +31,7 @@ final class BrokerHeartbeatsTest {
     private final Queue<Runnable> work = new ArrayDeque<>();
     private final BrokerHeartbeats heartbeats =
             new BrokerHeartbeats(new Sender(), () -> new BackgroundTask(work::add, nanos::get), nanos::get);
+    private boolean isProxy;
 
     @Test
     void eachNewMasterGetsOneHeartbeat() {
@@ -60,6 +61,28 @@ final class BrokerHeartbeatsTest {
 
         connections.put("a", new FakeConnection("a"));
         assertThat(attemptsAfter(0)).containsExactly("a");
+    }
+
+    @Test
+    void aNewProducerGroupOfAProxyDialsAKnownMaster() {
+        isProxy = true;
+        addKnown("a");
+        connections.clear();
+        routed.put("a", Set.of("payments", "refunds"));
+
+        assertThat(attemptsAfter(1)).containsExactly("a");
+    }
+
+    @Test
+    void aRetiredMasterIsNotDialledWhenTheOnlyProducerRestarts() {
+        addKnown("retired");
+        addKnown("a");
+        connections.remove("retired");
+        routed.replaceAll((address, groups) -> Set.of());
+        assertThat(attemptsAfter(1)).isEmpty();
+
+        routed.replaceAll((address, groups) -> Set.of("refunds"));
+        assertThat(attemptsAfter(1)).containsExactly("a");
     }
 
     @Test
@@ -213,6 +236,11 @@ final class BrokerHeartbeatsTest {
         @Override
         public Map<String, Set<String>> groupsByMaster(Set<String> topics) {
             return routed;
+        }
+
+        @Override
+        public boolean connectsForNewGroups() {
+            return !isProxy;
         }
 
         @Override
