@@ -64,22 +64,27 @@ is_obsolete_flag() {
   [[ $said == *Unrecognized* && $said != *RaftnsLastFlag* ]]
 }
 
-# inherits PATTERN: whether the JVM's own variables hold such a flag. BASH_REMATCH[1] is then the last one.
-inherits() {
-  [[ " ${JAVA_TOOL_OPTIONS:-} ${JDK_JAVA_OPTIONS:-} ${_JAVA_OPTIONS:-} " =~ .*[[:space:]][\"\']?($1)[\"\']?[[:space:]] ]]
-}
-
-# take_flags PATTERN VARIABLE...: removes such flags from the variables, and sets taken to them. A variable that becomes
-# empty is unset, because the JVM would still announce it.
+# take_flags PATTERN VARIABLE...: removes such flags from the variables, and sets taken to them. As in the JVM, quotes
+# keep a value with spaces together. A variable that becomes empty is unset, because the JVM would still announce it.
 take_flags() {
-  local name text
+  local name rest kept word
   taken=()
   for name in "${@:2}"; do
-    while text=" ${!name:-} " && [[ $text =~ [[:space:]][\"\']?($1)[\"\']?[[:space:]] ]]; do
-      taken+=("${BASH_REMATCH[1]}")
-      read -r -d '' "${name?}" <<< "${text/"${BASH_REMATCH[0]}"/ }" || [[ -n ${!name} ]] || unset "$name"
+    rest=${!name:-} kept=''
+    while [[ $rest =~ ^[[:space:]]*(([^[:space:]\"\']|\"[^\"]*\"|\'[^\']*\')+) ]]; do
+      rest=${rest:${#BASH_REMATCH[0]}} word=${BASH_REMATCH[1]}
+      if [[ ${word//[\"\']/} =~ ^($1)$ ]]; then taken+=("${BASH_REMATCH[0]}"); else kept+=" $word"; fi
     done
+    if [[ $kept$rest == *[![:space:]]* ]]; then printf -v "$name" %s "${kept# }$rest"; else unset "$name"; fi
   done
+}
+
+# inherits PATTERN: whether the JVM's own variables hold such a flag. BASH_REMATCH[1] is then the last one.
+inherits() {
+  # shellcheck disable=SC2034 # take_flags reads it by its name
+  local taken inherited="${JAVA_TOOL_OPTIONS:-} ${JDK_JAVA_OPTIONS:-} ${_JAVA_OPTIONS:-}"
+  take_flags "$1" inherited
+  ((${#taken[@]} > 0)) && [[ ${taken[-1]} =~ ^($1)$ ]]
 }
 
 # drop_server_flags: removes the collector and the initial sizes of the heap from the JVM's own variables. They are meant

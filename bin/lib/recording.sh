@@ -138,7 +138,7 @@ record_class_archives() {
   node_jars=$classpath
   ns_jars
   if ! node_place=$(recording_place "$node_jars") || ! ns_place=$(recording_place "$classpath"); then
-    die "no class archive was recorded: you can write neither $RAFTNS_HOME nor a cache of your own; run this as its owner"
+    die "no class archive was recorded: you can write neither a cache nor $RAFTNS_HOME; run this as that folder's owner"
   fi
   mkdir -p "$node_place" "$ns_place" && exec {lock}< "$node_place" && flock "$lock" || exit
   node_inputs=$(archive_inputs "$node_jars") ns_inputs=$(archive_inputs "$classpath")

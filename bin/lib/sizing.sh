@@ -80,7 +80,7 @@ inherited_heap() {
 # heap_flags DEFAULT USER_FLAG...: sets heap_size_flags. They go behind the user's flags, whose initial size may be left
 # over from a larger heap.
 heap_flags() {
-  local heap='' source='' initial=0 by_share='' initial_by_user='' pretouch='' size name flag
+  local wanted=$1 heap='' source='' initial=0 by_share='' initial_by_user='' pretouch='' size name flag
   heap_size_flags=()
   if inherits '-Xms[[:alnum:]]*'; then
     set -- "$1" "${BASH_REMATCH[1]}" "${@:2}" # the JVM reads these variables before its command line
@@ -107,12 +107,12 @@ heap_flags() {
   fi
   if [[ -z $heap ]]; then
     [[ -z $by_share ]] || return 0
-    heap=$(fitted_heap "$1" "$(least_memory /proc/self/cgroup /sys/fs/cgroup $((1 << 30)))")
     size=$(inherited_heap)
-    size=$((initial > size ? initial : size))
-    if ((size > $(mebibytes "$heap"))); then
-      heap=${size}m
-    elif [[ $heap != "$1" ]]; then
+    ((size <= $(mebibytes "$wanted"))) || wanted=${size}m
+    heap=$(fitted_heap "$wanted" "$(least_memory /proc/self/cgroup /sys/fs/cgroup $((1 << 30)))")
+    if ((initial > $(mebibytes "$heap"))); then
+      heap=${initial}m
+    elif [[ $heap != "$wanted" ]]; then
       source='the memory limit'
     fi
   fi

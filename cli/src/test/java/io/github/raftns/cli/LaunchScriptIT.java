@@ -59,8 +59,25 @@ class LaunchScriptIT {
 
     @Test
     void aShareOfTheMemoryInTheJvmsOwnVariablesRaisesTheDefault() throws Exception {
-        assertThat(nodeCommand("JAVA_TOOL_OPTIONS=-XX:MaxRAMPercentage=75.0", "least_memory() { echo 8192; }"))
-                .contains("-Xmx6144m");
+        assertThat(nodeCommand("JAVA_TOOL_OPTIONS=-XX:MaxRAMPercentage=25.0", "least_memory() { echo 8192; }"))
+                .contains("-Xmx2048m");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"-Xmx3g", "-XX:MaxRAMPercentage=75"})
+    void aMemoryLimitWinsOverAHeapInTheJvmsOwnVariables(String flag) throws Exception {
+        assertThat(nodeCommand("JAVA_TOOL_OPTIONS=" + flag, "least_memory() { echo 512; }"))
+                .contains("-Xmx192m");
+    }
+
+    @Test
+    void aQuotedValueInTheJvmsOwnVariablesStaysWhole() throws Exception {
+        String flags = "-Dchild=\"-Xms64m -Xmx8g -XX:+UseZGC -server\" -Db=c";
+        String variable = "JAVA_TOOL_OPTIONS='-XX:+UseSerialGC " + flags + "'";
+
+        assertThat(nodeCommand(variable)).contains("-XX:+UseSerialGC").doesNotContain("-Xmx8192m");
+        assertThat(run(prepare(variable) + "drop_server_flags; printenv JAVA_TOOL_OPTIONS"))
+                .containsExactly(flags);
     }
 
     @ParameterizedTest
