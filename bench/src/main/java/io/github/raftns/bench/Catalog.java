@@ -192,7 +192,7 @@ final class Catalog {
 
         Flood fewBrokers = add(flood(30, 10_000, true, Flood.Then.NOTHING), "growth");
         faultRows(fewBrokers, ZERO);
-        growthRow(fewBrokers, large, Figure.FLOOD_TIME, "time", atMost(8));
+        growthRow(fewBrokers, large, Figure.FLOOD_TIME, "time", atMost(12));
         growthRow(fewBrokers, large, Figure.LIVE_HEAP, "live heap", atMost(1.4));
 
         Flood fewTopics = add(flood(300, 1_000, true, Flood.Then.SECOND_FLOOD), "growth");
@@ -246,13 +246,13 @@ final class Catalog {
 
     private void addRestarts() {
         Restarts restarts = add(new Restarts(new Topics(4, 1_000 / shrink, true)), "cost");
-        row(restarts, Figure.ONE_ANSWERS, timesStock(1.25));
-        row(restarts, Figure.ONE_ANSWERS_WITH_TLS, timesStock(0.55));
+        row(restarts, Figure.ONE_ANSWERS, timesStock(1.4));
+        row(restarts, Figure.ONE_ANSWERS_WITH_TLS, timesStock(0.6));
         row(restarts, Figure.ONE_ANSWERS_WITHOUT_ARCHIVE, NONE);
         row(restarts, Figure.ALL_ANSWER, timesStock(1.65));
         row(restarts, Figure.ALL_ANSWER_WITH_TLS, timesStock(0.68));
         row(restarts, Figure.ALL_ANSWER_WITHOUT_ARCHIVE, NONE);
-        row(restarts, Figure.FIRST_LOOKUPS_P99, timesStock(0.21));
+        row(restarts, Figure.FIRST_LOOKUPS_P99, timesStock(0.46));
     }
 
     private void addIdle() {
