@@ -233,7 +233,7 @@ final class BrokerHealth {
 
     /**
      * Returns whether a probe needs an answer. A healthy broker only has to accept a connection, but not twice without
-     * storing a message, because a relay such as a service mesh also accepts connections for a broker that is gone.
+     * storing a message, because a TCP proxy or sidecar also accepts connections for a broker that is gone.
      */
     synchronized boolean mustAnswerProbe() {
         return state != State.HEALTHY || hasBeenProbed;

@@ -57,8 +57,8 @@ public final class PendingTables {
     }
 
     /**
-     * Records that this node begins to register a table, and returns when it may be parsed. Continue on an executor,
-     * and call {@link #end} in any case.
+     * Records that this node begins to register a table, which may be parsed once the returned stage completes.
+     * Continue on an executor, and call {@link #end} in any case.
      */
     public synchronized CompletionStage<?> begin(LeaderRequest.Offer offer, boolean isNewName) {
         Table table = tables.compute(offer, (same, known) -> known == null || known.received ? new Table() : known);
