@@ -72,7 +72,7 @@ final class Agent {
         }
     }
 
-    /** Waits until the proxy has started. That has no limit, since in local mode its broker recovers first. */
+    /** Waits until the proxy has started, without a timeout, because in local mode its broker recovers first. */
     void attachToProxy(ClassLoader loader) {
         try {
             BoundParts parts = BoundParts.ofProxy(loader);

@@ -52,7 +52,7 @@ final class ClientDetector implements ClassFileTransformer {
         return null;
     }
 
-    /** Looks at the clients again, for a package that an option has named only after they were loaded. */
+    /** Searches the loaded classes for clients again, because a later start may have added a package option. */
     void searchLoadedClasses() {
         for (Class<?> loaded : instrumentation.getAllLoadedClasses()) {
             if (loaded.getName().endsWith(ClientLibrary.MANAGER_CLASS)) {
@@ -98,7 +98,7 @@ final class ClientDetector implements ClassFileTransformer {
         }
     }
 
-    /** The calling thread may still be defining a class, so only another one can use it. */
+    /** Uses a new thread, because the caller may still be defining the class that the work needs. */
     private void onOwnThread(ClassLoader loader, Runnable work) {
         Agent.newThread("raftns-agent-start", loader, () -> agent.log.guard("start", work))
                 .start();

@@ -71,7 +71,7 @@ final class InstanceTracker {
     }
 
     static void awaitNextPoll() {
-        Thread.interrupted(); // an interrupt ends no polling, and an interrupted thread cannot park
+        Thread.interrupted(); // polling ignores interrupts, and an interrupted thread cannot park
         LockSupport.parkNanos(ManagedInstances.POLL_INTERVAL.toNanos());
     }
 

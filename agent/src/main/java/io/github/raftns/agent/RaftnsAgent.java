@@ -12,20 +12,20 @@ import java.util.Optional;
 
 /**
  * Starts the agent, by {@code -javaagent:raftns-agent.jar[=OPTIONS]} or by a call of {@link #start}. It then serves all
- * producers and consumers, whether they started before or start later, and needs no shutdown. With the flag it
- * also serves RocketMQ's proxy.
+ * producers and consumers, whether they started before or start later, and needs no shutdown. With {@code -javaagent}
+ * it also serves RocketMQ's proxy.
  *
  * <p>No method throws. If the agent cannot start, it writes one line to standard error and changes nothing. A further
  * start only adds its options. The options are described in docs/applications.md.
  *
- * <p>A web application's own copy of the agent hands its options to the copy that the flag has loaded.
+ * <p>A web application's own copy of the agent hands its options to the copy that {@code -javaagent} has loaded.
  */
 public final class RaftnsAgent {
     static final String OPTIONS_PROPERTY = "raftns.agent.options";
     static final AgentLog LOG = new AgentLog(RaftnsAgent::printLine, System::nanoTime);
 
     private static Agent agent; // null before the first start; guarded by the class
-    private static ClientDetector detector; // null without the flag; guarded by the class
+    private static ClientDetector detector; // null without -javaagent; guarded by the class
 
     private RaftnsAgent() {}
 
@@ -88,12 +88,12 @@ public final class RaftnsAgent {
         System.err.print(Instant.now().truncatedTo(ChronoUnit.MILLIS) + " " + line + System.lineSeparator());
     }
 
-    /** Other copies call this. */
+    /** Returns whether {@code -javaagent} started this copy of the agent. Other copies call it by reflection. */
     static synchronized boolean hasFlag() {
         return detector != null;
     }
 
-    /** A web application may have a copy of the agent, while that of {@code -javaagent} serves its clients. */
+    /** Finds a method of the copy that {@code -javaagent} started, if this is another copy, as in a web application. */
     private static Optional<Method> methodOfCopyWithFlag(String name, Class<?>... parameters) {
         try {
             Class<?> copy = Class.forName(RaftnsAgent.class.getName(), false, ClassLoader.getSystemClassLoader());

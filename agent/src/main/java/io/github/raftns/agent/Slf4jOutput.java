@@ -4,7 +4,7 @@ import io.github.raftns.agent.decision.AgentLog;
 import java.lang.reflect.Method;
 import java.util.function.Consumer;
 
-/** Writes lines through the SLF4J of an application. It uses reflection, since the agent may be unable to see that. */
+/** Logs through the application's SLF4J, by reflection, because the agent's class loader may not see SLF4J. */
 final class Slf4jOutput {
     private static final String LOGGER = "io.github.raftns.agent";
 

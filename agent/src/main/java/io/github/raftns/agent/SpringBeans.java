@@ -32,8 +32,8 @@ final class SpringBeans {
     }
 
     /**
-     * Returns the agent's options in a property. If Spring's value is the system property, the one that it hides, such as
-     * that of {@code application.properties}, comes before it.
+     * Returns the agent's options in a property. If a system property overrides another source, such as
+     * {@code application.properties}, it returns the overridden options and then those of the system property.
      */
     String options(String name) {
         Object environment = call(factory, "getSingleton", "environment");

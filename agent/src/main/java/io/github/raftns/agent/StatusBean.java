@@ -25,7 +25,7 @@ final class StatusBean implements DynamicMBean {
         this.status = status;
     }
 
-    /** Registers one, and returns what unregisters it. Further copies of the agent in one JVM get a number. */
+    /** Registers the MBean, and returns a task that unregisters it. Further copies of the agent get a number. */
     static Runnable register(Supplier<Map<String, Object>> status) {
         for (int copy = 1; ; copy++) {
             try {

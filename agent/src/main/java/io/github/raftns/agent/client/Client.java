@@ -7,8 +7,8 @@ import java.util.function.BiConsumer;
 import java.util.function.LongSupplier;
 
 /**
- * Stands for a client instance or a proxy. The agent asks once for each of its {@link #parts}, and for no other. A guard
- * runs the agent's work on the calling thread, and keeps what that throws from the application.
+ * Represents a RocketMQ client instance or proxy. The agent requests the interface of each of its {@link #parts} once,
+ * and no other. A {@code guard} runs the agent's work on the calling thread, and catches what that work throws.
  */
 public interface Client {
     /** The package of a client that has not been relocated. */

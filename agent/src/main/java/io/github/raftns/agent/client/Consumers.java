@@ -14,16 +14,16 @@ public interface Consumers {
     /** Returns the sorted versions of each group's subscriptions. A rebalance raises them. */
     Map<String, List<Long>> subscriptionVersions();
 
-    /** Makes push consumers send their subscription with each pull, or gives them their own setting back. */
+    /** Makes push consumers send their subscription with each pull, or restores their own setting. */
     void postSubscriptions(boolean posts);
 
     /** Wakes the client's own rebalance thread. */
     void rebalance();
 
     /**
-     * Sends the client's own heartbeat. It waits for the client's lock, and under that for one broker after another.
+     * Sends the client's own heartbeat. It takes the client's heartbeat lock, and then waits for each broker in turn.
      *
-     * @param meanwhile runs at once, while this thread or the client's own holds the lock
+     * @param meanwhile runs at once, while this thread or the client's heartbeat thread holds the lock
      */
     void sendHeartbeat(Runnable meanwhile);
 
@@ -33,7 +33,7 @@ public interface Consumers {
     /** Returns whether every consumer pops all queues of its brokers. */
     boolean hasOnlyPopConsumers();
 
-    /** Returns the topics with a readable broker from which such a consumer does not pop. */
+    /** Returns the topics with a readable broker that a pop consumer of the topic does not pop from yet. */
     Set<String> topicsLackingPopBroker();
 
     /** Makes those consumers ask a random broker for their queues of these topics, and waits for the replies. */

@@ -6,7 +6,7 @@ import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
-/** Lists the parts of the agent. Each works on one interface of a {@link Client}, and is turned off by itself. */
+/** Lists the parts of the agent. Each works on one interface of a {@link Client}, and is turned off separately. */
 public enum Part {
     NAMESERVERS,
     ROUTES,

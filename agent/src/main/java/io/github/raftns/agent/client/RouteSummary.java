@@ -24,7 +24,7 @@ public final class RouteSummary {
     private final String queueMappings;
     private boolean isInheritable;
 
-    /** @param queueMappings describes those of a static topic */
+    /** @param queueMappings the queue mappings of a static topic, as text */
     public RouteSummary(String queueMappings) {
         this.queueMappings = queueMappings;
     }

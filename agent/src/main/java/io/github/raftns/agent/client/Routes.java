@@ -21,6 +21,6 @@ public interface Routes {
     /** Forgets what a proxy has cached about these topics while they had no route, if they have one now. */
     default void evictEmptyRoutes(Set<String> topics) {}
 
-    /** A pushed route is safe for transactions only if its masters get a heartbeat as early. */
+    /** Returns the heartbeat sender. A new master can check a producer's transactions only after a heartbeat. */
     HeartbeatSender heartbeatSender();
 }

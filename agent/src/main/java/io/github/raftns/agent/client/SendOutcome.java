@@ -5,9 +5,9 @@ public enum SendOutcome {
     STORED,
     /** The broker said that it is busy, full or unavailable. */
     REFUSED,
-    /** It reported a system error, which stands for its own faults, and under the older ACL for a forbidden topic. */
+    /** The broker replied {@code SYSTEM_ERROR}: its own fault or, under the older ACL, a forbidden topic. */
     SYSTEM_ERROR,
-    /** It timed out or lost its connection, possibly because the application itself had paused. */
+    /** The send timed out or lost its connection, possibly because the application itself had paused. */
     UNANSWERED,
     /** The broker objected to the message, its topic or its sender, which says nothing about the broker's health. */
     MESSAGE_REJECTED

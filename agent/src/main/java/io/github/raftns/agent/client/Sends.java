@@ -12,7 +12,7 @@ public interface Sends {
     /** Reports the end of each send from now on, on any thread. Until the first call, the path of a send is unchanged. */
     void watch(BiConsumer<PendingSend, SendOutcome> ended);
 
-    /** Notes from now on which watched sends of the present producers may be repeated. */
+    /** Starts to record which sends of the present producers the client would retry. */
     default void recordOrigins() {}
 
     void stopWatching();

@@ -16,7 +16,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Holds the agent's options, which every way of starting it gives as {@code name=value} pairs between commas. */
+/** Holds the agent's options, which are given as comma-separated {@code name=value} pairs. */
 public final class AgentOptions {
     private static final Pattern TOPIC_PATTERN = Pattern.compile("[%|\\w*-]+");
     private static final Pattern SECONDS = Pattern.compile("([1-9]|[12]\\d|30)s");

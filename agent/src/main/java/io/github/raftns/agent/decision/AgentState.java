@@ -56,7 +56,8 @@ public final class AgentState {
         try {
             given = AgentOptions.parse(text);
         } catch (IllegalArgumentException invalid) {
-            options = AgentOptions.parse("enabled=false"); // it may have been meant to exclude an ordered topic
+            // The invalid option may have been meant to exclude an ordered topic.
+            options = AgentOptions.parse("enabled=false");
             log.inactive(invalid.getMessage());
             return true;
         }

@@ -46,6 +46,6 @@ final class BackgroundTask {
                 run.complete(null);
             }
         });
-        finished = run; // not before, because a JVM that is out of threads rejects the work
+        finished = run; // set last, because a JVM that is out of threads rejects the work
     }
 }

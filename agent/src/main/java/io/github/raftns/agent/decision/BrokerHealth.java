@@ -9,22 +9,22 @@ import java.util.function.LongSupplier;
  * Decides from the sends of this process whether one broker is sick, and when it has recovered. {@link QueueChoice}
  * avoids a sick broker if a topic has a better one. See docs/design/agent.md. Thread-safe.
  *
- * <p>A broker counts as avoided from the first send that goes elsewhere. If all sending threads wait out a short stall,
- * nothing has been avoided, but a second late send in a row is no stall. Late sends raise the usual time only while the
- * broker is not avoided. A trial is also in time if it takes less than three times what is usual at the other brokers,
- * and at most 1 s.
+ * <p>A broker counts as avoided from the first send that goes elsewhere. So a short stall that blocks all sending
+ * threads causes no avoidance, unless a send that began after it is late too. Late sends raise the usual send time only
+ * while the broker is not avoided. A trial (a send that tests an avoided broker) also counts as in time if it takes at
+ * most three times the other brokers' usual time, and at most 1 s.
  */
 final class BrokerHealth {
     /** Lists the states from the best to the worst. */
     enum State {
         HEALTHY,
-        /** It lets sends wait or fails them. */
+        /** Sends to the broker wait too long or fail. */
         SICK,
-        /** It does not even answer probes. */
+        /** The broker does not even answer probes. */
         SILENT
     }
 
-    /** Hears when the avoidance of a broker begins and ends, under its lock and on any thread. */
+    /** Is told when the avoidance of a broker begins and ends, on any thread and under the broker's lock. */
     interface Listener {
         void avoided(BrokerHealth broker, String reason);
 
@@ -37,8 +37,8 @@ final class BrokerHealth {
     private static final Duration PROBE_INTERVAL = Duration.ofSeconds(1);
 
     /**
-     * A sickness ends after this long without evidence. An avoidance, and the dials to a silent broker, end after this long
-     * without sends. It is two pauses between trials.
+     * A sick broker recovers after this long without a waiting, late or failed send. Avoiding a broker, and dialling a
+     * silent one, end after this long without sends. It is twice the longest pause between trials.
      */
     private static final Duration FORGET_AFTER = Duration.ofSeconds(20);
 
@@ -57,7 +57,7 @@ final class BrokerHealth {
     private volatile boolean isAvoided;
     private volatile boolean isUsed;
     private volatile double usualMillis;
-    private double othersMillis; // what was usual at the brokers that last got its sends
+    private double othersMillis; // the usual send time of the brokers that last got sends in its place
     private long healthySinceNanos;
     private long longestWaitMillis; // since it became sick
     private boolean isBeingProbed;
@@ -74,7 +74,7 @@ final class BrokerHealth {
         this.endOfSickness = new Deadline(nanoClock);
         this.endOfAvoidance = new Deadline(nanoClock);
         this.endOfDemand = new Deadline(nanoClock);
-        // The send that makes a broker known has begun before.
+        // This lies in the past, so that the send which created this object counts although it began earlier.
         this.healthySinceNanos = nanoClock.getAsLong() - Duration.ofDays(1).toNanos();
     }
 
@@ -105,7 +105,7 @@ final class BrokerHealth {
         return usualMillis;
     }
 
-    /** Takes a send that the present poll has found waiting. */
+    /** Records a send that the present poll has found still waiting for its response. */
     synchronized void sendWaits(long startNanos, long waitMillis) {
         isUsed = true;
         if (startNanos - healthySinceNanos >= 0) {
@@ -125,7 +125,7 @@ final class BrokerHealth {
             if (!works) {
                 endOfSickness.reset(FORGET_AFTER);
             }
-            // A broker that fails only some of its sends must not return with each of the others.
+            // A broker that fails only some of its sends must not count as recovered after each successful one.
             if (works && state != State.HEALTHY && (!sends.isFailing() || trials.isTrial(startNanos))) {
                 recover("it has stored a message");
             }
@@ -135,7 +135,7 @@ final class BrokerHealth {
         }
     }
 
-    /** Ends a poll, in which {@link #sendWaits} has got every waiting send. */
+    /** Ends a poll, in which {@link #sendWaits} has been called for every waiting send. */
     synchronized void poll(long intervalMillis) {
         sends.endPoll(intervalMillis);
         usualMillis = sends.usualMillis();
@@ -157,8 +157,8 @@ final class BrokerHealth {
     }
 
     /**
-     * Returns whether it is so much worse than a broker in a better state that sends should begin to go there. Without
-     * this, the first of several overloaded brokers would be avoided, and would overload the others further.
+     * Returns whether this broker is so much worse than a healthier one that sends should move there. Without this
+     * check, the first of several overloaded brokers would be avoided, and would overload the others further.
      */
     boolean isFarWorseThan(BrokerHealth other) {
         if (state == State.SILENT) {
@@ -194,7 +194,7 @@ final class BrokerHealth {
         return answers && trials.takeIfDue();
     }
 
-    /** Notes that a send has one of its queues to choose from, whether it avoids that queue or not. */
+    /** Records that a send is choosing among queues that include this broker's, whether or not it avoids them. */
     void sendCouldUse() {
         if (state != State.HEALTHY) { // so that the sends to a healthy broker take no lock here
             synchronized (this) {
@@ -221,8 +221,9 @@ final class BrokerHealth {
     }
 
     /**
-     * Sends that cannot connect are not seen, so a healthy broker without a connection is probed. A silent one is dialled
-     * only for a reason, because the client keeps the last route of a deleted topic, and so its retired brokers, for ever.
+     * A healthy broker without a connection is probed, because the agent does not see sends that fail to connect. A
+     * silent one is dialled only if a send could use it or a new route lists it, because the client keeps the last
+     * route of a deleted topic, and so its retired brokers, for ever.
      */
     private boolean needsProbe(boolean isConnected) {
         if (state == State.HEALTHY) {
@@ -244,7 +245,7 @@ final class BrokerHealth {
         if (!answered) {
             worsenTo(State.SILENT);
         } else if (state == State.SILENT && !isProbeOverdue()) {
-            recover("it answers again"); // the hang explains what its sends have shown
+            recover("it answers again"); // the hang explains the slow or failed sends
         }
         isBeingProbed = false;
     }

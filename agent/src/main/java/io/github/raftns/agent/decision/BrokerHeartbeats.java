@@ -107,7 +107,7 @@ final class BrokerHeartbeats {
 
         void startHeartbeat() {
             sentGroups = groups;
-            acceptedOn = Optional.empty(); // for the case that the work throws or is rejected
+            acceptedOn = Optional.empty(); // stays empty if the work throws or is rejected
             task.run(() -> {
                 acceptedOn = sender.send(address, sentGroups);
                 if (acceptedOn.isPresent()) {

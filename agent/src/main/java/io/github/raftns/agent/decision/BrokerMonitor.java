@@ -25,7 +25,7 @@ final class BrokerMonitor implements BrokerHealth.Listener {
     /** A broker of which no instance has had a writable queue for so many polls is forgotten. */
     private static final int UNROUTED_POLLS_MAX = 30;
 
-    /** For this long, a stored message shows that the errors of another topic are that topic's own. */
+    /** For this long after a broker stores a message, a system error for another topic is blamed on that topic. */
     private static final Duration STORING_FOR = Duration.ofSeconds(10);
 
     /** Topics come and go, so one is forgotten when no broker has stored it for a whole period of this length. */
@@ -45,7 +45,7 @@ final class BrokerMonitor implements BrokerHealth.Listener {
             this.health = health;
         }
 
-        /** Notes a system error, and returns whether a message has been stored lately, after the topic's first. */
+        /** Records a system error. Returns whether a message was stored lately, after the topic's first error. */
         boolean storesOthersWhileFailing(String topic, long now) {
             long stored = storedAtNanos;
             long failingSince = failingSinceNanos.computeIfAbsent(topic, first -> now);
@@ -77,7 +77,7 @@ final class BrokerMonitor implements BrokerHealth.Listener {
     }
 
     /**
-     * Takes the end of a send. A system error is the fault of its topic, such as a forbidden one, if no broker has
+     * Records the end of a send. A system error is the fault of its topic, such as a forbidden one, if no broker has
      * stored that topic lately, or if this broker goes on storing others.
      */
     void sendEnded(PendingSend send, SendOutcome outcome) {
@@ -107,8 +107,8 @@ final class BrokerMonitor implements BrokerHealth.Listener {
     }
 
     /**
-     * Judges every broker, after the instances have reported their waiting sends. Each copy of the client calls this at
-     * the interval, and only one call of each interval counts.
+     * Updates the health of every broker, after the instances have reported their waiting sends. Each copy of the
+     * client calls this at the interval, and only one call of each interval counts.
      */
     void poll(Duration interval, AgentLog log) {
         if (!takeTurn(interval)) {

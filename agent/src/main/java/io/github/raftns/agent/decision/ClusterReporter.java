@@ -27,7 +27,7 @@ final class ClusterReporter {
     private static final String USED = "raftnsBrokers";
     private static final String AVOIDED = "raftnsAvoided";
 
-    /** Nodes ignore the names beyond this in each field. */
+    /** The maximum length of a field, in characters. Nodes ignore the broker names beyond it. */
     private static final int LENGTH_MAX = 2_048;
 
     private final String servers;

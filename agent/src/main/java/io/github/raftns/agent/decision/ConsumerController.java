@@ -43,7 +43,7 @@ final class ConsumerController implements PartController {
 
     @Override
     public void scan() {
-        // A consumer without queues would leave its file alone, and so keep the offsets of excluded topics too.
+        // Without the agent, a consumer with no queues does not rewrite its offset file, so it keeps all offsets.
         consumers.keepOffsets((topic, hasQueues) -> part.agent.serves(topic) || !hasQueues);
         isActive = true;
         consumers.startEmptyQueuesAtZero(topic -> isActive && part.agent.serves(topic));

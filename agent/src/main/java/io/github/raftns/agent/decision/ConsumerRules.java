@@ -42,7 +42,7 @@ final class ConsumerRules {
         NOTHING,
         HEARTBEAT,
         REBALANCE,
-        /** A rebalance asks any broker for the group's consumers, and a new one knows none. */
+        /** A rebalance asks any broker for the group's consumers, and a new broker needs a heartbeat first. */
         HEARTBEAT_THEN_REBALANCE,
         /** The rebalance then skips its own heartbeats, which would wait 3 s for a hung broker after each topic. */
         REBALANCE_DURING_HEARTBEAT

@@ -3,7 +3,7 @@ package io.github.raftns.agent.decision;
 import java.time.Duration;
 import java.util.function.LongSupplier;
 
-/** Tells whether a moment has come. A new one has already passed. Used by one thread at a time. */
+/** Tracks a deadline. A new instance has already passed. Used by one thread at a time. */
 final class Deadline {
     private final LongSupplier nanoClock;
     private long nanos;

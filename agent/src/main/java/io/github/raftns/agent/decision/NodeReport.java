@@ -23,7 +23,7 @@ final class NodeReport {
     private Connection connection; // null while there is none
     private Map<String, String> acknowledged; // null while the node's copy is unknown
 
-    /** @param none what a node assumes of a new connection */
+    /** @param none the empty report, which a node assumes for a new connection */
     NodeReport(Map<String, String> none, Executor workers, LongSupplier nanoClock) {
         this.none = none;
         this.task = new BackgroundTask(workers, nanoClock);
@@ -52,7 +52,7 @@ final class NodeReport {
         }
     }
 
-    /** The former connection may stay open for minutes, and the application would count twice. */
+    /** Clears the report on its connection, which may stay open for minutes and count the application twice. */
     void withdraw() {
         Connection former = connection;
         if (former != null && !none.isEmpty() && former.isOpen()) {

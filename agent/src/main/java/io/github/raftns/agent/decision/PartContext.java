@@ -12,7 +12,7 @@ import java.util.concurrent.ExecutorService;
  * <p>A failed lookup is no fault, because the client throws for every timeout.
  */
 final class PartContext {
-    /** Faults count once a second, so that one bad moment under many sends turns nothing off. */
+    /** So many faults pause the part. At most one counts each second, so a short burst turns nothing off. */
     private static final int FAULTS_MAX = 10;
 
     private static final Duration FORGET_AFTER = Duration.ofSeconds(10);

@@ -1,11 +1,11 @@
 package io.github.raftns.agent.decision;
 
-/** Does the work of one part. Each poll compares what the client has with what it should have, so a failed step is due again. */
+/** Does the work of one part. Each poll compares the client's actual and desired state, so failed steps are retried. */
 interface PartController {
     /** Finds new topics, producers and consumers. This costs more than a poll, and comes before every fifth. */
     default void scan() {}
 
-    /** Comes before the {@link BrokerMonitor} judges the brokers. */
+    /** Gathers facts in each poll, before the {@link BrokerMonitor} updates the health of the brokers. */
     default void observe() {}
 
     void poll();

@@ -56,8 +56,8 @@ final class QueueChoice {
     }
 
     /**
-     * Returns the first wanted queue from the start on. Without a start it draws until it hits one, since counting on
-     * from a single draw would give an avoided broker's whole share to the queue after it.
+     * Returns the first wanted queue at or after {@code start}. Without a start it draws random queues until one is
+     * wanted, since scanning from one random position would give an avoided broker's whole share to the next queue.
      */
     private static OptionalInt pick(List<String> queues, OptionalInt start, Predicate<String> isWanted) {
         IntStream positions = start.isPresent()

@@ -56,7 +56,7 @@ final class RouteRefresher {
         hasDefaultRouteSince.keySet().retainAll(topics);
     }
 
-    /** Takes the connection that lookups use now, and the topics that the instance still has. */
+    /** Starts to look up the stale topics, given the connection that lookups use and the instance's topics. */
     void poll(Connection connection, Predicate<String> topics) {
         if (stale.isEmpty() || !task.isIdle()) {
             return;
@@ -91,7 +91,7 @@ final class RouteRefresher {
         } finally {
             if (!refreshed) {
                 stale.add(topic);
-                // The shared checks may all use another connection, and only unanswered requests get this one closed.
+                // Only unanswered requests get a dead connection closed, and ServerMonitor may never check this one.
                 connection.lookUp(topic);
             }
         }

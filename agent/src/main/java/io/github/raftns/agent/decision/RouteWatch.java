@@ -102,7 +102,7 @@ final class RouteWatch {
                 return false;
             }
             if (afterIndex != 0) {
-                // The client may have looked an added topic up before that index.
+                // A newly added topic may have changed between the client's lookup and afterIndex.
                 topics.stream().filter(topic -> !accepted.contains(topic)).forEach(changed);
             }
             heardAtNanos = nanoClock.getAsLong();
@@ -129,7 +129,7 @@ final class RouteWatch {
             }
         }
 
-        /** Without this, the node's messages would keep a connection that nobody uses from ever becoming idle. */
+        /** Ends the watch, because the node's messages would keep an unused connection from becoming idle. */
         void end() {
             if (requested != null && connection.isOpen()) {
                 connection.sendOneway(WatchProtocol.END_WATCH, WatchProtocol.encodeEnd());

@@ -84,7 +84,7 @@ final class SendController implements PartController {
         installChoices();
     }
 
-    /** Sends to other topics pay nothing for a sick broker, which may stay in the route of a deleted topic for ever. */
+    /** Installs a choice only for topics with a sick broker, which a deleted topic's route may list for ever. */
     private void installChoices() {
         sickNames = findSickNames();
         Set<String> affected = new HashSet<>();

@@ -15,7 +15,7 @@ final class SendStatistics {
     private static final long WAIT_MAX_MILLIS = 1_000;
     private static final int FAR_WORSE = 3;
 
-    /** With the weight below, a broker that fails every send exceeds this in the third poll, so one burst does not. */
+    /** A broker that fails every send exceeds this moving average only in the third poll, so one burst is ignored. */
     private static final double FAILED_SHARE_MAX = 0.25;
 
     private static final int FAILING_AFTER_REFUSALS = 2;
@@ -35,7 +35,7 @@ final class SendStatistics {
         }
     }
 
-    // Of the present poll
+    // These four describe the present poll.
     private int stored;
     private int failed;
     private long slowestStoredMillis;
@@ -58,10 +58,10 @@ final class SendStatistics {
     }
 
     /**
-     * Returns whether the message shows that the broker works. One that is late still does if it only marks the end of a
-     * single stall, during which no send went elsewhere.
+     * Returns whether the message shows that the broker works. A late message shows that too if it only ends a single
+     * stall, during which no send went elsewhere.
      *
-     * @param othersMillis what is usual at the brokers that get its sends, or nothing unless it is avoided
+     * @param othersMillis the usual send time of the brokers used in its place; empty unless this broker is avoided
      */
     boolean stored(long startNanos, long nowNanos, OptionalDouble othersMillis) {
         long millis = TimeUnit.NANOSECONDS.toMillis(nowNanos - startNanos);
@@ -75,7 +75,7 @@ final class SendStatistics {
             stored++;
             refusalsInARow = 0;
         }
-        // A broker that stays slow, and has no better one beside it, sets what is usual.
+        // If a broker stays slow and is not avoided, its slow sends become its usual time.
         if (inTime || (!endsOneStall && !othersMillis.isPresent())) {
             slowestStoredMillis = Math.max(slowestStoredMillis, Math.max(1, millis));
         }

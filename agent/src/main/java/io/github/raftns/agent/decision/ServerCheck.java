@@ -11,7 +11,7 @@ final class ServerCheck {
 
     static final String KEY = "check";
 
-    /** Longer than an election, so that none moves applications, and shorter than it takes to fence a broker. */
+    /** This is longer than an election, which thus moves no client, and shorter than it takes to fence a broker. */
     private static final Duration LEADER_AGE_MAX = Duration.ofSeconds(5);
 
     private ServerCheck() {}

@@ -22,8 +22,8 @@ final class ServerMonitor {
     private static final Duration CHECK_INTERVAL_MAX = Duration.ofSeconds(16);
 
     /**
-     * This can be short, because moving away from a server that is only slow does no harm. With the interval, it must leave
-     * time to move within 3 s.
+     * A check that takes this long marks the server silent. It can be short, because moving away from a server that is
+     * only slow does no harm. Together with the interval, it must let a client move within 3 s.
      */
     private static final Duration SILENT_AFTER = Duration.ofMillis(700);
 
@@ -82,7 +82,7 @@ final class ServerMonitor {
         }
     }
 
-    /** The clients of a server that has just fallen silent need another one, so no check waits for its backoff. */
+    /** When a server falls silent its clients need another, so the other silent servers are checked at once. */
     private void update(Server server, ServerState state) {
         if (state == ServerState.SILENT && server.state != ServerState.SILENT) {
             servers.values().stream()

@@ -73,7 +73,7 @@ final class ServerSelector implements PartController {
         return servers.chosen().flatMap(servers::connection);
     }
 
-    /** Returns that of the last poll, if a raftns node answered on it. */
+    /** Returns the connection that lookups used at the last poll, if a raftns node answered on it. */
     Optional<Connection> connectionToNode() {
         return connectionToNode;
     }

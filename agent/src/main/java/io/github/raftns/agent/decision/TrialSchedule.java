@@ -6,8 +6,8 @@ import java.util.List;
 import java.util.function.LongSupplier;
 
 /**
- * Says when a single send may go to an avoided broker, since only a real message shows whether its disk works. Used under
- * the lock of its {@link BrokerHealth}.
+ * Schedules trials: single sends to an avoided broker, needed since only a real message shows whether its disk works.
+ * Used under the lock of its {@link BrokerHealth}.
  */
 final class TrialSchedule {
     private static final Duration LONGEST_PAUSE = Duration.ofSeconds(10);

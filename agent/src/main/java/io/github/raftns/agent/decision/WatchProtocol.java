@@ -53,12 +53,12 @@ final class WatchProtocol {
         }
     }
 
-    /** A node refuses a whole watch for one such name, and a proxy caches whatever name its clients ask for. */
+    /** A node refuses a whole watch for one invalid name, and a proxy caches any name that its clients ask for. */
     private static boolean isRefused(String topic) {
         return topic.length() > NAME_LENGTH_MAX || topic.chars().allMatch(Character::isWhitespace);
     }
 
-    /** On the wire no topics mean all. So too many topics are sent as none, and none as one that is not in use. */
+    /** An empty list means all topics. So too many are sent as an empty list, and none as one unused name. */
     static byte[] encodeWatch(Set<String> wanted, long afterIndex) {
         Set<String> topics = new HashSet<>(wanted);
         topics.removeIf(WatchProtocol::isRefused);

@@ -6,8 +6,8 @@ import java.lang.reflect.Method;
 import java.util.Optional;
 
 /**
- * Looks up members of RocketMQ, which a subclass holds under RocketMQ's own names. All are found before any is used, and
- * a missing one makes the constructor throw an {@link UnsupportedClientException}.
+ * Looks up fields and methods of RocketMQ, which a subclass holds under RocketMQ's own names. All are found before any
+ * is used, and a missing one makes the constructor throw an {@link UnsupportedClientException}.
  */
 abstract class Binding {
     static final String INSTANCE = "client.impl.factory.MQClientInstance";

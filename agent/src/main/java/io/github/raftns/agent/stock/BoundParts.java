@@ -7,7 +7,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.function.Function;
 
-/** Finds out for which parts a copy of RocketMQ has all members. Without those that all parts share, it is unsupported. */
+/** Finds the parts for which a copy of RocketMQ has all fields and methods. It throws if a shared one is missing. */
 public final class BoundParts {
     final ClientMembers members;
     private final Map<Part, String> missing = new EnumMap<>(Part.class);

@@ -17,7 +17,7 @@ import java.util.concurrent.ConcurrentMap;
 /** Finds the client instances of one loaded copy of RocketMQ's client, in the table of its {@code MQClientManager}. */
 public final class ClientLibrary {
 
-    /** Follows the package in the name of the class that every producer and consumer uses when it starts. */
+    /** The class that every producer and consumer uses when it starts, relative to RocketMQ's root package. */
     public static final String MANAGER_CLASS = ".client.impl.MQClientManager";
 
     private final BoundParts bound;
@@ -57,7 +57,7 @@ public final class ClientLibrary {
 
     /**
      * Has the listener called, on the application's thread, whenever a client asks for an instance or gives one up.
-     * RocketMQ then holds the agent and not the other way round, and no thread needs to wait for the next instance.
+     * RocketMQ thus references the agent rather than the reverse, and no thread has to poll for the next instance.
      *
      * @param listener must not throw
      * @return false if there is a listener already, possibly of another copy of the agent

@@ -24,7 +24,7 @@ final class ClientRoutes implements Routes, HeartbeatSender {
     private final RouteMembers members;
     private final RemotingClient remoting;
 
-    /** A summary takes many reflective calls, so each topic keeps its own until the client replaces the route. */
+    /** A summary takes many reflective calls, so it is cached until the client replaces the route. */
     private final Map<String, Map.Entry<Object, RouteSummary>> summaries = new HashMap<>();
 
     ClientRoutes(ClientInstance client) {

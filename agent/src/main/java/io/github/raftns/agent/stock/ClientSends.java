@@ -34,7 +34,7 @@ final class ClientSends extends RemotingSends {
         this.client = client;
     }
 
-    /** The producer's own loop repeats a synchronous send, within its own limits, as it does by itself from 5.3.0 on. */
+    /** Makes the producer's own retry loop repeat a synchronous send after {@code SYSTEM_BUSY}, as from 5.3.0 on. */
     @Override
     public void retryBusy(boolean retries) {
         retriesBusy = retries && client.members.version.isBefore(5, 3);

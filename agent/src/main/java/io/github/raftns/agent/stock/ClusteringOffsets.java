@@ -9,7 +9,7 @@ import java.util.function.Predicate;
 /**
  * Starts a clustering consumer at offset 0 in a queue that has never had a message.
  *
- * <p>A 4.x broker answers so by itself. A 5.x broker answers that it has no offset, after which the client asks for the
+ * <p>A 4.x broker answers 0 by itself. A 5.x broker answers that it has no offset, after which the client asks for the
  * queue's end and skips what was stored between the two requests. With pushed routes, producers begin to send to a new
  * queue at just that moment.
  */

@@ -20,9 +20,9 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicReference;
 
 /**
- * Announces the transactional producers behind RocketMQ's proxy to a master of their cluster, on the remoting client that
- * receives the checks. The proxy does so every 20 s. Calling its method sooner would make it drop each group that has
- * sent a message but no heartbeat yet.
+ * Announces the transactional producers behind RocketMQ's proxy to a master of their cluster, on the remoting client
+ * that receives the checks. The proxy does so every 20 s. Calling the proxy's own heartbeat method sooner would make it
+ * drop each group that has sent a message but no heartbeat yet.
  */
 final class ProxyHeartbeatSender implements HeartbeatSender {
     static final class Members extends Binding {
@@ -72,7 +72,7 @@ final class ProxyHeartbeatSender implements HeartbeatSender {
         return byMaster;
     }
 
-    /** The proxy's sends use other connections. Its routes expire, so they list no retired master. */
+    /** Sends use other connections. Dialling again is safe, since the proxy's routes of retired masters expire. */
     @Override
     public boolean connectsForNewGroups() {
         return false;
@@ -89,7 +89,7 @@ final class ProxyHeartbeatSender implements HeartbeatSender {
         }
     }
 
-    /** The proxy drops a check from an address that this table lacks. It makes a new one with each of its heartbeats. */
+    /** The proxy drops a transaction check from an address not in this table. Its own heartbeats replace the table. */
     private Map<String, String> brokerNamesByAddress() {
         AtomicReference<Map<String, String>> table =
                 get(members.brokerAddrNameMapRef, get(members.service, instance.services()));

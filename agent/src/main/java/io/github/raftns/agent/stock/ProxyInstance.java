@@ -55,7 +55,7 @@ public final class ProxyInstance implements Client {
         this.started = get(own.startAndShutdownList, get(own.startAndShutdown, null));
     }
 
-    /** The other methods need this. The proxy makes its client for lookups after those for sends. */
+    /** The other methods need a started proxy. It creates its client for lookups after those for sends. */
     public boolean hasStarted() {
         return ownerOf(own.serviceManager).isPresent() && !lookupClients().isEmpty();
     }
@@ -121,7 +121,7 @@ public final class ProxyInstance implements Client {
         return get(field, ownerOf(field).orElseThrow(() -> new IllegalStateException("the proxy lacks " + field)));
     }
 
-    /** Returns none until the factory has started all. */
+    /** Returns the factory's clients, or an empty list until it has started all of them. */
     private List<Object> clientsOf(Field factory) {
         Object[] all = get(own.clients, get(factory, services()));
         return all == null || Arrays.asList(all).contains(null) ? Collections.emptyList() : Arrays.asList(all);

@@ -103,7 +103,7 @@ final class ProxyRoutes implements Routes {
         if (!present.isPresent() || present.equals(former)) {
             return false;
         }
-        // The proxy fails on an order configuration that names an absent broker. Repeating that would delay the others.
+        // The proxy throws if an order configuration names an absent broker. A retry would delay other topics.
         guard.accept(
                 "give the proxy the route of " + topic,
                 () -> views.replace(topic, call(members.buildView, routeService, topic, present.get())));

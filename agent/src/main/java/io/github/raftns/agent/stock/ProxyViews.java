@@ -9,8 +9,8 @@ import java.util.Optional;
 import java.util.function.Function;
 
 /**
- * Reads the {@code MessageQueueView}s that RocketMQ's proxy caches, one for each topic that it was asked for, also for one
- * without a route. An entry expires when nobody uses it, so these reads do not count as uses.
+ * Reads the {@code MessageQueueView}s that RocketMQ's proxy caches, one for each topic that it was asked for, also for
+ * one without a route. An entry expires when nobody uses it, and these reads do not count as uses.
  */
 abstract class ProxyViews extends Binding {
     final Class<?> viewType = type("proxy.service.route.MessageQueueView");

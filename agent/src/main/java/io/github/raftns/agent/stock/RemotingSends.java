@@ -183,7 +183,7 @@ abstract class RemotingSends implements Sends {
                 return false;
             }
             if (origin.filter(known -> known.isAsynchronous).isPresent()) {
-                call(sends.requestFail, remoting.client, opaque); // the client retries none that has a response
+                call(sends.requestFail, remoting.client, opaque); // the client retries only without a response
             } else if (remoting.pendingResponses().remove(opaque) != null) {
                 // After a failed request the client would close the connection, and so fail keyed sends too.
                 String remark = "raftns-agent stopped waiting for " + address + " because of its option resendAfter";

@@ -34,7 +34,7 @@ final class SendOrigins {
         private final Optional<Throwable> stack;
         private final boolean isAmbiguous;
 
-        /** @param stack is absent if the send may not be repeated wherever it comes from */
+        /** @param stack is absent if the send must not be repeated, whichever method started it */
         private Origin(boolean isAsynchronous, long nanos, Optional<Throwable> stack, boolean isAmbiguous) {
             this.isAsynchronous = isAsynchronous;
             this.nanos = nanos;
