@@ -20,7 +20,7 @@ import java.util.stream.Stream;
 public final class Disk {
     private Disk() {}
 
-    /** Puts the content of a file, or the names in a directory, on the disk. */
+    /** Syncs the content of a file, or the entries of a directory, to the disk. */
     public static void sync(Path path) {
         StandardOpenOption how = Files.isDirectory(path) ? StandardOpenOption.READ : StandardOpenOption.WRITE;
         try (FileChannel channel = FileChannel.open(path, how)) {
@@ -30,7 +30,7 @@ public final class Disk {
         }
     }
 
-    /** Makes a directory whose parent exists and puts its name on the disk. */
+    /** Creates a directory, and syncs its parent, which must exist. */
     public static void createDirectory(Path directory) {
         try {
             Files.createDirectory(directory);
@@ -40,7 +40,7 @@ public final class Disk {
         sync(directory.toAbsolutePath().getParent());
     }
 
-    /** Writes a new file and puts its content, but not yet its name, on the disk. */
+    /** Writes and syncs a new file. It does not sync the directory entry. */
     public static void write(Path file, byte[] content) {
         try (FileChannel channel = FileChannel.open(file, StandardOpenOption.WRITE, StandardOpenOption.CREATE_NEW)) {
             ByteBuffer bytes = ByteBuffer.wrap(content);
@@ -53,10 +53,7 @@ public final class Disk {
         }
     }
 
-    /**
-     * Gives a file a new content: after a crash it has the old one or the new one, whole. A sibling ending in .tmp is
-     * used.
-     */
+    /** Replaces a file atomically through a sibling ending in .tmp, so a crash leaves the old or the new content. */
     public static void replace(Path file, byte[] content) {
         Path fresh = file.resolveSibling(file.getFileName() + ".tmp");
         try {
@@ -78,7 +75,7 @@ public final class Disk {
         }
     }
 
-    /** Deletes a directory of plain files, and itself. Nothing there is as good. */
+    /** Deletes a file, or a directory with all that it contains. A missing path is no error. */
     public static void deleteTree(Path path) {
         try {
             if (Files.isDirectory(path, LinkOption.NOFOLLOW_LINKS)) {
@@ -102,7 +99,7 @@ public final class Disk {
             }
             return sum;
         } catch (NoSuchFileException e) {
-            return 0; // deleted by its owner between the listing and the question
+            return 0; // the file was deleted after the directory was listed
         } catch (IOException e) {
             throw fault("measure", path, e);
         }

@@ -4,11 +4,11 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 
 /**
- * Counts who still uses a resource and releases it when the last one has gone, so that nothing is freed under a reader.
+ * Counts the open handles of a resource and releases it after the last, so that nothing is freed during a read.
  *
  * <p>The owner holds one handle from the start and gives it back with {@link #close()}; from then on no further handle
- * is given out, while those given out before stay good. The release runs once, on the thread that gives the last handle
- * back. Used by every store; any thread.
+ * is given out, while those given out before stay valid. The release runs once, on the thread that gives the last
+ * handle back. Used by every store; any thread.
  */
 public final class HandleCount {
     private final String what;
@@ -37,7 +37,6 @@ public final class HandleCount {
         throw new IllegalStateException(what + " is closed");
     }
 
-    /** Gives a handle back. */
     public void release() {
         int left = open.decrementAndGet();
         if (left < 0) {

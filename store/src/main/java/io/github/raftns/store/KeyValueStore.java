@@ -16,9 +16,7 @@ public interface KeyValueStore extends Reads, AutoCloseable {
      */
     void write(WriteBatch batch);
 
-    /**
-     * A read handle on the content as it is now; it stays readable, whatever is written or closed, until it is closed.
-     */
+    /** Returns a snapshot of the content. It stays readable until it is closed, even if the store is closed first. */
     StoreSnapshot snapshot();
 
     /**

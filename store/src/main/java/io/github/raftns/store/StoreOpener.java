@@ -2,7 +2,7 @@ package io.github.raftns.store;
 
 import java.nio.file.Path;
 
-/** Opens stores of one kind; lets whoever keeps directories of stores stay ignorant of the kind. */
+/** Opens stores of one implementation, so that the code that manages their directories need not know which. */
 public interface StoreOpener {
     /**
      * Opens the store in a directory that exists: an empty directory gives an empty store, the files of a checkpoint
@@ -14,7 +14,7 @@ public interface StoreOpener {
      */
     KeyValueStore open(Path directory, Runnable released);
 
-    /** Opens a store or a checkpoint only to read it. A kind whose {@link #open} changes files must override this. */
+    /** Opens a store or a checkpoint only to read it. A store whose {@link #open} changes files must override this. */
     default KeyValueStore openReadOnly(Path directory) {
         return open(directory, () -> {});
     }

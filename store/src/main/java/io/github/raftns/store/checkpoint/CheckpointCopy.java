@@ -14,7 +14,7 @@ import java.nio.file.Path;
 final class CheckpointCopy {
     private CheckpointCopy() {}
 
-    /** On disk when this returns; the manifest stays where it was, for the store goes on from there. */
+    /** Copies and syncs the files. The manifest is left out, because the store will go on to change them. */
     static void into(Path target, VerifiedCheckpoint checkpoint, StoreOpener opener) {
         for (ManifestFile file : checkpoint.manifest().files()) {
             Path from = checkpoint.directory().resolve(file.name());
@@ -29,7 +29,7 @@ final class CheckpointCopy {
         Disk.sync(target);
     }
 
-    /** Whether the file system could; another file system, or one without links, is no fault. */
+    /** Creates a hard link. Returns false if the target is on another file system, or links are unsupported. */
     private static boolean linked(Path from, Path to) {
         try {
             Files.createLink(to, from);

@@ -11,18 +11,18 @@ import java.util.List;
 import java.util.Set;
 import java.util.regex.Pattern;
 
-/** Compares a checkpoint that came from somewhere with its manifest. Any thread; reads every byte. */
+/** Verifies a checkpoint against its manifest, which reads every byte. Any thread. */
 public final class CheckpointVerifier {
     private static final long MANIFEST_BYTES_MAX = 16 << 20;
 
-    /** A store reads such a file, as it does a write-ahead log, even if nothing names it. */
+    /** RocksDB may read a file with such a name, like a write-ahead log, even if nothing refers to it. */
     private static final Pattern NUMBERED_FILE = Pattern.compile("[0-9]+\\.[a-z]+");
 
     private CheckpointVerifier() {}
 
     /**
-     * The proof that each file is there with its length and checksum, and no other that a store would read. An
-     * empty file may be missing, since some tools do not copy those.
+     * Verifies each file's length and checksum, and that there is no other file that a store would read. An empty file
+     * may be missing, since some tools do not copy those.
      *
      * @throws StoreFault that names the first file that is wrong, what was expected, and what was found
      */
@@ -44,7 +44,7 @@ public final class CheckpointVerifier {
     }
 
     /**
-     * The manifest alone, with none of the files compared: enough to know what a checkpoint claims to be.
+     * Reads the manifest without verifying the files.
      *
      * @throws StoreFault when it is missing, damaged, or of an unknown format version
      */

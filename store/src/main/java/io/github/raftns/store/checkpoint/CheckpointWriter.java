@@ -10,14 +10,14 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Adds the manifest to what a store's checkpoint wrote. Works on immutable files alone, so it may run on any thread
- * while the store goes on; it reads every byte.
+ * Adds a manifest to a store's checkpoint, and reads every byte to do so. The files are immutable, so any thread may do
+ * this while the store is being written.
  */
 public final class CheckpointWriter {
     private CheckpointWriter() {}
 
     /**
-     * Lists and sums the files of a checkpoint and writes the manifest beside them. All is on disk when this returns.
+     * Computes the checksums of a checkpoint's files, and writes the manifest beside them. It syncs all of them.
      *
      * @param index of the last log entry in the checkpoint
      * @param term of that entry
@@ -39,7 +39,7 @@ public final class CheckpointWriter {
         return manifest;
     }
 
-    /** Puts the files of a checkpoint, their names and its own name on the disk. */
+    /** Syncs the files of a checkpoint, its directory and the parent directory. */
     public static void sync(Path checkpoint) {
         Disk.list(checkpoint).forEach(Disk::sync);
         Disk.sync(checkpoint);

@@ -10,15 +10,13 @@ import java.nio.file.StandardOpenOption;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 
-/**
- * Keeps a second user, of this process or another, out of a directory. Ends with the process at the latest. Any thread.
- */
+/** Locks a directory against other users in this process or another, at most until the process ends. Any thread. */
 public final class DirectoryLock {
     /** The file that is locked; it stays when the lock is given up. */
     public static final String FILE_NAME = "LOCK";
 
-    // Beside the lock of the operating system, which belongs to the process: to open and close the file once more, if
-    // only to try, would give it up. So a second try within the process must not touch the file.
+    // The directories that this process has locked. Closing any channel of a file releases the process's OS lock on it,
+    // so a second attempt within the process must not open the file.
     private static final Set<Path> HELD = ConcurrentHashMap.newKeySet();
 
     private final Path held;
@@ -68,7 +66,7 @@ public final class DirectoryLock {
         }
     }
 
-    /** Once. */
+    /** Releases the lock. It must be called only once. */
     public void release() {
         try {
             channel.close();
@@ -79,7 +77,7 @@ public final class DirectoryLock {
         }
     }
 
-    /** Null when somebody else has it. */
+    /** Returns the locked channel, or null if another process holds the lock. */
     private static FileChannel lock(Path file) {
         try {
             FileChannel channel = FileChannel.open(file, StandardOpenOption.WRITE, StandardOpenOption.CREATE);

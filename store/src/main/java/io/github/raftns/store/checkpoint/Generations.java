@@ -27,7 +27,7 @@ final class Generations {
         this.directory = directory;
     }
 
-    /** The generation that counts, with all others deleted; the first one, empty, when there was none. */
+    /** Returns the current generation and deletes all others. If there is none, it creates an empty first one. */
     Path recover() {
         Path pointer = directory.resolve(POINTER);
         if (Files.exists(pointer)) {
@@ -58,7 +58,7 @@ final class Generations {
         return current;
     }
 
-    /** A directory for the next generation; the number was never used by one that may still have readers. */
+    /** Creates the next generation's directory, numbered above all existing ones, which may still have readers. */
     Path next() {
         long highest = all().stream().mapToLong(Generations::number).max().orElse(0);
         Path next = directory.resolve(PREFIX + (highest + 1));

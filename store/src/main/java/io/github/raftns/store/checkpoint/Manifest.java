@@ -8,14 +8,14 @@ import java.util.regex.Pattern;
  *
  * @param index of the last log entry in it
  * @param term of that entry
- * @param digest of the rows, as text of whoever computes digests
+ * @param digest of the rows, as opaque text that the caller computes
  * @param files in ascending order of their names, each name once
  */
 public record Manifest(long index, long term, String digest, List<ManifestFile> files) {
-    /** Named so that no store gives the name to a file of its own. */
+    /** No store uses this name for a file of its own. */
     public static final String FILE_NAME = "checkpoint.manifest";
 
-    /** The form of the manifest and of what it describes; a reader refuses any other. */
+    /** The format version of the manifest and the checkpoint. A reader refuses any other version. */
     public static final int FORMAT_VERSION = 1;
 
     private static final Pattern DIGEST = Pattern.compile("[!-~]{1,200}");

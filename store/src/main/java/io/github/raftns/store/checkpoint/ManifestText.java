@@ -85,7 +85,7 @@ final class ManifestText {
         return List.of(text.substring(0, text.length() - 1).split("\n", -1));
     }
 
-    /** Before the checksum, so that a later format may have another one and is still called by its name. */
+    /** Runs before the checksum test, so that a later format with another checksum is not reported as damaged. */
     private static void checkVersion(String line) {
         String version = line.startsWith(TITLE + " ") ? line.substring(TITLE.length() + 1) : null;
         if (version == null) {
@@ -120,7 +120,7 @@ final class ManifestText {
         return line.substring(name.length() + 1);
     }
 
-    /** Only the form that is written: no sign, no leading zero. */
+    /** Parses a number only in the form that {@link #format} writes: without a plus sign or leading zeros. */
     private static long number(String text) {
         long number = Long.parseLong(text);
         if (!Long.toString(number).equals(text)) {

@@ -17,13 +17,13 @@ import org.slf4j.LoggerFactory;
  *
  * <pre>
  * LOCK                 held while any generation is in use
- * CURRENT-GENERATION   the name of the generation that counts, replaced atomically
+ * CURRENT-GENERATION   the name of the current generation, replaced atomically
  * generation-N/        the files of one store
  * </pre>
  *
  * <p>A crash at any point leaves the old generation or the new one, whole; what else it leaves is deleted at the next
- * opening. A replaced store goes on for those who hold handles of it, and its files go with the last one. One thread
- * (the writer) replaces and closes; any thread takes snapshots.
+ * opening. A replaced store stays readable through its open handles, and its files are deleted after the last. One
+ * thread (the writer) replaces and closes; any thread takes snapshots.
  */
 public final class StateDirectory implements AutoCloseable {
 
@@ -62,7 +62,7 @@ public final class StateDirectory implements AutoCloseable {
     }
 
     /**
-     * Returns the directory of the store that counts, without changing or locking anything.
+     * Returns the directory of the current store, without changing or locking anything.
      *
      * @throws StoreFault when the pointer or the generation that it names is lost
      */
@@ -75,16 +75,13 @@ public final class StateDirectory implements AutoCloseable {
         return Files.exists(directory.resolve(Generations.POINTER));
     }
 
-    /**
-     * The live store, for its writer. Another thread's call on it may meet a store just replaced; readers take {@link
-     * #snapshot()}.
-     */
+    /** Returns the live store to its writer. Other threads could get a replaced one, and use {@link #snapshot()}. */
     public KeyValueStore current() {
         return current.store;
     }
 
     /**
-     * A read handle on the live store, never refused for the sake of a replacement going on.
+     * Returns a snapshot of the live store. This also succeeds while the store is being replaced.
      *
      * @throws IllegalStateException when the directory is closed
      */
@@ -98,8 +95,8 @@ public final class StateDirectory implements AutoCloseable {
      * Makes a checkpoint the live store and retires the present one; returns the new one. The checkpoint's directory is
      * left as it is and may be deleted afterwards.
      *
-     * @param check looks at the new store before it counts; what it throws comes out of here, and the present store stays
-     *     the live one
+     * @param check validates the new store before the switch; if it throws, so does this method, and the present store
+     *     stays the live one
      * @throws StoreFault when the files cannot be brought over or opened; the present store then stays the live one,
      *     unless it was the disk that failed
      */
@@ -126,10 +123,7 @@ public final class StateDirectory implements AutoCloseable {
         return next.store;
     }
 
-    /**
-     * What the directory takes on disk, with generations that still have readers; hard links are counted as files of
-     * their own.
-     */
+    /** Returns the size of all files, with old generations that still have readers. Each hard link counts in full. */
     public long totalBytes() {
         return Disk.bytesBelow(directory);
     }
@@ -154,7 +148,7 @@ public final class StateDirectory implements AutoCloseable {
             }
         } finally {
             if (current != next) {
-                next.store.close(); // its files stay: who knows which of the two the pointer names now
+                next.store.close(); // its files stay, because the pointer may now name either generation
             }
         }
     }

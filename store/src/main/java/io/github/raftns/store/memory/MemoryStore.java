@@ -49,7 +49,7 @@ public final class MemoryStore implements KeyValueStore {
         return new MemoryStore(SortedRows.EMPTY, released);
     }
 
-    /** Opens memory stores, for whoever keeps directories of stores. */
+    /** Returns an opener of memory stores. */
     public static StoreOpener opener() {
         return new StoreOpener() {
             @Override
@@ -109,7 +109,7 @@ public final class MemoryStore implements KeyValueStore {
         }
     }
 
-    /** Where a batch is put together before it becomes visible at once. */
+    /** Applies a batch to a private version of the rows, which then becomes visible atomically. */
     private static final class Draft implements WriteBatch.Sink {
         private SortedRows rows;
 

@@ -98,7 +98,7 @@ final class SortedRows {
                 : right.over(join(left, right.left), right.right);
     }
 
-    /** In order; leaves out the branches that cannot hold the prefix. False = the visitor has seen enough. */
+    /** Visits rows in key order, and skips branches without the prefix. Returns false once the visitor stops. */
     private static boolean scan(Node node, byte[] prefix, Reads.RowVisitor visitor) {
         if (node == null) {
             return true;
@@ -118,7 +118,7 @@ final class SortedRows {
         return key.length >= prefix.length && Arrays.equals(key, 0, prefix.length, prefix, 0, prefix.length);
     }
 
-    /** Not from Java's own hash, which many names are easily made to share: the tree would be a list. */
+    /** Avoids Java's hash code: keys that collide in it are easy to make, and would turn the tree into a list. */
     private static int priority(byte[] key) {
         CRC32C checksum = new CRC32C();
         checksum.update(key);

@@ -12,10 +12,10 @@ import org.rocksdb.RocksDB;
 import org.rocksdb.RocksDBException;
 
 /**
- * Tells a database of ours from anything else, before it is opened for writing and so changed.
+ * Checks that raftns wrote a database, before it is opened for writing, which would change its files.
  *
- * <p>Ours has the default column family, always empty, and one whose name says who wrote it and in which layout. What a
- * crash during the very first opening leaves behind is ours too: it holds no row yet.
+ * <p>A raftns database has an empty default column family, and a second one whose name identifies raftns and the row
+ * layout. The remains of a crash during the first opening are accepted too, because they hold no rows.
  */
 final class DatabaseOrigin {
     /** The column family of the rows; another layout gets another name. */

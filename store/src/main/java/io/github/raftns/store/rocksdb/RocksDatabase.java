@@ -31,8 +31,7 @@ final class RocksDatabase implements AutoCloseable {
         this.db = db;
         this.rows = rows;
         this.reading = natives.own(new ReadOptions());
-        // with the write-ahead log, unsynced: a killed process loses nothing, and for a power failure there is the Raft
-        // log
+        // The write-ahead log is not synced. A killed process loses nothing, and the Raft log covers a power failure.
         this.writing = natives.own(new WriteOptions().setSync(false).setDisableWAL(false));
     }
 
@@ -93,7 +92,7 @@ final class RocksDatabase implements AutoCloseable {
         return directory;
     }
 
-    /** Returns the files that a checkpoint needs, which the write-ahead log is not. */
+    /** Returns the files that a checkpoint needs. They do not include the write-ahead log. */
     List<Path> liveFiles() {
         try {
             return db.getLiveFiles(false).files.stream()

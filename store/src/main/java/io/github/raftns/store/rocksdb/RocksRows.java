@@ -17,7 +17,7 @@ final class RocksRows implements Reads {
     private final RocksDatabase database;
     private final HandleCount handles;
     private final ReadOptions reading;
-    private final Snapshot asOf; // null = as it is
+    private final Snapshot asOf; // null to read the latest rows
 
     RocksRows(RocksDatabase database, HandleCount handles, ReadOptions reading, Snapshot asOf) {
         this.database = database;
@@ -65,7 +65,7 @@ final class RocksRows implements Reads {
             while (rows.isValid() && visitor.visit(rows.key(), rows.value())) {
                 rows.next();
             }
-            rows.status(); // an iterator that met a damaged block only looks as if it had ended
+            rows.status(); // throws if the iterator ended early at a damaged block
         }
     }
 

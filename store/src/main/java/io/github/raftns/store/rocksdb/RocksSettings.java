@@ -4,11 +4,11 @@ package io.github.raftns.store.rocksdb;
  * Limits the memory, write-ahead log and background jobs of a store. The defaults suit a state of up to a few hundred
  * megabytes that is mostly read from views.
  *
- * @param blockCacheBytes what is kept of the rows that were read; the indexes and filters of the files come on top, one or
- *     two bytes a row
- * @param memtableBytes the size at which the rows written last go to a file
- * @param memtablesMax how many of those may exist, full ones that are being written out included
- * @param walBytesMax what the write-ahead log may grow to before rows are written out for its sake
+ * @param blockCacheBytes the size of the cache of rows that were read; the indexes and filters of the files come on
+ *     top, one or two bytes a row
+ * @param memtableBytes the size at which a memtable is flushed to a file
+ * @param memtablesMax how many memtables may exist, including those that are being flushed
+ * @param walBytesMax the size of the write-ahead log that forces a flush
  * @param compression of the files
  * @param bloomBitsPerKey 0 = no filter
  * @param backgroundJobs flushes and compactions at a time

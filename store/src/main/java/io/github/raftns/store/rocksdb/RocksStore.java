@@ -14,10 +14,9 @@ import org.rocksdb.RocksDBException;
 /**
  * Implements {@link KeyValueStore} on RocksDB, in a directory of its own.
  *
- * <p>The write-ahead log is on and not synced: whatever {@link #write} returned from survives the death of the process.
- * A store that was closed, or handles that were, answer with {@link IllegalStateException}; native memory is freed when
- * the last user has gone, on that user's thread. One writer thread, which also checkpoints; any thread reads and
- * closes.
+ * <p>The write-ahead log is on and not synced: a completed {@link #write} survives a crash of the process. A closed
+ * store or snapshot throws {@link IllegalStateException}. The thread that releases the last handle frees the native
+ * memory. One thread writes and checkpoints; any thread reads and closes.
  */
 public final class RocksStore implements KeyValueStore {
     private final RocksDatabase database;
@@ -56,7 +55,7 @@ public final class RocksStore implements KeyValueStore {
         return new RocksStore(RocksDatabase.openReadOnly(directory), () -> {});
     }
 
-    /** Opens stores with these settings, for whoever keeps directories of stores. */
+    /** Returns an opener of stores with these settings. */
     public static StoreOpener opener(RocksSettings settings) {
         return new StoreOpener() {
             @Override
@@ -71,7 +70,7 @@ public final class RocksStore implements KeyValueStore {
 
             @Override
             public boolean isWrittenOnce(String fileName) {
-                return fileName.endsWith(".sst"); // manifest, options and write-ahead log may be written on
+                return fileName.endsWith(".sst"); // manifest, options and write-ahead log may still change
             }
         };
     }

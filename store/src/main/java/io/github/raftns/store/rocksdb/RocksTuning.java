@@ -17,7 +17,7 @@ final class RocksTuning {
     /** Returns the options that every opening needs, also one that only reads. */
     static DBOptions opening(NativeObjects owner) {
         return owner.own(new DBOptions())
-                // after a power failure the content is that of a prefix: replay ends at the first hole
+                // replay stops at the first gap in the log, so a power failure leaves a prefix of the batches
                 .setWalRecoveryMode(WALRecoveryMode.PointInTimeRecovery)
                 // RocksDB would start 15 threads, and abort the process if it may not
                 .setMaxFileOpeningThreads(1);
@@ -37,8 +37,8 @@ final class RocksTuning {
         BlockBasedTableConfig table = new BlockBasedTableConfig()
                 .setBlockSize(BLOCK_BYTES)
                 .setBlockCache(owner.own(new LRUCache(settings.blockCacheBytes())))
-                // with the open files, not in the cache: that is split into parts, and the filter of a file with half a
-                // million rows fits none of them, so that each read of a row would read all of it anew
+                // Indexes and filters stay with the open files. The cache is sharded, and the filter of a file with
+                // half a million rows fits no shard, so each read of a row would load the whole filter again.
                 .setCacheIndexAndFilterBlocks(false);
         if (settings.bloomBitsPerKey() > 0) {
             table.setFilterPolicy(owner.own(new BloomFilter(settings.bloomBitsPerKey())));
