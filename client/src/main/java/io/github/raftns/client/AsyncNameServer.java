@@ -163,7 +163,7 @@ public final class AsyncNameServer {
         return permission(RequestCode.ADD_WRITE_PERMISSION, broker, "addTopicCount");
     }
 
-    // --- how
+    // --- helpers
 
     private CompletableFuture<Answer<Integer>> permission(int code, String broker, String count) {
         Call call = Call.write(code, timeout).with("brokerName", new BrokerName(broker).value());
@@ -214,7 +214,7 @@ public final class AsyncNameServer {
         return fields;
     }
 
-    /** The same future for the caller, whose code must not hold the threads that serve the connections. */
+    /** Moves completion to the callback executor, so that the caller's code cannot block the event loop. */
     private <T> CompletableFuture<T> onCallbackExecutor(CompletableFuture<T> answer) {
         if (callbacks == NameServer.HERE) {
             return answer;

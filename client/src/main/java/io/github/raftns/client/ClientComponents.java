@@ -41,7 +41,7 @@ import java.util.function.Consumer;
 
 /** Builds the components and threads of one client, and closes them in order. Any thread. */
 final class ClientComponents {
-    /** For closing the session; nobody is harmed when that fails. */
+    /** The timeout for closing the write sessions. A failure does no harm. */
     private static final Duration SESSION_CLOSE_TIMEOUT = Duration.ofMillis(500);
 
     private static final Duration TLS_RELOAD_INTERVAL = Duration.ofSeconds(1);
@@ -134,7 +134,7 @@ final class ClientComponents {
     BrokerRegistration register(
             BrokerProfile broker, Collection<ReportedTopic> topics, Consumer<RegistrationStatus> listener) {
         BrokerKey key = broker.identity().key();
-        // one that has just left may still be among them
+        // a registration that has just ended may still be in the set
         if (registrations.stream()
                 .anyMatch(other -> other.broker().equals(key) && other.status().phase() != Phase.LEFT)) {
             throw new IllegalStateException(
@@ -159,9 +159,7 @@ final class ClientComponents {
         return proxy;
     }
 
-    /**
-     * Another cluster answers at the addresses of the former one, and its history has nothing to do with that one's.
-     */
+    /** Resets all that depends on the former cluster, because one with an unrelated history has replaced it. */
     private void startAnew() {
         routes.forget();
         changes.forget();
@@ -192,15 +190,15 @@ final class ClientComponents {
         changes.close(SESSION_CLOSE_TIMEOUT).join();
         calls.close();
         try {
-            source.close(); // may be the user's
+            source.close(); // the application's own source may throw
         } finally {
             closeThreads();
         }
     }
 
     /**
-     * The timer first: what it begins would find no threads to run on. The application's executors last, since they
-     * report the calls that fail here.
+     * Closes the timer first, because its tasks need the other threads. The application's executors come last, because
+     * they report the calls that fail here.
      */
     private void closeThreads() {
         time.close();

@@ -19,10 +19,10 @@ import java.util.concurrent.Executor;
  * @param addresses where the cluster is: {@code host:port;host:port}, {@code dns:///name:port} or
  *     {@code http://host:port/path} of a page with such a list. Empty when there is a source
  * @param source a custom source of addresses; null when there are addresses
- * @param timeout of a call, from its beginning to its end, whatever has to be tried
+ * @param timeout the total time for a call, including all retries
  * @param ageMax a node without leader contact for longer is asked only when no other is better
- * @param callsMax calls that may be unanswered at once; one more fails
- * @param cacheBytesMax heap that known routes may take, about
+ * @param callsMax the most calls in flight; a further call fails at once
+ * @param cacheBytesMax the approximate heap limit of the route cache
  * @param callbacks runs what depends on the client's futures, and the listeners of broker registrations. By default the
  *     client has threads of its own for them, on which they may block. With {@code Runnable::run} they run on the
  *     threads that serve the connections, which is the quickest and must never block. The same holds for a pool with a
@@ -47,7 +47,7 @@ public record ClientOptions(
     private static final int CALLS_MAX = 10_000;
     private static final long CACHE_BYTES_MAX = 64L << 20;
 
-    /** @throws IllegalArgumentException when a limit is not positive, or the addresses have a form that there is not */
+    /** @throws IllegalArgumentException when a limit is not positive, or the addresses are malformed */
     public ClientOptions {
         Objects.requireNonNull(callbacks, "callbacks");
         Objects.requireNonNull(tls, "tls");
@@ -94,7 +94,7 @@ public record ClientOptions(
                 Optional.empty());
     }
 
-    /** The defaults: 3 s a call. */
+    /** Returns the default options, with a timeout of 3 s for each call. */
     public static ClientOptions of(String addresses) {
         return new ClientOptions(
                 addresses, null, TIMEOUT, AGE_MAX, CALLS_MAX, CACHE_BYTES_MAX, ApplicationExecutors.DEFAULT, List.of());
@@ -161,7 +161,6 @@ public record ClientOptions(
                 Optional.of(other));
     }
 
-    /** Adds a listener. */
     public ClientOptions withListener(ClusterListener another) {
         List<ClusterListener> all = new ArrayList<>(listeners);
         all.add(another);

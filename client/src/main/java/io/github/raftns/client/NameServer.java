@@ -81,7 +81,7 @@ public class NameServer {
         return read(here.topics());
     }
 
-    /** All broker groups and the clusters that name them. */
+    /** Returns all broker groups, and the broker clusters to which they belong. */
     public final Answer<ClusterInfo> clusterInfo() {
         return read(here.clusterInfo());
     }
@@ -96,7 +96,7 @@ public class NameServer {
         return read(here.kv(namespace));
     }
 
-    // --- changes. Each is made once, however often it had to be sent
+    // --- changes. Each is applied once, however often it is retried
 
     /**
      * Sets one item of the key-value configuration.
@@ -107,7 +107,7 @@ public class NameServer {
         return change(here.putKv(namespace, key, value));
     }
 
-    /** Removes one item; that is no error when there is none. */
+    /** Removes one item. A missing item is no error. */
     public final Stamp deleteKv(String namespace, String key) {
         return change(here.deleteKv(namespace, key));
     }
@@ -117,7 +117,7 @@ public class NameServer {
         return change(here.putTopic(topic, queues));
     }
 
-    /** Removes a topic everywhere, until a broker reports it under a newer version. */
+    /** Removes a topic from the routes of all brokers. A broker that still has it can register it again. */
     public final Stamp deleteTopic(String topic) {
         return change(here.deleteTopic(topic));
     }
@@ -129,7 +129,7 @@ public class NameServer {
 
     /**
      * Removes the write permission from all routes of a broker group, whatever its brokers report, until
-     * {@link #addWritePermission} is called.
+     * {@link #addWritePermission} is called or the group's master restarts.
      *
      * @return how many topics the group has
      */

@@ -43,7 +43,7 @@ public final class NameServerClient extends NameServer implements AutoCloseable 
     }
 
     /**
-     * A client with the defaults; returns at once, whether or not a node can be reached.
+     * Starts a client with the default options, and returns at once, whether or not a node can be reached.
      *
      * @param addresses {@code host:port;host:port}, {@code dns:///name:port} or {@code http://host:port/path}
      * @throws IllegalArgumentException when they have another form
@@ -63,7 +63,7 @@ public final class NameServerClient extends NameServer implements AutoCloseable 
      * @param topics all that the broker holds
      * @param listener receives each change of the registration's status; see {@link ClientOptions#callbacks}
      * @throws IllegalStateException when this client has registered that broker already
-     * @throws NameServerException when the client was closed, as with all that is begun here
+     * @throws NameServerException when the client was closed; starting a watch or a proxy then throws it too
      */
     public BrokerRegistration register(
             BrokerProfile broker, Collection<ReportedTopic> topics, Consumer<RegistrationStatus> listener) {
@@ -96,7 +96,7 @@ public final class NameServerClient extends NameServer implements AutoCloseable 
      * client share one connection.
      *
      * @param topics at least one; they need not exist
-     * @return close it to end the watch; nothing else ends it but the end of the client
+     * @return close it to end the watch; otherwise it lasts until the client is closed
      */
     public RouteWatch watch(Collection<String> topics, RouteListener listener) {
         return open().watches().watch(named(topics), listener);

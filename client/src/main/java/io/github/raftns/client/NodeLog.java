@@ -20,7 +20,7 @@ final class NodeLog {
 
     private record Kind(HostPort node, boolean markedDown) {}
 
-    /** @param suppressed changes since then */
+    /** @param suppressed the changes since this line that were logged only at DEBUG */
     private record Line(long atNanos, int suppressed) {}
 
     private final MonotonicClock clock;

@@ -70,8 +70,8 @@ final class Observers implements ClusterListener {
         listeners.forEach(listener -> listener.add(event));
     }
 
-    /** Whoever reports comes from the middle of a call, which must go on although nothing can be logged. */
-    @SuppressWarnings("IllegalCatch") // a log is its user's code too
+    /** Ignores a failure to log, because events are reported in the middle of a call, which must continue. */
+    @SuppressWarnings("IllegalCatch") // the logging backend belongs to the application, and may throw anything
     private static void safely(Runnable line) {
         try {
             line.run();

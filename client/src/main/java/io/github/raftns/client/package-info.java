@@ -8,8 +8,8 @@
  *
  * Answer<Optional<Route>> answer = client.lookup("TopicTest");
  * answer.value();                          // the route: broker groups, queues, and the JSON that stock clients read
- * answer.stamp().index();                  // where in the cluster's history it was read
- * answer.kept();                           // more than zero: nobody answered, this is the last known one and so old
+ * answer.stamp().index();                  // the log index at which it was read
+ * answer.kept();                           // above zero if no node answered: the age of the cached route
  *
  * client.lookup(List.of("A", "B", "C"));   // many in one round trip
  * client.topics();
@@ -45,19 +45,19 @@
  * registration.close();               // unregisters the broker
  * }</pre>
  *
- * <p>Give stock clients of this machine the same, whatever their language; they name that address:
+ * <p>Serve stock clients in any language through a local proxy, which they use as their NameServer:
  *
  * <pre>{@code
  * NameServerProxy proxy = client.serveStockClients(new InetSocketAddress("127.0.0.1", 9876)); // ends with the client
  * }</pre>
  *
- * <p>The same without waiting:
+ * <p>Call without blocking:
  *
  * <pre>{@code
  * client.async().lookup("TopicTest").thenAccept(found -> ...);
  * }</pre>
  *
- * <p>When there is no answer, the exception knows what to do next:
+ * <p>When there is no answer, the exception says what happened:
  *
  * <pre>{@code
  * try {

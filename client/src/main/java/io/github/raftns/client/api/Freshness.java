@@ -9,16 +9,16 @@ import java.util.Objects;
  * @param index the least index of {@link Level#AT_LEAST}; {@link LogIndex#NONE} of the others
  */
 public record Freshness(Level level, LogIndex index) {
-    /** The promises, from weak to strong. */
+    /** Lists the consistency levels, from weak to strong. */
     public enum Level {
         /** Whatever the node that is asked has applied; two reads may go back in time when they reach two nodes. */
         LOCAL,
         /**
-         * Never older than what this client has returned before: its own writes and earlier reads included. That a
-         * known route has not changed may be said by a node that is behind, whose stamp says so.
+         * Never older than what this client has returned before: its own writes and earlier reads included. A node that
+         * is behind may still confirm that a cached route is unchanged; the stamp then shows its lower index.
          */
         SEEN,
-        /** Not before the change of a given index is applied. */
+        /** Includes all changes up to a given log index. */
         AT_LEAST,
         /** Includes every write that was acknowledged before the read began. Needs a leader and a quorum. */
         LINEARIZABLE
@@ -28,9 +28,7 @@ public record Freshness(Level level, LogIndex index) {
     private static final Freshness SEEN = new Freshness(Level.SEEN, LogIndex.NONE);
     private static final Freshness LINEARIZABLE = new Freshness(Level.LINEARIZABLE, LogIndex.NONE);
 
-    /**
-     * @throws IllegalArgumentException when an index comes with a level that has none, or does not with one that has
-     */
+    /** @throws IllegalArgumentException if {@link Level#AT_LEAST} lacks an index, or another level has one */
     public Freshness {
         Objects.requireNonNull(level, "level");
         if ((level == Level.AT_LEAST) == index.equals(LogIndex.NONE)) {
@@ -46,7 +44,7 @@ public record Freshness(Level level, LogIndex index) {
         return SEEN;
     }
 
-    /** @param index from the {@link Stamp} of an answer, of this client or another one; 0 asks for nothing */
+    /** @param index from the {@link Stamp} of an answer, of this client or another one; 0 means {@link #local} */
     public static Freshness atLeast(LogIndex index) {
         return index.equals(LogIndex.NONE) ? LOCAL : new Freshness(Level.AT_LEAST, index);
     }

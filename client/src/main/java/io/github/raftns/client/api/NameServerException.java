@@ -11,7 +11,7 @@ import java.util.stream.Collectors;
 public final class NameServerException extends RuntimeException {
     private static final long serialVersionUID = 1L;
 
-    /** Why, and with it what the caller can do next. */
+    /** Says why the call failed, and what the caller can do next. */
     public enum Reason {
         /** No node gave a usable answer within the deadline. Retry once the cluster is healthy. */
         NO_ANSWER,
@@ -46,7 +46,7 @@ public final class NameServerException extends RuntimeException {
         this.attempts = List.copyOf(attempts);
     }
 
-    /** The same, thrown by the thread that waited for it: with its stack, and the first one as cause. */
+    /** Copies a failure for the thread that waited for it, with that thread's stack and the original as its cause. */
     public NameServerException(NameServerException first) {
         super(first.getMessage(), first);
         this.reason = first.reason;
@@ -63,7 +63,7 @@ public final class NameServerException extends RuntimeException {
         return mayHaveBeenApplied;
     }
 
-    /** The nodes that were asked; empty when none was, or after the exception travelled as bytes. */
+    /** The nodes that were asked; empty when none was, or after the exception was deserialized. */
     public List<Attempt> attempts() {
         return attempts == null ? List.of() : attempts;
     }

@@ -10,8 +10,8 @@ import java.util.Objects;
 /**
  * Holds the route of one topic: the broker groups and queues that serve it.
  *
- * @param details all that nodes say of it
- * @param json the same as they said it ({@code TopicRouteData} as standard JSON), for whoever hands it on
+ * @param details the decoded route
+ * @param json the route as the node sent it ({@code TopicRouteData} as standard JSON), for callers that forward it
  * @param tag equal for equal routes, on all nodes; opaque
  */
 public record Route(String topic, TopicRoute details, EncodedBody json, String tag) {
@@ -27,7 +27,7 @@ public record Route(String topic, TopicRoute details, EncodedBody json, String t
         return details.groups();
     }
 
-    /** How many queues each group has, and what may be done with them. */
+    /** Returns the number of queues of each broker group, and their permission. */
     public List<RouteQueues> queues() {
         return details.queues();
     }

@@ -13,16 +13,16 @@ import java.util.Optional;
  *
  * @param index of the last change that the answering node had applied
  * @param term the node was in
- * @param node id of the answering node; empty when the answer said nothing of all this
+ * @param node id of the answering node; empty if the response had no stamp
  * @param leader of that term, if the node knew one
- * @param age how long before the answer the node was last known to have all that a leader had; zero on the leader,
- *     {@link #NEVER} when it never was
+ * @param age how long before the answer the node was last known to be up to date with a leader; zero on the leader,
+ *     {@link #NEVER} if it never was
  */
 public record Stamp(LogIndex index, Term term, String node, Optional<Member> leader, Duration age) {
     /** Longer than every other age. */
     public static final Duration NEVER = ChronoUnit.FOREVER.getDuration();
 
-    /** Of an answer that carries none, such as an early refusal. */
+    /** Stands for the stamp of a response that has none, such as an early refusal. */
     public static final Stamp NONE = new Stamp(LogIndex.NONE, Term.NONE, "", Optional.empty(), NEVER);
 
     public Stamp {

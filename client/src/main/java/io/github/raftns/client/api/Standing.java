@@ -24,7 +24,7 @@ public enum Standing {
     SILENT,
     LEFT;
 
-    /** Whether calls may reach the node at all, for want of a better one. */
+    /** Returns whether the node may get calls, at least while there is no healthier node. */
     public boolean isUsable() {
         return this != LEFT;
     }

@@ -25,7 +25,7 @@ final class BackoffQueue {
     /** @param round how often this call has backed off before */
     void backOff(CallExecution execution, int round) {
         if (!waiting.add(execution)) {
-            return; // it will be woken
+            return; // it is backing off already
         }
         long most = FIRST_MILLIS << Math.min(round, DOUBLINGS_MAX);
         double part = ThreadLocalRandom.current().nextDouble(0.5, 1);

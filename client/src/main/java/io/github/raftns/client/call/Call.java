@@ -75,12 +75,12 @@ public record Call(
         return new Call(code, Collections.emptySortedMap(), EncodedBody.EMPTY, Kind.READ, freshness, timeout);
     }
 
-    /** A change without fields and body that may be made twice. */
+    /** Returns an idempotent write without fields and body. */
     public static Call write(int code, Duration timeout) {
         return new Call(code, Collections.emptySortedMap(), EncodedBody.EMPTY, Kind.WRITE, Freshness.local(), timeout);
     }
 
-    /** A change without fields and body that must not be made twice. */
+    /** Returns a write without fields and body that must not be applied twice. */
     public static Call writeOnce(int code, Duration timeout) {
         return new Call(
                 code, Collections.emptySortedMap(), EncodedBody.EMPTY, Kind.WRITE_ONCE, Freshness.local(), timeout);
@@ -131,13 +131,13 @@ public record Call(
         return new Call(code, fields, body, kind, freshness, other, touched);
     }
 
-    /** Topics whose routes may show the change; empty: all. */
+    /** Returns the topics whose routes the write may change. An empty list means all. */
     @Override
     public List<String> touched() {
         String topic =
                 switch (code) {
                     case RequestCode.DELETE_TOPIC, RequestCode.REGISTER_TOPIC -> fields.get("topic");
-                    // of its order configuration, or of none
+                    // in the order configuration the key is a topic; other items change no route
                     case RequestCode.PUT_KV, RequestCode.DELETE_KV -> fields.get("key");
                     default -> null;
                 };

@@ -14,17 +14,17 @@ public final class CallCounters {
         return calls.sum();
     }
 
-    /** Requests that were sent for them. */
+    /** Returns how many requests were sent to nodes, including retries and hedges. */
     public long attempts() {
         return attempts.sum();
     }
 
-    /** Reads put to another node before the first one had answered. */
+    /** Returns how often a read was also sent to another node before the first had answered. */
     public long hedges() {
         return hedges.sum();
     }
 
-    /** Of these, those that were answered first. */
+    /** Returns how many hedges were answered before the earlier request. */
     public long hedgesWon() {
         return hedgesWon.sum();
     }

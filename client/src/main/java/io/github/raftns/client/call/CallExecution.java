@@ -217,7 +217,7 @@ abstract sealed class CallExecution permits HedgedRead, RetriedWrite {
         int round;
         synchronized (this) {
             tried.clear();
-            inFlight.forEach(late -> tried.add(late.node)); // it has the call already
+            inFlight.forEach(late -> tried.add(late.node)); // skip nodes that have a request of this call in flight
             round = rounds++;
         }
         armDeadline(leftNanos);

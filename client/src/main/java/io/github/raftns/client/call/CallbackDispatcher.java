@@ -10,7 +10,7 @@ public final class CallbackDispatcher {
     private CallbackDispatcher() {}
 
     /** Returns the same result, completed on the executor, which must not reject the task. */
-    @SuppressWarnings("FutureReturnValueIgnored") // its outcome goes to the user's
+    @SuppressWarnings("FutureReturnValueIgnored") // the outcome goes to the returned future
     public static <T> CompletableFuture<T> on(Executor executor, CompletableFuture<T> result) {
         CompletableFuture<T> theirs = new CompletableFuture<>();
         result.whenComplete((value, fault) -> {
@@ -26,8 +26,8 @@ public final class CallbackDispatcher {
         return theirs;
     }
 
-    /** Cancelling the one cancels the other. */
-    @SuppressWarnings("FutureReturnValueIgnored") // there is no outcome but the cancelling
+    /** Cancels {@code source} when {@code given} is cancelled. */
+    @SuppressWarnings("FutureReturnValueIgnored") // the callback only cancels, and has no result
     public static void cancelWith(CompletableFuture<?> given, CompletableFuture<?> source) {
         given.whenComplete((value, fault) -> {
             if (given.isCancelled()) {

@@ -21,8 +21,8 @@ public interface Caller {
     /**
      * @return the answer of a node that could process the request, its refusals included (any code but
      *     {@code SYSTEM_BUSY}, {@code NOT_LEADER} and {@code BEHIND}); fails with {@link NameServerException} and
-     *     nothing else. Completes on an event loop or a timer: what depends on it must not block. Cancelling it ends
-     *     the call as far as it has not been sent
+     *     nothing else. Completes on an event loop or a timer: what depends on it must not block. Cancelling it stops
+     *     further attempts, but not those already sent
      */
     CompletableFuture<Reply> call(Call call);
 
@@ -31,7 +31,7 @@ public interface Caller {
         return LogIndex.NONE;
     }
 
-    /** Makes a value of a reply, which may be a refusal. */
+    /** Converts a reply, which may be a refusal, into a value. */
     @FunctionalInterface
     interface Reader<T> {
         /** @throws BodyException when the body is not what it should be */
@@ -39,9 +39,9 @@ public interface Caller {
     }
 
     /**
-     * The same, with the answer read; what cannot be read fails like any other call. Cancelling it cancels the call.
+     * Sends the call and decodes its reply. An unreadable reply fails the future, and cancelling that cancels the call.
      *
-     * @param reader called where the answer completes: it must not block. May throw {@link NameServerException}
+     * @param reader runs on the event loop or the timer, so it must not block. May throw {@link NameServerException}
      */
     default <T> CompletableFuture<T> ask(Call call, Reader<T> reader) {
         CompletableFuture<T> value = new CompletableFuture<>();

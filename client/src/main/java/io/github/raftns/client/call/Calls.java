@@ -41,7 +41,7 @@ public final class Calls implements Caller, AutoCloseable {
 
     private volatile boolean closed;
 
-    /** @param callsMax unanswered calls, about; one more fails at once */
+    /** @param callsMax the approximate limit of calls in flight; a further call fails at once */
     public Calls(Cluster cluster, Timers timers, MonotonicClock clock, int callsMax) {
         this.cluster = cluster;
         this.timers = timers;
@@ -100,10 +100,7 @@ public final class Calls implements Caller, AutoCloseable {
         return counters;
     }
 
-    /**
-     * New calls fail, and so do those that wait for a node; what was sent ends with its connection, which is its
-     * owner's to close.
-     */
+    /** Fails new and waiting calls. A call that was sent ends when its connection is closed, which this does not do. */
     @Override
     public void close() {
         closed = true;

@@ -13,7 +13,7 @@ final class HedgeBudget {
 
     private static final int FULL = BURST * READS_A_HEDGE;
 
-    /** In reads. */
+    /** The remaining budget. Each read adds one, and each hedge takes {@link #READS_A_HEDGE}. */
     private final AtomicInteger saved = new AtomicInteger(FULL);
 
     void read() {

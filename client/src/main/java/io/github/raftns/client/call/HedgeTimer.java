@@ -28,7 +28,7 @@ final class HedgeTimer {
     /** Numbers the latest check; an earlier one that could not be cancelled does nothing. Guarded by this. */
     private long checks;
 
-    /** Timer thread. */
+    /** Whether the last check was put off because this process had paused. Only the timer thread uses it. */
     private boolean pauseSkipped;
 
     HedgeTimer(Timers timers, MonotonicClock clock, LatencyTracker latencies) {

@@ -96,7 +96,7 @@ final class HedgedRead extends CallExecution {
     // --- hedging
 
     /**
-     * Called when the read has waited longer than usual. The call repeats until every attempt has a response or has
+     * Called when the read has waited longer than usual. It is called again until every attempt has a response or has
      * timed out, even if another node has answered long ago.
      */
     void onHedgeDelay() {

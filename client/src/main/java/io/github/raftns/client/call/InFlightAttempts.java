@@ -53,7 +53,7 @@ final class InFlightAttempts {
         return all.contains(late) && late.markOverdue();
     }
 
-    /** Those that have become overdue since the last check. */
+    /** Marks and returns the attempts that have become overdue since the last check. */
     List<PendingAttempt> overdue(long now) {
         List<PendingAttempt> late = List.of();
         for (PendingAttempt each : all) {

@@ -6,7 +6,7 @@ import java.time.Duration;
 /** Tracks one request that was sent to one node for a call. Guarded by the call. */
 final class PendingAttempt {
     final Node node;
-    /** By the clock that stops while this process is paused. */
+    /** When the request was sent, by the clock that stops while this process is paused. */
     final long sentNanos;
     /** After this time another node is tried and this one is probed. A late response is still accepted. */
     final Duration timeout;

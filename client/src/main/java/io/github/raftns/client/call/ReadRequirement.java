@@ -20,7 +20,7 @@ import java.util.SortedMap;
 final class ReadRequirement {
     private final Level level;
     private final LogIndex least;
-    /** For the answer that nothing has changed. */
+    /** The index that a node needs to reply {@code NOT_CHANGED}. */
     private final LogIndex leastUnchanged;
 
     private volatile boolean strict;
@@ -42,7 +42,7 @@ final class ReadRequirement {
         return strict ? least : leastUnchanged;
     }
 
-    /** The least index of this answer. */
+    /** Returns the index that the node must have applied for this response to count. */
     LogIndex of(IncomingResponse answer) {
         return answer.code() == ResponseCode.NOT_CHANGED ? leastUnchanged : least;
     }
@@ -55,9 +55,9 @@ final class ReadRequirement {
     }
 
     /**
-     * Says nothing where the node is known to be that far: its view never goes back.
+     * Adds the requirement to a request. It omits an index that the node has reached, as its view never goes back.
      *
-     * @param reached by the node when it answered last
+     * @param reached the index in the node's latest response
      * @param timeout how long the node may wait to catch up
      */
     void addTo(SortedMap<String, String> fields, LogIndex reached, Duration timeout) {

@@ -22,7 +22,7 @@ import java.util.Optional;
  * @param from the address that answered
  * @param maybeApplied of a write: an earlier attempt of the same call may have been executed too
  * @param afterNanos since the start of the call
- * @param before what the others who were asked had said until then; unmodifiable
+ * @param before the outcomes of the earlier attempts; unmodifiable
  */
 public record Reply(
         IncomingResponse response,
@@ -54,7 +54,7 @@ public record Reply(
         return response.body();
     }
 
-    /** The exception for an answer that is none of those the caller expects. */
+    /** Returns the exception for a response that the caller does not expect. */
     public NameServerException refusal(Call call) {
         return refusal(call, asRefusal());
     }

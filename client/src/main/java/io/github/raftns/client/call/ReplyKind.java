@@ -10,7 +10,7 @@ import io.github.raftns.rpc.model.LogIndex;
 enum ReplyKind {
     /** The response completes the call. */
     ANSWER,
-    /** The node has not applied what the answer must show. */
+    /** The node has not yet applied the log index that the read requires. */
     BEHIND,
     /** The node is overloaded; nothing was changed. */
     BUSY,
@@ -18,12 +18,12 @@ enum ReplyKind {
     UNKNOWN,
     /** The node does not lead and did not reach the leader; nothing was changed. */
     NOT_LEADER,
-    /** Nothing was done; another node may do better, else this is the answer. */
+    /** The node could not process the request. Another is tried, and this response counts if none does better. */
     UNABLE,
-    /** No node of this cluster, or none of raftns at all; nothing was done. */
+    /** The server belongs to another cluster, or is not a raftns node. Nothing was changed. */
     FOREIGN;
 
-    /** @param needed the least index of an answer */
+    /** @param needed the index that the node must have applied to answer a read */
     static ReplyKind of(Call.Kind kind, IncomingResponse answer, Stamp stamp, LogIndex needed) {
         return switch (answer.code()) {
             case ResponseCode.SYSTEM_BUSY ->
@@ -32,7 +32,7 @@ enum ReplyKind {
             case ResponseCode.NOT_LEADER -> NOT_LEADER;
             case ResponseCode.BEHIND -> BEHIND;
             case ResponseCode.OTHER_CLUSTER -> FOREIGN;
-            // during an upgrade one node knows it and another does not
+            // during an upgrade, another node may support the request code
             case ResponseCode.REQUEST_CODE_NOT_SUPPORTED -> UNABLE;
             case ResponseCode.SYSTEM_ERROR -> kind == Call.Kind.READ ? UNABLE : ANSWER;
             default ->

@@ -28,12 +28,12 @@ final class Session {
         return id;
     }
 
-    /** Whether a node would refuse one more number now. */
+    /** Returns whether the window is full, so that a node would refuse the next sequence number. */
     boolean isFull() {
         return next - lowest() >= window;
     }
 
-    /** Whether nobody waits for an outcome. */
+    /** Returns whether the session has no write in flight. */
     boolean isIdle() {
         return open.isEmpty();
     }
@@ -43,12 +43,12 @@ final class Session {
         return next++;
     }
 
-    /** Its outcome is known, or nobody will ask for it again. */
+    /** Frees a sequence number whose write has an outcome or was given up. */
     void settle(long number) {
         open.remove(number);
     }
 
-    /** The call as this write of the session. */
+    /** Returns the call with the ext-fields that make it this session's write of that sequence number. */
     Call numbered(Call call, long number, Duration timeout) {
         SortedMap<String, String> fields = new TreeMap<>();
         fields.put(ExtensionFields.SESSION, Long.toString(id));
@@ -57,7 +57,7 @@ final class Session {
         return call.with(fields).within(timeout);
     }
 
-    /** What arrives late below it must not be applied any more. */
+    /** Returns the lowest sequence number in flight. The cluster refuses a late write with a lower one. */
     private long lowest() {
         return open.isEmpty() ? next : open.first();
     }

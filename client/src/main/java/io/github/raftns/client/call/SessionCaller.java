@@ -34,13 +34,13 @@ public final class SessionCaller implements Caller {
     /** The most writes that may wait for a session or for a slot in its window. */
     static final int WAITING_MAX = 10_000;
     /**
-     * Open at once. With windows of 32 they hold 256 changes: so many can be made a second when each takes a second. A
-     * cluster keeps 4,096 sessions of all its clients.
+     * The most sessions open at once. With windows of 32 they allow 256 writes in flight, or 256 a second if each takes
+     * a second. A cluster keeps 4,096 sessions for all its clients together.
      */
     static final int SESSIONS_MAX = 8;
-    /** After a cluster has refused a further session, for how long those that are open must do. */
+    /** After the cluster has refused a further session, the client makes do with its open ones for this long. */
     static final Duration REFUSED_FOR = Duration.ofSeconds(10);
-    /** Opening gets this share of a write's timeout, so that the write still waits when the failure is known. */
+    /** Opening a session gets this share of a write's timeout, so that the write can still report why that failed. */
     private static final int OPENING_PERCENT = 80;
     /** How many expired sessions one write may meet: all that were open, and two more. */
     private static final int ENDS_MAX = SESSIONS_MAX + 2;
@@ -49,18 +49,16 @@ public final class SessionCaller implements Caller {
     private final Timers timers;
     private final MonotonicClock clock;
 
-    /** How often {@link #proceed} was asked for since somebody began to. */
+    /** Counts the calls of {@link #proceed} that are not yet handled. While it is above 0, one thread runs them. */
     private final AtomicInteger steps = new AtomicInteger();
 
     // guarded by this
     private final Set<Write> waiting = new LinkedHashSet<>();
-    /**
-     * In the order in which they were opened. The first with a free slot gets the next change, so the last fall idle.
-     */
+    /** The sessions, oldest first. A write takes the first with a free slot, so the newest become idle. */
     private final List<Session> sessions = new ArrayList<>();
 
     private boolean opening;
-    /** Why the last try to open one failed; null when it did not. */
+    /** Why the last attempt to open a session failed; null if it succeeded. */
     private NameServerException unopened;
 
     private long unopenedNanos;
@@ -75,11 +73,11 @@ public final class SessionCaller implements Caller {
     private static final class Write {
         private final Call call;
         private final long deadlineNanos;
-        /** Later it is not worth sending. */
+        /** After this time the write is not sent, because its response would come too late. */
         private final long latestNanos;
 
         private final CompletableFuture<Reply> result = new CompletableFuture<>();
-        private int sessionsEnded; // by whoever has it
+        private int sessionsEnded; // only the thread that handles the write's reply uses it
 
         Write(Call call, long deadlineNanos) {
             this.call = call;
@@ -120,7 +118,7 @@ public final class SessionCaller implements Caller {
                 .handle((reply, fault) -> null);
     }
 
-    /** The cluster was replaced by another one, where the numbers of these sessions may be somebody else's. */
+    /** Drops the sessions of a replaced cluster, because the new one may have given their ids to other clients. */
     public synchronized void forget() {
         sessions.clear();
         unopened = null;
@@ -186,8 +184,8 @@ public final class SessionCaller implements Caller {
     }
 
     /**
-     * Sends whatever fits into a session; opens another one when there is none. Outcomes that come at once ask for it
-     * again while it runs: that is done after, not within.
+     * Sends the waiting writes that fit into a session, and opens another session if some remain. A call that arrives
+     * while this runs, as from a write that completes at once, causes another pass instead of recursion.
      */
     private void proceed() {
         if (steps.getAndIncrement() > 0) {
@@ -219,7 +217,7 @@ public final class SessionCaller implements Caller {
                 if (now - write.latestNanos < 0) {
                     ready.add(number(write, withCapacity));
                 } else {
-                    late.add(write); // its timer is late too
+                    late.add(write); // its timer is due, but has not run yet
                 }
             }
             if (next.hasNext() && mayOpen(now)) {
@@ -230,7 +228,7 @@ public final class SessionCaller implements Caller {
         ready.forEach(this::send);
         late.forEach(this::late);
         if (first != null) {
-            // not what the first has left: of many that wait, the oldest is about to give up, and so would be every try
+            // The time left would not do: the oldest of many writes has almost none, so every attempt would time out.
             open(first.call.timeout().multipliedBy(OPENING_PERCENT).dividedBy(100));
         }
     }
@@ -289,7 +287,7 @@ public final class SessionCaller implements Caller {
                 if (opened != null) {
                     sessions.add(opened);
                 } else if (sessions.isEmpty() && problem.reason() != Reason.NO_ANSWER) {
-                    failed = List.copyOf(waiting); // else there is time for another try, or a slot to wait for
+                    failed = List.copyOf(waiting); // otherwise they wait for another attempt or a free slot
                     waiting.clear();
                 }
             }
@@ -312,7 +310,7 @@ public final class SessionCaller implements Caller {
             synchronized (this) {
                 sent.session().settle(sent.number());
                 if (expired) {
-                    // those that are idle were not used since, and have gone as well
+                    // idle sessions have probably expired too
                     sessions.removeIf(session -> session == sent.session() || session.isIdle());
                 }
             }
@@ -334,7 +332,7 @@ public final class SessionCaller implements Caller {
         });
     }
 
-    /** @param unopened names whom it was put to, or else says itself what is wrong */
+    /** @param unopened why no session could be opened; its message is used only if it lists no attempts */
     private static void unsent(Write write, Reason reason, NameServerException unopened) {
         String why = unopened.attempts().isEmpty() ? ": " + unopened.getMessage() : "";
         unsent(write, reason, "not sent: no session could be opened" + why, unopened.attempts());

@@ -76,7 +76,7 @@ final class AddressPoller {
         return problem;
     }
 
-    @SuppressWarnings("IllegalCatch") // a source is its author's code: whatever it throws, polling continues
+    @SuppressWarnings("IllegalCatch") // polling must continue whatever a custom source throws
     private CompletableFuture<List<HostPort>> ask() {
         try {
             return Objects.requireNonNull(source.addresses(), "it gives no future");

@@ -31,15 +31,15 @@ public final class AddressText {
 
     private AddressText() {}
 
-    /** @throws IllegalArgumentException with what is wrong and the forms there are */
+    /** @throws IllegalArgumentException if the text has none of the accepted forms */
     public static void check(String text) {
         read(text);
     }
 
     /**
-     * Reads it without looking anything up. What is given here is borrowed by the source.
+     * Parses the text without looking anything up. The source uses the resolver and the web client, but closes neither.
      *
-     * @throws IllegalArgumentException with what is wrong and the forms there are
+     * @throws IllegalArgumentException if the text has none of the accepted forms
      */
     public static AddressSource source(String text, HostResolver resolver, WebClient web) {
         return read(text).apply(resolver, web);

@@ -11,7 +11,7 @@ import java.time.Duration;
  */
 public final class AwakeClock implements MonotonicClock {
     static final Duration TICK = Duration.ofMillis(100);
-    /** Since the last tick; what goes beyond it was a pause of this process. */
+    /** The most time that counts since the last tick. Anything beyond it was a pause of this process. */
     private static final long COUNTED_MAX_NANOS = TICK.toNanos() * 3 / 2;
 
     private record Tick(long nanos, long awakeNanos) {}
@@ -37,7 +37,6 @@ public final class AwakeClock implements MonotonicClock {
         return known.awakeNanos() + Math.min(COUNTED_MAX_NANOS, now - known.nanos());
     }
 
-    /** Stops, a tick and a half after the last one, for as long as no other comes. */
     @Override
     public long nanoTime() {
         return awake(clock.nanoTime());

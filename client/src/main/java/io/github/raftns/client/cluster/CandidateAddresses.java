@@ -18,10 +18,10 @@ final class CandidateAddresses {
     private CandidateAddresses() {}
 
     /**
-     * @param members as the cluster says; empty = not known yet
-     * @param source what the source of addresses said last
+     * @param members the members that the cluster reports; empty while they are unknown
+     * @param source the latest addresses from the address source
      * @param nonMembers addresses that were found to belong to no member
-     * @param nodes that are asked now
+     * @param nodes the nodes that the client uses now
      */
     static Set<HostPort> of(
             List<Member> members, List<HostPort> source, Set<HostPort> nonMembers, Collection<Node> nodes) {
@@ -40,7 +40,7 @@ final class CandidateAddresses {
             allAnswer &= proven.isPresent();
         }
         if (!allAnswer) {
-            // one of them may be an address of a member that cannot be reached by the one it names
+            // the source may have another address for a member whose advertised address is unreachable
             source.stream().filter(address -> !nonMembers.contains(address)).forEach(wanted::add);
         }
         return wanted;

@@ -137,7 +137,7 @@ public final class Cluster {
             boolean successor = !health.isLeaderless(stamp) && membership.isSuccessor(node, status);
             if (!successor && membership.isForeign(node, reported.historyId(), awake.nanoTime())) {
                 health.markDown(node, "it belongs to " + reported.differenceFrom(ours));
-                health.probeAll(); // perhaps all of them do by now
+                health.probeAll(); // the other nodes may belong to that cluster too by now
                 return;
             }
             discovery.onStatus(node, status, stamp, ours.clusterId());

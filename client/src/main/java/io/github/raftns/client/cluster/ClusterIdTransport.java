@@ -25,7 +25,7 @@ final class ClusterIdTransport implements Transport {
     }
 
     /** @param historyId empty while none is known */
-    @SuppressWarnings("FutureReturnValueIgnored") // its outcome goes to the one that is given
+    @SuppressWarnings("FutureReturnValueIgnored") // the outcome goes to the returned future
     static Dialer dialer(Dialer dialer, Supplier<String> historyId) {
         return (address, timeout) -> {
             CompletableFuture<Transport> dialled = new CompletableFuture<>();
@@ -48,7 +48,7 @@ final class ClusterIdTransport implements Transport {
     @Override
     public CompletableFuture<IncomingResponse> send(OutgoingRequest request, Duration timeout) {
         String id = historyId.get();
-        // the status tells which cluster a node belongs to now
+        // NODE_STATUS carries no id, because its reply must show which cluster the node belongs to now
         return transport.send(
                 id.isEmpty() || request.code() == RequestCode.NODE_STATUS ? request : addressed(request, id), timeout);
     }

@@ -9,7 +9,7 @@ import java.time.Duration;
  * @param probeTimeout for the response to a probe
  * @param ageMax a node without leader contact for longer is asked only when no other is better
  * @param probeFirst from the moment a node is marked down to its first probe
- * @param probeMax to which the waits between such probes grow, doubling
+ * @param probeMax the limit up to which the interval between such probes doubles
  * @param refreshInterval between two probes of healthy nodes, one node after the other
  * @param addressInterval between two polls of the address source
  */
@@ -23,12 +23,12 @@ public record ClusterLimits(
         Duration addressInterval) {
     private static final int CONNECT_DIVISOR = 4;
     private static final int PROBE_DIVISOR = 3;
-    /** Below it a pause of this process or of a node would be taken for its end. */
+    /** With a shorter timeout, a pause of this process or of a node would look like a failed node. */
     private static final Duration TIMEOUT_MIN = Duration.ofMillis(250);
-    /** Above it a hung node would be found late, however long the timeout of calls is. */
+    /** With a longer timeout, a hung node would be detected late. This holds however long calls may take. */
     private static final Duration TIMEOUT_MAX = Duration.ofSeconds(1);
 
-    /** @param timeout of a usual call: one node may use up a part of it */
+    /** @param timeout the timeout of a call, from which the connect and probe timeouts are derived */
     public static ClusterLimits of(Duration timeout, Duration ageMax) {
         return new ClusterLimits(
                 within(timeout.dividedBy(CONNECT_DIVISOR)),

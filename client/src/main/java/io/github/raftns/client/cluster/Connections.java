@@ -29,8 +29,8 @@ public interface Connections {
      * Connects to one node, trying others while there is time; returns at once.
      *
      * @param timeout for the whole search
-     * @return fails with {@link NameServerException} when no such node could be connected to in time. Cancelling it
-     *     closes what comes of it
+     * @return fails with {@link NameServerException} when no such node could be connected to in time. If it is
+     *     cancelled, a connection that is still made gets closed
      */
     CompletableFuture<DedicatedConnection> open(Target target, Duration timeout);
 }

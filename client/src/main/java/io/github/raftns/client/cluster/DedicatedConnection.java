@@ -16,15 +16,15 @@ public interface DedicatedConnection extends AutoCloseable {
     HostPort node();
 
     /**
-     * Asks this node; nothing is retried.
+     * Sends a request to this node, without retries.
      *
-     * @return any answer; fails with {@code RpcException} when none came. A node that lets the timeout pass is
-     *     suspected by the whole client
+     * @return any answer; fails with {@code RpcException} when none came. A timeout counts against the node's health
+     *     for the whole client
      */
     CompletableFuture<IncomingResponse> send(OutgoingRequest request, Duration timeout);
 
     /**
-     * How this side answers what the node asks on the connection; say so before sending the request that makes it ask.
+     * Sets the handler of the node's requests with this code. Call it before sending a request that triggers them.
      * Codes without an answerer are answered as not supported.
      */
     void answerBy(int code, RequestAnswerer answerer);

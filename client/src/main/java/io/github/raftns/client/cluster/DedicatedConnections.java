@@ -22,10 +22,10 @@ import java.util.concurrent.atomic.AtomicBoolean;
 /** Opens long-lived connections to suitable nodes, and closes each when its node no longer suits it. Any thread. */
 @SuppressWarnings("FutureReturnValueIgnored") // outcomes go to futures that others hold
 final class DedicatedConnections implements Connections {
-    /** While no such node is known. */
+    /** The delay before searching again while no suitable node is known. */
     private static final Duration RETRY_DELAY = Duration.ofMillis(50);
 
-    /** Longer than an election, during which no node has a leader and none is better than another. */
+    /** A connection to a leaderless node is kept this long, since during an election no other node is better. */
     private static final Duration ELECTION = Duration.ofSeconds(3);
 
     private final Cluster cluster;
@@ -66,7 +66,7 @@ final class DedicatedConnections implements Connections {
         open.forEach(Connection::recheck);
     }
 
-    /** One search: one node after the other, while there is time. One thread at a time. */
+    /** Tries one node after another until it has a connection or the time is up. One thread at a time. */
     private final class Search {
         private final Target target;
         private final Duration timeout;
@@ -148,7 +148,7 @@ final class DedicatedConnections implements Connections {
             } else if (target == Target.LEADER && membership.leader() != node) {
                 lose("the node does not lead any more");
             } else if (node.standing() == Standing.ADRIFT && reconsidering.compareAndSet(false, true)) {
-                cluster.health().probeAll(); // what is known of the others may be older
+                cluster.health().probeAll(); // the other nodes' health may be out of date
                 timers.after(ELECTION, this::reconsider);
             }
         }

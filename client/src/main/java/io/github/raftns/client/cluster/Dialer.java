@@ -13,7 +13,7 @@ public interface Dialer {
     /** Fails with {@link RpcException} when there is no connection within the timeout. */
     CompletableFuture<Transport> dial(HostPort address, Duration timeout);
 
-    /** Over TCP, by all addresses of a host name. The client stays its owner's. */
+    /** Returns a TCP dialer that tries all addresses of a host name. The caller must still close {@code rpc}. */
     static Dialer over(RpcClient rpc) {
         return (address, timeout) -> {
             CompletableFuture<Transport> dialled = new CompletableFuture<>();

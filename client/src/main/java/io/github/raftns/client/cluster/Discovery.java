@@ -35,7 +35,7 @@ final class Discovery {
     private final RollbackDetector rollbacks = new RollbackDetector();
     private volatile History history = new History();
 
-    /** Timer thread. */
+    /** Counts the periodic probes. Only the timer thread uses it. */
     private int probes = ThreadLocalRandom.current().nextInt(PROBES_PER_ROTATION);
 
     Discovery(
@@ -150,7 +150,7 @@ final class Discovery {
         events.recheckConnections().run();
         Node leader = membership.leader();
         if (leader != null && leader.standing() == Standing.NEW) {
-            prober.watchNow(leader); // a node that was in no list
+            prober.watchNow(leader); // the leader has not responded yet, and may be a new member
             prober.ask(node); // the members may have changed
         }
     }

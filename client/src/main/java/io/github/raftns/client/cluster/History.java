@@ -23,7 +23,7 @@ public final class History {
         return new LogIndex(seen.get());
     }
 
-    /** A caller is given an answer of this index. */
+    /** Records that a caller was given an answer with this index. */
     public void sawUpTo(LogIndex index) {
         raise(seen, index);
     }
@@ -36,7 +36,7 @@ public final class History {
     /**
      * Records an acknowledged write, made at or before this index, that may have changed routes.
      *
-     * @param topics whose routes may show it; empty: all
+     * @param topics the topics whose routes it may have changed; empty for all
      */
     public void changedRoutes(Collection<String> topics, LogIndex index) {
         if (topics.isEmpty()) {

@@ -10,13 +10,13 @@ import java.util.concurrent.atomic.AtomicIntegerArray;
  * a lock: a sample that is lost or counted twice does no harm.
  */
 public final class LatencyTracker {
-    /** Less is noise of the client itself. */
+    /** A shorter delay would hedge reads that only the client itself has delayed. */
     public static final Duration HEDGE_DELAY_MIN = Duration.ofMillis(5);
-    /** More is never worth waiting, whatever was usual. */
+    /** A read is hedged after this long at the latest, however slow reads usually are. */
     static final Duration HEDGE_DELAY_MAX = Duration.ofMillis(100);
 
     private static final int KEPT = 256;
-    /** Counted anew after so many answers; before the first time nothing is known. */
+    /** The percentile is recomputed after this many answers, and is unknown until the first time. */
     private static final int COUNTED_EVERY = 32;
 
     private static final int PERCENTILE = 95;
@@ -26,9 +26,7 @@ public final class LatencyTracker {
     private volatile long p95Nanos;
     private volatile long hedgeDelayNanos = HEDGE_DELAY_MAX.toNanos();
 
-    /**
-     * Notes how long the first answer to a read took: later ones say how slow single nodes are, and not what is usual.
-     */
+    /** Records the latency of a read's first answer. Later answers show only that single nodes are slow. */
     public void answered(long nanos) {
         int number = answers.getAndIncrement() & Integer.MAX_VALUE;
         micros.set(number % KEPT, (int) Math.min(Integer.MAX_VALUE, nanos / 1_000));
@@ -37,12 +35,12 @@ public final class LatencyTracker {
         }
     }
 
-    /** After so long without an answer the same read is worth asking of another node. */
+    /** Returns how long a read waits before it is also sent to another node. */
     public long hedgeDelayNanos() {
         return hedgeDelayNanos;
     }
 
-    /** What 95 of 100 recent reads stayed under; zero when nothing is known. */
+    /** Returns the 95th percentile of recent read latencies, or zero while that is unknown. */
     public long p95Nanos() {
         return p95Nanos;
     }

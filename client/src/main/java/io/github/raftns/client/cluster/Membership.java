@@ -23,10 +23,10 @@ import org.slf4j.LoggerFactory;
 final class Membership {
     private static final Logger LOG = LoggerFactory.getLogger(Membership.class);
 
-    /** Far more than a group that votes can have; each is connected to. */
+    /** A longer member list is ignored, since the client connects to each member. No real Raft group is that large. */
     static final int MEMBERS_MAX = 64;
 
-    /** As long as it takes to believe that the state was set back. */
+    /** The client moves to another cluster after only its nodes have answered for this long, as for a rollback. */
     private static final Duration GONE_AFTER = RollbackDetector.CERTAIN_AFTER;
 
     /**
@@ -46,13 +46,13 @@ final class Membership {
     private List<HostPort> source = List.of();
     /** Addresses that belong to no member; guarded by this. */
     private final Set<HostPort> nonMembers = new HashSet<>();
-    /** Only nodes of another cluster have answered for some time; guarded by this, as is the next one. */
+    /** Whether only nodes of another cluster answer. It and the next two fields are guarded by this. */
     private boolean onlyForeign;
 
     private long onlyForeignSinceNanos;
     private long foreignNanos; // the last answer of such a node
 
-    /** @param nodeFactory a node that has not been asked yet */
+    /** @param nodeFactory creates the {@link Node} for a new address */
     Membership(Function<HostPort, Node> nodeFactory) {
         this.nodeFactory = nodeFactory;
     }
@@ -61,7 +61,7 @@ final class Membership {
         return view;
     }
 
-    /** Those that are asked; unmodifiable. */
+    /** Returns the nodes that the client uses, as an unmodifiable list. */
     List<Node> nodes() {
         return nodes;
     }
@@ -77,7 +77,7 @@ final class Membership {
         return nodes.stream().noneMatch(node -> node.standing().isBetterThan(Standing.SILENT));
     }
 
-    /** Of several addresses of a member the one that works best; null when there is none. */
+    /** Returns the healthiest of the member's addresses, or null if it has none. */
     private Node node(Member member) {
         Node best = null;
         for (Node node : nodes) {
@@ -91,7 +91,7 @@ final class Membership {
     }
 
     /**
-     * Records the term and the leader that an answer speaks of.
+     * Records the term and the leader that a response names.
      *
      * @return whether they are new
      */
@@ -130,8 +130,8 @@ final class Membership {
     }
 
     /**
-     * Whether the node belongs to another cluster, and ours is not gone: a node of it answers, or none has been missed
-     * for long. All may be away for a moment, and whoever went over then would change another cluster in good faith.
+     * Returns whether the node must be rejected as part of another cluster. That holds while a node of ours answers,
+     * and for {@link #GONE_AFTER} more: a client that moved during a short outage would write to the wrong cluster.
      *
      * @param historyId that the node says it belongs to
      * @param now by the {@link AwakeClock}
@@ -154,7 +154,7 @@ final class Membership {
     /**
      * Records what a node says of its cluster.
      *
-     * @return whether it is another one than before: then nothing is left of what was known
+     * @return whether the node's history has replaced the known one, whose term, leader and members are then dropped
      */
     synchronized boolean learn(Node node, NodeStatus status, Stamp stamp) {
         String id = status.getClusterId();
@@ -162,7 +162,7 @@ final class Membership {
         boolean replaced = !known && !view.historyId().isEmpty();
         List<Member> before = view.members();
         node.setHistoryId(id);
-        // what was heard before any node had told its cluster may be another one's
+        // a term or leader learned before the history id was known may belong to another cluster
         view = (known ? view : View.UNKNOWN).withStatus(ClusterIdentity.of(status), members(status), stamp);
         if (replaced) {
             onlyForeign = false; // the wait for yet another cluster starts from now
@@ -176,13 +176,13 @@ final class Membership {
         return replaced;
     }
 
-    /** Whether it has told that it belongs to this cluster, if any node has told one. */
+    /** Returns whether the node has reported this cluster's history id. It is true while no id is known. */
     boolean isOurs(Node node) {
         String ours = view.historyId();
         return ours.isEmpty() || ours.equals(node.historyId());
     }
 
-    /** Of terms, leaders and members nothing is known any more. */
+    /** Forgets the term, the leader and the members, but keeps the cluster's identity. */
     synchronized void forget() {
         view = View.UNKNOWN.withStatus(view.identity(), List.of(), Stamp.NONE);
         nonMembers.clear();
@@ -208,7 +208,7 @@ final class Membership {
         return members;
     }
 
-    /** Brings the nodes in line with what is known. */
+    /** Adds and drops nodes, so that they match the addresses that {@link CandidateAddresses} chooses. */
     synchronized Change reconcile() {
         if (nodes.stream().noneMatch(CandidateAddresses::answers)) {
             nonMembers.clear();

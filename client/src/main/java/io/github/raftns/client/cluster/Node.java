@@ -15,7 +15,7 @@ import java.util.concurrent.atomic.AtomicReference;
  */
 @SuppressWarnings("FutureReturnValueIgnored") // outcomes go to futures that others hold
 public final class Node {
-    /** Hedged reads that another node must win in a row. */
+    /** The node's health drops after it has lost this many hedged reads in a row. */
     private static final int LOST_HEDGES_MAX = 2;
 
     private final HostPort address;
@@ -26,7 +26,7 @@ public final class Node {
     private final AtomicInteger lostHedges = new AtomicInteger();
 
     private volatile Stamp lastStamp = Stamp.NONE;
-    /** When that came, by the {@link AwakeClock}. */
+    /** When the latest response came, by the {@link AwakeClock}. */
     private volatile long respondedNanos;
     /** Whether a request has timed out and nothing has been received since. */
     private volatile boolean unresponsive;
@@ -37,9 +37,9 @@ public final class Node {
     private volatile String historyId = "";
     private volatile Transport transport;
 
-    /** Shared by all who want a connection while there is none. Guarded by this. */
+    /** The connection attempt in progress, which all callers share; null if there is none. Guarded by this. */
     private CompletableFuture<Transport> dialling;
-    /** Of no use any more; guarded by this. */
+    /** Whether the client has dropped this address. Guarded by this. */
     private boolean forgotten;
 
     Node(HostPort address, Dialer dialer, Duration connectTimeout) {
@@ -70,7 +70,6 @@ public final class Node {
         return standing.get();
     }
 
-    /** Of its latest answer. */
     public Stamp lastStamp() {
         return lastStamp;
     }
@@ -83,12 +82,12 @@ public final class Node {
         return now != null && now.isOpen() ? now : null;
     }
 
-    /** The open connection, or the next one; fails with {@link RpcException}. Not to be completed by its users. */
+    /** Connects unless a connection is open; fails with {@link RpcException}. Callers must not complete the future. */
     public CompletableFuture<Transport> connect() {
         return connect(connectTimeout);
     }
 
-    /** @param timeout of a connection that is begun now; who comes later shares it */
+    /** @param timeout applies only if this call starts the connection attempt, which later callers share */
     CompletableFuture<Transport> connect(Duration timeout) {
         CompletableFuture<Transport> mine;
         synchronized (this) {
@@ -129,12 +128,12 @@ public final class Node {
         }
     }
 
-    /** A connection beside the present one, which may be half-open; see {@link #adopt}. */
+    /** Opens a second connection, because the present one may be half-open; see {@link #adopt}. */
     CompletableFuture<Transport> connectAnew(Duration timeout) {
         return dialer.dial(address, timeout);
     }
 
-    /** The node answers by this connection: it takes the place of the present one. */
+    /** Replaces the present connection with one on which the node has answered. */
     void adopt(Transport answering) {
         Transport former;
         synchronized (this) {
@@ -148,7 +147,7 @@ public final class Node {
         }
     }
 
-    /** Ends the connection; whoever waits for an answer on it goes elsewhere. */
+    /** Closes the connection, which fails the requests in flight on it. */
     void disconnect() {
         Transport now = transport;
         if (now != null) {
@@ -179,7 +178,7 @@ public final class Node {
         }
     }
 
-    /** How long after that moment it has answered anything; negative when it has not. */
+    /** Returns the time from that moment to the node's latest response; negative if there was none since. */
     long respondedAfter(long nanos) {
         return lastStamp.isGiven() ? respondedNanos - nanos : -1;
     }
@@ -187,7 +186,7 @@ public final class Node {
     /**
      * Records that the request sent at that time is unanswered.
      *
-     * @return since when it has answered nothing that it was asked
+     * @return when the first request that has timed out since the node's latest response was sent
      */
     synchronized long markUnresponsive(long askedNanos) {
         if (!unresponsive) {
@@ -197,7 +196,7 @@ public final class Node {
         return unresponsiveSinceNanos;
     }
 
-    /** It belongs to another cluster now: how far the former one was says nothing. */
+    /** Forgets the latest stamp, because its index belongs to a cluster that was replaced. */
     void forgetStamp() {
         lastStamp = Stamp.NONE;
     }
@@ -218,11 +217,7 @@ public final class Node {
         }
     }
 
-    /**
-     * Counts a lost hedge, and returns whether there were too many in a row.
-     *
-     * @return whether that happened too often in a row
-     */
+    /** Counts a lost hedge, and returns whether there were too many in a row. */
     boolean lostHedge() {
         return lostHedges.incrementAndGet() >= LOST_HEDGES_MAX;
     }

@@ -26,7 +26,7 @@ public final class NodeSelector {
      * required index, as after a write of this client, it would have to wait; a node that is known to have applied it
      * is then used for this read.
      *
-     * @param needed the least index of the answer
+     * @param needed the index that the node must have applied
      * @return null when all were tried, or none is usable
      */
     public Node forRead(Collection<Node> tried, LogIndex needed) {
@@ -82,7 +82,7 @@ public final class NodeSelector {
         return best;
     }
 
-    /** Whether nobody else is known to answer. */
+    /** Returns whether every other node is silent or down. */
     public boolean isAlone(Node node) {
         for (Node other : membership.nodes()) {
             if (other != node && other.standing().isBetterThan(Standing.SILENT)) {
@@ -125,7 +125,7 @@ public final class NodeSelector {
         return node.lastStamp().index().compareTo(needed) >= 0;
     }
 
-    /** By another address, perhaps. */
+    /** Returns whether the node was tried, at this address or another of its addresses. */
     private static boolean wasTried(Node node, Collection<Node> tried) {
         for (Node other : tried) {
             if (other == node || (!node.id().isEmpty() && node.id().equals(other.id()))) {

@@ -8,7 +8,7 @@ import java.time.Duration;
  * node that reports false values can make it seem so until it is gone, so the condition must last. Any thread.
  */
 final class RollbackDetector {
-    /** Longer than a leader stays one that applies nothing. */
+    /** How long the leader must seem behind. A leader that applies nothing loses its leadership sooner. */
     static final Duration CERTAIN_AFTER = Duration.ofSeconds(40);
 
     // guarded by this
@@ -17,11 +17,11 @@ final class RollbackDetector {
     private long lastNanos;
 
     /**
-     * A leader has answered.
+     * Records a leader's response, and returns whether a rollback is now certain. That needs {@link #CERTAIN_AFTER} in
+     * which all responses were behind, with no longer gap between two of them. The wait then starts again.
      *
-     * @param isBehind what was heard before
+     * @param isBehind whether the response has an earlier term or index than the client has seen
      * @param now by a monotonic clock
-     * @return whether every one was for so long, and none was silent for as long in between; then it begins again
      */
     synchronized boolean isCertain(boolean isBehind, long now) {
         if (!isBehind || !behind || now - lastNanos > CERTAIN_AFTER.toNanos()) {

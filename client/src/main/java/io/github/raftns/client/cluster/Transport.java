@@ -11,10 +11,10 @@ import java.util.concurrent.CompletableFuture;
 public interface Transport {
     boolean isOpen();
 
-    /** Any answer; fails with {@link RpcException} when none came. */
+    /** Returns the response, whatever its code. The future fails with {@link RpcException} if none came. */
     CompletableFuture<IncomingResponse> send(OutgoingRequest request, Duration timeout);
 
-    /** Who answers what the node asks under this code. */
+    /** Sets the handler of the node's requests with this code. */
     void answerBy(int code, RequestAnswerer answerer);
 
     /** Completes, normally, once the connection has ended, whoever ended it. */

@@ -11,8 +11,9 @@ import java.util.Optional;
  * Holds the identity, term, leader and members that the cluster has reported. It is only ever replaced by a newer one.
  *
  * @param leader of the term
- * @param members empty until a node has told them
- * @param membersTerm in which they were told, and {@code membersIndex} how far the node was that told them
+ * @param members empty until a node has reported them
+ * @param membersTerm the term of the node that reported the members
+ * @param membersIndex the applied index of that node
  */
 record View(
         ClusterIdentity identity,
@@ -43,8 +44,8 @@ record View(
     }
 
     /**
-     * What a node told of the cluster. Its list of members counts when it is at least as new as the known one, and
-     * never that of a node without a leader: it may have been removed without knowing it.
+     * Applies a node's status. Its member list is taken only if it is at least as new as the known one, and the node
+     * has a leader. A node without one may have been removed without knowing it.
      */
     View withStatus(ClusterIdentity reported, List<Member> all, Stamp at) {
         int order = at.term().compareTo(membersTerm);

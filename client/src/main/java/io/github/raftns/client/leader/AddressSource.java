@@ -19,16 +19,15 @@ public interface AddressSource extends AutoCloseable {
      * Starts a lookup, and should return at once. While a call blocks, polls fail at their deadline and no further call
      * is made.
      *
-     * @return one entry an address, in any order. A host may be a name; all its addresses are then tried when it is
-     *     connected to. Any failure means: not known now
+     * @return the addresses, in any order. A host may be a name; all its addresses are then tried when it is connected
+     *     to. If the future fails, the client keeps the last addresses
      */
     CompletableFuture<List<HostPort>> addresses();
 
-    /** Ends what the source owns; called once, with the client. */
+    /** Releases the source's resources. It is called once, when the client is closed. */
     @Override
     default void close() {}
 
-    /** Always the same addresses. */
     static AddressSource fixed(List<HostPort> addresses) {
         List<HostPort> all = List.copyOf(addresses);
         return () -> CompletableFuture.completedFuture(all);

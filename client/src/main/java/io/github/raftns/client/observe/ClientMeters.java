@@ -43,7 +43,7 @@ public final class ClientMeters implements MeterBinder {
 
     private void count(
             MeterRegistry registry, String name, String description, ToDoubleFunction<ClientStatistics> figure) {
-        // a counter holds its object weakly, and nobody else need hold this one: so its function does
+        // a counter references its object only weakly, so the function captures this object to keep it alive
         FunctionCounter.builder("raftns.client." + name, this, same -> figure.applyAsDouble(client.get()))
                 .description(description)
                 .register(registry);

@@ -21,16 +21,16 @@ final class LastRoutes {
     /** As long as a node without a leader serves what it has ({@code raft.serveStaleFor}). */
     static final Duration AGE_MAX = Duration.ofHours(1);
 
-    /** Of a route beside its bytes. */
+    /** The estimated heap that a cached route takes besides its body. */
     private static final int OVERHEAD_BYTES = 1_024;
 
     private static final Duration BETWEEN_LINES = Duration.ofSeconds(10);
     private static final Logger LOG = LoggerFactory.getLogger(LastRoutes.class);
 
     /**
-     * Identifies a route, which depends only on the request's topic, JSON dialect and zone, and who may be given it.
+     * Identifies a cached route by the request's topic, JSON dialect and zone, and by the caller who may be given it.
      *
-     * @param signature of the lookup, which is the same each time for one key; empty for an unsigned one
+     * @param signature of the lookup, which is the same each time for one access key; empty for an unsigned one
      */
     record Key(LookupRouteRequest request, String signature) {
         /** Longer than any real signature, so what is cut off could never be verified. */
@@ -68,7 +68,7 @@ final class LastRoutes {
     private boolean logged;
     private long suppressed;
 
-    /** @param bytesMax heap that the routes may take, about */
+    /** @param bytesMax the approximate heap limit of the cache */
     LastRoutes(MonotonicClock clock, long bytesMax) {
         this.clock = clock;
         this.bytesMax = bytesMax;
@@ -99,7 +99,7 @@ final class LastRoutes {
         }
     }
 
-    /** There is no such topic at this index, or none that this caller may see. */
+    /** Drops the route unless it is newer than this index, because its topic is gone or the caller was refused. */
     synchronized void remove(Key key, LogIndex index) {
         CachedRoute before = routes.get(key);
         if (before != null && before.index().compareTo(index) <= 0) {
@@ -113,10 +113,7 @@ final class LastRoutes {
         bytes = 0;
     }
 
-    /**
-     * Logs that no node has answered and what was done instead; of many such lookups only one in a while, and how many
-     * there were.
-     */
+    /** Logs that no node has answered, and what the caller got. It writes one line in 10 s, and counts the rest. */
     void logFallback(Key key, Optional<CachedRoute> kept, String problem) {
         long now = clock.nanoTime();
         long others;

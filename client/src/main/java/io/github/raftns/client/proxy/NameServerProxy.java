@@ -19,7 +19,7 @@ import java.util.concurrent.CompletableFuture;
 public final class NameServerProxy implements AutoCloseable {
     private static final long LAST_ROUTES_BYTES_MAX = 32L << 20;
 
-    /** Beyond the time for an answer, what the last ones may take to go out. */
+    /** How long closing waits, beyond the timeout of a request, for the last responses to be written. */
     private static final Duration FLUSH_TIME = Duration.ofSeconds(1);
 
     private final List<RpcServer> servers;
@@ -34,7 +34,7 @@ public final class NameServerProxy implements AutoCloseable {
     }
 
     /**
-     * What a proxy borrows from its client.
+     * Holds the client's components that a proxy uses and does not close.
      *
      * @param changes applies a repeated change once
      * @param timeout for each answer
@@ -73,14 +73,13 @@ public final class NameServerProxy implements AutoCloseable {
     }
 
     /** Runs the task once this proxy was closed, at once if it was already. */
-    @SuppressWarnings("FutureReturnValueIgnored") // the task's faults are its own
+    @SuppressWarnings("FutureReturnValueIgnored") // nothing depends on the task's outcome
     public void onEnd(Runnable task) {
         ended.thenRun(task);
     }
 
     /**
-     * Stops listening, answers what was asked and closes the connections. Waits for that, not on a thread of the
-     * client.
+     * Stops listening, answers pending requests and closes the connections. It blocks: never call it on the event loop.
      */
     @Override
     public void close() {

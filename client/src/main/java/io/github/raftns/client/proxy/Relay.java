@@ -85,7 +85,7 @@ final class Relay implements RequestHandler {
     @Override
     public void handle(Call call) {
         if (call.header().extended()) {
-            // also a proxy that was told its own address among the cluster's: it must not go on asking itself
+            // this also prevents a loop if the proxy's own address is listed among the cluster's
             call.reply(Response.error(ResponseCode.REQUEST_CODE_NOT_SUPPORTED, NOT_FOR_NATIVE_CLIENTS));
             return;
         }
@@ -112,7 +112,7 @@ final class Relay implements RequestHandler {
                     RequestCode.ADD_WRITE_PERMISSION,
                     RequestCode.DELETE_TOPIC,
                     RequestCode.REGISTER_TOPIC -> pass(call, changes, Kind.WRITE);
-            // it joins no session; made twice, it could undo what another administrator set in between
+            // it cannot use a session, and a repeat could undo what another administrator set in between
             case RequestCode.UPDATE_CONFIG -> pass(call, calls, Kind.WRITE_ONCE);
             case RequestCode.REGISTER_BROKER,
                     RequestCode.UNREGISTER_BROKER,

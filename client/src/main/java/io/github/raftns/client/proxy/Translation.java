@@ -19,8 +19,8 @@ final class Translation {
     private Translation() {}
 
     /**
-     * A read is never older than what any peer of this proxy has received before; but a route that has not changed
-     * since it was last told in its dialect may be confirmed by a node that is behind.
+     * Converts a request. A read is never older than what any client of this proxy has received before, except that a
+     * node that is behind may confirm that a cached route is unchanged.
      */
     static Call toCall(IncomingRequest request, Call.Kind kind, Duration timeout) {
         SortedMap<String, String> fields = withoutOurs(request.extFields());
@@ -35,9 +35,9 @@ final class Translation {
     }
 
     /**
-     * A lookup whose answer has the dialect that its asker reads: our own requests name a version that reads the newer.
+     * Converts a lookup. It asks for legacy JSON if the caller needs that, as the proxy's own version implies standard.
      *
-     * @param tag of the route that is known here; empty when there is none
+     * @param tag of the route that is cached; empty when there is none
      */
     static Call lookup(IncomingRequest request, boolean standardJson, String tag, Duration timeout) {
         Call toCall = toCall(request, Call.Kind.READ, timeout);
@@ -46,13 +46,13 @@ final class Translation {
     }
 
     /**
-     * What the node would have answered a stock peer.
+     * Converts a reply into the response that the node would have given to a stock client.
      *
      * @param code of the request
      */
     static Response answer(int code, Reply reply) {
         SortedMap<String, String> fields = withoutOurs(reply.response().extFields());
-        // as in stock, the reply that there is no such item has ext-fields, and none in them
+        // as in stock, the reply for a missing KV item has an empty map of ext-fields
         boolean hasFields =
                 !fields.isEmpty() || (code == RequestCode.GET_KV && reply.code() == ResponseCode.QUERY_NOT_FOUND);
         return new Response(reply.code(), reply.response().remark(), hasFields ? fields : null, reply.body());

@@ -26,7 +26,7 @@ public record BrokerProfile(
         Duration silenceMax,
         boolean actingMaster,
         Optional<String> zone) {
-    /** @throws IllegalArgumentException when the silence is negative */
+    /** @throws IllegalArgumentException when {@code silenceMax} is negative */
     public BrokerProfile {
         Objects.requireNonNull(identity, "identity");
         Objects.requireNonNull(haServerAddress, "haServerAddress");

@@ -30,8 +30,8 @@ import org.slf4j.LoggerFactory;
  * Keeps one broker registered with the cluster until it is closed. It registers the broker, sends a heartbeat every few
  * seconds, reports topics as they change, and registers again if the cluster has dropped the broker.
  *
- * <p>Heartbeats end only with the registration. One periodic task checks four times a second what is due; no step
- * schedules the next, so none can fail to. A step that throws or never completes counts as failed.
+ * <p>Heartbeats end only with the registration. One periodic task checks four times a second what is due; no step has
+ * to schedule the next, so a failed step cannot end them. A step that throws or never completes counts as failed.
  *
  * <p>Any thread. One request is in flight at a time.
  */
@@ -43,7 +43,7 @@ public final class BrokerRegistration implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(BrokerRegistration.class);
     private static final Duration POLL_INTERVAL = Duration.ofMillis(250);
     private static final Duration TIMEOUT = Duration.ofSeconds(3);
-    /** Beyond its timeout, after which a call that has not ended is taken for lost. */
+    /** A call that has not ended this long after its timeout counts as failed. */
     private static final Duration GRACE = Duration.ofSeconds(2);
 
     /**
@@ -60,7 +60,7 @@ public final class BrokerRegistration implements AutoCloseable {
             Executor listeners,
             Executor callbacks) {}
 
-    /** One request, known by its identity. */
+    /** Represents a request in flight. Instances are compared by identity. */
     private static final class PendingRequest {
         private final RegistrationScheduler.Step step;
         private final long lostNanos;
@@ -71,7 +71,7 @@ public final class BrokerRegistration implements AutoCloseable {
             this.lostNanos = lostNanos;
         }
 
-        /** Its outcome counts no more, and what was not sent is not to be. */
+        /** Cancels the request's call, so that no further attempt is sent. */
         void giveUp() {
             givenUp.complete(null);
         }
@@ -115,7 +115,7 @@ public final class BrokerRegistration implements AutoCloseable {
     }
 
     /**
-     * Begins to register the broker; returns at once, whatever the cluster is like.
+     * Begins to register the broker; returns at once, whether or not a node can be reached.
      *
      * @param topics all that the broker holds
      * @param listener receives each change of the status; may be slow or throw
@@ -132,7 +132,6 @@ public final class BrokerRegistration implements AutoCloseable {
         return registration;
     }
 
-    /** Whose registration it is. */
     public BrokerKey broker() {
         return broker;
     }
@@ -172,7 +171,7 @@ public final class BrokerRegistration implements AutoCloseable {
      * Unregisters the broker. A topic report in flight finishes first, so that unregistering is the last request that
      * the cluster receives.
      *
-     * @param within after which the registration has ended in any case
+     * @param within the time after which the registration ends, confirmed or not
      * @return whether the cluster has confirmed it; of several calls the first one counts
      */
     public CompletableFuture<Farewell> leave(Duration within) {
@@ -283,7 +282,7 @@ public final class BrokerRegistration implements AutoCloseable {
         }
         Optional<RegistrationScheduler.Step> unregister = scheduler.unregister(Duration.ofNanos(leaveUntilNanos - now));
         if (unregister.isEmpty()) {
-            end(Farewell.HEARD); // there is nothing to take back
+            end(Farewell.HEARD); // no registration can have reached a node
         }
         return unregister;
     }
@@ -364,7 +363,7 @@ public final class BrokerRegistration implements AutoCloseable {
             }
             if (phase == Phase.LEFT || !scheduler.isReporting()) {
                 waiting = Optional.of(allAcknowledged);
-                allAcknowledged = CompletableFuture.completedFuture(null); // who comes now waits for what comes now
+                allAcknowledged = CompletableFuture.completedFuture(null); // a later update gets a future of its own
             }
             if (phase == Phase.LEFT) {
                 unfinished = Optional.ofNullable(inFlight);

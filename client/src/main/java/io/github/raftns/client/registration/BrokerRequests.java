@@ -24,7 +24,7 @@ final class BrokerRequests {
     private BrokerRequests() {}
 
     /**
-     * @param epoch of the registration that this one only updates; {@link Epoch#NONE}: it stands by itself
+     * @param epoch of the registration to update; {@link Epoch#NONE} for a new registration
      * @param topicCount how many topics the broker holds in all
      */
     static Call register(Registration registration, Epoch epoch, int topicCount, Duration timeout) {
@@ -63,7 +63,7 @@ final class BrokerRequests {
 
     /**
      * @param epoch {@link Epoch#NONE} if it is not known
-     * @param timestamp that of all data versions of the registration
+     * @param timestamp the timestamp that all data versions of this registration share
      */
     static Call unregister(BrokerIdentity broker, Epoch epoch, long timestamp, Duration timeout) {
         SortedMap<String, String> fields = fields(broker, epoch);

@@ -13,7 +13,7 @@ import java.util.TreeSet;
 
 /** Holds a broker's topics, and tracks those that the cluster has not yet acknowledged. Guarded by the registration. */
 final class BrokerTopics {
-    /** Of one request: far below what a frame may have, whatever the topics are. */
+    /** The most topics in one request, which keeps it far below the size limit of a frame. */
     static final int PART_MAX = 1_000;
 
     /** Read, write, inherit and priority. */
@@ -74,7 +74,7 @@ final class BrokerTopics {
         return unacknowledged.stream().limit(PART_MAX).map(held::get).toList();
     }
 
-    /** A node has acknowledged these. Those changed meanwhile must still be sent. */
+    /** Marks these topics as acknowledged, except those that have changed since they were sent. */
     void acknowledged(List<ReportedTopic> part) {
         for (ReportedTopic topic : part) {
             if (topic.equals(held.get(topic.name()))) {

@@ -29,7 +29,7 @@ import java.util.function.Supplier;
  * topic configuration. A heartbeat therefore checks the data version too, as brokers of every release do.
  */
 final class RegistrationScheduler {
-    /** Until a node suggests another one. */
+    /** The heartbeat interval, until a node suggests another one. */
     static final Duration HEARTBEAT = Duration.ofSeconds(5);
 
     static final Duration HEARTBEAT_MIN = Duration.ofMillis(250);
@@ -44,10 +44,10 @@ final class RegistrationScheduler {
 
     /**
      * @param part the topics of a report
-     * @param epoch of the registration it speaks for; {@link Epoch#NONE} when it makes one
-     * @param stamp the version it comes under, or asks for
-     * @param call made off the owner's lock: a large table takes a while, and one that cannot be written down is a
-     *     failed report and no more
+     * @param epoch of the registration that the request refers to; {@link Epoch#NONE} if it is new or unknown
+     * @param stamp the data version that a report carries, or that a heartbeat checks
+     * @param call builds the request outside the registration's lock, because encoding a large table is slow. If
+     *     encoding throws, only this report fails
      */
     record Step(Kind kind, List<ReportedTopic> part, Epoch epoch, DataVersion stamp, Supplier<Call> call) {}
 
@@ -56,27 +56,27 @@ final class RegistrationScheduler {
     private final BrokerTopics topics = new BrokerTopics();
     private final Schedule report;
     private final Schedule heartbeat;
-    private DataVersion version; // of what is held
-    private DataVersion acknowledgedVersion = DataVersion.INITIAL; // of what a node has acknowledged last
+    private DataVersion version; // of the broker's present topics
+    private DataVersion acknowledgedVersion = DataVersion.INITIAL; // of the last acknowledged report
     private Duration interval = HEARTBEAT;
     private Epoch epoch = Epoch.NONE;
-    /** Whether a report may have been taken that nobody has acknowledged: then its epoch is unknown. */
+    /** Whether an unacknowledged report may have been applied, in which case the registration's epoch is unknown. */
     private boolean maybeApplied;
 
     /** Whether a node has replied to a report. An earlier attempt at another node may then still be on its way. */
     private boolean everAnswered;
 
-    /** Whether there is something to report also when there are no topics to send. */
+    /** Whether a report is due even if no topic is unacknowledged. */
     private boolean again;
 
     private boolean acknowledged;
     private long acknowledgedNanos;
 
-    /** When something of one kind is due, and how it went last. */
+    /** Holds when the next request of one kind is due, its backoff, and its last failure. */
     private static final class Schedule {
         private long dueNanos;
         private Duration retry = FIRST_RETRY;
-        private Throwable problem; // null = it went well
+        private Throwable problem; // null if the last request succeeded
 
         Schedule(long dueNanos) {
             this.dueNanos = dueNanos;
@@ -101,7 +101,7 @@ final class RegistrationScheduler {
 
     /**
      * @param timeout of each request
-     * @param wallMillis stamped on the topics: a broker that starts anew says something newer
+     * @param wallMillis the timestamp of the data version, so that a restarted broker reports a newer version
      */
     RegistrationScheduler(BrokerProfile profile, Duration timeout, long wallMillis, long now) {
         this.profile = profile;
@@ -121,7 +121,7 @@ final class RegistrationScheduler {
     /** Empty when nothing is due. */
     Optional<Step> next(long now) {
         if (isReporting() && report.isDue(now)) {
-            // a part names the registration it belongs to, or a node might take it for the whole
+            // Without an epoch a node might take a part for the whole table, so a large table is first sent empty.
             boolean whole = isRegistered() || topics.unacknowledged() <= BrokerTopics.PART_MAX;
             return Optional.of(report(whole ? topics.part() : List.of(), epoch, version));
         }
@@ -150,7 +150,7 @@ final class RegistrationScheduler {
                 () -> BrokerRequests.heartbeat(profile.identity(), known, stamp, held, timeout));
     }
 
-    /** Empty when there is nothing to take back. */
+    /** Returns the request that unregisters the broker, or nothing if no report can have reached a node. */
     Optional<Step> unregister(Duration within) {
         if (!everAnswered && !maybeApplied) {
             return Optional.empty();
@@ -165,7 +165,7 @@ final class RegistrationScheduler {
                 () -> BrokerRequests.unregister(profile.identity(), known, timestamp, within)));
     }
 
-    /** What a node answered to a report or a heartbeat. */
+    /** Handles a node's reply to a report or a heartbeat. */
     void answered(Step step, Reply reply, long now) {
         everAnswered = true;
         if (reply.code() == ResponseCode.UNKNOWN_EPOCH && !step.epoch().equals(Epoch.NONE)) {

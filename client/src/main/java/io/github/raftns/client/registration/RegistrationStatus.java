@@ -17,7 +17,7 @@ public record RegistrationStatus(
         Phase phase, Epoch epoch, Optional<Duration> acknowledgedAgo, int unsaidTopics, Optional<Throwable> problem) {
     /** Names the stages of a registration. */
     public enum Phase {
-        /** Not registered yet, or not any more: that is being changed. */
+        /** The broker is not registered yet, or no longer, and the client is registering it. */
         REGISTERING,
         REGISTERED,
         /** The broker is being unregistered. */

@@ -41,7 +41,7 @@ import java.util.concurrent.CompletableFuture;
  */
 @SuppressWarnings("FutureReturnValueIgnored") // outcomes go to futures that others hold
 final class BatchLookup {
-    /** Topics in one request; a node answers no more at once. */
+    /** The most topics in one request, which is the most that a node answers at once. */
     private static final int TOPICS_MAX = 1_000;
 
     private final Routes routes;
@@ -52,13 +52,13 @@ final class BatchLookup {
     private final CompletableFuture<Answer<SortedMap<String, Route>>> result = new CompletableFuture<>();
 
     private final Deque<String> left = new ArrayDeque<>();
-    /** The node that was asked does not know them and is not sure that nobody does. */
+    /** Topics that the node did not find, but could not rule out. They are looked up one by one. */
     private final Deque<String> unsure = new ArrayDeque<>();
 
     private final SortedMap<String, Route> found = new TreeMap<>();
     private Stamp oldest;
 
-    /** @param topics each once */
+    /** @param topics without duplicates */
     BatchLookup(
             Routes routes,
             Caller caller,

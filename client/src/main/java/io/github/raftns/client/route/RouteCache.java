@@ -8,16 +8,16 @@ import java.util.Map;
 
 /** Caches the latest route of each topic up to a size limit, and evicts the least recently used first. Any thread. */
 final class RouteCache {
-    /** Of a route beside its JSON: the same again as objects, and a little for the smallest. */
+    /** A route's heap is estimated as this multiple of its JSON, for the decoded objects, plus {@link #WEIGHT_MIN}. */
     private static final int WEIGHT_FACTOR = 4;
 
     private static final int WEIGHT_MIN = 1_024;
 
     /**
-     * One route.
+     * Holds a cached route.
      *
-     * @param stamp of the answer from furthest on that showed it
-     * @param atNanos when the last one came
+     * @param stamp of the response with the highest index that returned or confirmed the route
+     * @param atNanos when the latest such response came
      */
     record CachedRoute(Route route, Stamp stamp, long atNanos) {
         private long weight() {
@@ -31,7 +31,7 @@ final class RouteCache {
 
     private long bytes;
 
-    /** @param bytesMax heap that the routes may take, about */
+    /** @param bytesMax the approximate heap limit of the cache */
     RouteCache(long bytesMax) {
         this.bytesMax = bytesMax;
     }
@@ -59,7 +59,7 @@ final class RouteCache {
         }
     }
 
-    /** A node says that there is no such topic. */
+    /** Drops the route of a topic that a node reports as unknown, unless the route has a higher index. */
     synchronized void remove(String topic, Stamp stamp) {
         CachedRoute before = routes.get(topic);
         if (before != null && before.stamp().index().compareTo(stamp.index()) <= 0) {

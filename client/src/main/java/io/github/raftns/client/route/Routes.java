@@ -49,7 +49,7 @@ public final class Routes {
     private final LongAdder served = new LongAdder();
     private volatile Duration keptFor = Duration.ZERO;
 
-    /** @param cacheBytesMax heap that known routes may take, about */
+    /** @param cacheBytesMax the approximate heap limit of the route cache */
     public Routes(Caller caller, MonotonicClock clock, long cacheBytesMax) {
         this.caller = caller;
         this.clock = clock;
@@ -74,7 +74,7 @@ public final class Routes {
     }
 
     /**
-     * In one round trip, unless there are very many.
+     * Looks up several topics, in one round trip unless there are very many.
      *
      * @return the routes of those that exist, read at the index that the stamp names or later
      * @throws IllegalArgumentException when there is no topic
@@ -96,7 +96,7 @@ public final class Routes {
         return hasFallback ? orElse(asked, () -> kept(known.values())) : asked;
     }
 
-    /** As old as the oldest of them. */
+    /** Combines cached routes into one answer, which has the stamp and the age of the oldest. */
     private Answer<SortedMap<String, Route>> kept(Collection<CachedRoute> all) {
         SortedMap<String, Route> routes = new TreeMap<>();
         Answer<Route> oldest = null;
@@ -115,12 +115,12 @@ public final class Routes {
         return served.sum();
     }
 
-    /** How old the last answer was by then; zero when it was a node's. */
+    /** Returns the age of the cached route that answered the last lookup, or zero if a node answered it. */
     public Duration keptFor() {
         return keptFor;
     }
 
-    /** The cluster was replaced by another one: its routes are no answer any more. */
+    /** Clears the cache, because another cluster has replaced the one that its routes came from. */
     public void forget() {
         cache.clear();
     }
@@ -144,7 +144,7 @@ public final class Routes {
 
     /** Decodes and caches the route that a node has returned. */
     Route changed(String topic, EncodedBody json, String tag, Stamp stamp) throws BodyException {
-        // one that no node would take back costs the whole route each time, and nothing else
+        // A node would refuse an overlong tag. Without one, each lookup merely fetches the whole route.
         String usable = tag.length() <= Names.LENGTH_MAX ? tag : "";
         return confirmed(new Route(topic, RouteBody.decode(json), json, usable), stamp);
     }
@@ -160,7 +160,7 @@ public final class Routes {
         answered();
     }
 
-    /** The last known answer in place of none; a refusal stands. */
+    /** Falls back to the cached answer if no node answers or the client is overloaded, but not after a refusal. */
     static <T> CompletableFuture<T> orElse(CompletableFuture<T> asked, Supplier<T> lastKnown) {
         CompletableFuture<T> either = new CompletableFuture<>();
         asked.whenComplete((answer, fault) -> {
@@ -178,7 +178,7 @@ public final class Routes {
     }
 
     Answer<Route> kept(CachedRoute known) {
-        // at least one, so that it is never taken for a node's answer
+        // at least 1 ns, because zero marks an answer from a node
         Duration age = Duration.ofNanos(Math.max(1, clock.nanoTime() - known.atNanos()));
         served.increment();
         keptFor = age;

@@ -41,7 +41,7 @@ public final class RouteWatches implements AutoCloseable {
         return watch(topics, listener, ports.listeners());
     }
 
-    /** The same with another place for the listener to run. */
+    /** Begins a watch whose listener runs on this executor. */
     public RouteWatch watch(Set<TopicName> topics, RouteListener listener, Executor executor) {
         Subscription subscription =
                 new Subscription(topics, listener, executor, ports.routes(), ports.timers(), this::forget);
@@ -66,7 +66,7 @@ public final class RouteWatches implements AutoCloseable {
         stream.advance();
     }
 
-    /** What all of them watch together; null for all topics. */
+    /** Returns the topics of all subscriptions, or null if one of them watches all topics. */
     private Set<TopicName> wanted() {
         Set<TopicName> topics = new LinkedHashSet<>();
         for (Subscription subscription : subscriptions) {

@@ -33,9 +33,9 @@ import org.slf4j.LoggerFactory;
  *
  * <p>Any thread. It is guarded by its own lock, and neither looks up routes nor calls the listener while holding it.
  */
-@SuppressWarnings("FutureReturnValueIgnored") // what comes of it is looked at where it matters
+@SuppressWarnings("FutureReturnValueIgnored") // callbacks handle the outcomes
 final class Subscription implements RouteWatch {
-    /** Topics looked up at once; a node answers no more. */
+    /** The most topics in one lookup, which is the most that a node answers at once. */
     static final int TOPICS_MAX = 1_000;
 
     private static final Duration LOOKUP_TIMEOUT = Duration.ofSeconds(3);
@@ -52,13 +52,13 @@ final class Subscription implements RouteWatch {
     // guarded by this
     private final Map<TopicName, String> delivered = new HashMap<>(); // tags of routes that the listener has
     private final Map<TopicName, String> due = new LinkedHashMap<>(); // tags as last received
-    private List<TopicName> delivering = List.of(); // in neither of them
+    private List<TopicName> delivering = List.of(); // the topics of the update in progress
     private final Backoff backoff = new Backoff();
-    private long awaited; // the first snapshot that has its topics
+    private long awaited; // the number of the first snapshot that includes these topics
     private boolean begun;
-    private boolean complete; // the next update
+    private boolean complete; // whether the next update is a full snapshot
     private boolean busy;
-    private long received; // index
+    private long received; // the latest log index received
     private LogIndex index = LogIndex.NONE; // of the last update
     private volatile boolean closed;
 
@@ -107,7 +107,7 @@ final class Subscription implements RouteWatch {
     void changed(long upTo, Map<TopicName, String> tags) {
         synchronized (this) {
             if (!begun) {
-                return; // its snapshot is to come
+                return; // the first snapshot is still to come, and will include these changes
             }
             received = upTo;
             tags.forEach(this::note);
@@ -118,7 +118,7 @@ final class Subscription implements RouteWatch {
     void snapshot(long upTo, Map<TopicName, String> tags, boolean gap, long wanted) {
         synchronized (this) {
             if (wanted < awaited) {
-                return; // of others
+                return; // this snapshot was requested before the subscription began
             }
             received = upTo;
             complete |= gap || !begun;
@@ -173,7 +173,7 @@ final class Subscription implements RouteWatch {
                 new PendingUpdate(complete, new LogIndex(received), all ? new LogIndex(received) : index);
         for (TopicName topic : chosen) {
             due.remove(topic);
-            update.toLookUp.add(topic); // also what has gone: no lookup after this may find it again
+            update.toLookUp.add(topic); // deleted topics too, so that no later lookup finds them in the cache
         }
         complete = false;
         delivering = chosen;
@@ -219,7 +219,7 @@ final class Subscription implements RouteWatch {
         }
     }
 
-    @SuppressWarnings("IllegalCatch") // the executor is the user's, and its faults too
+    @SuppressWarnings("IllegalCatch") // the application's executor may throw anything
     private void deliver(PendingUpdate update) {
         if (closed) {
             return;

@@ -45,9 +45,9 @@ import org.slf4j.LoggerFactory;
  *
  * <p>Any thread. It is guarded by its own lock, and neither sends nor calls its listener while holding it.
  */
-@SuppressWarnings("FutureReturnValueIgnored") // what comes of it is looked at where it matters
+@SuppressWarnings("FutureReturnValueIgnored") // callbacks handle the outcomes
 final class WatchStream {
-    /** Of one search for a node; another follows. */
+    /** The timeout of one search for a node. Another search follows after a backoff. */
     private static final Duration SEARCH = Duration.ofSeconds(5);
 
     private static final Duration ASK_TIMEOUT = Duration.ofSeconds(3);
@@ -55,7 +55,7 @@ final class WatchStream {
     /** How often the node's silence is checked. */
     static final Duration CHECK_INTERVAL = Duration.ofSeconds(1);
 
-    /** A node takes no longer list; with more, all topics are watched. */
+    /** The most topics that a node accepts in a watch. With more, the client watches all topics. */
     static final int TOPICS_MAX = 1_024;
 
     private static final Logger LOG = LoggerFactory.getLogger(WatchStream.class);
@@ -68,11 +68,11 @@ final class WatchStream {
 
     // guarded by this
     private Wanted wanted = new Wanted(0, Set.of());
-    private Link link; // null while idle or resting
+    private Link link; // null while idle or backing off
     private boolean backingOff;
-    private long index; // everything up to it was delivered for the topics of...
-    private long snapshotOf; // ...the wanted of this number
-    private long watches; // numbers given to watches
+    private long index; // all changes up to it were delivered, for the topics of snapshotOf
+    private long snapshotOf; // the Wanted.number of the last complete snapshot
+    private long watches; // the number of the latest watch request
 
     /** Receives what the node pushes. Called on event loops, one call at a time for each connection; must not block. */
     interface Listener {
@@ -81,14 +81,14 @@ final class WatchStream {
 
         /**
          * @param tags of all topics that are watched and have a route
-         * @param gap whether what happened before is not known
-         * @param wanted which {@link #want} it answers
+         * @param gap whether changes may have been missed since an earlier snapshot of these topics
+         * @param wanted the number from {@link #want} that this snapshot was requested for
          */
         void snapshot(long index, Map<TopicName, String> tags, boolean gap, long wanted);
     }
 
     /**
-     * @param number higher whenever topics came that were not watched before: a snapshot of them is needed
+     * @param number grows whenever topics may have been added, since those need a snapshot
      * @param topics null for all
      */
     private record Wanted(long number, Set<TopicName> topics) {
@@ -112,7 +112,7 @@ final class WatchStream {
     }
 
     /**
-     * From now on these are to be watched; {@link #advance} sees to it.
+     * Sets the topics to watch. The next call of {@link #advance} sends them to the node.
      *
      * @param topics null for all
      * @param more whether there may be some that were not watched before
@@ -123,7 +123,7 @@ final class WatchStream {
         return wanted.number();
     }
 
-    /** Does whatever is to be done next. */
+    /** Closes the connection if nothing is watched. Otherwise it connects to a node, or sends the wanted topics. */
     void advance() {
         Link current;
         boolean search = false;
@@ -177,7 +177,7 @@ final class WatchStream {
         }
     }
 
-    @SuppressWarnings("ReferenceEquality") // each link is one of its kind
+    @SuppressWarnings("ReferenceEquality") // links are compared by identity
     private void lost(Link gone, String reason) {
         Duration pause;
         synchronized (this) {
@@ -197,11 +197,11 @@ final class WatchStream {
         });
     }
 
-    /** From the search for a node to the loss of it. */
+    /** Holds the state of one connection, from the search for a node until the connection is lost. */
     private final class Link {
-        // guarded by the feed
+        // guarded by WatchStream.this
         private DedicatedConnection connection;
-        private NodeWatch asked; // the last one
+        private NodeWatch asked; // the latest watch request
         private boolean asking;
         private Map<TopicName, String> snapshot; // the parts so far; null when none is being received
         private long receivedNanos;
@@ -222,7 +222,7 @@ final class WatchStream {
             synchronized (WatchStream.this) {
                 wantedStill = link == this;
                 connection = found;
-                silenceNanosMax = ASK_TIMEOUT.multipliedBy(2).toNanos(); // until the node says how often it speaks
+                silenceNanosMax = ASK_TIMEOUT.multipliedBy(2).toNanos(); // until the node gives its keepalive interval
                 receivedNanos = clock.nanoTime();
             }
             if (!wantedStill) {
@@ -270,7 +270,7 @@ final class WatchStream {
 
         private CompletableFuture<IncomingResponse> send(int code, byte[] body) {
             TreeMap<String, String> fields = new TreeMap<>();
-            fields.put(ExtensionFields.REQUEST, "1"); // the answer tells the client how the node is
+            fields.put(ExtensionFields.REQUEST, "1"); // the reply then has a stamp, which shows the node's health
             return connection.send(OutgoingRequest.of(code, fields, EncodedBody.owning(body)), ASK_TIMEOUT);
         }
 
@@ -337,7 +337,7 @@ final class WatchStream {
                 for (TopicChange change : message.getChangesList()) {
                     TopicName topic = new TopicName(change.getTopic());
                     if (!wanted.has(topic)) {
-                        continue; // costs no memory, however many there are
+                        continue; // a watch of all topics also pushes unwanted ones
                     }
                     if (whole && change.getTag().isEmpty()) {
                         into.remove(topic);
@@ -355,7 +355,7 @@ final class WatchStream {
                     index = upTo;
                 }
                 wantedThen = asked.wanted().number();
-                gap = snapshotOf == wantedThen; // there was a snapshot of them before
+                gap = snapshotOf == wantedThen; // these topics have had a snapshot before
                 if (whole) {
                     tags = snapshot;
                     snapshot = null;
@@ -380,7 +380,7 @@ final class WatchStream {
             }
         }
 
-        // --- the end
+        // --- closing
 
         void checkTimeout() {
             boolean silent;
@@ -389,7 +389,7 @@ final class WatchStream {
             }
             if (silent) {
                 String reason = "it sends neither changes nor keepalives";
-                connection.abandon(reason); // and so does whoever else asks it here, until it answers again
+                connection.abandon(reason); // other calls avoid the node too, until it answers a probe
                 leave(reason);
             }
         }
