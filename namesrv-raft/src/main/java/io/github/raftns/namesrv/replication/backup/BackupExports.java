@@ -94,7 +94,7 @@ public final class BackupExports implements AutoCloseable {
         deleteLeftovers();
     }
 
-    /** Writes an export. Unless the request is stale, it holds every write that was acknowledged before this call. */
+    /** Writes an export. Without {@code --stale}, it holds every write that was acknowledged before this call. */
     public CompletionStage<AdminReply> begin(BeginBackup request) {
         if (request.getStale()) {
             return onOwnThread(this::export);

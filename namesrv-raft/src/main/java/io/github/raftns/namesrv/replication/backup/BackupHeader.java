@@ -7,7 +7,7 @@ import java.util.UUID;
 /**
  * Describes a backup file: the fields of its header, and its checksum.
  *
- * @param featureLevel the level whose formats the rows have; whoever loads them must support it
+ * @param featureLevel the level whose formats the rows have; the node that loads them must support it
  * @param clusterId the {@code raft.clusterId} of the cluster that was backed up
  * @param index of the last log entry that the rows include
  * @param term of that entry

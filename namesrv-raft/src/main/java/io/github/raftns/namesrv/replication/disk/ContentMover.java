@@ -21,7 +21,7 @@ final class ContentMover {
         this.afterStep = afterStep;
     }
 
-    /** A linked folder keeps its files until {@link #moveIn}. */
+    /** Moves a file or folder out. A linked folder is copied instead, and keeps its files until {@link #moveIn}. */
     void moveOut(Path from, Path to) {
         if (isLinkedFolder(from)) {
             Disk.deleteTree(to);
@@ -99,7 +99,7 @@ final class ContentMover {
         }
     }
 
-    /** A linked folder may be the root of a file system, whose other entries stay as they are. */
+    /** Lists only the node's own entries, since a linked folder may be the root of a file system with other files. */
     private static List<Path> entriesOf(Path folder) {
         return Files.isDirectory(folder)
                 ? Disk.list(folder).stream().filter(Layout::isPartOfContent).toList()

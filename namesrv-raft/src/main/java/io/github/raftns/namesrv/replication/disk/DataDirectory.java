@@ -41,7 +41,7 @@ import org.slf4j.LoggerFactory;
  * and two processes never share one. {@link NodeStorage} says which threads may call it.
  */
 public final class DataDirectory implements NodeStorage, AutoCloseable {
-    /** Not static: a node calls {@link #holdsData} before it has configured its log. */
+    /** Not static: a node calls {@link #holdsData} before it has configured logging. */
     private final Logger log = LoggerFactory.getLogger(DataDirectory.class);
 
     /**
@@ -84,7 +84,7 @@ public final class DataDirectory implements NodeStorage, AutoCloseable {
     /**
      * Checks whether a node may start here. It reads only the identity and changes nothing.
      *
-     * @throws DirectoryRefused when the directory belongs to somebody else or cannot be used
+     * @throws DirectoryRefused when the directory belongs to another node, cluster or program, or cannot be used
      */
     public static void check(Options options) throws DirectoryRefused {
         Ownership.check(options.path(), options.node(), options.clusterId());
@@ -288,7 +288,7 @@ public final class DataDirectory implements NodeStorage, AutoCloseable {
         heldByPeers = Map.copyOf(held);
     }
 
-    /** Writes what is known of the peers, if that has changed. Any thread, so that the lifecycle waits for no disk. */
+    /** Writes {@link #heldByPeers} if it has changed. Any thread may call, so the lifecycle need not wait for I/O. */
     public synchronized void storeHeldByPeers() {
         Map<Peer, LogPosition> held = heldByPeers;
         if (!closed && state().condition() == Condition.INTACT && !held.equals(storedHeldByPeers)) {

@@ -12,17 +12,17 @@ import java.util.UUID;
 import java.util.stream.Stream;
 
 /**
- * Checks the data directory under a running node. Its open files take writes even after they were deleted, so
- * nothing else would fail. Any thread; every method may wait for the disk.
+ * Checks the data directory under a running node. Writes to open files succeed even after the files were deleted, so
+ * nothing else would notice. Any thread; every method may wait for the disk.
  */
 public final class DirectoryInUse {
     private final Layout layout;
     private final UUID incarnation;
 
-    /** The files and folders that a runtime never replaces, each with what identifies it to the file system. */
+    /** The files and folders that a runtime never replaces, each with its file key (device and inode). */
     private final Map<Path, Optional<Object>> kept = new LinkedHashMap<>();
 
-    /** @param directory is intact */
+    /** @param directory a data directory that is intact */
     public DirectoryInUse(Path directory, UUID incarnation) {
         this.incarnation = incarnation;
         layout = new Layout(directory);
@@ -62,7 +62,7 @@ public final class DirectoryInUse {
         }
     }
 
-    /** Jobs that clean up old logs take RocksDB's for one. */
+    /** Detects that a cleanup job has mistaken RocksDB's write-ahead log ({@code *.log}) for an old log file. */
     private boolean lacksWriteAheadLog() {
         String[] names = layout.log().toFile().list((folder, name) -> name.endsWith(".log"));
         return names != null && names.length == 0;

@@ -13,9 +13,9 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Says which of a user's nodes a default data directory belongs to, since stock files give them all the same node id.
+ * Records which node owns a default data directory, since stock configuration files give all nodes the same id.
  *
- * @param configuration identifies the node's file; empty if it has none
+ * @param configuration the URI of the node's configuration file; empty if it has none
  */
 public record DirectoryOwner(int listenPort, String configuration) {
     public static DirectoryOwner of(int listenPort, Optional<Path> file) {

@@ -13,10 +13,10 @@ import java.util.Optional;
 
 /**
  * Finds out whether the data directory takes writes, and names the reason and the remedy if it does not. It tries a
- * write, as quotas and limits show in no number. Any thread; every method may wait for the disk.
+ * write, since free space does not reveal quotas or limits. Any thread; every method may wait for the disk.
  */
 public final class DiskProbe {
-    /** What RocksDB may need to open the log and the state, and to go on for a while. */
+    /** The free space that RocksDB may need to open the log and the state, and to run for a while. */
     public static final long FREE_BYTES_MIN = 32L << 20;
 
     private static final String NO_SPACE = "No space left on device";
@@ -47,7 +47,7 @@ public final class DiskProbe {
         return write(true);
     }
 
-    /** Returns the trouble of the host that explains a failure with this message, although it may have passed since. */
+    /** Returns the host's problem, such as a full disk, that explains this error message, even if it is over by now. */
     public Optional<String> explain(String failure) {
         return whyUnwritable(FREE_BYTES_MIN).or(() -> reasonIn(failure));
     }
@@ -78,7 +78,7 @@ public final class DiskProbe {
 
     /** @throws IOException if the directory cannot be reached */
     public long usableBytes() throws IOException {
-        Files.readAttributes(layout.root(), BasicFileAttributes.class); // otherwise that would read as 0 bytes
+        Files.readAttributes(layout.root(), BasicFileAttributes.class); // freeBytes() would return 0 instead of failing
         return freeBytes();
     }
 

@@ -76,7 +76,7 @@ final class DurableLog extends RocksDBLogStorage {
     /**
      * Drops a log that conflicts with a snapshot. JRaft's own reset destroys the database and creates another, which a
      * crash would leave looking damaged, and it writes an entry of term 0 that a restart takes for the end of the log.
-     * After a crash between these two steps the log still conflicts, so JRaft resets it again.
+     * After a crash between the two truncations the log still conflicts, so JRaft resets it again.
      */
     @Override
     public boolean reset(long nextIndex) {
@@ -97,7 +97,7 @@ final class DurableLog extends RocksDBLogStorage {
         lastSynced = null;
     }
 
-    /** Returns whether the directory records every entry that was synced, which an earlier copy does not. Any thread. */
+    /** Returns whether the file on disk covers every synced entry, which an older copy of it would not. Any thread. */
     boolean matchesFile() throws Damage {
         LastSyncedFile open = lastSynced;
         return open == null || open.position().compareTo(LastSyncedFile.read(directory)) <= 0;

@@ -33,7 +33,7 @@ final class DurableSnapshots extends LocalSnapshotStorage {
         this.options = options;
     }
 
-    /** A snapshot is whole without its empty files, but JRaft could not send it to a follower, so they are created again. */
+    /** Recreates a snapshot's missing empty files. It is valid without them, but JRaft could not send it. */
     @Override
     public boolean init(Void nothing) {
         StoredSnapshot.newest(directory)

@@ -113,12 +113,11 @@ final class Inspection implements AutoCloseable {
         return log;
     }
 
-    /** Returns what was found so far. */
     List<Damage> damages() {
         return List.copyOf(damages);
     }
 
-    /** Returns those of the state, the snapshot and the saved state that are whole, without any later entry. */
+    /** Returns the state, the snapshot and the saved state, each only if intact and without later log entries. */
     List<Replay> storedStates() {
         List<Replay> candidates = new ArrayList<>();
         SavedState.newest(layout)
@@ -131,7 +130,7 @@ final class Inspection implements AutoCloseable {
         return candidates;
     }
 
-    /** Returns the replay that ends last; of two that end at the same entry, the shorter, and then the saved state. */
+    /** Returns the replay that reaches furthest. A tie goes to the shorter replay, and then to the saved state. */
     Replay furthestReplay() {
         return Stream.concat(storedStates().stream(), Stream.of(Replay.of(Optional.empty(), LogPosition.NONE)))
                 .map(replay -> log.map(replay::extendedBy).orElse(replay))
@@ -216,7 +215,7 @@ final class Inspection implements AutoCloseable {
         }
     }
 
-    /** Raft stores a term before it accepts anything of that term. */
+    /** Checks that the stored term is not behind the log or the state, since Raft saves a term before it uses it. */
     private void requireCurrentTerm() throws Damage {
         long used = Math.max(
                 lastLog.term(), state.map(rows -> rows.position().term()).orElse(0L));

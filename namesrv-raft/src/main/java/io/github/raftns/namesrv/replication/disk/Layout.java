@@ -19,10 +19,10 @@ record Layout(Path root) {
     static final FileAttribute<Set<PosixFilePermission>> PRIVATE =
             PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------"));
 
-    /** What belongs to one incarnation and is set aside with it. The identity leaves first and arrives last. */
+    /** The files of one incarnation. A replacement moves the identity out first, and the new identity in last. */
     static final List<String> CONTENT = List.of(IDENTITY, "raft", "state", "leader-contact", "damaged");
 
-    /** What says nothing about whether a directory is empty, or whose it is. */
+    /** The file names that are ignored when deciding whether a directory is empty or belongs to another program. */
     private static final Pattern NEUTRAL = Pattern.compile(DirectoryLock.FILE_NAME
             + "|lost\\+found|set-aside|staging|backup-export.*|raftns-rocksdb.*|libnetty_.*"
             + "|(admin-token|owner|promise|proven-paths)(\\..*)?"
@@ -49,7 +49,7 @@ record Layout(Path root) {
         return root.resolve("raft/snapshot");
     }
 
-    /** Within {@code raft}, so that every release sets it aside with the rest. */
+    /** Returns a folder within {@code raft}, so that every release sets it aside with the other content. */
     Path savedState() {
         return root.resolve("raft/saved-state");
     }
@@ -90,7 +90,7 @@ record Layout(Path root) {
                 .toList();
     }
 
-    /** Returns whether an entry somewhere below {@link #CONTENT} is the node's own. A replacement leaves any other in a linked folder. */
+    /** Returns whether the node owns this entry below {@link #CONTENT}. Others stay in place in a linked folder. */
     static boolean isPartOfContent(Path entry) {
         if (!entry.getParent().endsWith("raft")) {
             return !entry.endsWith("lost+found");

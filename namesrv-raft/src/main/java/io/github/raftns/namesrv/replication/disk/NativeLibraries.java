@@ -10,8 +10,8 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * Provides the native libraries of RocksDB and Netty. The start script puts those of {@link #unpackInto} on the library
- * path. Without them, both unpack their library at each start, and delete the file once it is loaded.
+ * Provides the native libraries of RocksDB and Netty. The start script puts the output of {@link #unpackInto} on the
+ * library path. Otherwise RocksDB and Netty unpack their library at each start, and delete the file once it is loaded.
  */
 public final class NativeLibraries {
     private static final long LIBRARY_BYTES = 20L << 20;

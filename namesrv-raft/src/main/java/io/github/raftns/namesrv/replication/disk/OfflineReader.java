@@ -43,7 +43,6 @@ final class OfflineReader implements OfflineDirectory {
     private final Optional<OfflineLog> log;
     private final List<KeyValueStore> opened = new ArrayList<>();
 
-    /** Reads files. */
     interface Reading<T> {
         T read() throws OfflineFailure;
     }
@@ -186,7 +185,7 @@ final class OfflineReader implements OfflineDirectory {
                         layout.root() + " has no readable " + kind + "; without options, ns inspect lists its stores"));
     }
 
-    /** Takes a state that is not verified only if nothing else gives any rows. */
+    /** Returns the newest verified state. An unverified one is used only if nothing else gives any rows. */
     private Replay newest() {
         return verified.values().stream()
                 .max(Comparator.comparing(Replay::start))
@@ -217,7 +216,7 @@ final class OfflineReader implements OfflineDirectory {
         return rows.store().startsWith(layout.savedState()) ? StoreKind.SAVED_STATE : StoreKind.SNAPSHOT;
     }
 
-    /** No node uses rows that do not match their digest, but they are what shows the cause. */
+    /** Reads the state without checking its digest. No node would use such rows, but they help to find the cause. */
     private Optional<Replay> readUnverifiedState() {
         try {
             Path store = StateDirectory.currentGeneration(layout.state());

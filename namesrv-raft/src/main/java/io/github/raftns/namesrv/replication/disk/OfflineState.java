@@ -32,7 +32,7 @@ import java.util.function.Predicate;
  * Lists the rows of a state for {@code ns inspect}, and writes them as a backup.
  *
  * @param position the last entry that the rows include
- * @param inDoubt whether the node has given these rows up, and the operator has not asked for them by name
+ * @param inDoubt whether the directory is marked as damaged and has no saved state, and no {@code --store} was named
  */
 record OfflineState(
         Reads rows,
@@ -43,7 +43,7 @@ record OfflineState(
         Optional<Identity> identity,
         Consumer<String> problems)
         implements OfflineDirectory.State {
-    /** Stands for both ids of a directory that has lost its identity. A restore needs neither. */
+    /** Replaces the cluster id and history id if the identity file is lost. A restore needs neither. */
     private static final UUID UNKNOWN_ID = new UUID(0, 0);
 
     @Override

@@ -77,10 +77,10 @@ final class Ownership {
         }
     }
 
-    /** Somebody else's files are never mixed with ours. */
+    /** Refuses a directory that has no identity file and holds the files of another program. */
     private static void refuseForeignContent(Layout layout) throws DirectoryRefused {
         if (Files.exists(layout.log()) || Files.exists(layout.meta())) {
-            return; // it is ours, and has lost its identity
+            return; // a node's directory that has lost its identity file
         }
         try (Stream<Path> content = Files.list(layout.root())) {
             Optional<String> foreign = content.map(file -> file.getFileName().toString())

@@ -22,7 +22,7 @@ import org.slf4j.LoggerFactory;
  *
  * <ol>
  *   <li>The new content is written to {@code staging/new} and synced.
- *   <li>{@code staging/commit} is written, with the name of the set-aside folder. From here on the replacement counts.
+ *   <li>{@code staging/commit} is written, with the name of the set-aside folder. This is the commit point.
  *   <li>The former content moves to that folder, and {@code commit} is renamed to {@code install}.
  *   <li>The new content moves into place, and {@code staging} is deleted.
  * </ol>
@@ -86,7 +86,7 @@ final class Replacement {
             afterStep.run();
             mover.rename(commit, install);
         }
-        // The identity arrives last, so without a staged one all is in place.
+        // The identity file is moved in last, so all content is in place once it has left the staging folder.
         if (Files.exists(install) && Files.exists(staged.identity())) {
             List<String> content = new ArrayList<>(Layout.CONTENT);
             Collections.reverse(content);

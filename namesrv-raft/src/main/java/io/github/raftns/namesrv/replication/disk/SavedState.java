@@ -52,7 +52,7 @@ final class SavedState {
                 FirstState first = new FirstState(copy);
                 first.putAll(rows);
                 first.flush();
-                copy.checkpoint(checkpoint); // it has all rows in table files, which no cleaner takes for logs
+                copy.checkpoint(checkpoint); // it has no *.log files, which a cleanup job might delete
             }
             CheckpointWriter.sync(checkpoint);
             Optional<Path> former = newest(layout);

@@ -25,7 +25,7 @@ import org.rocksdb.WALRecoveryMode;
 
 /**
  * Reads the database of JRaft's log without JRaft, and without changing a file. The default column family holds every
- * entry under its index. A second one repeats the configuration entries, and holds the first index that counts.
+ * entry under its index. A second one repeats the configuration entries, and holds the log's first index.
  */
 final class StoredLog implements AutoCloseable {
     private static final byte[] CONFIGURATIONS = "Configuration".getBytes(StandardCharsets.US_ASCII);
@@ -98,7 +98,7 @@ final class StoredLog implements AutoCloseable {
         return firstIndex;
     }
 
-    /** Returns the index before the first if the log has no entries. */
+    /** Returns the last index, which is {@code firstIndex() - 1} if the log has no entries. */
     long lastIndex() throws Damage {
         try (RocksIterator rows = db.newIterator(entries())) {
             rows.seekToLast();

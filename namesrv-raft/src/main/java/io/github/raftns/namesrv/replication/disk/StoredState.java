@@ -13,7 +13,7 @@ import io.github.raftns.store.rocksdb.RocksStore;
 import java.nio.file.Files;
 import java.nio.file.Path;
 
-/** Describes a store or a checkpoint whose rows were counted and match their digest. */
+/** Describes a store or a checkpoint whose rows match its stored digest. */
 record StoredState(Path store, AppliedPoint applied, Membership membership) {
     /** @throws StateFault when a newer release wrote the rows */
     static StoredState verifyCurrent(Path stateDirectory) throws Damage {
