@@ -20,7 +20,7 @@ final class AdminCommands {
     private final Supplier<UUID> ids;
     private final Supplier<Optional<String>> saveState;
 
-    /** One command and the way back to its caller. */
+    /** Holds one command and the future for its reply. */
     record Call(AdminRequest request, boolean mayForward, CompletableFuture<AdminReply> reply) {}
 
     /** @param saveState saves a state that is only in memory, and returns why that failed */

@@ -5,15 +5,15 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Keeps the copy of a directory that runs at another address, as for a rehearsal, apart from its original. Both are the
- * same Raft peer, so only the address tells them apart: a member is not moved while it answers at its recorded one.
+ * Keeps a node that runs on a copy of a data directory, as in a rehearsal, out of the original's cluster. Both are the
+ * same Raft peer, so only the address tells them apart. A member is not moved while its recorded address answers.
  */
 final class CopyRules {
     private CopyRules() {}
 
     /**
-     * Returns whether a report is that of a member away from its recorded address which has not moved: it still answers
-     * there, or has no runtime here, as a copy that has recognised itself.
+     * Returns whether a report comes from a copy: a member that is not at its recorded address, and either its original
+     * still answers there or it runs no runtime, as after it has found itself to be a copy.
      *
      * @param all the reports of a round, this node's included
      */
@@ -22,7 +22,10 @@ final class CopyRules {
                 && (report.raft().isEmpty() || originalOf(report, self, all).isPresent());
     }
 
-    /** Returns why this node must take itself for a copy: it is away, and it or a node that it lists has an original. */
+    /**
+     * Returns why this node is a copy: it is not at its recorded address, and the original of this node, or of one in
+     * its {@code raft.peers}, still answers.
+     */
     static Optional<String> whySelfIsCopy(NodeReport self, List<NodeReport> all, List<Member> listed) {
         if (!isAway(self, self)) {
             return Optional.empty();

@@ -13,7 +13,7 @@ import java.util.UUID;
  * @param history likewise
  * @param incarnation present in an intact directory, and in a damaged one of format 2 whose identity can be read
  * @param lastLog the last entry that a forced recovery or a migration could apply from this directory
- * @param membership that of the stored state, as far as it is readable
+ * @param membership the membership in the stored state, as far as that is readable
  * @param formatOneVoters how many voters the Raft log of a format 1 directory has; 0 if it names none
  * @param damage what is wrong with a damaged directory, in one line that names the file; otherwise empty
  */

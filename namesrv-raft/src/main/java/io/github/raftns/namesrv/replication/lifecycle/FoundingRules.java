@@ -131,7 +131,7 @@ final class FoundingRules {
         return Optional.empty();
     }
 
-    /** The listed nodes may be the wiped first nodes of a cluster that has grown since, whose other members call them. */
+    /** Delays founding, since the listed nodes may be emptied members of a larger cluster that will soon call them. */
     private boolean isStillListening() {
         return clock.nanoTime() - listeningSinceNanos.orElseThrow()
                 < settings.listenBeforeFounding().toNanos();
@@ -215,7 +215,7 @@ final class FoundingRules {
                 members.size() == 1);
     }
 
-    /** A node that has not been heard may run any release, and must still be able to join. */
+    /** Returns the highest level that all support. A silent member may run any release, so it counts as level 1. */
     private static int levelOfFirstStart(Survey survey, List<Member> members) {
         return members.stream()
                 .mapToInt(member ->

@@ -8,7 +8,7 @@ import java.util.Optional;
 /**
  * Answers a {@link Hello}.
  *
- * @param digest of the state at the index asked for, if the node knows it
+ * @param digest the state's digest at the index asked for, if the node knows it
  */
 public record HelloReply(NodeReport report, Optional<StateDigest> digest) implements FeatureGated {
     @Override

@@ -4,15 +4,15 @@ import io.github.raftns.rpc.time.MonotonicClock;
 import java.time.Duration;
 
 /**
- * Decides whether a round can be skipped, because the cluster is healthy and nothing changes. Each log entry changes this
- * node's report, so the members learn of each other's entries and digests as early as without it. The lifecycle's
- * thread owns the state.
+ * Decides whether a round can be skipped, because the cluster is healthy and nothing changes. Each log entry changes
+ * this node's report, so the members learn of each other's entries and digests as early as if no round were skipped.
+ * The lifecycle's thread owns the state.
  */
 final class IdleRounds {
     /**
-     * Rounds are skipped for this long after one has begun, which makes it two of three. A member that has answered and
-     * is wiped at once must be called again within {@link LifecycleSettings#LISTEN_BEFORE_FOUNDING}, although the
-     * next round may be due half a second after this time.
+     * Rounds are skipped for this long after one has begun, so two of three are skipped. This time plus the half second
+     * until the next round must stay below {@link LifecycleSettings#LISTEN_BEFORE_FOUNDING}, so that a member whose
+     * data is deleted just after it has answered is called again before it founds a new cluster.
      */
     static final Duration SKIP_FOR = Duration.ofMillis(1_250);
 

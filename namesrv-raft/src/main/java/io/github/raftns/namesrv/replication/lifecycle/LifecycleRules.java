@@ -22,7 +22,7 @@ final class LifecycleRules {
 
     private final FoundingRules founding;
 
-    /** The nodes whose last report showed a used directory. Their silence does not make a first start of this one. */
+    /** The nodes whose last report showed a non-empty directory. They rule out a first start even once silent. */
     private final SortedSet<NodeId> used = new TreeSet<>();
 
     LifecycleRules(FoundingRules founding) {
@@ -124,7 +124,7 @@ final class LifecycleRules {
         return Optional.empty();
     }
 
-    /** The damaged files may hold the last copy of a write, so they stay in place unless a quorum does without them. */
+    /** Heals only if a quorum works without this node, since its damaged files may hold the last copy of a write. */
     private static Step forDamaged(Survey survey) {
         DiskState disk = survey.self().disk();
         String damage = "the data directory is damaged: " + disk.damage();

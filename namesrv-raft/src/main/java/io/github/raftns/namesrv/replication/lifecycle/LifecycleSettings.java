@@ -26,9 +26,9 @@ public record LifecycleSettings(
         Duration listenBeforeFounding) {
 
     /**
-     * Longer than the interval at which the members of an existing cluster call each other. That is half a second, plus
-     * a second by default while any host is silent, as this node's host may have been until now. An idle cluster
-     * pauses for about as long ({@link IdleRounds}).
+     * Exceeds the interval at which the members of an existing cluster call each other. That interval is half a second,
+     * plus by default a second of timeout while any host is silent, as this node's host may have been until now. An
+     * idle cluster pauses for about as long ({@link IdleRounds}).
      */
     public static final Duration LISTEN_BEFORE_FOUNDING = Duration.ofSeconds(2);
 

@@ -13,11 +13,11 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
- * Says how this node stands in its cluster after a round.
+ * Describes this node's status in its cluster after a round.
  *
  * @param waitingFor why it is not an active member under its announced address; empty if it is one
  * @param leaderReachable whether any leader answered, this node included; if so, this node must not serve stale state
- * @param waitsForOthers whether only other nodes or the operator can bring it further
+ * @param waitsForOthers whether the node can make no progress until other nodes start or the operator acts
  * @param alarms what makes {@code ns status} fail, one line each
  * @param warnings what the operator should look at although the node is well, one line each
  * @param unreachable the warning that some members cannot call this node

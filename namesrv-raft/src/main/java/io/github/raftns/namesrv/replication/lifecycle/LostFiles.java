@@ -15,12 +15,12 @@ import org.slf4j.LoggerFactory;
 final class LostFiles {
     private static final Logger LOG = LoggerFactory.getLogger(LostFiles.class);
 
-    /** The last save may have failed, or whatever deleted the files may have deleted the saved state too. */
+    /** The save is repeated, since it may have failed, or whatever deleted the files may have deleted it too. */
     private static final Duration SAVE_INTERVAL = Duration.ofSeconds(10);
 
     /**
-     * How long a leader must have answered. It may have lost its files at the same time, and needs some seconds to
-     * notice. The leader of a recovered cluster needs some to open its remoting port.
+     * How long a leader must have answered before this node heals. The leader may have lost its files too, and needs
+     * some seconds to notice. The leader of a recovered cluster also needs some seconds to open its remoting port.
      */
     private static final Duration HEALING_DELAY = Duration.ofSeconds(5);
 
@@ -49,7 +49,7 @@ final class LostFiles {
         }
     }
 
-    /** Returns the step to take in place of the one for a damaged directory. The runtime outlives a wait. */
+    /** Adjusts the step that was chosen for a damaged directory. The caller keeps the runtime running during a wait. */
     Step adjust(Step step, Survey survey) {
         if (survey.leaders().isEmpty()) {
             noLeaderNanos = clock.nanoTime();

@@ -35,7 +35,7 @@ final class MemberCommands {
     private final RaftConfiguration configuration;
     private final Set<Peer> running;
 
-    /** @param survey of a leader, begun after the command arrived */
+    /** @param survey the leader's survey, begun after the command arrived */
     MemberCommands(RaftRuntime runtime, Survey survey, AdminRequest command) {
         this.command = command;
         this.runtime = runtime;
@@ -87,7 +87,7 @@ final class MemberCommands {
         if (conflict.isPresent()) {
             return refused(conflict.get());
         }
-        // The repeat finds the row, and its reply then lists the new member.
+        // The reply is PENDING, so the caller repeats the command, and that reply lists the new member.
         return change(membership.with(ClusterMember.expected(added, role)), "adding node " + added.id());
     }
 

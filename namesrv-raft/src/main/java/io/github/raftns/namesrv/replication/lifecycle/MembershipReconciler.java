@@ -37,7 +37,7 @@ import org.slf4j.LoggerFactory;
 final class MembershipReconciler {
     private static final Logger LOG = LoggerFactory.getLogger(MembershipReconciler.class);
 
-    /** How long an incarnation at another address must be silent, so that two processes cannot evict each other. */
+    /** An incarnation must be silent this long before one elsewhere replaces it, or two could replace each other. */
     private static final int SILENT_ELECTION_TIMEOUTS = 10;
 
     private final RaftRuntime runtime;
@@ -85,7 +85,7 @@ final class MembershipReconciler {
         if (admitted.isPresent()) {
             return row.at(admitted.get().node());
         }
-        // The leader itself is a candidate: its directory may have come back before its replacement became a voter.
+        // Include the leader's own report: its directory may have come back before its replacement became a voter.
         return survey.all()
                 .filter(report -> !row.leaving() && mayReplace(report, row, survey.self()))
                 .findFirst()
@@ -213,7 +213,7 @@ final class MembershipReconciler {
                 .flatMap(NodeReport::peer);
     }
 
-    /** A voter that lacks the last configuration would refuse to vote for a member that it does not know. */
+    /** Returns whether all running voters have the last configuration, without which they may refuse to vote. */
     static boolean allKnowConfiguration(Survey survey) {
         RaftConfiguration configuration = survey.self().configuration();
         return !configuration.isChanging()

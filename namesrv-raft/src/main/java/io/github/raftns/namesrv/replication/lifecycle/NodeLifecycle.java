@@ -48,7 +48,7 @@ public final class NodeLifecycle implements PeerCallHandler, AutoCloseable {
     private static final int CALLS_QUEUED_MAX = 64;
 
     /**
-     * The components that it uses.
+     * Holds the dependencies of the lifecycle.
      *
      * @param timers a thread that may be blocked for as long as it takes to load or copy the state
      * @param ids gives random ids for histories and clusters
@@ -77,7 +77,7 @@ public final class NodeLifecycle implements PeerCallHandler, AutoCloseable {
     private volatile Optional<NodeReport> report = Optional.empty();
     private volatile LifecycleStatus status = LifecycleStatus.busy("checking the data directory");
     private volatile boolean closed;
-    private Optional<LostFiles> lostFiles = Optional.empty(); // present while such a runtime runs
+    private Optional<LostFiles> lostFiles = Optional.empty(); // present while a runtime without its files runs
     private boolean inspected;
     private long digestIndex; // the previous round's applied index, which the other nodes have most likely reached
 
@@ -278,7 +278,7 @@ public final class NodeLifecycle implements PeerCallHandler, AutoCloseable {
         rounds.ended();
     }
 
-    /** A state whose digest differs from another node's is neither served nor saved. */
+    /** Keeps serving and saves the state of a runtime that has lost files, unless its digest differs from a peer's. */
     private void keepState(String damage) {
         Running now = running.orElseThrow();
         if (lostFiles.isEmpty() && now.digests().alarms().isEmpty()) {
@@ -444,7 +444,7 @@ public final class NodeLifecycle implements PeerCallHandler, AutoCloseable {
         return report.orElseThrow();
     }
 
-    /** Logs each line once, when it appears. */
+    /** Sets the status, and logs each reason, alarm and warning when it first appears. */
     private void publish(LifecycleStatus next) {
         NodeId id = settings.self().id();
         if (!next.isActiveMember() && !next.waitingFor().equals(status.waitingFor())) {

@@ -17,9 +17,9 @@ import java.util.UUID;
  *
  * @param clusterId empty while a single node has neither a configured id nor one on disk
  * @param node its id and the addresses that it announces
- * @param build tells programs of one version apart; empty if the node is older than 0.4.0
+ * @param build tells builds of one version apart; empty if the node is older than 0.4.0
  * @param listed the sorted ids in its {@code raft.peers}
- * @param backup present if it is empty and names a backup: the checksum, or an empty text before it has read the file
+ * @param backup present if the directory is empty and a backup is configured: its checksum, or "" until it is verified
  * @param raft present while its runtime runs
  * @param waitingFor why it is not an active member; empty if it is one
  * @param heldByPeers the last committed entry that each other peer is known to hold

@@ -42,6 +42,6 @@ public interface NodeStorage {
     /** Returns the last committed entry that each other peer is known to hold. Does no I/O. */
     Map<Peer, LogPosition> heldByPeers();
 
-    /** Replaces those at once, and stores them within seconds. A crash may leave older ones, which are still true. */
+    /** Sets {@link #heldByPeers}, which is stored within seconds. A crash may leave older, still valid positions. */
     void rememberHeldByPeers(Map<Peer, LogPosition> held);
 }

@@ -27,15 +27,15 @@ final class PeerLinks {
 
     private static final Duration LOG_INTERVAL = Duration.ofMinutes(1);
 
-    /** A link counts as broken after this many rounds, and as many times the longest wait for an answer. */
+    /** A link counts as broken once it has failed for this many rounds and this many hello timeouts. */
     private static final int ROUNDS_MIN = 5;
 
-    /** DNS caches can hide a node's new address for a shorter time, and that heals by itself. */
+    /** The warning waits this long, because a stale DNS cache can hide a node's new address for a shorter time. */
     private static final Duration WARN_AFTER = Duration.ofMinutes(1);
 
     private static final Duration HELLO_OVERDUE = IdleRounds.SKIP_FOR.multipliedBy(2);
 
-    /** Counts rounds as well as time, so that a pause of this node proves nothing. */
+    /** Counts rounds as well as time, so that a pause of this node does not make a link look broken. */
     private record Streak(long sinceNanos, int rounds) {}
 
     private final MonotonicClock clock;

@@ -10,7 +10,7 @@ import io.github.raftns.namesrv.state.cluster.RaftConfiguration;
  * @param leading whether it leads, has applied an entry of its own term, and a quorum has recently confirmed that
  * @param configuration the last one in its log, committed or not
  * @param membership the one that it has applied
- * @param held a committed entry that is synced to its disk, so that no crash can take it; {@code NONE} if unknown
+ * @param held a committed entry that is synced to its disk, so that it survives any crash; {@code NONE} if unknown
  */
 public record RaftStatus(
         boolean leading,
@@ -20,7 +20,7 @@ public record RaftStatus(
         long appliedIndex,
         Membership membership,
         LogPosition held) {
-    /** As release 0.2.0 reports it. */
+    /** Creates a status without {@code held}, as release 0.2.0 reports it. */
     public RaftStatus(
             boolean leading,
             long term,

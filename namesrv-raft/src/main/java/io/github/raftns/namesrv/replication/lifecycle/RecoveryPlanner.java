@@ -23,9 +23,9 @@ import java.util.stream.Stream;
  * Plans a forced recovery: a cluster that has lost its majority continues as a new history, founded from the surviving
  * directory with the newest log. Planning changes nothing.
  *
- * <p>Of equal logs, an undamaged one is the source. A node that has lost files counts with its applied state, and the
- * last leader has applied every acknowledged write. The source keeps answering while it founds, and {@code ns} then
- * only asks for progress, so that no second survivor takes it for lost.
+ * <p>Among equal logs, an undamaged directory is preferred. A node that has lost files is ranked by its applied state,
+ * which on the last leader includes every acknowledged write. The source keeps answering while it founds, and
+ * {@code ns} then only polls for progress, so that no other survivor considers it lost and founds a second history.
  */
 final class RecoveryPlanner {
     /** Says how a recovery command goes on. */
@@ -134,7 +134,7 @@ final class RecoveryPlanner {
         return new Confirmed(source, history, plan);
     }
 
-    /** Before the configuration is known, any majority of undamaged directories is given the chance to start. */
+    /** Returns whether a quorum is intact. If no configuration is known, a majority of undamaged voters suffices. */
     private boolean canElect(History history) {
         RaftConfiguration configuration = survey.newestConfiguration(history);
         if (!configuration.equals(RaftConfiguration.NONE)) {

@@ -11,10 +11,10 @@ import java.util.stream.Stream;
 
 /**
  * Finds a directory that looks intact but is an earlier copy of itself, as after a volume was restored from a snapshot.
- * Only the other nodes can know. Each keeps the last committed entry that every peer has reported as synced. A crash
- * cannot take such an entry, so a directory that lacks it has forgotten what it acknowledged and voted for.
+ * Only the other nodes can know. Each keeps the last committed entry that every peer has reported as synced. Such an
+ * entry survives any crash, so a directory that lacks it has forgotten what it acknowledged and voted for.
  *
- * <p>Only a member at its recorded address is believed, since a copy of it elsewhere may have gone its own way.
+ * <p>Only a member at its recorded address is trusted, since a copy of it elsewhere may have diverged.
  *
  * <p>Damage to the last entries before a power failure is found only in this way. Members of release 0.2.0 keep no such
  * entry.
@@ -22,7 +22,7 @@ import java.util.stream.Stream;
 final class RollbackRules {
     private RollbackRules() {}
 
-    /** Returns what this node knows after the round of the entries that the other members hold, also at second hand. */
+    /** Returns the last entry that each other member is known to hold, from its own report or from another's. */
     static Map<Peer, LogPosition> heldByPeers(Survey survey) {
         Map<Peer, LogPosition> held = new HashMap<>(survey.self().heldByPeers());
         BiConsumer<Peer, LogPosition> learn =

@@ -2,7 +2,7 @@ package io.github.raftns.namesrv.replication.lifecycle;
 
 import java.util.Optional;
 
-/** Says what a node does after a round. Every step but {@link Run} first stops the runtime. */
+/** Says what a node does after a round. All but {@link Run} stop the runtime, except a wait in {@link LostFiles}. */
 sealed interface Step {
     /** Starts the runtime, or leaves it running. */
     record Run() implements Step {}

@@ -1,6 +1,6 @@
 package io.github.raftns.namesrv.replication.lifecycle;
 
-/** Says what a runtime has found of its data directory. */
+/** Describes the condition of the data directory, as the runtime that runs on it has observed it. */
 public sealed interface StorageState {
     /** Nothing is known to be wrong. */
     record Writable() implements StorageState {}

@@ -100,7 +100,7 @@ final class Surveyor {
         return Optional.ofNullable(last);
     }
 
-    /** Returns why this node is a copy. It stays one, or it would take its original's place during any restart. */
+    /** Returns why this node is a copy. That is permanent, or it would replace its original while that restarts. */
     Optional<String> whyCopy() {
         return whyCopy;
     }
