@@ -12,8 +12,8 @@ import java.util.List;
 
 /**
  * Tracks the connections of one server so that all can be closed, and puts TLS and a {@link FrameLimit} before bolt.
- * Bolt closes what it has accepted when it stops, but not what it is accepting just then: such a connection would stay
- * open with nobody behind it, and a leader at its other end would send its snapshot there again and again. Any thread.
+ * When bolt stops, it misses a connection that it is just accepting. That connection would stay open without a server,
+ * and a leader at its other end would send its snapshot there again and again. Any thread.
  */
 final class AcceptedConnections implements ExtendedNettyChannelHandler, AutoCloseable {
     private final int frameBytesMax;

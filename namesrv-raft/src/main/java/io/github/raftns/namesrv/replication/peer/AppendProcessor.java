@@ -10,10 +10,10 @@ import java.util.concurrent.Executor;
 /**
  * Runs JRaft's processor of appends and heartbeats on one thread of this node, with an instance for each connection.
  *
- * <p>JRaft would use a thread for each leader. When a connection closes, it waits 15 s for that thread to end, and
- * holds a lock that the thread needs for its queued requests. The node hears no leader meanwhile. Here those threads
- * take no requests, and a processor needs no clean-up, because it goes with its connection. It still sends the replies
- * in order, which keeps a leader from sending entries again and again to a disk that hangs.
+ * <p>JRaft would use a thread for each leader. When a connection closes, JRaft waits 15 s for that thread to end while
+ * it holds a lock that the thread needs for its queued requests, and the node hears no leader meanwhile. With this
+ * class, those threads get no requests, and a processor is simply dropped with its connection. JRaft's processor still
+ * sends the replies in order, which keeps a leader from resending entries endlessly to a node whose disk hangs.
  */
 final class AppendProcessor implements RpcProcessor<AppendEntriesRequest> {
     private static final String ATTRIBUTE = AppendProcessor.class.getName();

@@ -39,8 +39,8 @@ final class BoltThreads {
     }
 
     /**
-     * Bolt's timer wakes every 10 ms, and can be neither configured nor replaced. One that runs already is left alone,
-     * because it computes its next tick from the number of those before.
+     * Lengthens the 10 ms tick of bolt's timer, which can be neither configured nor replaced. A running timer is left
+     * alone, because it computes its next deadline from the tick length and the number of past ticks.
      */
     static void lengthenTick(HashedWheelTimer timer) {
         try {
@@ -58,7 +58,7 @@ final class BoltThreads {
         return field;
     }
 
-    /** Passes a reply straight to the executor of its callback, which decodes it. Bolt would wake a thread between. */
+    /** Passes a reply straight to its callback's executor, which decodes it. Bolt would add another thread hop. */
     private static final class RepliesOnEventLoop extends RpcResponseProcessor {
         @Override
         public void process(RemotingContext context, RemotingCommand reply, ExecutorService pool) {

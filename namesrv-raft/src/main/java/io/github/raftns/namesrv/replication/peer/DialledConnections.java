@@ -13,8 +13,8 @@ import java.util.List;
 /** Gives each connection that this node dials TLS, a {@link FrameLimit} and a timeout. Any thread. */
 final class DialledConnections implements ExtendedNettyChannelHandler {
     /**
-     * A connection whose data the peer's host has not acknowledged for this long is closed. A virtual address, such
-     * as that of a Kubernetes Service, keeps leading it to a lost host, and bolt would take a minute to give it up.
+     * A connection whose data the peer's host has not acknowledged for this long is closed. A virtual address, such as
+     * that of a Kubernetes Service, keeps routing it to a lost host, and bolt would take a minute to close it.
      */
     private static final int UNACKNOWLEDGED_MILLIS_MAX = 10_000;
 

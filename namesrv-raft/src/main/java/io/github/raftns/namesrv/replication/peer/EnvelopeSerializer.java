@@ -14,14 +14,13 @@ import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 
 /**
- * Replaces bolt's Hessian serializer, for the whole process, with one that accepts only the {@link Envelopes}. Hessian,
- * left to itself, makes objects of whatever class the bytes name; here the bytes must first pass {@link
- * EnvelopeGrammar}, which knows only those classes, and Hessian then works with a factory that knows no others. An
- * error is plain text in both directions, never an object; a reply that is refused is a failure for whoever waits for
- * it. Any thread.
+ * Replaces bolt's Hessian serializer, for the whole process, with one that accepts only the {@link Envelopes}. Hessian
+ * would instantiate any class that the bytes name. So the bytes must first pass {@link EnvelopeGrammar}, and Hessian
+ * then uses a factory that is restricted to the same classes. An error travels as plain text, never as an object. A
+ * reply that is refused fails the call that waits for it. Any thread.
  */
 public final class EnvelopeSerializer implements Serializer {
-    /** First byte of a text; no Hessian message starts so. */
+    /** The first byte of an error text. No Hessian message starts with it. */
     private static final byte TEXT = 0x7f;
 
     private static final int TEXT_BYTES_MAX = 512;
@@ -68,9 +67,9 @@ public final class EnvelopeSerializer implements Serializer {
             return (T) decode(data, className);
         } catch (CodecException refused) {
             if (Envelopes.isRequest(className)) {
-                throw refused; // bolt answers it
+                throw refused; // bolt sends an error reply
             }
-            // bolt would log it and forget whoever waits for the reply; PeerClient makes a failure of it
+            // Bolt would only log an exception and never complete the call. PeerClient fails the call on this result.
             return (T) new RemoteFailure(refused.getMessage());
         }
     }

@@ -27,12 +27,12 @@ final class Envelopes {
         return CLASSES.contains(type);
     }
 
-    /** Whether a request is named exactly so. */
+    /** Returns whether this is the exact class name of a request envelope. */
     static boolean isRequest(String name) {
         return named(name).filter(PeerRequest.class::isAssignableFrom).isPresent();
     }
 
-    /** The envelope of exactly this name; a foreign name is never resolved, let alone loaded. */
+    /** Returns the envelope class with exactly this name. No other class is ever looked up or loaded. */
     static Optional<Class<?>> named(String name) {
         for (Class<?> type : CLASSES) {
             if (type.getName().equals(name)) {

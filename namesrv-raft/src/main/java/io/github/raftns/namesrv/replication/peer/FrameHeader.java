@@ -15,7 +15,7 @@ import java.nio.ByteBuffer;
  *
  * <p>A request has a timeout, a response a status. Lengths are signed in bolt; a negative one is broken.
  *
- * @param bodyBytes what follows the header; valid when complete
+ * @param bodyBytes the length of the frame after its header; valid only if the header is complete
  */
 record FrameHeader(boolean broken, boolean complete, long bodyBytes) {
     static final int BYTES_MAX = 24;

@@ -11,10 +11,10 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Limits the size of incoming frames ahead of bolt's decoder, which would buffer a frame of any length its sender
- * claims. Follows the frames by the lengths in their headers, copies nothing, and closes the connection, with one line
- * in the log, at a frame that is too long or is none of bolt's.
+ * claims. It tracks frame boundaries by the lengths in the headers, and copies nothing. If a frame is too long or is
+ * not a bolt frame, it logs one line and closes the connection.
  *
- * <p>One instance a connection, on its event loop.
+ * <p>Each connection has its own instance, which runs on its event loop.
  */
 final class FrameLimit extends ChannelInboundHandlerAdapter {
     private static final Logger LOG = LoggerFactory.getLogger(FrameLimit.class);
@@ -22,7 +22,7 @@ final class FrameLimit extends ChannelInboundHandlerAdapter {
     private final int frameBytesMax;
     private final byte[] header = new byte[FrameHeader.BYTES_MAX];
     private int headerBytes;
-    private int bodyBytes; // still to come of the present frame
+    private int bodyBytes; // the bytes of the current frame that have not arrived yet
     private boolean closed;
 
     FrameLimit(int frameBytesMax) {
@@ -38,7 +38,7 @@ final class FrameLimit extends ChannelInboundHandlerAdapter {
         }
     }
 
-    /** Walks over the bytes without consuming them; false when the connection was closed for what they say. */
+    /** Scans the bytes without consuming them. Returns false if it closed the connection because of a bad frame. */
     private boolean follow(ChannelHandlerContext context, ByteBuf bytes) {
         int position = bytes.readerIndex();
         int end = bytes.writerIndex();

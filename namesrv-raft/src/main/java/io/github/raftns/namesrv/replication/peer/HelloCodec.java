@@ -28,7 +28,7 @@ import java.util.stream.Collectors;
 
 /**
  * Converts {@link Hello}s and their replies to and from protobuf. Reading ignores the report fields of later releases,
- * and throws {@link IllegalArgumentException} or {@link CommandFormatException} for values that cannot be.
+ * and throws {@link IllegalArgumentException} or {@link CommandFormatException} for invalid values.
  */
 final class HelloCodec {
     private HelloCodec() {}

@@ -13,9 +13,9 @@ import java.util.function.Supplier;
  * Measures how stale this node may be: the time since it last exchanged messages with a leader and had applied all that
  * the leader had. Lookups use it to decide whether "no such topic" is a safe answer.
  *
- * <p>A follower counts from sending a report that the leader accepted, but only once it has applied what that leader
- * had applied: a lagging follower is as stale as an isolated one. A leader counts from the start of its last successful
- * ReadIndex, so a paused leader that still believes it leads shows its true age. Thread-safe.
+ * <p>On a follower, the age counts from the sending of a heartbeat report that the leader accepted, but only once the
+ * follower has reached the applied index in the reply. So a lagging follower is as stale as an isolated one. On a
+ * leader it counts from the start of the last successful ReadIndex, so a paused leader shows its true age. Thread-safe.
  */
 public final class LeaderContact {
     private final MonotonicClock clock;
@@ -26,7 +26,7 @@ public final class LeaderContact {
 
     /**
      * @param leading whether this node leads and has applied what its predecessors committed
-     * @param applied how far this node's view is
+     * @param applied gives the last index that this node's view includes
      * @param leaderGrace up to this age, a leader's last confirmed ReadIndex counts as age 0
      */
     public LeaderContact(
@@ -37,7 +37,7 @@ public final class LeaderContact {
         this.leaderGrace = leaderGrace;
     }
 
-    /** Empty when there was none since start; 0 on a leader that has recently confirmed its leadership. */
+    /** Returns the age of the last contact: empty if there has been none, and 0 on a recently confirmed leader. */
     public OptionalLong ageMillis() {
         LogIndex reached = applied.get();
         Contact known = last.updateAndGet(contact -> contact.at(reached));
@@ -48,26 +48,19 @@ public final class LeaderContact {
         return OptionalLong.of(age <= leaderGrace.toMillis() && leading.getAsBoolean() ? 0 : age);
     }
 
-    /**
-     * This node has all that was committed at some moment after this.
-     *
-     * @param askedNanos what {@link #now} said before the read index was asked for
-     */
+    /** Records a successful ReadIndex. {@code askedNanos} is the value of {@link #now} before it was requested. */
     public void confirmed(long askedNanos) {
         last.updateAndGet(contact -> contact.happened() && contact.atNanos() - askedNanos > 0
                 ? contact
                 : new Contact(true, askedNanos, null));
     }
 
-    /** To be asked for before a report is sent, or a read index asked for. */
+    /** Returns the time, which a caller takes before it sends a heartbeat report or requests a ReadIndex. */
     public long now() {
         return clock.nanoTime();
     }
 
-    /**
-     * @param sentNanos what {@link #now} said before the report that was accepted
-     * @param leaderIndex what the leader had applied
-     */
+    /** Records that the leader accepted the heartbeat report sent at this time, and had applied this index. */
     void accepted(long sentNanos, LogIndex leaderIndex) {
         LogIndex reached = applied.get();
         last.updateAndGet(contact -> contact.at(reached).with(new LeaderPosition(sentNanos, leaderIndex), reached));

@@ -23,11 +23,11 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Sends this node's requests to its peers through bolt's client. JRaft sends while it holds its lock for an election,
- * so it never waits for a name or a connection: without one a call fails at once, and a dial begins in the background.
- * Over a link that the {@link LinkFilter} has cut, nothing is sent and no answer arrives. Any thread.
+ * so this class never waits for DNS or a connection: without them a call fails at once, and a dial begins in the
+ * background. Over a link that the {@link LinkFilter} has cut, nothing is sent and no answer arrives. Any thread.
  *
- * <p>It removes an empty pool through bolt's internals, because bolt's own close call would also abort a dial and
- * switch reconnecting off.
+ * <p>It removes a dead connection pool through bolt's internals, because bolt's own close call would also abort a dial
+ * and switch reconnecting off.
  */
 final class PeerClient {
     private static final Logger LOG = LoggerFactory.getLogger(PeerClient.class);
@@ -74,7 +74,7 @@ final class PeerClient {
             } catch (LifeCycleException shutDown) {
                 return false;
             } catch (OutOfMemoryError noThread) {
-                // Bolt would take the dial for begun, and never dial again.
+                // Otherwise bolt would consider the dial in progress for ever, and never dial again.
                 connections().getConnPools().remove(socket.toString());
                 LOG.debug("no thread could be started to dial {}", socket, noThread);
                 return false;
@@ -114,8 +114,9 @@ final class PeerClient {
     }
 
     /**
-     * A connection that ends while bolt 1.6.12 is still making it is put into the peer's pool afterwards, and as long
-     * as there is a pool nobody dials: for ten minutes, until it expires. Whoever needs a peer checks first.
+     * Removes a pool that holds only dead connections; call it before each use of a peer. Bolt 1.6.12 pools a
+     * connection even if it closed while being set up, and then does not dial again until the pool expires after ten
+     * minutes.
      */
     private void forgetDeadPool(Endpoint socket) {
         var pools = connections().getConnPools();
@@ -131,10 +132,7 @@ final class PeerClient {
         addresses.apply(peer).flatMap(resolver::now).ifPresent(bolt::closeConnection);
     }
 
-    /**
-     * Returns whether TCP has waited in vain for the acknowledgement of data to this peer, and has got none since. Only
-     * Linux tells; elsewhere this is false.
-     */
+    /** Returns whether TCP is retransmitting unacknowledged data to this peer. Always false except on Linux. */
     boolean isRetransmitting(Endpoint peer) {
         return connection(peer, false)
                 .map(socket -> connections().get(socket.toString()))
@@ -165,7 +163,7 @@ final class PeerClient {
         return new InvokeTimeoutException("no connection to " + peer);
     }
 
-    /** Loses an answer that arrives over a link cut meanwhile; an answer that is none is a failure. */
+    /** Fails the call if the link was cut before the reply arrived, or if the reply is an error. */
     private final class LinkedCallback implements InvokeCallback {
         private final Endpoint peer;
         private final InvokeCallback callback;

@@ -23,10 +23,10 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Follows the TLS of one Raft connection for {@link PeerTls}. It starts TLS on a dialled one, passes nothing on from a
- * peer that is refused, and reports why. It runs on the connection's event loop, except where a method says otherwise.
+ * Tracks the TLS state of one Raft connection for {@link PeerTls}. It starts TLS on a dialled connection, drops the
+ * data of a refused peer, and reports the reason. It runs on the event loop, except where a method says otherwise.
  */
-@SuppressWarnings("FutureReturnValueIgnored") // a channel that fails says so by closing, which is watched
+@SuppressWarnings("FutureReturnValueIgnored") // a failed channel closes, which channelInactive handles
 final class PeerConnection extends ChannelDuplexHandler {
     private static final Logger LOG = LoggerFactory.getLogger(PeerConnection.class);
 
@@ -35,12 +35,12 @@ final class PeerConnection extends ChannelDuplexHandler {
     private final Set<PeerConnection> open;
     private final Set<InetSocketAddress> dialPlain;
 
-    // These are written before the connection joins the open ones.
+    // These fields are written before the connection is added to the set of open ones.
     private Channel channel;
     private String host;
     private InetSocketAddress dialled; // null if the peer has dialled
 
-    private volatile SslHandler encryption; // null while none is known
+    private volatile SslHandler encryption; // null if plain, or not known yet
     private volatile boolean hasRead;
     private volatile boolean refused;
     /** Whether the connection ends for a reason that says nothing about the peer's TLS. */
@@ -108,7 +108,7 @@ final class PeerConnection extends ChannelDuplexHandler {
         context.fireUserEventTriggered(event);
     }
 
-    /** The peer's host has TLS now, so whatever made this node dial it plain may be over. */
+    /** Closes the plain connections that this node dialled to the peer's host, which has just shown that it has TLS. */
     private void redialWithTls() {
         dialPlain.removeIf(address -> address.getAddress().getHostAddress().equals(host));
         open.stream()
@@ -139,7 +139,7 @@ final class PeerConnection extends ChannelDuplexHandler {
         context.fireChannelInactive();
     }
 
-    /** An accepted connection shows its kind with its first bytes. Any thread. */
+    /** Returns whether the connection is known to be plain. An accepted one is unknown until read. Any thread. */
     boolean isPlain() {
         return (dialled != null || hasRead) && encryption == null;
     }

@@ -22,7 +22,7 @@ import java.util.UUID;
 
 /**
  * Owns this node's Raft port and the means to call other nodes. It lasts as long as the node, while runtimes come and
- * go, so the node answers for its data directory even when it must not vote. Thread-safe.
+ * go, so the node reports on its data directory even when it must not vote. Thread-safe.
  */
 public final class PeerNetwork implements AutoCloseable {
     private final int frameBytesMax;
@@ -35,7 +35,7 @@ public final class PeerNetwork implements AutoCloseable {
     private volatile Optional<RuntimeHandlers> runtime = Optional.empty();
     private PeerServer server; // guarded by this; null until it listens
 
-    /** @param dumps where JRaft writes what a SIGUSR2 asks for */
+    /** @param dumps where JRaft writes its diagnostic dumps on SIGUSR2 */
     public PeerNetwork(
             Path dumps,
             ReplicationTiming timing,
@@ -79,7 +79,7 @@ public final class PeerNetwork implements AutoCloseable {
         runtime = Optional.empty();
     }
 
-    /** Returns a sender with connections of its own, for which a message waits this long. The caller closes it. */
+    /** Returns a sender that has its own connections, and waits this long for one to open. The caller closes it. */
     public PeerSender newSender(Duration connectTimeout) {
         return new PeerSender(newClient(), connectTimeout, clock);
     }

@@ -13,11 +13,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Handles one kind of request from the other nodes. A request that is for another history or cannot be
- * decoded is refused with a text that says why. The answer is sent whenever it is there, on whichever thread brings it.
- * Runs on a bounded pool that it is given.
- *
- * @param <Q> the kind
+ * Handles one kind of request from the other nodes. A request that is for another history or cannot be decoded is
+ * refused with a text that says why. The reply is sent by whichever thread completes it. Requests run on the bounded
+ * pool that is passed in.
  */
 abstract class PeerProcessor<Q extends PeerRequest> implements RpcProcessor<Q> {
     private static final Logger LOG = LoggerFactory.getLogger(PeerProcessor.class);
@@ -26,7 +24,7 @@ abstract class PeerProcessor<Q extends PeerRequest> implements RpcProcessor<Q> {
     private final BiFunction<String, byte[], PeerReply> replies;
     private final Executor workers;
 
-    /** @param replies makes the reply from a refusal (empty: none) and a content */
+    /** @param replies builds a reply from the reason of a refusal (empty if there is none) and the content */
     PeerProcessor(Class<Q> kind, BiFunction<String, byte[], PeerReply> replies, Executor workers) {
         this.kind = kind;
         this.replies = replies;
@@ -34,7 +32,7 @@ abstract class PeerProcessor<Q extends PeerRequest> implements RpcProcessor<Q> {
     }
 
     /**
-     * The content of the reply, sooner or later.
+     * Handles the request, and completes with the content of the reply.
      *
      * @throws IllegalArgumentException when the request cannot be read or is not for this node
      * @throws CommandFormatException likewise
@@ -77,7 +75,7 @@ abstract class PeerProcessor<Q extends PeerRequest> implements RpcProcessor<Q> {
                 context.sendResponse(replies.apply("", content));
             } else {
                 LOG.error("{} of {} failed", kind.getSimpleName(), context.getRemoteAddress(), fault);
-                // no refusal, since it may have been done; and no answer to anything, so whoever asked knows nothing
+                // The request may have taken effect, so do not refuse it. An empty reply leaves the outcome unknown.
                 context.sendResponse(replies.apply("", new byte[0]));
             }
         });

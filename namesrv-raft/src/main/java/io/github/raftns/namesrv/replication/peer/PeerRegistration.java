@@ -8,7 +8,7 @@ import io.github.raftns.rpc.model.Epoch;
 
 /**
  * Identifies a broker and the epoch of its registration in messages between nodes. Reading throws
- * {@link IllegalArgumentException} for names and numbers that cannot be.
+ * {@link IllegalArgumentException} for invalid names and numbers.
  */
 record PeerRegistration(BrokerKey broker, Epoch epoch) {
     static PeerRegistration of(PeerMessages.Registration message) {

@@ -14,12 +14,12 @@ abstract class PeerReply extends Envelope {
         this.refusal = refusal;
     }
 
-    /** Empty when the request was taken; null when the sender left it out. */
+    /** Returns why the request was refused: empty if it was accepted, null if the received reply lacks the field. */
     String refusal() {
         return refusal;
     }
 
-    /** Whether the sender left nothing out. */
+    /** Returns whether the received reply has all of its fields. */
     boolean isWhole() {
         return refusal != null;
     }

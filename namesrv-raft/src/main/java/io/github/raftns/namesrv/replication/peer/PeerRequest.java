@@ -1,9 +1,6 @@
 package io.github.raftns.namesrv.replication.peer;
 
-/**
- * Carries a request from one node to another, for everything but JRaft's own messages. Made by {@link PeerForwarder},
- * read by a {@link PeerProcessor}.
- */
+/** Carries a request to another node's {@link PeerProcessor}, for everything but JRaft's own messages. */
 abstract class PeerRequest extends Envelope {
     private static final long serialVersionUID = 1L;
 
@@ -17,7 +14,7 @@ abstract class PeerRequest extends Envelope {
         this.historyId = historyId;
     }
 
-    /** Null when the sender left it out. */
+    /** Returns null if the received request lacks the field. */
     String historyId() {
         return historyId;
     }

@@ -67,7 +67,7 @@ public final class PeerSender implements AutoCloseable {
     /**
      * Runs an action on the thread for forwards once there is a connection, with what is left of the timeout.
      *
-     * @param notSent the result if there is none in time, also after a pause of this process
+     * @param notSent the result if no connection opens in time, or the timeout passes first, as in a process pause
      */
     <T> CompletionStage<T> whenConnected(
             HostPort address, Duration timeout, T notSent, Function<Duration, CompletionStage<T>> action) {
@@ -142,7 +142,7 @@ public final class PeerSender implements AutoCloseable {
         } catch (RemotingException failure) {
             reply.completeExceptionally(failure);
         }
-        // Bolt forgets a call whose reply it cannot read.
+        // This needs its own timeout, because bolt never completes a call whose reply it cannot read.
         return reply.orTimeout(timeout.toMillis(), TimeUnit.MILLISECONDS);
     }
 

@@ -18,7 +18,7 @@ import java.util.function.Supplier;
 
 /** Listens on the Raft port, and serves JRaft's requests and raftns's own, each kind on its own threads. */
 final class PeerServer implements AutoCloseable {
-    private static final int RAFT_THREADS = 64; // no queue before them, and a snapshot download holds one
+    private static final int RAFT_THREADS = 64; // the pool has no queue, and a snapshot download holds a thread
     private static final int CLI_THREADS = 4;
     private static final int FORWARD_THREADS = 8;
     private static final int FORWARDS_QUEUED = 256;
@@ -43,7 +43,7 @@ final class PeerServer implements AutoCloseable {
         ExecutorService liveness = ThreadPools.bounded("signs", LIVENESS_THREADS, LIVENESS_QUEUED);
         pools = List.of(raft, appends, cli, forwards, liveness);
         accepted = new AcceptedConnections(frameBytesMax, tls);
-        // managed connections: only those are closed when the server stops
+        // The last argument makes bolt track its connections, or it would not close them when it stops.
         bolt = new com.alipay.remoting.rpc.RpcServer(address.getAddress().getHostAddress(), address.getPort(), true);
         bolt.option(BoltServerOption.EXTENDED_NETTY_CHANNEL_HANDLER, accepted);
         server = new BoltRpcServer(bolt);
@@ -84,8 +84,8 @@ final class PeerServer implements AutoCloseable {
     }
 
     /**
-     * Bolt only begins to close the port, so a node that starts next could find it taken. It hides the channel, and its
-     * own option to wait adds two seconds to every stop.
+     * Returns bolt's private listening channel. Bolt closes it asynchronously, so the next node to start could find the
+     * port taken. Bolt's own option to wait for the close adds two seconds to every stop.
      */
     private Channel listeningChannel() {
         try {

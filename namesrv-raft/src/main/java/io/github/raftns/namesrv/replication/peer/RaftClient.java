@@ -25,8 +25,8 @@ import java.util.function.Function;
  * slow disk or link, and it drops an answer that comes later. Any thread.
  *
  * <p>On a slow link, entries can take longer than the election timeout, and a heartbeat behind them would be as late.
- * So while entries are on their way, heartbeats take the connection for small messages. At all other times they follow
- * the entries, and so do requests for votes: a node whose entries get nowhere must neither stay leader nor become one.
+ * So while entries are in transit, heartbeats use the connection for small messages. Otherwise they use that of the
+ * entries, as vote requests always do: a node that cannot deliver entries must neither stay leader nor become one.
  */
 final class RaftClient implements RpcClient {
     private final PeerClient main;
@@ -38,7 +38,7 @@ final class RaftClient implements RpcClient {
 
     /**
      * @param main is started and shut down with this client
-     * @param smallMessages belongs to the caller, and takes addresses
+     * @param smallMessages is owned by the caller; its endpoints are addresses, not the names of peers
      * @param addresses gives the Raft address for the name of a peer
      */
     RaftClient(
@@ -112,7 +112,7 @@ final class RaftClient implements RpcClient {
         }
     }
 
-    /** Returns the peer's address for {@link #smallMessages}, if a heartbeat is to overtake entries and can. */
+    /** Returns the peer's address if a heartbeat should bypass entries and {@link #smallMessages} is connected. */
     private Optional<Endpoint> connectionAheadOfEntries(Endpoint peer) {
         if (!unansweredBy(peer).mayBeInTransit() || main.isRetransmitting(peer)) {
             return Optional.empty();

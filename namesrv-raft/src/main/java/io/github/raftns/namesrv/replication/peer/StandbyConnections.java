@@ -20,7 +20,7 @@ import org.slf4j.LoggerFactory;
 public final class StandbyConnections {
     private static final Logger LOG = LoggerFactory.getLogger(StandbyConnections.class);
 
-    /** Fewer than there are heartbeats in that time. */
+    /** Fewer than the heartbeats per election timeout, so that a silent poll interval means a missed heartbeat. */
     private static final int POLLS_PER_TIMEOUT = 4;
 
     private final Supplier<List<Endpoint>> peers;
@@ -28,7 +28,7 @@ public final class StandbyConnections {
     private final Executor worker;
     private CompletableFuture<Void> round = CompletableFuture.completedFuture(null);
 
-    /** @param worker one thread that may be held up */
+    /** @param worker one thread that may block */
     public StandbyConnections(Supplier<List<Endpoint>> peers, Consumer<Endpoint> connector, Executor worker) {
         this.peers = peers;
         this.connector = connector;

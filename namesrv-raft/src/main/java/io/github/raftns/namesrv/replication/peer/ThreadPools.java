@@ -22,12 +22,12 @@ public final class ThreadPools {
         return pool;
     }
 
-    /** Some threads and a bounded queue; rejects what exceeds it. */
+    /** Returns a pool with a bounded queue, which rejects a task when the queue is full. */
     public static ExecutorService bounded(String name, int threads, int queued) {
         return ThreadPool.started(threads, new ArrayBlockingQueue<>(queued), DaemonThreads.numbered(name));
     }
 
-    /** Some threads and no queue: what no thread is free for is rejected. It keeps one thread once it has had one. */
+    /** Returns a pool without a queue, which rejects a task when all threads are busy. It keeps one idle thread. */
     public static ExecutorService direct(String name, int threads) {
         return new ThreadPool(1, threads, new SynchronousQueue<>(), DaemonThreads.numbered(name));
     }

@@ -7,8 +7,8 @@ import com.alipay.sofa.jraft.rpc.RpcRequests.TimeoutNowResponse;
 import com.google.protobuf.Message;
 
 /**
- * Gives the local node the request with which a leader hands over. It is JRaft's only public way to start an election
- * without a pre-vote, and only a follower that is a voter acts on it.
+ * Delivers a {@code TimeoutNow} request, as in a leadership transfer, to the local node. It is JRaft's only public way
+ * to start an election without a pre-vote, and only a follower that is a voter acts on it.
  */
 public final class TimeoutNow {
     private TimeoutNow() {}

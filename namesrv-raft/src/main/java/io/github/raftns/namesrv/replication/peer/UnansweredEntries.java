@@ -11,7 +11,7 @@ import java.time.Duration;
 final class UnansweredEntries {
     private final MonotonicClock clock;
     private long bytes;
-    /** Of the requests since the follower had last answered all. */
+    /** The size of the largest request since the follower last had no unanswered entries. */
     private int largestRequestBytes;
     /** When the follower last answered, or when it was sent entries after it had answered all. */
     private long waitingSinceNanos;
@@ -20,7 +20,7 @@ final class UnansweredEntries {
         this.clock = clock;
     }
 
-    /** Adds a request, and returns the time in which it crosses the slowest link behind the earlier ones. */
+    /** Adds a request, and returns how long it and the earlier unanswered ones need on the slowest supported link. */
     synchronized Duration add(int requestBytes) {
         if (bytes == 0) {
             waitingSinceNanos = clock.nanoTime();
@@ -39,7 +39,7 @@ final class UnansweredEntries {
         }
     }
 
-    /** Returns whether a slow link can explain that not even the first of them has been answered yet. */
+    /** Returns whether a slow link can explain that not even the oldest request has been answered yet. */
     synchronized boolean mayBeInTransit() {
         Duration forOneRequest = ReplicationTiming.transferTime(Math.min(bytes, largestRequestBytes));
         return clock.nanoTime() - waitingSinceNanos < forOneRequest.toNanos();
