@@ -9,11 +9,11 @@ import java.util.OptionalLong;
 import java.util.concurrent.ConcurrentHashMap;
 
 /**
- * Compares how long the leader and each follower take to append entries, so that a leader does not hand over for a slow
- * disk to a node whose disk is as slow. A follower's time is that of the leader's request. Thread-safe.
+ * Compares the append latencies of the leader and each follower, so that a leader with a slow disk does not transfer
+ * the leadership to an equally slow node. A follower's latency is the round trip of the leader's request. Thread-safe.
  */
 final class AppendTimes {
-    /** A snapshot holds the apply thread for about half as many syncs. */
+    /** The disk explains a stall of up to this many append latencies. A snapshot takes about half as many syncs. */
     private static final int SYNCS_IN_A_ROW_MAX = 20;
 
     private final MonotonicClock clock;
@@ -36,7 +36,7 @@ final class AppendTimes {
 
     /**
      * Returns the live voters that would lead better than this stalled leader. If its disk explains the stall, they
-     * must be twice as fast, and a quorum without it. Otherwise commits would wait for a slow disk as before.
+     * must append twice as fast and form a quorum without it, or commits would still wait for a slow disk.
      */
     List<Endpoint> successors(List<Endpoint> live, int quorum, Duration stall) {
         long ownNanos = own.nanos();

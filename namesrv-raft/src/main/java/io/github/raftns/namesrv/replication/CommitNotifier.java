@@ -71,7 +71,7 @@ final class CommitNotifier {
         }
     }
 
-    /** Without a closure of the caller's, JRaft would start one more heartbeat timer for each reply. */
+    /** Takes a heartbeat's reply. If no closure were passed, JRaft would start another heartbeat timer each time. */
     private static final class HeartbeatResult extends RpcResponseClosureAdapter<AppendEntriesResponse> {
         @Override
         public void run(Status status) {

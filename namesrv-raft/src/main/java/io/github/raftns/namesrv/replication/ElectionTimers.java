@@ -11,10 +11,10 @@ import java.util.function.Consumer;
  * Lengthens JRaft's election timers by the time that the disks need. A candidate saves its term and vote once, and a
  * voter twice. JRaft counts those saves against one election timeout, so with slow disks every term would fail.
  *
- * <p>A node's timers start again when it has saved its vote, with an extra timeout. That is enough for a
- * voter whose disk is like this node's. In case that one is slower, it is at least as long as the term before took, if
- * that has just failed. With fast disks it is otherwise a few milliseconds. The time to notice a dead leader never
- * changes.
+ * <p>A node restarts its timers after it has saved its vote, with an extra timeout of three times that save. This
+ * covers a voter with a similar disk. For slower voters, the extra timeout is at least as long as the previous term if
+ * that has just failed to elect a leader. Otherwise it is a few milliseconds with fast disks. The time to detect a dead
+ * leader never changes.
  *
  * <p>JRaft saves under the node's lock. {@link #leaderKnown} may be called on any thread.
  */
@@ -22,7 +22,7 @@ final class ElectionTimers {
     /** The voter's two saves, and one more as a margin. */
     private static final int SAVES_AWAITED = 3;
 
-    /** A longer time between two votes was one without a quorum, and says nothing about the disks. */
+    /** A longer gap between two votes means that there was no quorum, and says nothing about the disks. */
     private static final Duration FAILED_TERM_MAX = ReplicationTiming.VOTE_MAX.multipliedBy(3);
 
     private final Consumer<Duration> restart;

@@ -21,7 +21,7 @@ import java.util.stream.Stream;
 final class JRaftFields {
     private JRaftFields() {}
 
-    /** The node shows neither the term of its last entry nor both halves of a joint configuration. */
+    /** Returns the log manager, as the node exposes neither its last entry's term nor a whole joint configuration. */
     static LogManager log(NodeImpl node) {
         return (LogManager) read(node, "logManager");
     }
@@ -36,8 +36,8 @@ final class JRaftFields {
     }
 
     /**
-     * Makes a candidate wait for votes, and a follower for a leader, for the election timeout and this much longer from
-     * now. A leader's next call takes the extra timeout away. The caller holds the node's lock.
+     * Restarts a candidate's wait for votes and a follower's wait for a leader, each with the election timeout plus
+     * {@code extraTimeout}. The next request from a leader cancels the extra timeout. The caller holds the node's lock.
      */
     static void restartElectionTimers(NodeImpl node, Duration extraTimeout) {
         int millis = Math.toIntExact(extraTimeout.toMillis());
@@ -46,8 +46,8 @@ final class JRaftFields {
     }
 
     /**
-     * In a group of one voter, JRaft starts every node with its whole log counted as committed, and tells the state
-     * machine only of later commits. After this, the leader's next heartbeat is such a commit.
+     * Resets the commit index to 0, so that the leader's next heartbeat makes this node apply its log. In a group of
+     * one voter, JRaft starts even a learner with its whole log counted as committed, and applies only later commits.
      */
     static void forgetCommitIndex(NodeImpl node) {
         Object ballots = read(node, "ballotBox");

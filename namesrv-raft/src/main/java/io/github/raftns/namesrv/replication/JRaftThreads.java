@@ -15,8 +15,8 @@ import java.util.stream.IntStream;
 /**
  * Keeps JRaft's pools from starting threads while Raft runs. At the host's limit on threads a start throws an error in
  * the middle of a step, and JRaft never recovers: a follower gets no more entries, or a new leader sends no heartbeats.
- * So each pool gets a fixed number of threads at the start. Only the thread on which a follower takes a new leader's
- * entries starts later, and JRaft tries that again with each request. Any thread.
+ * So each pool gets a fixed number of threads at the start. Only JRaft's append thread for a new leader starts later,
+ * and JRaft retries that start with each request. Any thread.
  *
  * <p>The closure pools queue what 512 threads cannot take, because a rejection ends a follower's heartbeats for good
  * (sofa-jraft issue 1042).
@@ -28,8 +28,8 @@ final class JRaftThreads {
     private static final int APPEND_REPLY_THREADS = 8;
 
     /**
-     * Takes the replies to appends, with a thread for each follower if there are enough. The requests in flight bound the
-     * queues. JRaft's own threads for this wake every second.
+     * Processes the replies to appends, with one thread per follower if there are enough. The limit on requests in
+     * flight bounds the queues. JRaft's default threads for this would wake every second.
      */
     static final FixedThreadsExecutorGroup APPEND_REPLIES =
             new DefaultFixedThreadsExecutorGroup(IntStream.range(0, APPEND_REPLY_THREADS)

@@ -5,18 +5,18 @@ import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.LongFunction;
 
 /**
- * Caches the log entry that was read last, with its checksum verified. For each heartbeat and each read index JRaft
- * wants the term of the last entry, and to learn it reads and verifies all of it (<a
+ * Caches the log entry that was read last, with its checksum verified. For each heartbeat and each ReadIndex, JRaft
+ * reads and verifies the whole last entry just to learn its term (<a
  * href="https://github.com/sofastack/sofa-jraft/blob/1.3.14/jraft-core/src/main/java/com/alipay/sofa/jraft/storage/impl/LogManagerImpl.java">
- * {@code LogManagerImpl.getTermFromLogStorage}</a>); that may be a broker's whole table.
- * Thread-safe, without a lock.
+ * {@code LogManagerImpl.getTermFromLogStorage}</a>); that entry may hold a broker's whole topic table. Thread-safe,
+ * without a lock.
  *
  * <p>Damage to the cached entry on disk is therefore noticed later.
  */
 final class LastReadEntry {
     private final LongFunction<LogEntry> log;
 
-    /** Replaced and not emptied, so that a read which a write has overtaken leaves its entry where nobody looks. */
+    /** A write replaces this holder, so that a concurrent read puts its stale entry into the discarded one. */
     private volatile AtomicReference<LogEntry> kept = new AtomicReference<>();
 
     /** @param log gives the entry at an index, or null */
@@ -24,7 +24,7 @@ final class LastReadEntry {
         this.log = log;
     }
 
-    /** Null when the log has none; one that is corrupted says so, and is not kept. */
+    /** Returns the entry, or null if the log has none. A corrupted entry is returned as it is, and not cached. */
     LogEntry at(long index) {
         AtomicReference<LogEntry> place = kept;
         LogEntry entry = place.get();
@@ -38,12 +38,12 @@ final class LastReadEntry {
         return new Verified(entry);
     }
 
-    /** After each write to the log, whatever became of it. */
+    /** Clears the cache. Call it after each write to the log, even a failed one. */
     void forget() {
         kept = new AtomicReference<>();
     }
 
-    /** A copy for one reader, who moves the position of its data. */
+    /** Skips the checksum. Each reader gets its own copy, because reading moves the data buffer's position. */
     private static final class Verified extends LogEntry {
         Verified(LogEntry entry) {
             super(entry.getType());

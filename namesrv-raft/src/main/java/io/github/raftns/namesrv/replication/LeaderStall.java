@@ -22,9 +22,9 @@ import org.slf4j.LoggerFactory;
  * log write or one entry has been in progress for the stall timeout, it starts a transfer to the most up-to-date
  * live voter that would do better, and repeats that after each further timeout.
  *
- * <p>It reports a fatal fault, since this node would block the group, in two cases: a transfer cannot even start
- * within the timeout, because JRaft holds its lock during the stuck write; or {@value #TRANSFERS_MAX} transfers have
- * failed. While no voter would do better, as when all disks are slow or hang, it neither transfers nor counts.
+ * <p>It reports a fatal fault, since this node would block the group, in two cases: a transfer cannot even start within
+ * the timeout, because JRaft holds its lock during the stuck write; or {@value #TRANSFERS_MAX} transfers have failed.
+ * While no voter would do better, as when all disks are slow or hang, it starts no transfer and counts no failure.
  *
  * <p>A leader that is merely busy keeps its leadership however long its queue is, and so does one whose followers are
  * slow: another leader would be no faster.
@@ -55,9 +55,9 @@ final class LeaderStall {
     /**
      * @param transfer gets how long the stall has lasted, and starts a leadership transfer or answers {@code ENOENT} if
      *     no voter would do better; may block
-     * @param waiting how many proposals JRaft holds
-     * @param works whatever a proposal must pass here
-     * @param worker one thread that may be held up
+     * @param waiting gives the number of proposals in flight
+     * @param works the stages that a proposal must pass on this node
+     * @param worker one thread that may block
      */
     LeaderStall(
             LiveNode node,
@@ -148,7 +148,7 @@ final class LeaderStall {
         }
     }
 
-    /** One kind of work, and since when the same piece of it has been in progress. */
+    /** Measures how long one stage has been busy with the same piece of work. */
     private final class Work {
         private final StallDetector detector;
         private long since;

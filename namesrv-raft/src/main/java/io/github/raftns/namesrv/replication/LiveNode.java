@@ -22,9 +22,7 @@ final class LiveNode {
         return node.isLeader(false);
     }
 
-    /**
-     * @return false when the node is not open or closing; JRaft may then have run a closure as well
-     */
+    /** Returns false if the node is not open or is shutting down. JRaft may still have run the action's closure. */
     boolean call(Consumer<Node> action) {
         lock.readLock().lock();
         try {
@@ -40,12 +38,12 @@ final class LiveNode {
         }
     }
 
-    /** The node was started. */
+    /** Allows calls, once the node has started. */
     void open() {
         set(true);
     }
 
-    /** No call begins after this returned, and none is in progress. */
+    /** Waits for the calls in progress, and rejects all later ones. */
     void close() {
         set(false);
     }

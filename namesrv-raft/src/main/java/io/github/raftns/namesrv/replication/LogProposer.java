@@ -29,7 +29,7 @@ import java.util.function.Supplier;
 /** Proposes commands to this node's Raft log through a {@link ProposalWindow}. Thread-safe; never blocks. */
 final class LogProposer implements Proposer {
     private static final long ANY_TERM = -1;
-    /** As long as a broker waits for the reply. In a flood, a registration waits behind hundreds of others. */
+    /** Equals a broker's reply timeout, because in a flood a registration waits behind hundreds of others. */
     private static final Duration REGISTRATION_TIMEOUT = Registration.REPLY_TIMEOUT;
 
     /**
@@ -78,13 +78,13 @@ final class LogProposer implements Proposer {
         return propose(command, origin, expectedTerm.number());
     }
 
-    /** How many commands JRaft holds, or will. */
+    /** Returns the number of proposals that wait in the window or have been passed to JRaft. */
     int inFlight() {
         return window.size();
     }
 
     private CompletionStage<Outcome> propose(Command command, Origin origin, long expectedTerm) {
-        // The limit leaves the origin out, so that a command that is too large is so on every retry.
+        // The limit excludes the origin, so that the size check has the same result on every retry.
         byte[] encoded = CommandCodec.encode(command);
         if (encoded.length > entryBytesMax) {
             return CompletableFuture.completedFuture(new Outcome.Refused(
@@ -120,7 +120,7 @@ final class LogProposer implements Proposer {
         return expireAfter(command instanceof RegisterBroker ? REGISTRATION_TIMEOUT : deadline, proposal);
     }
 
-    /** A proposal that expires while it crosses a slow link would be repeated, and so cross it twice. */
+    /** Adds the transfer time of all that JRaft holds, or a proposal would expire on a slow link and be sent twice. */
     private Duration deadlineBehindReleased() {
         return deadline.plus(ReplicationTiming.transferTime(window.releasedBytes()));
     }

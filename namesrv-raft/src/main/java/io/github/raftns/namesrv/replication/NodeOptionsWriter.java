@@ -15,7 +15,7 @@ import java.time.Duration;
 import java.util.Set;
 
 /**
- * Translates a {@link ReplicationConfig} into JRaft's mutable options. No other class sets them.
+ * Translates a {@link ReplicationConfig} into JRaft's mutable options.
  *
  * <p>The log in memory is limited, because a slow follower must not pin gigabytes (sofa-jraft issues 833 and 840). The
  * ring buffers are small, because they keep old events alive. The apply batch also bounds a batch of read indexes.
@@ -46,7 +46,7 @@ final class NodeOptionsWriter {
         options.setRpcDefaultTimeout(millis(timing.rpcTimeout()));
         options.setSnapshotIntervalSecs(
                 Math.toIntExact(timing.snapshotInterval().toSeconds()));
-        options.setSnapshotLogIndexMargin(0); // it would refuse snapshots that were asked for, too
+        options.setSnapshotLogIndexMargin(0); // a margin would also refuse snapshots that were requested
         options.setDisableCli(true); // membership changes must not come through JRaft's unauthenticated CLI service
         options.setSharedElectionTimer(true);
         options.setSharedVoteTimer(true);
@@ -55,7 +55,7 @@ final class NodeOptionsWriter {
         options.setTimerPoolSize(JvmSettings.TIMER_THREADS);
         options.setAppendEntriesExecutors(JRaftThreads.APPEND_REPLIES);
         options.setEnableMetrics(true);
-        options.setApplyTaskMode(ApplyTaskMode.NonBlocking); // a full queue answers at once
+        options.setApplyTaskMode(ApplyTaskMode.NonBlocking); // a full queue rejects a proposal at once
         options.setRaftOptions(raftOptions(config));
         return options;
     }
@@ -73,7 +73,7 @@ final class NodeOptionsWriter {
         options.setMaxLogsInMemoryBytes(config.limits().logBytesInMemoryMax());
         options.setMaxByteCountPerRpc(SNAPSHOT_CHUNK_BYTES);
         options.setReadOnlyOptions(ReadOnlyOption.ReadOnlySafe);
-        options.setMaxReadIndexLag(READ_INDEX_LAG_MAX); // a follower far behind says so at once
+        options.setMaxReadIndexLag(READ_INDEX_LAG_MAX); // a follower far behind fails a ReadIndex at once
         options.setOpenStatistics(false);
         return options;
     }

@@ -8,8 +8,8 @@ import java.util.Queue;
  * election waits behind them, and every ReadIndex waits until all committed entries are applied. Further proposals wait
  * here. Thread-safe; never blocks.
  *
- * <p>They are released strictly in arrival order. A removal, fence or deletion that overtook a registration would have
- * it refused for its base, and the retry would then undo that command.
+ * <p>They are released strictly in arrival order. If a removal, fence or deletion overtook a registration, the
+ * registration's delta would be refused with {@code BASE_MOVED}, and its retry would then undo that command.
  *
  * <p>Without this limit, a leader might complete no ReadIndex for {@code raft.maxStaleness}, and take itself for
  * isolated.
@@ -25,8 +25,8 @@ final class ProposalWindow {
     private record Waiting(int bytes, Runnable propose) {}
 
     /**
-     * @param proposalsMax that wait or are released
-     * @param bytesMax of the released commands; one larger command goes alone
+     * @param proposalsMax the most proposals that may be waiting or released
+     * @param bytesMax the most bytes of released commands; a larger command is released alone
      */
     ProposalWindow(int proposalsMax, int bytesMax) {
         this.proposalsMax = proposalsMax;
@@ -34,8 +34,8 @@ final class ProposalWindow {
     }
 
     /**
-     * @param commandBytes may be more than its length, if it takes long to apply
-     * @param propose proposes it: run by whoever enters or leaves; {@link #leave} must follow with the same bytes
+     * @param commandBytes may exceed the command's length if it takes long to apply
+     * @param propose runs in this or a later call on the window; {@link #leave} must follow with the same bytes
      * @return false if the window is full; nothing is run then
      */
     boolean enter(int commandBytes, Runnable propose) {
@@ -50,7 +50,7 @@ final class ProposalWindow {
         return true;
     }
 
-    /** Proposes at once, whatever waits. That is only for a small command whose row no waiting one touches. */
+    /** Proposes at once, bypassing the queue. Use it only for a small command whose row no waiting command changes. */
     void enterFirst(int commandBytes, Runnable propose) {
         synchronized (this) {
             proposals++;
@@ -59,7 +59,7 @@ final class ProposalWindow {
         propose.run();
     }
 
-    /** The command was applied, or will not be. */
+    /** Frees the capacity of a command that has been applied or has failed. */
     void leave(int commandBytes) {
         synchronized (this) {
             proposals--;
@@ -78,7 +78,7 @@ final class ProposalWindow {
         return bytes;
     }
 
-    /** While one call runs a proposal, others return at once. That keeps the order, and the stack shallow. */
+    /** Runs waiting proposals. Concurrent and nested calls return at once, to keep the order and a shallow stack. */
     private void release() {
         for (Waiting next = beginRelease(); next != null; next = beginRelease()) {
             try {

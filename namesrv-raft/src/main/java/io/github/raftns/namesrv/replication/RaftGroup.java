@@ -68,8 +68,8 @@ public final class RaftGroup {
     }
 
     /**
-     * Returns the last entry up to an applied one that is synced here, or {@code NONE}. A follower may apply an entry
-     * before it is synced, and while the stale entries that it replaces are still on disk.
+     * Returns the last entry that is both applied and synced on this node, or {@code NONE} if unknown. A follower may
+     * apply an entry before it is synced, and while the stale entries that it replaces are still on disk.
      */
     public LogPosition held(LogPosition applied) {
         LogId synced = JRaftFields.synced(log());

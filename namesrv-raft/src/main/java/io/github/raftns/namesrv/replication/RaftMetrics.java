@@ -121,8 +121,8 @@ public final class RaftMetrics {
     }
 
     /**
-     * Returns the last index that this leader takes the follower's log to hold. A new leader assumes that it is its own
-     * last index, until the follower says otherwise. It is 0 for a follower to which it could not connect.
+     * Returns the follower's last log index as this leader knows it, or 0 if it could not connect. A new leader assumes
+     * its own last index until the follower replies.
      */
     public long matchIndex(Peer follower) {
         return matchIndex(PeerIds.of(follower));

@@ -21,7 +21,7 @@ import java.util.concurrent.Executor;
  */
 final class RaftReadBarrier implements ReadBarrier {
     private static final byte[] NO_CONTEXT = new byte[0];
-    /** JRaft's own timer for these wakes a thread each millisecond for ever. */
+    /** Disables JRaft's ReadIndex timeout, whose timer would wake a thread every millisecond for ever. */
     private static final int NO_TIMER = -1;
 
     private final LiveNode node;

@@ -122,7 +122,6 @@ public final class RaftReplication implements AutoCloseable {
     private volatile boolean closing;
     private final Deque<Runnable> toClose = new ArrayDeque<>(); // owned by the thread that starts and closes
 
-    /** @param stores opens the state's store */
     public RaftReplication(
             ReplicationConfig config,
             FeatureGate gate,
@@ -172,8 +171,8 @@ public final class RaftReplication implements AutoCloseable {
     /**
      * Opens the state and joins the group. The listener's {@code reset} comes before anything else.
      *
-     * @param leaderApi takes what followers send to a leader
-     * @param queryHandler answers what a leader asks
+     * @param leaderApi handles the writes and heartbeat reports that followers send to the leader
+     * @param queryHandler answers the leader's liveness queries
      * @throws ReplicationNotStarted with the reason; nothing is left running then
      */
     public void start(
@@ -197,7 +196,7 @@ public final class RaftReplication implements AutoCloseable {
         faults.setListener(listener);
     }
 
-    /** Shows the stored state to the listener instead of starting. It writes nothing, and takes no part in Raft. */
+    /** Passes the stored state to the listener, in place of {@link #start}. It writes nothing and runs no Raft. */
     public void startReadOnly(StateListener listener) {
         KeyValueStore store = stores.openReadOnly(StateDirectory.currentGeneration(config.stateDirectory()));
         toClose.push(store::close);
@@ -328,7 +327,7 @@ public final class RaftReplication implements AutoCloseable {
         node.getRpcService().checkConnection(peer, true);
     }
 
-    /** Says where these peers are now. A started node reaches no peer before it has been announced. */
+    /** Records the current addresses of these peers and dials them. Raft cannot reach a peer until it is announced. */
     public void announce(Map<Peer, Member> peers) {
         addresses.announce(peers);
         peers.keySet().forEach(peer -> dial(PeerIds.endpointOf(peer)));
@@ -399,7 +398,6 @@ public final class RaftReplication implements AutoCloseable {
         return work;
     }
 
-    /** Returns what JRaft measures of itself. */
     public RaftMetrics raftMetrics() {
         return raftMetrics;
     }
@@ -415,8 +413,8 @@ public final class RaftReplication implements AutoCloseable {
     }
 
     /**
-     * Completes once this node has applied all that was committed at some moment after the call: then it may serve.
-     * Tries until then; fails only when the node is closed.
+     * Completes once a ReadIndex has succeeded after this call, so that the node may serve. It retries until then, and
+     * fails only when the node is closed.
      */
     public CompletionStage<Void> caughtUp() {
         CompletableFuture<Void> caught = new CompletableFuture<>();
@@ -437,8 +435,8 @@ public final class RaftReplication implements AutoCloseable {
             return;
         }
         long asked = contact.now();
-        // This passes once all committed entries are applied. Behind a full proposal window that takes a while,
-        // although the leadership is not in question.
+        // A ReadIndex completes only when all committed entries are applied. With a full proposal window that is slow
+        // even on a healthy leader, so the timeout is long.
         barrier.await(ReadPolicy.LINEARIZABLE, config.timing().electionTimeout().multipliedBy(CATCH_UP_TIMEOUTS))
                 .whenComplete((none, notNow) -> {
                     if (notNow == null) {
@@ -481,20 +479,17 @@ public final class RaftReplication implements AutoCloseable {
         return taken;
     }
 
-    /** Size of all entries that were applied since the start. */
+    /** Returns the size of all entries that were applied since the start. */
     public long appliedBytes() {
         return appliedBytes.getAsLong();
     }
 
-    /** The last snapshot that was taken since the start. */
+    /** Returns the last snapshot that this node has taken since the start. */
     public TakenSnapshot takenSnapshot() {
         return takenSnapshot.get();
     }
 
-    /**
-     * Gives the leadership to another node, if this one has it: for a node that is to be drained, or whose disk is
-     * nearly full.
-     */
+    /** Starts a leadership transfer if this node leads, for example because its disk is nearly full. */
     public void giveLeadershipUp() {
         if (live.isLeader()) {
             LOG.info("giving the leadership up: {}", group.transferLeadership());

@@ -10,8 +10,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Triggers a snapshot when many entries or bytes have been applied since the last one. JRaft reads and verifies all of
- * those at a restart, and although each is skipped, a node with many of them would be away for minutes.
+ * Triggers a snapshot when many entries or bytes have been applied since the last one. At a restart JRaft reads and
+ * verifies all of them, which can take minutes although none is applied again.
  *
  * <p>The timer thread polls and owns the state, except that the end of a snapshot clears a flag.
  */
@@ -28,12 +28,12 @@ final class ReplayBound {
     private final int entriesMax;
     private volatile boolean taking;
     private LogIndex seenSnapshot;
-    private long bytesAtSnapshot; // as of the poll that first saw it
+    private long bytesAtSnapshot; // the applied bytes when a poll first saw the last snapshot
 
     /**
-     * @param appliedBytes of all entries since the node started
-     * @param snapshot index of the last one
-     * @param take takes another one
+     * @param appliedBytes gives the size of all entries applied since the node started
+     * @param snapshot gives the index of the last snapshot
+     * @param take takes a new snapshot
      */
     ReplayBound(
             Supplier<LogIndex> applied,

@@ -60,7 +60,7 @@ final class WatchedLog implements LogStorage {
 
     @Override
     @Deprecated
-    @SuppressWarnings("deprecation") // the interface has it still
+    @SuppressWarnings("deprecation") // JRaft's interface still requires the method
     public long getTerm(long index) {
         return log.getTerm(index);
     }

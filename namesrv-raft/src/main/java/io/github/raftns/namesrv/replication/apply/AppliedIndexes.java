@@ -21,7 +21,7 @@ public final class AppliedIndexes {
     private final Timers timers;
     private final int waitersMax;
     private final PriorityQueue<Waiter> waiters =
-            new PriorityQueue<>(Comparator.comparing(Waiter::index)); // guarded by it
+            new PriorityQueue<>(Comparator.comparing(Waiter::index)); // guarded by itself
     private volatile LogIndex applied = LogIndex.NONE;
 
     public AppliedIndexes(Executor completion, Timers timers, int waitersMax) {

@@ -51,7 +51,7 @@ public final class ApplyLoop extends StateMachineAdapter {
     private final LongAdder appliedBytes = new LongAdder(); // read by any thread
     private volatile boolean raftHasStarted;
 
-    /** @param section entered by the caller; it advances with each entry, since thousands may come in one call */
+    /** @param section entered by the caller; each entry advances it, so that a long backlog is not seen as a stall */
     public ApplyLoop(
             ReplicatedState state,
             HistoryCheck history,
@@ -130,7 +130,7 @@ public final class ApplyLoop extends StateMachineAdapter {
         Proposal proposal = entries.done() instanceof Proposal ours ? ours : null;
         progress.add(proposal, entries.getData().remaining());
         if (!history.isNew(index, new Term(entries.getTerm()))) {
-            return; // it has a proposal only if JRaft delivers it twice; the outcome is then no longer known
+            return; // an old entry has a proposal only if JRaft delivers it twice; its outcome is then unknown
         }
         CommandEntry entry = CommandCodec.decode(entries.getData());
         Command command = entry.command();

@@ -8,8 +8,8 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Records the first fatal fault of this node and reports it. During startup the fault is thrown by {@code start}.
- * Afterwards the listener is called once, on a thread of its own, because it ends the process and that waits for the
- * thread that found the fault. Thread-safe.
+ * Afterwards the listener is called once, on a thread of its own, because it ends the process, and the shutdown waits
+ * for the thread that found the fault. Thread-safe.
  */
 public final class FaultReporter {
     private static final Logger LOG = LoggerFactory.getLogger(FaultReporter.class);

@@ -49,7 +49,7 @@ public final class LeadershipEvents {
         change(term, leading, followed);
     }
 
-    /** A voter gives a silent leader up by its election timer. JRaft has none for a learner, so this takes its place. */
+    /** Makes a learner forget a silent leader. A voter's election timer does that, but JRaft gives a learner none. */
     public synchronized void leaderSilent(boolean silent) {
         if (leaderSilent != silent) {
             leaderSilent = silent;

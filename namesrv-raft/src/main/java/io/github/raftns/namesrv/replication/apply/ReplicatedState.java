@@ -62,7 +62,7 @@ public final class ReplicatedState implements AutoCloseable {
         directory.current().checkpoint(target);
     }
 
-    /** Reads all rows of a checkpoint from the disk, or its manifest would vouch for damaged files. Any thread. */
+    /** Checks a checkpoint's rows against the digest, so that no manifest is written for damaged files. Any thread. */
     void verify(Path checkpoint, AppliedPoint point) throws DamagedCheckpoint {
         try (KeyValueStore rows = opener.openReadOnly(checkpoint)) {
             if (!StateRows.recount(rows).equals(point.digest())) {

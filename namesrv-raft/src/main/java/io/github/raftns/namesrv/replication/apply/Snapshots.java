@@ -108,7 +108,7 @@ public final class Snapshots {
         }
     }
 
-    /** JRaft halts on this status, but would report the fault without its cause. */
+    /** Reports the fault with its cause, which JRaft would omit, and returns a status that halts JRaft. */
     private static Status failed(StoreFault fault, FaultReporter faults) {
         faults.report("cannot take a snapshot: " + fault.getMessage(), fault);
         return new Status(RaftError.EIO, "%s", String.valueOf(fault.getMessage()));

@@ -19,7 +19,7 @@ public interface StateListener {
      */
     void applied(AppliedPoint point, List<RouteChange> changes);
 
-    /** Reports an event that those entries added to the history. */
+    /** Reports an event that those entries recorded. */
     void recorded(Event event);
 
     /**
@@ -33,8 +33,8 @@ public interface StateListener {
     void marked(AppliedPoint point, StoreSnapshot state);
 
     /**
-     * This node has stopped following the log, and will not go on by itself. Called at most once, on a thread of
-     * its own, which may end the process.
+     * Reports that this node has stopped applying the log after a fatal fault. Called at most once, on a thread of its
+     * own, which may end the process.
      */
     void failed(String reason, Throwable cause);
 }

@@ -9,12 +9,12 @@ import java.util.Map;
  * load. A property that the operator has set is left alone, unless replication depends on it.
  */
 public final class JvmSettings {
-    /** For each of JRaft's timers, whose default is one thread for each core. */
+    /** The number of threads for each of JRaft's timers, whose default is one per core. */
     public static final int TIMER_THREADS = 2;
 
     private JvmSettings() {}
 
-    /** @param dumps where JRaft writes what a SIGUSR2 asks for */
+    /** @param dumps where JRaft writes its diagnostic dumps on SIGUSR2 */
     public static void apply(Path dumps) {
         Map<String, String> settings = Map.of(
                 // each thread that has ever replicated would keep its send buffers, of up to 4 MiB each
@@ -23,7 +23,7 @@ public final class JvmSettings {
                 // protobuf would warn of each of JRaft's messages, which an old protoc generated
                 "com.google.protobuf.use_unsafe_pre22_gencode",
                 "true",
-                // bolt would write log files of its own below the user's home; what matters JRaft reports too
+                // bolt would write its own log files in the user's home; JRaft logs the important failures too
                 "sofa.middleware.log.disable",
                 "true",
                 "sofa.middleware.log.internal.level",
@@ -35,7 +35,7 @@ public final class JvmSettings {
                 "jraft.signal.thread.pool.metrics.dir",
                 dumps.toString());
         settings.forEach(System.getProperties()::putIfAbsent);
-        // bolt then keeps the order of a connection's requests, and a node rejects entries that overtake earlier ones
+        // this keeps a connection's requests in order, which matters because a node rejects entries out of order
         System.setProperty("bolt.rpc.dispatch-msg-list-in-default-executor", "false");
         for (String timer : List.of("election", "vote", "step_down", "snapshot")) {
             System.getProperties()

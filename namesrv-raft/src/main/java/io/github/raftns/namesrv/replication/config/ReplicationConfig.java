@@ -11,7 +11,7 @@ import java.util.UUID;
  * Describes this node's place in its Raft group.
  *
  * @param historyId names the Raft group, so that nodes of two histories never vote together
- * @param incarnation of the data directory
+ * @param incarnation the id of the data directory
  * @param initialVoters used only while the log is empty. A node always passes none, because it has its configuration
  *     from founding or gets it from the leader
  * @param supportedLevel the newest feature level whose entries this node may apply

@@ -3,18 +3,18 @@ package io.github.raftns.namesrv.replication.config;
 /**
  * Holds the limits that bound the memory of replication.
  *
- * @param entryBytesMax of one proposed command, such as the first registration of a broker; a larger one is refused
- * @param frameBytesMax of one message between nodes; above all a forwarded registration or a batch of entries
- * @param proposalsInFlightMax proposed and not yet applied or given back
- * @param unappliedBytesMax of proposals that JRaft holds at once, as {@code LogProposer} counts them
- * @param forwardsInFlightMax sent to the leader and not yet answered
+ * @param entryBytesMax the size of one proposed command, such as a broker's first registration; a larger one is refused
+ * @param frameBytesMax the size of one message between nodes, such as a forwarded registration or a batch of entries
+ * @param proposalsInFlightMax the proposals that have neither been applied nor failed
+ * @param unappliedBytesMax the size of the proposals that JRaft holds at once, as {@code LogProposer} counts them
+ * @param forwardsInFlightMax the writes that were forwarded to the leader and are not yet answered
  * @param waitersMax reads waiting for an index
  * @param batchEntriesMax entries applied as one write to the store
- * @param batchBytesMax the same in bytes of entries; one larger entry is a batch of its own. It is small,
- *     because an entry becomes visible, and is answered, only when its batch ends
- * @param logBytesInMemoryMax of entries not yet replicated to all or not yet applied
+ * @param batchBytesMax a batch ends with the entry that brings it to this size. It is small, because an entry becomes
+ *     visible, and is answered, only when its batch ends
+ * @param logBytesInMemoryMax the size of the entries kept in memory until they are applied and replicated to all
  * @param ringEntriesMax slots of each of JRaft's queues, a power of two
- * @param replayEntriesMax since the last snapshot; with more another one is taken, whatever the clock says
+ * @param replayEntriesMax this many entries since the last snapshot trigger a new one, before the interval ends
  */
 public record ReplicationLimits(
         int entryBytesMax,

@@ -8,14 +8,14 @@ import java.util.List;
  * Holds the timeouts and intervals of replication.
  *
  * @param electionTimeout silence of the leader after which a follower stands for election
- * @param electionDelayMax the random part on top of it
+ * @param electionDelayMax the longest random delay that is added to the election timeout
  * @param connectTimeout how long a forwarded write or a liveness message waits for a connection
- * @param rpcTimeout of a message to a peer, without the syncs that its answer waits for
+ * @param rpcTimeout the timeout of a request to a peer, excluding the time for the peer's disk syncs
  * @param proposalTimeout after which the outcome of a proposal is reported as unknown. For a registration or an
  *     election it starts when JRaft gets the entry, and grows by the {@link #transferTime} of all that JRaft holds
  * @param stallTimeout how long one write of the log, or the applying of one entry, may take a leader while proposals
  *     wait
- * @param snapshotInterval between snapshots taken by the clock
+ * @param snapshotInterval the time between periodic snapshots
  */
 public record ReplicationTiming(
         Duration electionTimeout,
@@ -25,13 +25,13 @@ public record ReplicationTiming(
         Duration proposalTimeout,
         Duration stallTimeout,
         Duration snapshotInterval) {
-    /** The longest time for one sync of a disk with which writes and elections succeed. */
+    /** The slowest disk sync that the timeouts of writes and elections allow for. */
     private static final Duration SYNC_MAX = Duration.ofSeconds(2);
 
-    /** How long the disk may delay the answer to an append: the entries may wait for the sync before their own. */
+    /** How long a disk may delay the reply to an append, which may wait for an earlier sync and then its own. */
     public static final Duration APPEND_MAX = SYNC_MAX.multipliedBy(2);
 
-    /** The same for a vote. The voter finishes a write to its log, and saves the term and the vote with two syncs each. */
+    /** How long a disk may delay a vote: one sync of the log, and two each for saving the term and the vote. */
     public static final Duration VOTE_MAX = SYNC_MAX.multipliedBy(5);
 
     /** The slowest link between two nodes that the timeouts allow for: 1 Mbit/s. */
@@ -71,8 +71,8 @@ public record ReplicationTiming(
     }
 
     /**
-     * Returns how many heartbeats a leader sends within one election timeout. They are most of an idle node's work. But
-     * their interval shortens the pause that an idle leader survives, and a short timeout has no time to spare.
+     * Returns how many heartbeats a leader sends within one election timeout. Heartbeats are most of an idle node's
+     * work. But a longer interval shortens the pause that an idle leader survives, so a short timeout gets more.
      */
     public int heartbeatsPerElectionTimeout() {
         return electionTimeout.compareTo(DEFAULT.electionTimeout) < 0 ? 10 : 5;

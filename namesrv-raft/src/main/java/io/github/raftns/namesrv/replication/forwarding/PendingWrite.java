@@ -118,7 +118,7 @@ final class PendingWrite {
                     onOutcome(outcomeOrUnknown(outcome, fault), true);
                 }
             });
-            // A leader change just before this point did not find this write among the forwarded ones.
+            // Check again, since a leader change before onForwarded would have missed this write.
             onLeaderChange(ports.leadership().current());
         } else {
             onOutcome(new Outcome.NotLeader(""), false);

@@ -73,7 +73,7 @@ final class RetryScheduler {
         forwarded.remove(write);
     }
 
-    /** A leader is known: writes that wait for the response of a former one can be retried. */
+    /** Retries the waiting writes with the new leader, and lets forwarded ones stop waiting for a former leader. */
     void onLeaderChange(Leadership now) {
         List.copyOf(forwarded).forEach(write -> write.onLeaderChange(now));
         if (!waiting.isEmpty()) {

@@ -28,9 +28,9 @@ import java.util.function.BooleanSupplier;
  * timeout or until it has waited too long for a leader. A write with an unknown outcome is retried only if {@link RetryPolicy} allows it; such a write also stops
  * waiting for a hung leader once another is elected.
  *
- * <p>A node that has lost its quorum lets no write wait. A broker waits for every node whenever it creates a topic, as
- * for a new consumer group. Its consumers' heartbeats would time out meanwhile, and it would then list those consumers
- * twice for two minutes.
+ * <p>A node that has lost its quorum rejects writes at once, because a broker waits for every node's reply whenever it
+ * creates a topic, as for a new consumer group. Its consumers' heartbeats would time out meanwhile, and it would then
+ * list those consumers twice for two minutes.
  *
  * <p>Every stage completes within its timeout, and never exceptionally. Thread-safe; never blocks.
  */

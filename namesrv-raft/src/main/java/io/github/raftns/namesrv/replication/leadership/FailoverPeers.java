@@ -15,7 +15,7 @@ public interface FailoverPeers {
 
     /** Answers the calls of other members. */
     interface Handler {
-        /** Has heard no broker. */
+        /** Answers every call with an empty reply, as a node that has received no broker's heartbeat. */
         Handler NONE = call -> CompletableFuture.completedStage(FailoverAnswer.getDefaultInstance());
 
         CompletionStage<FailoverAnswer> answer(FailoverCall call);

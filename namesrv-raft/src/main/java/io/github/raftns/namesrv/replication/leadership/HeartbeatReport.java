@@ -31,11 +31,11 @@ public record HeartbeatReport(NodeId from, List<Contact> contacts, List<Disconne
     }
 
     /**
-     * A registration that has no channel on the reporting node any more.
+     * Describes a registration whose last channel to the reporting node has closed.
      *
-     * @param ageMillis how long before the report was sent the last one closed
-     * @param periodMillis between its requests, as the node has observed it; 0 if unknown
-     * @param counts false if a live broker had a reason to give up on the node
+     * @param ageMillis how long before the report was sent the channel closed
+     * @param periodMillis the interval between the broker's requests, as the node has observed it; 0 if unknown
+     * @param counts false if the close is no evidence that the broker died, because the node may have caused it
      */
     public record Disconnected(BrokerKey broker, Epoch epoch, long ageMillis, long periodMillis, boolean counts) {
         public Disconnected {

@@ -10,7 +10,7 @@ import java.util.Objects;
  * Holds the leader's response to a {@link HeartbeatReport}.
  *
  * @param accepted false if that node does not lead, has just paused, or was unreachable
- * @param leaderIndex what the leader has applied, from which the follower knows whether it lags
+ * @param leaderIndex the leader's applied index, from which the follower knows whether it lags
  */
 public record HeartbeatReportResult(boolean accepted, Term term, LogIndex leaderIndex) implements FeatureGated {
     public static final HeartbeatReportResult NOT_ACCEPTED = new HeartbeatReportResult(false, Term.NONE, LogIndex.NONE);

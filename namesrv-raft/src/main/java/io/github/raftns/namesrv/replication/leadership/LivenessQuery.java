@@ -12,8 +12,8 @@ import java.util.List;
 import java.util.Objects;
 
 /**
- * Asks a member what it knows of some brokers. The leader does so before it removes or fences them, after which the
- * member has their renewals confirmed for a while, and before it takes one for a new process.
+ * Asks a member what it knows of some brokers. The leader asks before it evicts a broker or treats it as a new process.
+ * After a query for an eviction, the member has the leader confirm that broker's renewals for a while.
  *
  * @param from the leader
  * @param term the leader's term

@@ -46,7 +46,7 @@ public record LivenessReply(NodeId from, List<Observation> observations) impleme
             Objects.requireNonNull(epoch, "epoch");
         }
 
-        /** For a heartbeat whose age is known exactly. */
+        /** Creates an observation of a heartbeat whose age is known exactly. */
         public Observation(BrokerKey broker, Epoch epoch, long contactAgeMillis, int channels, boolean answers) {
             this(broker, epoch, contactAgeMillis, contactAgeMillis, channels, answers);
         }

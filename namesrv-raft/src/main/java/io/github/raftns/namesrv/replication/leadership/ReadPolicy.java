@@ -5,12 +5,12 @@ public sealed interface ReadPolicy permits ReadPolicy.Local, ReadPolicy.AtLeast,
     ReadPolicy LOCAL = new Local();
     ReadPolicy LINEARIZABLE = new Linearizable();
 
-    /** What this node has applied, whatever that is; passes at once. */
+    /** Reads whatever this node has applied, without waiting. */
     record Local() implements ReadPolicy {}
 
-    /** Not before this node has applied the index. */
+    /** Waits until this node has applied the index. */
     record AtLeast(long index) implements ReadPolicy {}
 
-    /** Not before this node has applied all that was committed when the read arrived (ReadIndex). */
+    /** Waits until this node has applied all that was committed when the read arrived (ReadIndex). */
     record Linearizable() implements ReadPolicy {}
 }
