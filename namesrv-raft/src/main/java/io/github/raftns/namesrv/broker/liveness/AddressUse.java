@@ -7,12 +7,12 @@ import java.util.Optional;
  * Says whether other brokers have registered a broker's address. A later registration suggests that this broker has
  * died, so it must show that it is alive, even if the other one leaves again.
  *
- * <p>The broker has 2 s if no member has a channel of it, and 5 s if one has or does not reply. If no member has heard
- * from it since starting, it has 40 s, because a stock broker reconnects only when it next registers.
+ * <p>To show that, it has 2 s if no member has a channel of it, and 5 s if one has or does not reply. If no member has
+ * heard from it since starting, it has 40 s, because a stock broker reconnects only when it next registers.
  *
  * @param shared whether another broker has the address now
- * @param latest the latest epoch that was seen at the address, at {@code latestNanos}
- * @param taken whether that is another broker's, and this one has shown no sign of life since {@code takenNanos}
+ * @param latest the latest registration epoch at the address, which was first seen at {@code latestNanos}
+ * @param taken whether another broker registered it by {@code takenNanos}, with no sign of life from this one since
  */
 record AddressUse(boolean shared, Epoch latest, long latestNanos, boolean taken, long takenNanos) {
     static AddressUse onlyBy(Epoch epoch) {

@@ -21,7 +21,7 @@ public interface BrokerActivity {
     void recordHeartbeatAt(BrokerKey broker, Epoch epoch, long atNanos);
 
     /**
-     * Records that a registration was acknowledged on this connection. {@link #closed} follows.
+     * Records that a registration was acknowledged on this connection. Call {@link #closed} when that closes.
      *
      * @param probe probes the broker over this connection
      */

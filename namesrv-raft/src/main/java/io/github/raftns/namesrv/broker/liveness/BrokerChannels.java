@@ -20,8 +20,9 @@ import java.util.function.Predicate;
  * Tracks which brokers use which of this node's open connections. A connection may carry several brokers, as that of a
  * broker container does, and a broker may have several connections.
  *
- * <p>A connection is a <em>channel</em> of the epoch that was last acknowledged on it. It also remembers that the
- * broker has registered on it, beyond that epoch: while it answers, the process that registered still runs.
+ * <p>A connection is a <em>channel</em> of the epoch that was last acknowledged on it. That the broker has registered
+ * on it is remembered even after that epoch has ended, because an answer on the connection shows that the process which
+ * registered still runs.
  *
  * <p>Thread-safe: event loops write, and the liveness thread reads.
  */
@@ -70,7 +71,7 @@ final class BrokerChannels {
         return use != null && broker.address().equals(use.registeredAt);
     }
 
-    /** Forgets a connection, and returns the registrations whose last channel here it was. */
+    /** Forgets a connection, and returns the registrations that this leaves without a channel to this node. */
     synchronized Map<BrokerKey, Epoch> closed(long connection) {
         Map<BrokerKey, Epoch> orphans = new HashMap<>();
         byConnection.getOrDefault(connection, Map.of()).forEach((broker, use) -> {
@@ -119,7 +120,7 @@ final class BrokerChannels {
         return askAll(select(broker, use -> address.equals(use.registeredAt), use -> use.processProbe), timeout);
     }
 
-    /** Whether this registration has a channel on which it logs no probe. */
+    /** Whether this registration has a channel on which the broker does not log probes. */
     boolean hasUnlogged(BrokerKey broker, Epoch epoch) {
         return probes(broker, epoch).stream().anyMatch(probe -> !probe.isLogged());
     }

@@ -9,8 +9,8 @@ import java.util.OptionalLong;
  * Holds all that {@link LivenessRules} knows of one registration at one moment. Times count from when this
  * node became the leader.
  *
- * @param lastCloseNanos when it last closed its last channel to some member, whether that counted or not; empty if it
- *     has sent a heartbeat or had a channel since
+ * @param lastCloseNanos when the broker last closed its last channel to some member, even if that close does not
+ *     {@linkplain Disconnect#counts count}; empty if it has sent a heartbeat or had a channel since
  * @param unansweredCloseNanos the same, but also empty if it has answered a probe since
  * @param proven whether its address has answered this node
  * @param preserved whether it is among the brokers for which self-preservation is on
@@ -31,11 +31,11 @@ record BrokerFacts(
         boolean preserved,
         Leader leader,
         Optional<Replies> replies) {
-    /** Says what has followed the broker's last close that counts. */
+    /** Says what has happened since the broker's last {@linkplain Disconnect#counts counted} close. */
     enum Connection {
-        /** It has not closed, or has sent a heartbeat or had a channel since. */
+        /** There was no such close, or the broker has sent a heartbeat or had a channel since. */
         OPEN,
-        /** Something has answered since, which may be another process. */
+        /** A probe has been answered since, but perhaps by another process. */
         CLOSED_BUT_ANSWERED,
         CLOSED
     }
@@ -43,7 +43,7 @@ record BrokerFacts(
     /**
      * Holds the facts that are the same for all brokers.
      *
-     * @param readUntilNanos a later heartbeat may be waiting unread in a socket
+     * @param readUntilNanos the time up to which this node has read its sockets; a later heartbeat may still be unread
      * @param afterStart whether the term began soon after this node's start, as after a restart of all nodes
      * @param heardAnyNanos when any of the registered brokers was last heard
      * @param hearsAllMembers whether every other member has just sent a report
@@ -58,7 +58,7 @@ record BrokerFacts(
      * @param answered the broker has answered some member's probe
      * @param heard some member has had a heartbeat of it since that member started
      * @param missing some member has not replied, and may have a channel
-     * @param missingFromRunning such a member still sends reports, so it is not down
+     * @param missingFromRunning a member that has not replied still sends heartbeat reports, so it is not down
      * @param lagged this node has lagged since it asked, so a request or an answer may be waiting unread
      */
     record Replies(
@@ -84,7 +84,7 @@ record BrokerFacts(
         return connection != Connection.OPEN;
     }
 
-    /** Returns whether it has closed a connection, counted or not, where no probe can tell whether it still runs. */
+    /** Returns whether the broker has closed a channel, and its address is unproven, so that probes show nothing. */
     boolean hasClosedAtUnprovenAddress() {
         return !proven && lastCloseNanos.isPresent();
     }

@@ -133,9 +133,9 @@ final class BrokerHeartbeatManager implements EvictionCoordinator.Listener {
     }
 
     /**
-     * A broker closed its last channel to some node. That is reported only once in a term, so it is kept if the
-     * registration is still unknown here: a broker may die right after it registered, before the next tick or before
-     * this node has applied the entry.
+     * Handles the close of a broker's last channel to some node. A close is reported only once in a term, so it is kept
+     * if the registration is still unknown here: a broker may die right after it registered, before the next tick or
+     * before this node has applied the entry.
      */
     void onDisconnect(Disconnect disconnect) {
         long epoch = disconnect.epoch().index();
@@ -166,7 +166,7 @@ final class BrokerHeartbeatManager implements EvictionCoordinator.Listener {
         renewals.confirm(broker, epoch, result);
     }
 
-    /** Passes on what {@link LeaderLiveness#hasProcessEnded} describes. */
+    /** Implements {@link LeaderLiveness#hasProcessEnded}, and gives the result to {@code next}. */
     void hasProcessEnded(BrokerIdentity broker, boolean suspected, Consumer<Boolean> next) {
         Optional<TrackedBroker> stopped = ports.directory()
                 .find(broker.key())
@@ -186,7 +186,7 @@ final class BrokerHeartbeatManager implements EvictionCoordinator.Listener {
         });
     }
 
-    /** Passes on what {@link LeaderLiveness#removeIfDead} describes. */
+    /** Implements {@link LeaderLiveness#removeIfDead}, and gives the result to {@code next}. */
     void removeIfDead(BrokerKey broker, Epoch epoch, Consumer<Boolean> next) {
         BooleanSupplier isGone = () -> ports.directory()
                 .find(broker)
@@ -270,7 +270,7 @@ final class BrokerHeartbeatManager implements EvictionCoordinator.Listener {
         state.update(current);
     }
 
-    /** Reports a registration that left the view, unless the outcome of its eviction reports it. */
+    /** Logs that a registration has left the view, unless that is logged with the outcome of its eviction. */
     private void reportGone(TrackedBroker gone, String reason) {
         Optional<EvictionCause> unreported = gone.attempts().unreportedRemoval();
         if (unreported.isPresent()) {

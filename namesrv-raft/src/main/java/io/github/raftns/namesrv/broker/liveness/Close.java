@@ -5,12 +5,12 @@ import java.time.Duration;
 /**
  * Describes the last time that a broker closed its last channel to some member.
  *
- * <p>Where no probe gets through, a replica's return to the controller port within {@code raft.disconnectGrace} counts
- * as an answer, so a master stays routed across the reload of its TCP proxy. That may be a new process, and a broker
- * that then hangs stays until it is replaced or its time to reconnect has passed.
+ * <p>If no probe can reach a replica, its reconnecting to the controller port within {@code raft.disconnectGrace}
+ * counts as an answer, so a master stays routed while its TCP proxy reloads. But a new process may be what reconnected.
+ * A broker that then hangs stays in the routes until it is replaced or its time to reconnect has passed.
  *
- * @param atNanos the latest time at which that can have happened. It orders events, so no pause postpones it
- * @param waitFromNanos the same, postponed by pauses
+ * @param atNanos the latest possible time of the close. It orders events, so a pause of this node does not shift it
+ * @param waitFromNanos the same time, postponed by this node's pauses; timeouts are measured from it
  * @param graceFromNanos when this leader learned of the first close since the broker's last sign of life
  * @param probeFailed whether a probe has failed since then
  * @param refused whether the last probe was sent since then and refused, at an address that has answered this node

@@ -7,13 +7,12 @@ import java.time.Duration;
 /**
  * Records that a broker closed its last channel to some node.
  *
- * <p>A close by the broker that does not count matters only if the broker answers nothing afterwards, and no running
- * member has a channel of it. The broker's fence then has the cause {@code SEEMS_GONE}, and one that is already fenced
- * as merely silent is removed as {@code HUNG_UP}. If its address has never answered, the close itself leads to that
- * fence.
+ * <p>A close that does not count matters only if the broker answers nothing afterwards, and no running member has a
+ * channel of it. The broker's fence then has the cause {@code SEEMS_GONE}, and a broker that is already fenced as
+ * merely silent is removed as {@code HUNG_UP}. If its address is unproven, the close alone leads to that fence.
  *
  * @param atNanos on this node's monotonic clock; if another node reported it, the latest possible time
- * @param period between its requests, as that node has observed it; zero if unknown
- * @param counts false if a live broker had a reason to give up on that node
+ * @param period the time between the broker's requests, as that node has observed it; zero if unknown
+ * @param counts whether the close suggests that the broker died; false if it had a reason to give up on that node
  */
 record Disconnect(BrokerKey broker, Epoch epoch, long atNanos, Duration period, boolean counts) {}

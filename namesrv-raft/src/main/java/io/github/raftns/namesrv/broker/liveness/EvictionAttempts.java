@@ -4,7 +4,7 @@ import java.util.Optional;
 
 /**
  * Remembers how the evictions of one registration have ended, so that each is logged once, and no renewal is confirmed
- * ahead of a removal. The rules do not read it. Liveness thread only.
+ * while a removal may still commit. {@link LivenessRules} does not read it. Liveness thread only.
  */
 final class EvictionAttempts {
     private long startedNanos = TrackedBrokers.NEVER;
@@ -35,7 +35,7 @@ final class EvictionAttempts {
         unreportedRemoval = null;
     }
 
-    /** A removal that was proposed earlier would have been applied before the unfence, so there is none. */
+    /** No earlier removal can still commit, because it would have been applied before the unfence. */
     void onUnfenceApplied() {
         removalMayCommit = false;
     }

@@ -6,9 +6,9 @@ import io.github.raftns.namesrv.metrics.Transition;
 enum EvictionCause {
     /** Removal: the lease ran out on the leader's clock, and no node received a heartbeat. */
     EXPIRED(Transition.EXPIRED, "its lease ran out without a heartbeat"),
-    /** Removal: the broker closed its channels to all nodes and answered no probe during the grace period. */
+    /** Removal: the broker closed its channels to all nodes and answered no probe within {@code disconnectGrace}. */
     HUNG_UP(Transition.HUNG_UP, "it closed its connections and answered no probe"),
-    /** Removal: no node has a channel, as after a restart; no contact in this term; the proven address refuses. */
+    /** Removal: the broker has no channel, was not heard in this term, and its proven address refuses connections. */
     REFUSED(Transition.REFUSED, "it has no connection, and its address refuses new ones"),
     /**
      * Removal: another broker has registered its address, and it has neither sent a heartbeat nor answered on a channel
@@ -22,7 +22,7 @@ enum EvictionCause {
      * It must leave all routes, and a fence keeps its first cause.
      */
     GONE(Transition.HUNG_UP, "it was fenced, lost its connections and did not come back"),
-    /** Fence: the broker closed its channels and has missed a registration, whatever answers at its address. */
+    /** Fence: the broker closed its channels and missed a registration. Answers at its address do not count. */
     DISCONNECTED(Transition.FENCED, "it closed its connections and did not come back"),
     /** Fence: the broker closed its channels, no running member has one, and its address has never answered. */
     CLOSED(Transition.FENCED, "it closed its connections, and its address has never answered"),
@@ -39,7 +39,7 @@ enum EvictionCause {
         this.reason = reason;
     }
 
-    /** Returns it in words, for the event, from which all tools take it. */
+    /** Returns the cause in words. The event records this text, and all tools show it from there. */
     String reason() {
         return reason;
     }
@@ -49,8 +49,8 @@ enum EvictionCause {
     }
 
     /**
-     * Whether members must probe the broker before they reply to the leader's query. An answer neither renews a lease
-     * nor cancels a close, and the leader itself probes a fenced broker every second.
+     * Whether members must probe the broker before they reply to the leader's query. Three causes need none, as an
+     * answer neither renews a lease nor counts as a reconnect, and the leader probes fenced brokers every second.
      */
     boolean needsProbe() {
         return this != EXPIRED && this != DISCONNECTED && this != GONE;

@@ -138,7 +138,7 @@ final class EvictionCoordinator {
                 : ports.forwarder().ask(member, query, queryTimeout);
     }
 
-    /** Called when the term ends. Nothing more is proposed, and whoever waits for an eviction is resumed. */
+    /** Called when the term ends. Nothing more is proposed, and the tasks that wait for an eviction are run. */
     void close() {
         closed = true;
         List<PendingEviction> left = List.copyOf(inFlight.values());
@@ -153,7 +153,7 @@ final class EvictionCoordinator {
         }
     }
 
-    /** Returns those that are still due, and drops the others. */
+    /** Returns the evictions that are still due, and drops the others. */
     private Map<PendingEviction, Due.Eviction> stillDue(List<PendingEviction> pending) {
         Map<PendingEviction, Due.Eviction> due = new LinkedHashMap<>();
         for (PendingEviction each : pending) {

@@ -6,7 +6,7 @@ package io.github.raftns.namesrv.broker.liveness;
  * <p>A new process listens before it registers. So once the address of a fenced broker has refused a connection, an
  * answer there no longer unfences it.
  *
- * @param refusing whether the last one was refused, as all have been since {@code refusingNanos}
+ * @param refusing whether the last probe was refused; if so, all probes have been refused since {@code refusingNanos}
  */
 record FailedProbes(int count, long firstSentNanos, boolean refusing, long refusingNanos, Listener listener) {
     static final FailedProbes NONE = new FailedProbes(0, 0, false, 0, Listener.SAME);
@@ -14,13 +14,13 @@ record FailedProbes(int count, long firstSentNanos, boolean refusing, long refus
     /** Says which process listens at the broker's address. */
     enum Listener {
         SAME,
-        /** A connection was refused. */
+        /** The address has refused a connection, so the broker's process has ended. */
         ENDED,
-        /** The address of the fenced broker has answered after that. A new process listens before it registers. */
+        /** The address of the fenced broker has answered after such a refusal, so a new process listens there. */
         NEW
     }
 
-    /** One probe may be lost, so silence means something only from the second on. */
+    /** Returns whether at least two probes have failed. One failure shows nothing, as a probe may be lost. */
     boolean areRepeated() {
         return count >= 2;
     }

@@ -31,7 +31,7 @@ final class GuardedCall {
                                 "a liveness call failed with an unexpected exception; continuing without its result",
                                 fault);
                     }
-                    // A task of its own, so that the executor reports an exception from it.
+                    // Continue in a separate task, so that the executor reports any exception that it throws.
                     owner.execute(() -> next.accept(fault == null ? result : otherwise));
                 });
     }

@@ -18,10 +18,10 @@ import java.util.function.Predicate;
  * Buffers the last heartbeat and disconnect of each registration for the leader, and knows whose renewals are suspect.
  * There is one record for a broker, of its latest epoch, so the number of brokers bounds the memory.
  *
- * <p>A leader knows nothing from before its term, so each new one is told of a disconnect again, until the broker
- * comes back or is removed. One that does not count is told to one leader only, since the next would not know that the
- * broker has answered after it. Where the address has never answered, it too is told to each leader. Thread-safe; the
- * lock is held only for work in memory.
+ * <p>A leader knows nothing from before its term, so a disconnect is reported to each new leader, until the broker
+ * comes back or is removed. A disconnect that does not {@linkplain Disconnect#counts count} is reported only once if
+ * the broker's address is proven, since the next leader would not know that the broker has answered after it.
+ * Thread-safe; the lock is held only for work in memory.
  */
 final class HeartbeatBuffer {
     /** How long the leader must confirm a broker's renewals after a disconnect or the start of an eviction. */
@@ -29,8 +29,8 @@ final class HeartbeatBuffer {
 
     private static final class Seen {
         private final Epoch epoch;
-        private LastContact contact; // null before the first
-        private Long suspectedNanos; // null if it never was
+        private LastContact contact; // null before the first heartbeat
+        private Long suspectedNanos; // null if the broker was never suspect
         private Disconnect disconnect; // null if there is none to report
         private Term disconnectReportedIn = Term.NONE;
 
@@ -114,7 +114,7 @@ final class HeartbeatBuffer {
                 .toList();
     }
 
-    /** Records that the leader of that term has accepted these. A newer one of the same broker is still to be reported. */
+    /** Marks disconnects as accepted by that term's leader. A broker's newer disconnect stays unreported. */
     synchronized void onReported(List<Disconnect> accepted, Term term) {
         for (Disconnect each : accepted) {
             find(each.broker(), each.epoch())
@@ -138,7 +138,7 @@ final class HeartbeatBuffer {
         return Optional.ofNullable(brokers.get(broker)).filter(seen -> seen.epoch.equals(epoch));
     }
 
-    /** Returns the record of that epoch, which replaces that of an earlier one, or empty if there is a later one. */
+    /** Returns the record of that epoch, replacing that of an earlier epoch. Empty if a later epoch is known. */
     private Optional<Seen> recordOf(BrokerKey broker, Epoch epoch) {
         Seen known = brokers.get(broker);
         if (known == null || known.epoch.compareTo(epoch) < 0) {

@@ -35,7 +35,7 @@ record LastContact(BrokerKey broker, Epoch epoch, long atNanos, long earliestNan
         boolean inOrder = one.atNanos - other.atNanos <= 0;
         LastContact earlier = inOrder ? one : other;
         LastContact later = inOrder ? other : one;
-        // If another node reported the later one, its time may be less certain.
+        // The later contact may have the earlier lower bound if another node reported it. Keep the tighter bound.
         return earlier.earliestNanos - later.earliestNanos > 0
                 ? new LastContact(later.broker, later.epoch, later.atNanos, earlier.earliestNanos, later.by)
                 : later;

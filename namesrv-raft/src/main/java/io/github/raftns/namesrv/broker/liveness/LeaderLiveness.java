@@ -31,11 +31,11 @@ public interface LeaderLiveness {
     CompletionStage<Outcome> confirm(BrokerKey broker, Epoch epoch);
 
     /**
-     * Finds out whether the process that last registered as this broker has ended, so that a request on a new
-     * connection comes from another one. It has if there is a sign of a restart and none of the connections on which it
-     * registered, at any member, answers a probe. Never completes exceptionally.
+     * Finds out whether the process that last registered as this broker has ended, in which case a request on a new
+     * connection comes from a new process. It has ended if there is a sign of a restart and none of the connections on
+     * which it registered, at any member, answers a probe. Never completes exceptionally.
      *
-     * @param suspected whether the caller has such a sign; the other one is an address that has stopped answering
+     * @param suspected whether the caller has seen a sign of a restart. An address that stopped answering is one too
      * @return empty if this node does not lead
      */
     CompletionStage<Optional<Boolean>> hasProcessEnded(BrokerIdentity broker, boolean suspected);

@@ -14,8 +14,8 @@ import java.util.function.Consumer;
  */
 final class LeadershipConfirmations {
     /**
-     * A read index waits until the entries before it are applied, which takes an overloaded leader seconds. If the
-     * registrations failed meanwhile, their repeats would slow it further. JRaft ends it sooner if the quorum is lost.
+     * This is long because a read index waits until earlier entries are applied, which takes an overloaded leader
+     * seconds. Registrations that timed out would be retried and add load. JRaft fails sooner if the quorum is lost.
      */
     private static final Duration READ_INDEX_TIMEOUT = Duration.ofSeconds(10);
 

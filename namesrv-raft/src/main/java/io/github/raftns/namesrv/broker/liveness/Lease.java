@@ -9,14 +9,14 @@ import java.time.Duration;
  * @param spared whether {@link SelfPreservation} has already extended it
  */
 record Lease(long fromNanos, long timeoutNanos, boolean spared) {
-    /** Longer ones are cut: a lease is not a way to stay for ever, and sums must not overflow. */
+    /** Caps announced timeouts, so that no silent broker stays registered for ever and sums do not overflow. */
     private static final Duration TIMEOUT_MAX = Duration.ofDays(1);
 
     long deadlineNanos() {
         return fromNanos + timeoutNanos;
     }
 
-    /** Keeps its start, and runs as long as the broker has announced, or else for the default time. */
+    /** Returns a lease with the same start and the announced timeout, or the default if none was announced. */
     Lease lasting(long announcedMillis, Duration defaultTimeout) {
         Duration timeout = announcedMillis <= 0
                 ? defaultTimeout
@@ -24,12 +24,12 @@ record Lease(long fromNanos, long timeoutNanos, boolean spared) {
         return new Lease(fromNanos, timeout.toNanos(), spared);
     }
 
-    /** A full lease from that time, unless this one is longer. */
+    /** Returns a full lease from that time, or this lease if it ends later. */
     Lease renewed(long nanos) {
         return nanos > fromNanos ? new Lease(nanos, timeoutNanos, false) : this;
     }
 
-    /** Starts later by that much, but not in the future unless it already did. */
+    /** Postpones the start by that much, but not beyond now, unless the start is in the future already. */
     Lease postponed(long nanos, long nowNanos) {
         long later = fromNanos + nanos;
         return new Lease(fromNanos > nowNanos ? later : Math.min(later, nowNanos), timeoutNanos, spared);

@@ -15,7 +15,7 @@ import java.time.Duration;
  * @param probeAfter a broker that is silent for this long is probed
  * @param fenceAfter a broker that is silent for this long and answers no probe is fenced; zero turns fencing off
  * @param disconnectGrace how long a broker that closed its channels has to reconnect or to answer a probe
- * @param refusalEndsGrace whether a refused probe ends that time
+ * @param refusalEndsGrace whether a refused probe ends {@code disconnectGrace} early
  * @param refusalGrace how long the address of a broker without contact in this term must refuse connections
  */
 public record LivenessLimits(
@@ -86,7 +86,7 @@ public record LivenessLimits(
                 refusalGrace);
     }
 
-    /** A copy in which a broker that has closed its channels gets its whole grace, even if its address refuses. */
+    /** Returns a copy in which a refused probe does not end {@code disconnectGrace} early. */
     public LivenessLimits withWholeGrace() {
         return new LivenessLimits(
                 timeout,

@@ -45,7 +45,7 @@ record LivenessRules(LivenessLimits limits) {
         return new Due.Nothing();
     }
 
-    /** A cause that needs no report of another member comes first, since that member can stay down for hours. */
+    /** Causes that need no reply from a member come first, because a member may be down for hours. */
     private static List<EvictionCause> causesIn(LivenessState state) {
         return switch (state) {
             case LIVE -> List.of(EXPIRED);
@@ -150,9 +150,10 @@ record LivenessRules(LivenessLimits limits) {
     }
 
     /**
-     * A close needs one failed probe, if probes mean anything at the address. One from before the term needs a refusal,
-     * since the previous leader may have had an answer. Some silence is needed too, because a member to which the
-     * broker has just reconnected may not know its channel yet.
+     * Returns whether the broker has closed its channels and stayed away for {@code disconnectGrace}. A probe must have
+     * failed too, unless the address is unproven or in doubt. A close from before the term needs a refused probe, since
+     * the previous leader may have had an answer. The broker must also have been silent for a query timeout, because a
+     * member to which it has just reconnected may not know its channel yet.
      */
     private boolean hasHungUp(BrokerFacts facts) {
         Close close = facts.close();
@@ -166,9 +167,9 @@ record LivenessRules(LivenessLimits limits) {
     }
 
     /**
-     * Where no probe gets through, only a close shows a death, so there even one that did not count is enough, as under
-     * stock. A replica that answers at the controller port instead is asked again, since its death would close no
-     * channel.
+     * Returns whether a broker with an unproven address has closed a channel and stayed silent. Only a close can show
+     * its death, so even an uncounted one is enough, as under stock. A replica that counted as answering because it
+     * uses the controller port is checked again after {@code fenceAfter}, since its death would close no channel.
      */
     private boolean hasClosedUnprobed(BrokerFacts facts) {
         return limits.fences()
@@ -179,7 +180,7 @@ record LivenessRules(LivenessLimits limits) {
                         facts.unansweredCloseNanos().isPresent() ? limits.queryTimeout() : limits.fenceAfter());
     }
 
-    /** The grace is for a live broker whose connections were reset, and such a broker does not refuse a probe. */
+    /** A refusal ends {@code disconnectGrace}, since a live broker whose connections were reset would not refuse. */
     boolean isRefusedWithinGrace(BrokerFacts facts) {
         return limits.refusalEndsGrace()
                 && facts.connection() == Connection.CLOSED
@@ -188,9 +189,9 @@ record LivenessRules(LivenessLimits limits) {
     }
 
     /**
-     * Returns whether a broker that is fenced for its silence has closed its last channel to some member, and the grace
-     * has passed. Even a close that did not count is enough, since a broker that had only given up on a slow node would
-     * answer probes.
+     * Returns whether a broker that is fenced for its silence has closed its last channel to some member, and
+     * {@code disconnectGrace} has passed. Even a close that did not count is enough, since a broker that had only given
+     * up on a slow node would answer probes.
      */
     private boolean hasClosedWhileFenced(BrokerFacts facts) {
         return facts.state() == LivenessState.FENCED_SILENT
@@ -198,7 +199,7 @@ record LivenessRules(LivenessLimits limits) {
                         .anyMatch(nanos -> facts.hasPassed(limits.disconnectGrace(), nanos));
     }
 
-    /** The time counts only within this term: the previous leader may have had a channel after the close. */
+    /** Only time in this term counts as absence, since the previous leader may have seen a channel after the close. */
     private boolean hasStayedClosed(BrokerFacts facts) {
         long heartbeatNanos = facts.silence().heartbeatNanos();
         return limits.fences()
@@ -247,7 +248,8 @@ record LivenessRules(LivenessLimits limits) {
 
     /**
      * Returns whether the broker counts towards self-preservation, because its silence would soon evict it. A close or
-     * a refusal is not silence. A second lease counts, or leases that end a little later would lose their protection.
+     * a refusal is not silence. A broker on its second lease still counts, or those whose leases end a little later
+     * would lose their protection.
      */
     boolean isAtRisk(BrokerFacts facts) {
         Lease lease = facts.lease();

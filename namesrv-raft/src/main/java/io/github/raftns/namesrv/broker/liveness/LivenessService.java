@@ -68,11 +68,7 @@ import org.slf4j.LoggerFactory;
 public final class LivenessService implements BrokerActivity, LeaderLiveness, LivenessQueryHandler {
     private static final Logger LOG = LoggerFactory.getLogger(LivenessService.class);
 
-    /**
-     * The dependencies of the service.
-     *
-     * @param members the current members of the cluster, this node included
-     */
+    /** @param members the current members of the cluster, this node included */
     public record Ports(
             NodeId self,
             Supplier<List<Member>> members,
@@ -93,7 +89,7 @@ public final class LivenessService implements BrokerActivity, LeaderLiveness, Li
     /** A disconnect that was accepted from a member, which will not report it again in that term. */
     private record ReportedDisconnect(Term term, Disconnect disconnect) {}
 
-    /** An upper bound on how long a node keeps a registration or a confirmation until a leader takes it. */
+    /** The longest time that a registration or confirmation request can wait on a node before a leader gets it. */
     private static final Duration FORWARDING_DELAY_MAX = Duration.ofSeconds(10);
 
     private final Ports ports;
@@ -215,7 +211,7 @@ public final class LivenessService implements BrokerActivity, LeaderLiveness, Li
         }
     }
 
-    /** Suspect means a recent disconnect or eviction attempt, or no heartbeat for more than half the timeout. */
+    /** A broker is suspect after a recent disconnect or eviction attempt, or half its lease without a heartbeat. */
     @Override
     public boolean isSuspect(BrokerKey broker, Epoch epoch, long timeoutMillis) {
         long now = ports.clock().nanoTime();
@@ -279,7 +275,7 @@ public final class LivenessService implements BrokerActivity, LeaderLiveness, Li
         }
         long now = ports.clock().nanoTime();
         if (pauses.nanosSincePause(now) < limits.tick().toNanos()) {
-            // The report may have waited through the pause, which would make its ages too young. The sender repeats it.
+            // The report may have waited through the pause, so its heartbeats would seem too new. The sender retries.
             return HeartbeatReportResult.NOT_ACCEPTED;
         }
         heartbeats.reportedBy(report.from(), now);
@@ -421,7 +417,7 @@ public final class LivenessService implements BrokerActivity, LeaderLiveness, Li
         }
         ports.prober().closeUnusedFor(Duration.ZERO);
         // Without a leader the heartbeats stay buffered for the next one, which grants full leases anyway. A node that
-        // is elected but has not begun to lead is its own leader, and waits.
+        // is elected but has not begun to lead sends no report either.
         leader(leadership).ifPresent(to -> report(to, leadership.term()));
     }
 
@@ -471,7 +467,7 @@ public final class LivenessService implements BrokerActivity, LeaderLiveness, Li
         Leadership leadership = ports.leadership().current();
         List<Disconnect> own = heartbeats.unreported(leadership.term());
         if (leadership.isLeader()) {
-            startLeading(leadership.term()); // the manager of an earlier term would lose them
+            startLeading(leadership.term()); // an earlier term's manager would lose the disconnects
             own.forEach(heartbeatManager::onDisconnect);
             heartbeats.onReported(own, leadership.term());
             for (ReportedDisconnect each = reportedDisconnects.poll();
@@ -536,7 +532,7 @@ public final class LivenessService implements BrokerActivity, LeaderLiveness, Li
         if (reply.accepted()
                 && reply.term().compareTo(term) >= 0
                 && !heartbeats.unreported(term).isEmpty()) {
-            scheduleDisconnectFlush(); // more have come while this report was in flight
+            scheduleDisconnectFlush(); // more disconnects occurred while this report was in flight
         }
     }
 

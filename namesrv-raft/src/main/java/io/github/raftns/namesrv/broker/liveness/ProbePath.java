@@ -2,14 +2,14 @@ package io.github.raftns.namesrv.broker.liveness;
 
 /**
  * Says where this node may probe a healthy broker again and again, or why it may not. Silence counts only on a path
- * that has answered before, so a broker without one is never fenced.
+ * that has answered before, so a broker without one is never fenced for ignoring probes.
  */
 public enum ProbePath {
     /** No path has answered. */
     NONE,
-    /** Its own listening address, where a probe costs it no log line. */
+    /** The broker answers at its listening address, and does not log probes there. */
     ADDRESS,
-    /** A connection that its native client opened to this node; used only when the address will not do. */
+    /** The broker answers on a connection that its native client opened. Used only if the address is unusable. */
     CHANNEL,
     /** Its address has answered, but the broker logs each probe there. */
     LOGGED,

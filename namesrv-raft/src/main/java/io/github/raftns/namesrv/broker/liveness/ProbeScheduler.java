@@ -74,7 +74,6 @@ final class ProbeScheduler {
         prober.closeUnusedFor(IDLE_TIMEOUT);
     }
 
-    /** Probes the broker if that is due. */
     void probeIfDue(TrackedBroker state, long nowNanos) {
         if (isDue(state, nowNanos)) {
             probeNow(state, nowNanos);

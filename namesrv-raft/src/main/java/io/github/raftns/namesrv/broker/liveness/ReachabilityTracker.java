@@ -27,17 +27,16 @@ import org.slf4j.LoggerFactory;
  * <p>Each registration's address is probed when this node first sees it, and again with backoff while it does not
  * answer, since the broker or the network may still be starting. The answer shows whether the broker logs probes; if it
  * does, this class does not probe it again while it is healthy. An address that several brokers have registered is
- * neither probed nor proven. Where the address will not do, the broker is probed on its unlogged channels, until it
- * answers once. Proven addresses are stored; channels are not, as they end with the process.
+ * neither probed nor proven. If the address is unusable, the broker is probed on the channels where it logs no probes,
+ * until it answers once. Proven addresses are stored; channels are not, as they end with the process.
  *
  * <p>An address that stops answering while its broker sends heartbeats is no longer proven. Otherwise the broker would
  * be removed at the next restart of all nodes.
  *
  * <p>Liveness thread only, except for {@link #interpret}; probe results come back to it as tasks.
  *
- * <p>A stock broker logs an error for every probe on its channel. At its address it logs an error under {@code
- * aclEnable} unless the node signs, and a warning under enforced TLS unless the node uses TLS. The probe at the
- * address has a known code, because releases before 4.9.1 never answer an unknown one.
+ * <p>A stock broker logs an error for every probe on its channel. At its address it logs an error under
+ * {@code aclEnable} unless the node signs its probes, and a warning under enforced TLS unless the node uses TLS.
  */
 final class ReachabilityTracker {
     private static final Logger LOG = LoggerFactory.getLogger(ReachabilityTracker.class);
@@ -65,7 +64,7 @@ final class ReachabilityTracker {
     private final Executor owner;
     private final Map<BrokerKey, BrokerDirectory.Registered> answeringOnChannels = new HashMap<>();
     private final Map<BrokerKey, Long> checkedNanos = new HashMap<>();
-    private final Set<BrokerKey> contradicted = new HashSet<>(); // the probe after their last heartbeat failed
+    private final Set<BrokerKey> contradicted = new HashSet<>(); // the first probe after a heartbeat failed
     private final Map<BrokerKey, Attempt> attempts = new TreeMap<>();
     private Map<BrokerKey, BrokerDirectory.Registered> brokers = Map.of();
     private SharedAddresses shared = new SharedAddresses(List.of());
@@ -146,7 +145,7 @@ final class ReachabilityTracker {
         }
     }
 
-    /** The path on which probes may recur, the address if both will do; otherwise the reason why there is none. */
+    /** Returns the path for repeated probes, preferring the address to a channel, or the reason why there is none. */
     ProbePath path(BrokerDirectory.Registered registered) {
         Optional<ReachableAddress> proof = proofOf(registered);
         if (proof.isPresent() && !proof.get().isLogged()) {
@@ -194,7 +193,7 @@ final class ReachabilityTracker {
                 && nowNanos - attempt.beganNanos < RECENT_LOSS.toNanos();
     }
 
-    /** The broker's address answered. */
+    /** Records that the broker's address has answered a probe. */
     void prove(BrokerDirectory.Registered registered, ProbeResult answer, long nowNanos) {
         attempts.remove(registered.broker());
         ReachableAddress path =
@@ -224,11 +223,11 @@ final class ReachabilityTracker {
             return; // gone meanwhile, or proven by a probe
         }
         if (result == ProbeResult.INCONCLUSIVE) {
-            attempt.dueNanos = dialledNanos + 1; // behind all that were due with it
+            attempt.dueNanos = dialledNanos + 1; // retry after the other probes that were due at that time
         } else if (result.isAnswer()) {
             prove(attempt.registered, result, attempt.dueNanos);
         } else if (isProven(attempt.registered) && contradicted.add(attempt.registered.broker())) {
-            attempts.remove(attempt.registered.broker()); // it may just have died
+            attempts.remove(attempt.registered.broker()); // the broker may just have died, so keep its proof
         } else {
             attempt.lost |= withdraw(attempt.registered);
             attempt.failed();

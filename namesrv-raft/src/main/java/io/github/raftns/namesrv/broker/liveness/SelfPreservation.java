@@ -23,17 +23,18 @@ import org.slf4j.LoggerFactory;
  *
  * <p>Liveness thread only.
  *
- * <p>A broker is at risk if it is near the end of its lease, silent to two probes, or already spared. One that has
- * closed all its channels neither counts nor is protected. If a slow node may have caused that close, it counts, but is
- * protected only once it has a channel again. One that refuses connections counts only by its lease, and is not
- * protected within it. No broker is protected from {@code ADDRESS_TAKEN}, {@code UNHEARD} or {@code GONE}.
+ * <p>A broker is at risk if it is near the end of its lease, has left two probes unanswered, or is on its second lease.
+ * One that has closed all its channels neither counts nor is protected. If a slow node may have caused that close, the
+ * broker counts, but is protected only once it has a channel again. One that refuses connections counts only near the
+ * end of its lease, and is not protected before that. No broker is protected from {@code ADDRESS_TAKEN},
+ * {@code UNHEARD} or {@code GONE}.
  */
 final class SelfPreservation {
     private static final Logger LOG = LoggerFactory.getLogger(SelfPreservation.class);
     private static final int ALL_MIN = 4;
     private static final int CLUSTER_MIN = 2;
 
-    /** It stays on for this long after it was last needed, so that intermittent silence counts as one episode. */
+    /** How long self-preservation stays on after it was last needed, so that intermittent silence is one episode. */
     private static final Duration LINGER = Duration.ofSeconds(10);
 
     private final NodeMetrics metrics;

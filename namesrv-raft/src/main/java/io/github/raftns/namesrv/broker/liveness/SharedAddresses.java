@@ -10,7 +10,7 @@ import java.util.Optional;
 /**
  * Finds the addresses that more than one broker has registered. That happens when the address of a dead broker is given
  * to another one, or when a broker is configured with a wrong address. An answer to a probe does not say who sent it,
- * so at such an address it counts for nobody. Immutable.
+ * so at such an address it counts for none of these brokers. Immutable.
  */
 final class SharedAddresses {
     private final Map<BrokerAddress, Epoch> latest = new HashMap<>();

@@ -4,9 +4,9 @@ package io.github.raftns.namesrv.broker.liveness;
  * Says when a broker last showed that it is alive.
  *
  * @param heartbeatNanos its last heartbeat, or when this leader began to track it
- * @param answerNanos its last answer to any probe, or that same beginning
+ * @param answerNanos its last answer to any probe, or when this leader began to track it
  * @param heardNanos its last heartbeat or answer on a channel, perhaps before this term. Unlike an answer at its
- *     address, those are surely its own
+ *     address, these cannot come from another process
  * @param confirmed whether this leader has learned of any heartbeat or answer
  */
 record Silence(long heartbeatNanos, long answerNanos, long heardNanos, boolean confirmed) {

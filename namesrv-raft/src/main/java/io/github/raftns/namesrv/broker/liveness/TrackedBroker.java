@@ -27,10 +27,10 @@ final class TrackedBroker {
     private Close close = Close.NONE;
     private AddressUse address;
 
-    // Reports arrive in any order, so a close is compared with these, and not cleared by them.
+    // Reports arrive in any order, so a sign of life does not clear a close. Their times are compared instead.
     private long aliveNanos = TrackedBrokers.NEVER;
     private long connectedNanos = TrackedBrokers.NEVER;
-    private long anyCloseNanos = Long.MIN_VALUE; // whether it counted or not
+    private long anyCloseNanos = Long.MIN_VALUE; // the last close, including those that do not count
 
     private long probedNanos;
     private long stoppedAnsweringNanos = TrackedBrokers.NEVER;
@@ -162,10 +162,10 @@ final class TrackedBroker {
     void onProbeFailed(ProbeResult result, boolean atProvenAddress, boolean answeredSinceStart, long nowNanos) {
         boolean refused = result == ProbeResult.REFUSED;
         close = close.afterFailedProbe(probedNanos, refused && answeredSinceStart);
-        if (probedNanos > silence.heartbeatNanos()) { // an earlier probe is no part of the present silence
+        if (probedNanos > silence.heartbeatNanos()) { // ignore a probe sent before the last heartbeat
             probes = probes.plus(refused, probedNanos, nowNanos);
         }
-        // A refusal needs no close: the connections may have closed before the term, or while nodes lagged.
+        // A refusal counts even without a known close, which may have happened before the term or while nodes lagged.
         if (atProvenAddress && (refused || connection() == Connection.CLOSED)) {
             stoppedAnsweringNanos = nowNanos;
         }
@@ -184,7 +184,7 @@ final class TrackedBroker {
         };
     }
 
-    /** A member that was asked at that time has a channel of the broker. */
+    /** Records that a member, queried at that time, has reported a channel of the broker. */
     void onChannelReported(long askedNanos) {
         connectedNanos = Math.max(connectedNanos, askedNanos);
         aliveNanos = Math.max(aliveNanos, askedNanos);
@@ -204,7 +204,7 @@ final class TrackedBroker {
         stoppedAnsweringNanos = TrackedBrokers.NEVER;
     }
 
-    /** This node paused for so long, and that time must not count against the broker. */
+    /** Postpones all timeouts by a pause of this node, which must not count against the broker. */
     void postpone(long nanos, long nowNanos) {
         lease = lease.postponed(nanos, nowNanos);
         silence = silence.postponed(nanos, nowNanos);

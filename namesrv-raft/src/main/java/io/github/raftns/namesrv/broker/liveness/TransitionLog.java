@@ -93,7 +93,7 @@ final class TransitionLog {
                 outcome);
     }
 
-    /** A success holds only numbers, while the text of a failure may name the broker. */
+    /** Quotes a failure, because its text may contain a broker's name. A success contains only numbers. */
     private static String field(Outcome outcome) {
         return outcome.isSuccess() ? outcome.toString() : Printable.quoted(outcome.toString());
     }

@@ -16,8 +16,8 @@ import java.util.function.Consumer;
 
 /**
  * Proposes {@link UnfenceBroker} for fenced brokers that turn out to be alive. At most one proposal is in flight for a
- * broker, and later callers share its outcome. Proposals are tracked here and not in {@link TrackedBroker},
- * because one may start before the leader tracks the registration, or end after that.
+ * broker, and later callers share its outcome. Proposals are tracked here and not in {@link TrackedBroker}, because a
+ * proposal may start before the leader tracks the registration, or end after it has stopped doing so.
  *
  * <p>Liveness thread only.
  */

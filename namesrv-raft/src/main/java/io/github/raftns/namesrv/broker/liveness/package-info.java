@@ -22,8 +22,6 @@
  *     TransitionLog            log events and metrics
  * </pre>
  *
- * <p>A channel is a connection on which a broker's registration was acknowledged. An eviction is a removal or a fence.
- *
  * <p>One timer thread, the liveness thread ({@code owner} in the code), owns the state. Event loops and the threads of
  * the Raft port reach it through thread-safe buffers and tasks.
  */
