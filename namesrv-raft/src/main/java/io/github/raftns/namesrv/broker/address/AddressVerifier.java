@@ -34,19 +34,18 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Verifies that brokers are still at the addresses in their rows: each was heard from there within its lease, and no
- * other broker since. A broker may talk to only some nodes, so the members are asked about what this node has not
- * heard. Members of an earlier release cannot tell. Until they are upgraded, a row counts as it does for them, unless
- * another broker was heard from its address. Any thread; never blocks.
+ * Verifies that brokers are still at their stored addresses: each was heard from there within its lease, and no other
+ * broker since. A broker may talk to only some nodes, so the members are asked about what this node has not heard.
+ * Members of an earlier release cannot tell. Until they are upgraded, a stored address is trusted, as they trust it,
+ * unless another broker was heard from it. Any thread; never blocks.
  */
 public final class AddressVerifier {
     private static final Logger LOG = LoggerFactory.getLogger(AddressVerifier.class);
     public static final Duration QUERY_TIMEOUT = Duration.ofMillis(500);
 
-    /** Beyond this many, a question is answered by what this node knows. */
+    /** The most queries to members in flight. Beyond that, addresses are verified from this node's records alone. */
     private static final int QUERIES_MAX = 256;
 
-    /** The dependencies of the verifier. */
     public record Ports(
             Supplier<List<Member>> otherMembers,
             FailoverPeers peers,
@@ -69,8 +68,8 @@ public final class AddressVerifier {
 
     /**
      * Returns the master that a slave may copy from: it is routed or merely hangs, of the same cluster, and verified.
-     * If the slave uses this controller, it is also elected. A slave cuts its log back to what it shares with any
-     * broker at the address.
+     * If the slave uses this controller, it is also elected. The checks matter because a slave truncates its log to
+     * match whichever broker is at the address.
      */
     public CompletionStage<Optional<ReplicaRecord>> masterOf(RouteView view, BrokerIdentity slave) {
         GroupView group = slave.id().isMaster() ? null : view.group(slave.name());
@@ -86,9 +85,9 @@ public final class AddressVerifier {
     }
 
     /**
-     * Stock names a hung master too. A slave that is told of none asks again only at its next registration, and until
-     * then a synchronous master that has resumed fails its sends. In a failover group, only the election says who is
-     * the master.
+     * Returns even a master that is fenced for its silence, as stock would. A slave that is told of no master asks
+     * again only at its next registration, and until then a synchronous master that has resumed fails its sends. In a
+     * failover group, only the election says who is the master.
      */
     private static ReplicaRecord masterToCopyFrom(RouteView view, GroupView group) {
         ReplicaRecord holder = group.replicas().get(BrokerId.MASTER);
@@ -113,9 +112,9 @@ public final class AddressVerifier {
     }
 
     /**
-     * Returns those of a name's replicas that its member group shows on this connection. A starting broker tells the
-     * first of them to copy from it, and a slave obeys. The request does not name its sender. So unless a master runs,
-     * only the connection of a registered replica is shown any.
+     * Returns the replicas to list when this connection asks for a name's member group. A starting broker tells the
+     * first listed replica to copy from it, and a slave obeys. The request does not name its sender. So while a
+     * failover group has no running master, the list is empty except on the connection of a registered replica.
      */
     public CompletionStage<SortedMap<BrokerId, BrokerAddress>> memberGroup(
             RouteView view, BrokerName name, SortedMap<BrokerId, BrokerAddress> replicas, long connection) {
@@ -137,7 +136,7 @@ public final class AddressVerifier {
                 .anyMatch(last -> last.connection() == connection);
     }
 
-    /** Returns those of a name's addresses that are verified. It is complete at once if this node can verify all. */
+    /** Returns the verified ones among these addresses. The members are asked only if this node cannot verify all. */
     public CompletionStage<Set<BrokerAddress>> verify(
             RouteView view, BrokerName name, Collection<BrokerAddress> addresses) {
         AtomicBoolean membersCannotTell = new AtomicBoolean(view.featureLevel() < FailoverGroup.FEATURE_LEVEL
@@ -170,7 +169,7 @@ public final class AddressVerifier {
         return enough.thenApply(asked -> verified.get());
     }
 
-    /** Goes by what this node knows now. */
+    /** Returns whether the address is verified by this node's records alone, without asking the members. */
     public boolean isVerified(RouteView view, BrokerName name, BrokerAddress address) {
         ReplicaRecord replica = view.replicaByAddress(name, address);
         long leaseMillis = replica != null && replica.heartbeatTimeoutMillis() > 0
@@ -184,14 +183,14 @@ public final class AddressVerifier {
                         .isPresent();
     }
 
-    /** A held group, which includes one in provisional routes, has no election to go by. */
+    /** A held group, as in provisional routes, has no valid election, so its master is judged by heartbeats. */
     private boolean isDoubtfulMaster(RouteView view, BrokerName name, BrokerAddress address) {
         return view.failoverGroup(name).isHeld()
                 && isRoutedMaster(view, name, address)
                 && roles().mayLackMessages(new BrokerSender(name, address));
     }
 
-    /** Another replica of the same name can be told from an elected master by its lasting id. */
+    /** Returns whether another broker was last heard there. For an elected master, replica ids are compared too. */
     private boolean isTaken(RouteView view, BrokerName name, BrokerAddress address) {
         return ports.contacts()
                 .at(address)
@@ -243,9 +242,9 @@ public final class AddressVerifier {
     }
 
     /**
-     * Sends a question to all other members, and records the senders that they report.
+     * Sends a query to all other members, and records the senders that they report.
      *
-     * @param answered is given each answer after that, on any thread
+     * @param answered receives each answer once its senders are recorded, on any thread
      */
     public CompletionStage<Void> askMembers(FailoverCall query, BiConsumer<NodeId, FailoverAnswer> answered) {
         long askedNanos = ports.clock().nanoTime();

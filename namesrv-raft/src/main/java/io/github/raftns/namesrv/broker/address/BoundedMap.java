@@ -21,7 +21,7 @@ import java.util.function.UnaryOperator;
  *
  * <p>Not thread-safe.
  *
- * <p>The records of senders, of heartbeats and of starting replicas each keep about 5 MiB of unknown entries.
+ * <p>The maps of senders, of heartbeats and of starting replicas each keep about 5 MiB of unknown entries.
  */
 public final class BoundedMap<K, V> {
     /** About 9,000 entries with ordinary names. */
@@ -30,7 +30,7 @@ public final class BoundedMap<K, V> {
     /** An eviction walks all entries, so it runs only after this much growth. */
     private static final long GROWTH_BYTES_MAX = 1 << 20;
 
-    /** The objects of an entry, without the characters of its names. */
+    /** The heap size of an entry's objects, without the characters of its names. */
     private static final long ENTRY_BYTES = 384;
 
     private record Slot<K, V>(K key, V value, long bytes, long sequence) {}
@@ -41,7 +41,7 @@ public final class BoundedMap<K, V> {
     private long sequence;
     private long growthBytes;
 
-    /** @param characters counts those of all names in an entry */
+    /** @param characters returns the total length of all names in an entry */
     public BoundedMap(Comparator<K> order, ToLongBiFunction<K, V> characters, BiPredicate<K, V> isKnown) {
         this.slots = new TreeMap<>(order);
         this.characters = characters;

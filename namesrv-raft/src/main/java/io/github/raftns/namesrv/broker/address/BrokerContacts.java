@@ -18,18 +18,18 @@ import java.util.function.Predicate;
 import java.util.function.Supplier;
 
 /**
- * Records the requests of brokers for all who judge whether they are alive. Liveness reads a broker's period here,
- * provisional routes read its silence and whether it has left, and failover reads who last named an address as its own,
- * at this node or at a member that was asked. Nothing here renews a lease or is a controller heartbeat.
+ * Records each broker's last request and its address. Liveness reads a broker's registration period here, provisional
+ * routes read its silence and whether it has left, and failover reads which broker last named an address as its own, at
+ * this node or at a member that was asked. Nothing here renews a lease or is a controller heartbeat.
  *
  * <p>It is empty when the node starts. Thread-safe; the lock is held only for work in memory.
  *
  * <p>A node that has not heard a broker asks the members, since a broker may talk to only some nodes. At feature level
- * 1, or beside 0.3.0, they cannot tell. A row then counts unless another broker was heard from its address.
+ * 1, or beside 0.3.0, they cannot tell. A stored address is then trusted unless another broker was heard from it.
  */
 public final class BrokerContacts {
     /**
-     * Holds the times of one name's last requests at the remoting port and at the controller port. It has at least one.
+     * Holds when the broker at an address last used the remoting port and the controller port. At least one is set.
      *
      * @param closedNanos when it last closed a connection to this node's controller port
      * @param heartbeatNanos when it last sent a heartbeat to that port. Unlike the other times, no member reports it
@@ -213,7 +213,7 @@ public final class BrokerContacts {
                 : OptionalLong.of(TimeUnit.NANOSECONDS.toMillis(clock.nanoTime() - atNanos.getAsLong()));
     }
 
-    /** The age was rounded down. */
+    /** Converts a reported age to a time. It adds a millisecond, because the age was rounded down. */
     private static OptionalLong before(long nanos, long ageMillis) {
         return OptionalLong.of(nanos - TimeUnit.MILLISECONDS.toNanos(ageMillis + 1));
     }

@@ -19,7 +19,7 @@ public record LastRequest(long atNanos, long connection, boolean left, ObservedP
         return observed.value();
     }
 
-    /** A time that spans two connections, or that no period explains, was an outage. */
+    /** A gap across connections, or longer than any registration period, was an outage and is not taken as a period. */
     LastRequest next(long nowNanos, long on) {
         Duration gap = Duration.ofNanos(nowNanos - atNanos);
         boolean regular = on == connection && !left && gap.compareTo(StockTiming.LONGEST_GAP) <= 0;

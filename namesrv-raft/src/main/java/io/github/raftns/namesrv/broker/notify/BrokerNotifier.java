@@ -78,7 +78,7 @@ public final class BrokerNotifier implements AutoCloseable {
      * Starts to send the notices that these changes call for. Runs on the apply thread, and returns at once.
      *
      * @param before the view that the changes were made to
-     * @param changes those of whole log entries, in order
+     * @param changes all changes of one or more log entries, in order
      */
     public void applied(RouteView before, List<RouteChange> changes) {
         if (!leadership.current().isLeader()) {
@@ -148,7 +148,7 @@ public final class BrokerNotifier implements AutoCloseable {
         }
     }
 
-    /** Sends another notice, which the broker answers, on a connection of its own. Any thread. */
+    /** Sends a notice that expects a reply, such as one of a new role, on a new connection. Any thread. */
     public CompletionStage<IncomingResponse> ask(BrokerAddress address, OutgoingRequest notice, Duration timeout) {
         return CompletableFuture.completedStage(address)
                 .thenCompose(broker -> client.connect(broker.hostPort(), timeout))

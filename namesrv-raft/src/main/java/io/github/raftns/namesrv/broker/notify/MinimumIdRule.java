@@ -52,11 +52,11 @@ final class MinimumIdRule {
     }
 
     /**
-     * Takes time for each change, and for each replica of a group whose replicas change.
+     * Returns the notices to send, in time proportional to the changes and to the replicas of the changed groups.
      *
      * @param before the state that the changes were made to
-     * @param changes of whole entries, in order
-     * @return for each group in the order of the entries
+     * @param changes all changes of one or more log entries, in order
+     * @return those of one group are in the order of the entries
      */
     static List<MinimumIdChange> changes(RouteView before, List<RouteChange> changes) {
         MinimumIdRule rule = new MinimumIdRule(before);
@@ -95,7 +95,7 @@ final class MinimumIdRule {
     private void come(Replicas group, ReplicaRecord replica) {
         BrokerId smallest = group.smallestBefore;
         group.now.put(replica.key().id(), replica);
-        group.left = null; // it has only changed its id
+        group.left = null; // a replica that left in this entry has only changed its id
         if (enabled && replica.key().id().compareTo(smallest) < 0) {
             List<BrokerAddress> others = new ArrayList<>();
             group.now.forEach((id, other) -> {
@@ -125,12 +125,12 @@ final class MinimumIdRule {
         group.beginEntry();
     }
 
-    /** The live replicas of one group while entries pass. */
+    /** Tracks the unfenced replicas of one group from one log entry to the next. */
     private static final class Replicas {
         private final BrokerName name;
         private final SortedMap<BrokerId, ReplicaRecord> now = new TreeMap<>();
-        private BrokerId smallestBefore; // this entry
-        private ReplicaRecord left; // in this entry, without another one having come; null when none has
+        private BrokerId smallestBefore; // the smallest id before the current entry
+        private ReplicaRecord left; // the one that left in this entry; null if none did, or one joined after it
 
         Replicas(BrokerName name, GroupView before) {
             this.name = name;

@@ -37,8 +37,8 @@ final class NotifierConnections {
      * Returns at once.
      *
      * @param deadline on the monotonic clock; a request that is not sent by then is given up
-     * @return {@code SENT} once the socket has taken it, or {@code DROPPED} for one address too many; fails if the
-     *     address is invalid, cannot be reached in time or closes the connection
+     * @return {@code SENT} once the socket has taken it, or {@code DROPPED} if too many addresses are connected; fails
+     *     if the address is invalid, cannot be reached in time or closes the connection
      */
     CompletionStage<NoticeResult> send(BrokerAddress to, OutgoingRequest request, long deadline) {
         HostPort address;

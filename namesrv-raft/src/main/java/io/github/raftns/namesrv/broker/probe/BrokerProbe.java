@@ -27,11 +27,11 @@ public final class BrokerProbe implements Prober, AutoCloseable {
     private final ConcurrentMap<BrokerAddress, ProbeConnection> connections = new ConcurrentHashMap<>();
     private volatile boolean closed;
 
-    /** @param client borrowed; its limits are those of the connections */
+    /** @param client is closed by its owner; its limits apply to the probe connections */
     record Ports(RpcClient client, ConnectionCache connections, MonotonicClock clock, Timers timers) {}
 
     /**
-     * @param client borrowed, and best not shared: its limits are those of the connections
+     * @param client is closed by its owner. Its limits apply to the probe connections, so it should not be shared
      * @param redialAfter a silent connection older than this is replaced at the next probe, and its successor only
      *     after twice the time
      */

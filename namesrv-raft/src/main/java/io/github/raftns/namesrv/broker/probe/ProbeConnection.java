@@ -20,8 +20,8 @@ import java.util.concurrent.CompletionStage;
  * Sends probes to one broker address, and decides when its cached connection is replaced.
  *
  * <p>A silent connection does not prove that the broker hangs. A firewall may have dropped it, or the host was cut off
- * and TCP now retransmits at ever longer intervals. So a silent connection is replaced. But a stopped process finds
- * every new connection in its accept queue when it resumes, so each one that stays silent doubles the time to the next,
+ * and TCP now retransmits at ever longer intervals. So a silent connection is replaced. But a paused process finds
+ * every new connection in its accept queue when it resumes, so the time until the next replacement doubles each time,
  * until there is an answer or a refusal.
  *
  * <p>Any thread.
@@ -41,7 +41,8 @@ final class ProbeConnection {
 
     /**
      * A check of a client configuration that names no subscription. Brokers of every release answer it at once, and
-     * neither change nor log anything. A code that no broker knows would not do: releases before 4.9.1 never answer it.
+     * neither change nor log anything. An unknown request code cannot be used, because releases before 4.9.1 never
+     * answer one.
      */
     private static final OutgoingRequest REQUEST =
             OutgoingRequest.of(CHECK_CLIENT_CONFIG, Collections.emptySortedMap(), EncodedBody.utf8("{}"));
@@ -67,7 +68,7 @@ final class ProbeConnection {
             return dialAndAsk(deadline);
         }
         return ask(kept.get(), deadline)
-                .thenCompose(result -> result == ProbeResult.UNREACHABLE // closed meanwhile: says nothing of now
+                .thenCompose(result -> result == ProbeResult.UNREACHABLE // the cached connection had closed
                         ? dialAndAsk(deadline)
                         : CompletableFuture.completedStage(result));
     }
@@ -94,7 +95,7 @@ final class ProbeConnection {
         }
         Timers.Timer guard = ports.timers().after(left, () -> result.complete(ProbeResult.UNREACHABLE));
         ConnectionCache.Entry attempt = ports.connections().get(target, DIAL);
-        if (closed) { // by another thread, which may have missed this attempt
+        if (closed) { // a concurrent close() may have missed this attempt
             attempt.evict();
         }
         attempt.connection().whenComplete((connected, fault) -> {
@@ -108,7 +109,7 @@ final class ProbeConnection {
                                 ? explainClose(deadline)
                                 : CompletableFuture.completedStage(asked))
                         .thenAccept(result::complete);
-            } else if (attempt.age().compareTo(DIAL) >= 0) { // one that failed at once would do so again
+            } else if (attempt.age().compareTo(DIAL) >= 0) { // retry only after a connect timeout
                 dialAndAsk(deadline).thenAccept(result::complete);
             } else {
                 ProbeResult failed = noConnection(fault);

@@ -17,7 +17,7 @@ public enum ProbeResult {
     REFUSED,
     /** Neither connected nor refused: the host is off or cut off, or the address is unusable from here. */
     UNREACHABLE,
-    /** Nothing came in time, and the reason may be that the asking node was behind with its own sockets. */
+    /** No answer was read in time, but this node's event loops lagged, so one may be waiting unread. */
     INCONCLUSIVE;
 
     /** Whether a process reacted to the probe. */

@@ -15,7 +15,7 @@ public interface Prober {
      */
     CompletionStage<ProbeResult> ask(BrokerAddress address, Duration timeout);
 
-    /** Asks on a connection that no other probe uses, and closes it. Only a prober that keeps connections overrides it. */
+    /** Probes on a new connection, and closes it. Only a prober that caches connections needs to override this. */
     default CompletionStage<ProbeResult> askOnNewConnection(BrokerAddress address, Duration timeout) {
         return ask(address, timeout);
     }

@@ -11,8 +11,9 @@ import java.util.function.Predicate;
 
 /**
  * Knows which addresses have answered this node's probes. Only there does a failed probe mean anything, since a
- * firewall fails it too. The proofs of registrations are stored across restarts. That of a failover group's replica
- * needs no registration, and outlasts one. Thread-safe; the lock is held only for work in memory.
+ * firewall fails it too. A registered broker's proof is stored across restarts. The address of a failover group's
+ * replica stays proven in memory whether or not the replica is registered. Thread-safe; the lock is held only for work
+ * in memory.
  */
 public final class ProvenAddresses {
     private final ReachabilityStore store;
@@ -20,7 +21,6 @@ public final class ProvenAddresses {
     private final Set<BrokerAddress> answeredSinceStart = new HashSet<>(); // guarded by this
     private Set<BrokerAddress> replicas = Set.of(); // guarded by this
 
-    /** Loads the stored proofs. */
     public ProvenAddresses(ReachabilityStore store) {
         this.store = store;
         store.read().forEach(proof -> registrations.put(proof.broker(), proof));
@@ -35,7 +35,7 @@ public final class ProvenAddresses {
         return answeredSinceStart.contains(address);
     }
 
-    /** A stored proof counts here too. */
+    /** Returns whether the address has answered since this node's start, or has a stored proof. */
     public synchronized boolean hasEverAnswered(BrokerAddress address) {
         return hasAnsweredSinceStart(address)
                 || registrations.values().stream()

@@ -38,7 +38,7 @@ public final class SharedProber {
                 .thenApply(result -> unlessLagged(result, use.askedNanos()));
     }
 
-    /** For a decision that rests on one probe. A kept connection may be silent only because a firewall has dropped it. */
+    /** Use this if one probe decides: a cached connection may be silent only because a firewall has dropped it. */
     public CompletionStage<ProbeResult> askOnNewConnection(BrokerAddress address, Duration timeout) {
         long askedNanos = clock.nanoTime();
         return prober.askOnNewConnection(address, timeout).thenApply(result -> unlessLagged(result, askedNanos));
@@ -51,7 +51,7 @@ public final class SharedProber {
         };
     }
 
-    /** Closes the connections without a probe in that time. Never one with a probe in flight, which would then fail. */
+    /** Closes the connections that were unused for that time, except those with a probe in flight, which would fail. */
     public synchronized void closeUnusedFor(Duration time) {
         long now = clock.nanoTime();
         if (uses.values().removeIf(use -> use.inFlight().get() == 0 && now - use.askedNanos() >= time.toNanos())) {

@@ -23,15 +23,14 @@ import java.util.function.Predicate;
  *
  * <p>Confined to the thread that owns the copy.
  *
- * <p>If a majority has removed a broker that this node answered meanwhile, that broker's whole route counts as a
- * report. Some reports never reach the cluster, such as that of a broker which it refuses, or of a topic which was
- * deleted before it was committed. They go after 65 s with a leader, or when their broker leaves or has been silent for
- * that long.
+ * <p>If the cluster has removed a broker that this node acknowledged without a leader, all of that broker's routes
+ * count as a report. Some reports are never committed, such as that of a refused broker or of a topic that was deleted
+ * first. They are dropped after 65 s with a leader, or when their broker leaves or has been silent for that long.
  */
 final class PendingReports {
     private final Map<BrokerSender, Registration> reports = new LinkedHashMap<>(); // the latest last
 
-    /** Adds a report to its broker's earlier ones. Those of another broker with the same name and id go. */
+    /** Merges a report with its broker's earlier ones, and drops those of another broker with the same name and id. */
     void add(Registration report) {
         BrokerIdentity broker = report.broker();
         Registration earlier = reports.remove(BrokerSender.of(broker));
@@ -44,7 +43,7 @@ final class PendingReports {
                         : withTopics(report, topics.over(earlier.table().topics())));
     }
 
-    /** Adds all that a view has of a broker, as if that had reported its whole table. */
+    /** Adds a broker's registration and topics from a view, as if the broker had reported its whole table. */
     void addRouteOf(ReplicaRecord registered, RouteView view) {
         add(withTopics(
                 attributesOf(registered), view.topicsOf(registered.key().name()).withoutPinned()));
@@ -96,7 +95,7 @@ final class PendingReports {
         return changed;
     }
 
-    /** Lets the attributes and the topics that were changed or deleted between two states replace those of a report. */
+    /** Returns the report updated with the attributes, and without the topics, that changed between two states. */
     private static Registration withoutSuperseded(
             Registration report, ReplicaRecord registered, RouteView before, RouteView after) {
         BrokerName name = registered.key().name();

@@ -34,12 +34,12 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Gives stock clients routes that follow the brokers while this node has no leader. They are the committed state, plus
- * what brokers have reported here since, minus the brokers that have left. Whenever the committed state moves, the copy
- * is made again in that way, so a drain or a new broker shows at once when a leader is back.
+ * what brokers have reported here since, minus the brokers that have left. They are kept in a copy of the state, which
+ * is rebuilt whenever the committed state changes, so a drain or a new broker shows at once when a leader is back.
  *
  * <p>Brokers then register with the cluster as usual. A report is forgotten once this node has caught up and its state
- * has all of it, and the copy is dropped with the last one, so that no live broker's route has a gap. What the cluster
- * never gets is given up after the longest registration period.
+ * has all of it, and the copy is dropped with the last report, so that no live broker's route has a gap. A report that
+ * is never committed is dropped after the longest registration period.
  *
  * <p>The thread of {@link Ports#thread} owns the state. The public methods are for any thread.
  */
@@ -50,12 +50,10 @@ public final class ProvisionalRoutes {
     private static final Logger LOG = LoggerFactory.getLogger(ProvisionalRoutes.class);
     private static final Duration INTERVAL = Duration.ofMillis(500);
 
-    /** A longer time between two contacts with a leader counts as this much, since brokers may have failed in it. */
+    /** A gap in leader contact adds at most this to the time with a leader, since registrations may fail in it. */
     private static final Duration CONTACT_GAP_MAX = Duration.ofSeconds(5);
 
     /**
-     * The dependencies of the provisional routes.
-     *
      * @param committedRows opens the committed state, which the caller closes
      * @param notifyWatchers tells watchers that routes have changed without a log entry
      */
@@ -121,7 +119,7 @@ public final class ProvisionalRoutes {
         return current == null ? ports.committed().view() : current.view();
     }
 
-    /** Returns the view without the brokers that have been silent for their lease, if that still has what is asked for. */
+    /** Returns the view without brokers that were silent for their lease if it has the answer, else the full view. */
     public RouteView viewThat(Predicate<RouteView> hasAnswer) {
         StateCopy current = copy;
         return current != null && hasAnswer.test(current.withoutSilent()) ? current.withoutSilent() : view();
@@ -188,7 +186,7 @@ public final class ProvisionalRoutes {
                                 && committed.replicaByAddress(broker.name(), broker.address()) == null,
                         StockTiming.REPLY_TIMEOUT);
         if (nowWithoutLeader) {
-            withoutLeader = true; // before the copy shows; a registration that comes meanwhile waits for this thread
+            withoutLeader = true; // before the copy is published; registrations meanwhile wait for this thread
             countedUntilNanos = ports.clock().nanoTime();
             timeWithLeader = Duration.ZERO;
             compared = committed;
@@ -241,7 +239,7 @@ public final class ProvisionalRoutes {
         }
     }
 
-    /** Forgets what no route needs any more, once this node has caught up. Returns whether the reports have changed. */
+    /** Once this node has caught up, drops committed and abandoned reports. Returns whether any report changed. */
     private boolean handOver(RouteView committed, long leaderAgeMillis) {
         boolean wasCaughtUp = hasCaughtUp();
         long contactNanos = ports.clock().nanoTime() - TimeUnit.MILLISECONDS.toNanos(leaderAgeMillis);
@@ -293,7 +291,7 @@ public final class ProvisionalRoutes {
         }
     }
 
-    /** Returns whether a broker has a successor, is dead, or has had the time to register all that the cluster takes. */
+    /** Returns whether a broker has a successor, seems dead, or has had enough time to register with the leader. */
     private boolean isGivenUp(BrokerIdentity broker, RouteView committed) {
         ReplicaRecord holder = committed.replica(broker.key());
         boolean hasSuccessor = holder != null

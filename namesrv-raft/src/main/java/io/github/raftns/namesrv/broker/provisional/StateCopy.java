@@ -29,8 +29,8 @@ import java.util.List;
  * Runs the state machine on a copy of the committed state in memory. It has two views of it: one with all brokers, and
  * one in which the silent ones are fenced. One thread changes it, and any may read the views.
  *
- * <p>The views keep the index at which the copy was made. Replies name it, and a client that had seen an index that no
- * log has would take every node for being behind.
+ * <p>The views keep the index at which the copy was made. Replies carry that index, and a client that had seen a higher
+ * index than any log has would consider every node stale.
  */
 final class StateCopy {
     private final RouteViewHolder all = new RouteViewHolder();
@@ -60,7 +60,7 @@ final class StateCopy {
         return heard.view();
     }
 
-    /** No deletion is still protected by now, and an election may have been missed, so the broker is the authority. */
+    /** Trusts the broker, since all grace periods have ended by now and this node may have missed an election. */
     Outcome register(Registration registration, long nowMillis) {
         FailoverGroup group = view().failoverGroup(registration.broker().name());
         if (group.masterAddress().isPresent() && !group.isHeld()) {
