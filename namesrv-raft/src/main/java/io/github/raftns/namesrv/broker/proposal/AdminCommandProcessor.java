@@ -50,7 +50,10 @@ final class AdminCommandProcessor {
         return NoOpDetector.isNoOp(view, request.command()) ? confirmNoOp(request) : propose(request);
     }
 
-    /** With the VIP channel, mappings that are 2 ports apart would be ignored, and outer clients would lose their brokers. */
+    /**
+     * Refuses to allow the VIP channel again while outer addresses are 2 ports apart. Those mappings would be ignored,
+     * and outer clients would lose their brokers.
+     */
     private static Optional<Outcome> settingInUse(RouteView view, Command command) {
         ClusterSetting setting = ClusterSetting.OUTER_WITHOUT_VIP_CHANNEL;
         if (!(command instanceof ChangeSettings change) || change.values().getOrDefault(setting, true)) {

@@ -21,8 +21,8 @@ import java.util.Optional;
  * commands arrive through every node that a broker or client talks to, and only the first needs a log entry.
  *
  * <ul>
- *   <li>An unregister of a registration that existed and is gone: an epoch is never reused. If it is to be recorded,
- *       another one must have been recorded since that registration began.
+ *   <li>An unregister of a registration that existed and is gone: an epoch is never reused. If it must leave an
+ *       {@code UnregisterRecord}, an unregister must also have been recorded since that registration began.
  *   <li>A removal of topics that was computed at an older revision: revisions only grow.
  *   <li>A session write that has a result or can no longer get one: results never change, a closed session never
  *       returns, and its lowest sequence only grows.

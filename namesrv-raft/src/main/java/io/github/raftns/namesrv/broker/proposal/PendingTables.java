@@ -22,7 +22,7 @@ import java.util.function.BooleanSupplier;
  * parsed. A known name's table does not wait, or it could undo a deletion or a {@code wipeWritePerm} that overtook it.
  */
 public final class PendingTables {
-    /** An offer waits for this node's copy until no table has come for this long: in a flood a node reads hundreds. */
+    /** An offer waits for this node's copy until no table has arrived for this long, since a flood delays that copy. */
     public static final Duration ARRIVAL_TIMEOUT = Duration.ofSeconds(1);
 
     /** Tells a follower to parse the table itself. */
@@ -30,15 +30,15 @@ public final class PendingTables {
             new Outcome.Refused(Refusal.BODY_REQUIRED, "the leader has not stored that table");
 
     /**
-     * Tells a follower that the leader's copy has timed out. Its own would only wait behind the same backlog. Followers
-     * of other releases recognise it by its text.
+     * Tells a follower that the leader's copy has timed out. The follower's copy would only wait behind the same
+     * backlog. Followers of other releases recognise this outcome by its text.
      */
     public static final Outcome TIMED_OUT = new Outcome.Overloaded("earlier tables");
 
-    /** After this many of those timeouts it ends in any case, and leaves its node the time to send the table. */
+    /** An offer waits for at most this many arrival timeouts, so that the follower has time left to send the table. */
     private static final int ARRIVAL_CHECKS_MAX = 10;
 
-    /** Twice as many as the log replicates at once, so that it never waits for the parser. */
+    /** The most tables of new names in progress: twice what the log replicates at once, so that it never idles. */
     public static final int NEW_TABLES_PARSED_MAX = 32;
 
     private static final class Table {
@@ -72,7 +72,7 @@ public final class PendingTables {
                 : CompletableFuture.completedStage(null);
     }
 
-    /** @param result what the table's offers are told; a success has an index at which the state has all of it */
+    /** @param result the answer to the table's offers; a success has an index at which the whole table is stored */
     public synchronized void end(LeaderRequest.Offer table, Outcome result) {
         Table ended = tables.get(table);
         ended.result.complete(result);

@@ -18,8 +18,8 @@ import java.util.Map;
 
 /**
  * Tracks the brokers whose registrations the {@link StorageQuota} is refusing, for {@code ns status} and {@code ns
- * explain}. A refusal ends when a topic that was missing is routed, when the broker unregisters, or when a complete
- * pass of its table has not been refused, which {@link #CURRENT_FOR} covers. Thread-safe.
+ * explain}. A refusal ends when a topic that was missing is routed, when the broker unregisters, or when nothing was
+ * refused for {@link #CURRENT_FOR}, in which time the broker has sent all its topics again. Thread-safe.
  */
 final class RefusedBrokers {
     /** A stock broker registers at least once a minute. */
@@ -28,7 +28,7 @@ final class RefusedBrokers {
     static final int NAMED_MAX = 10;
     private static final int BROKERS_MAX = 4_096;
 
-    /** The missing topics of all brokers together, about half a million. */
+    /** Limits the missing topics that are remembered for all brokers together, to about half a million. */
     private static final int TOPIC_BYTES_MAX = 16 << 20;
 
     /**
@@ -63,7 +63,7 @@ final class RefusedBrokers {
         }
     }
 
-    /** Ends a refusal that kept no topic out. Of the others, one accepted chunk or update says nothing. */
+    /** Ends a refusal only if no topic was missing, since an accepted chunk or update may lack the missing topics. */
     synchronized void accepted(Registration registration) {
         brokers.computeIfPresent(
                 BrokerSender.of(registration.broker()),
@@ -88,7 +88,7 @@ final class RefusedBrokers {
         return lines;
     }
 
-    /** Returns the brokers that are refused now and have reported this topic in vain. */
+    /** Returns the brokers that are refused now, and whose report of this topic has not been stored. */
     synchronized List<BrokerIdentity> reporting(RouteView view, TopicName topic) {
         return current(view).stream()
                 .filter(refused -> refused.allMissing().contains(topic))

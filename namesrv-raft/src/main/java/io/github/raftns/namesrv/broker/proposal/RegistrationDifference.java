@@ -46,8 +46,8 @@ import java.util.Optional;
  * replicas that make its IdClaim fail          anything                          refused, without a log entry
  * </pre>
  *
- * <p>A renewal ({@link #isEmpty}) is never refused, so a registration that is known to add nothing stays so when strict
- * names are turned on.
+ * <p>A renewal ({@link #isEmpty}) is never refused, so turning strict broker names on does not affect a registration
+ * that is known to change nothing.
  *
  * @param base the state that the difference was computed from
  * @param record whether the replica's record changes, or a replica with the same address or a tombstone is removed
@@ -65,7 +65,7 @@ public record RegistrationDifference(
         return between(view, registration, LogIndex.NONE);
     }
 
-    /** The same for a registration that ends the deletions up to an index. */
+    /** Diffs a registration that arrived after the grace period of all deletions up to {@code endedDeletions}. */
     public static RegistrationDifference between(RouteView view, Registration registration, LogIndex endedDeletions) {
         return between(view, registration, endedDeletions, NOW);
     }

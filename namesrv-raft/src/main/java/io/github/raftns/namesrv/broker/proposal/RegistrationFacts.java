@@ -19,7 +19,7 @@ import java.time.Duration;
  * @param view the leader's applied state
  * @param nowMillis the leader's wall clock
  * @param waited the time since the request entered the leader's queue
- * @param retries how often the state has changed under a decision about this request
+ * @param retries how often the request was decided again because the state had changed meanwhile
  * @param olderFor how long before this request the broker first sent the same {@linkplain #isOlderTable older} version
  * @param repeatedFor how long before this request a {@linkplain #repeatsItsId repeat} of the broker was first refused
  *     in favour of the id's present holder; zero if none was
@@ -116,8 +116,8 @@ record RegistrationFacts(
 
     /**
      * Whether a master's table is {@linkplain DataVersion#isOlderThan older} than the stored one. Some versions cannot
-     * be compared: a slave copies its master's over its own, a request without a body has none, and a native broker's
-     * timestamp differs only between two of its processes.
+     * be compared: a slave overwrites its version with its master's, a request without a body has none, and a native
+     * broker's timestamp differs only between two of its processes.
      */
     boolean isOlderTable() {
         return isRegistered()

@@ -50,7 +50,7 @@ import java.util.Optional;
  * <p>A table that reached its node before the broker's epoch began may be a former process's: if broker-a restarts
  * while its last table waits on a follower, that table must not overwrite the new one. A stock table that would begin
  * an epoch is also refused if the broker name has changed since it arrived. {@code RegistrationSubmitter} then probes
- * the sender, and sends the table again if that answers within 1 s.
+ * the sender, and sends the table again if the sender answers within 1 s.
  *
  * <p>A late table can still undo a newer one if it is a slave's, is over 24 s late, or dates from before the broker's
  * clock was set back.
@@ -59,12 +59,12 @@ final class RegistrationRules {
     /** How often a request is decided again because the state has changed under it. */
     static final int RETRIES_MAX = 3;
 
-    /** No broker waits longer for its reply, so by then it may be gone. */
+    /** The longest wait in the leader's queue. No broker waits longer for its reply, so by then it may be gone. */
     static final Duration WAIT_MAX = Registration.REPLY_TIMEOUT;
 
     /**
-     * Repeats within this time count as one. A broker sends each to all nodes, perhaps in chunks, and after a pause it
-     * sends those of all missed periods at once. The shortest period is 10 s.
+     * Repeated registrations within this time count as one. A broker sends each to all nodes, perhaps in chunks, and
+     * after a pause it sends those of all missed periods at once. The shortest period is 10 s.
      */
     private static final Duration SAME_REPEAT = Duration.ofSeconds(5);
 
@@ -116,7 +116,7 @@ final class RegistrationRules {
         }
         if (facts.isUpdate()) {
             if (!facts.isRegistered() || !facts.stored().epoch().equals(request.updatedEpoch())) {
-                // The state machine would take the part for a whole table.
+                // The state machine would mistake the partial update for a whole table.
                 return Optional.of(refuse(Refusal.STALE_EPOCH, "the registration that it updates no longer exists"));
             }
             if (facts.version().isOlderThan(facts.stored().dataVersion())) {
@@ -131,8 +131,9 @@ final class RegistrationRules {
     }
 
     /**
-     * A broker sends each change to all nodes, so usually another node has just brought this one. The difference then
-     * changes nothing, and is confirmed. Its sender compares the rest of the table once it has applied that state.
+     * Returns whether the state has changed since the difference was computed, unless the difference is now empty. It
+     * usually is, because a broker sends each change to all nodes, and another node has just submitted it. An empty
+     * difference is confirmed, and the sending node compares the rest of the table once it has applied that state.
      */
     private static boolean hasBaseMoved(RegistrationFacts facts) {
         Base sent = facts.request().base();
@@ -177,7 +178,7 @@ final class RegistrationRules {
         return ofUnknownProcess(facts, stored.isNewerThan(facts.version()));
     }
 
-    /** The broker gets a new epoch in any case, so its process matters only if a former master left something. */
+    /** The epoch is new anyway, so a new process matters only if a former master left a wipe, tombstones or topics. */
     private static Decision ofNewBroker(RegistrationFacts facts) {
         BrokerIdentity broker = facts.broker();
         GroupView group = facts.group();
@@ -206,7 +207,7 @@ final class RegistrationRules {
         };
     }
 
-    /** A new process gets a new epoch, and a new master ends the wipe, the deletions and the topics of the former. */
+    /** A new process gets a new epoch. A new master does not keep the wipe, the tombstones or the former topics. */
     private static Decision ofNewProcess(RegistrationFacts facts) {
         if (facts.isDifference()) {
             return refuse(Refusal.BODY_REQUIRED, "a new process must show all its topics");
@@ -224,12 +225,12 @@ final class RegistrationRules {
     /**
      * A table that one node has delayed must not undo a newer one that came through another. It may be a chunk that the
      * newer one does not cover, so it still adds topics. A broker that sends the same older version again after
-     * {@link #WAIT_MAX} is believed, since the stored one is then that of another process.
+     * {@link #WAIT_MAX} is trusted, since the stored version must then be from another process.
      */
     private static Decision ofSameProcess(RegistrationFacts facts) {
         boolean delayed = facts.isOlderTable() && facts.olderFor().compareTo(WAIT_MAX) < 0;
         if (facts.retries() > RETRIES_MAX && (delayed || facts.isUpdate() || facts.isDifference())) {
-            // Without a base, a part of the table would become the whole if the broker were removed meanwhile.
+            // Without a base, a partial table would be stored as the whole one if the broker were removed meanwhile.
             return new Shed("changes of one broker");
         }
         return delayed

@@ -27,9 +27,9 @@ import org.slf4j.LoggerFactory;
  *
  * <ul>
  *   <li>Tombstones outlast the expiry of their name's last replica, because a report from before the deletion may still
- *       be under way. They go once that is over, when the broker's next registration would remove them anyway.
+ *       be under way. They are purged a minute later, when the broker's next registration would remove them anyway.
  *   <li>A cleaned failover group keeps its epochs and its next id, so that a broker which returns with its disk shares
- *       neither with a new one. No time ends that, so only the oldest go, when there are too many.
+ *       neither with a new one. A broker may return at any time, so the oldest rows go only when there are too many.
  * </ul>
  *
  * <p>Each check derives its commands from the view, so one that failed is due again. Confined to the timer thread, except

@@ -27,12 +27,12 @@ import java.util.Map;
 
 /**
  * Estimates by how many bytes a command grows the state; the result is 0 or negative if it does not. Removals and
- * switches count as 0, so the quota never refuses them. The exception is deleting a topic from broker names with far
- * more replicas than usual, because the tombstone stores a data version for each replica.
+ * changes of settings or permissions count as 0, so the quota never refuses them. The exception is deleting a topic
+ * from broker names with far more replicas than usual, because the tombstone stores a data version for each replica.
  */
 final class StorageGrowth {
 
-    /** Replicas of one broker name. With this many, a tombstone may take five times the space of its topic. */
+    /** Deletions count as 0 for up to this many replicas, whose tombstone may take five times its topic's space. */
     private static final int USUAL_REPLICAS = 5;
 
     private final RouteView view;

@@ -14,8 +14,8 @@ import java.util.function.Consumer;
  * order. One request of a broker runs at a time, on the event loop of its connection, and the next one starts when it
  * has {@linkplain Entry#leave left}. Thread-safe.
  *
- * <p>Heartbeats and version queries are handled behind the broker's queue, and their confirmations on the leader behind
- * its unregistration. They delay nothing.
+ * <p>Heartbeats and version queries wait for the broker's earlier requests, and their confirmations on the leader wait
+ * for its unregistration. No later request waits for them.
  */
 public final class BrokerRequestQueues {
     /** As many requests as one connection may have unanswered. Admission control bounds their memory. */
@@ -84,7 +84,7 @@ public final class BrokerRequestQueues {
     /**
      * Queues a request. Call it on the peer's event loop.
      *
-     * @param start runs at the head of the queue, which may be at once, and must see to it that the entry leaves
+     * @param start runs at the head of the queue, which may be at once, and must lead to {@link Entry#leave}
      */
     void add(BrokerSender broker, Peer peer, Consumer<Entry> start) {
         enter(new Entry(broker, peer, false, start));

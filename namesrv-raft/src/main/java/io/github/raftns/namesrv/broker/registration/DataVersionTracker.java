@@ -17,14 +17,14 @@ import java.util.Objects;
  * but never makes a table wrong. Thread-safe.
  *
  * <p>The version cannot be ignored, since {@code QUERY_DATA_VERSION} and tombstones use it. So a change of only the
- * version is dropped once the same content has come under a new version twice in a row, and is written after all when a
- * version comes twice. See RocketMQ issues 7326 and 9520.
+ * version is dropped once the same content has come under a new version twice in a row, and is written after all when
+ * the same version is repeated. See RocketMQ issues 7326 and 9520.
  *
  * <p>A broker that keeps raising its version writes each chunk once more after a node starts. Its stored version is
  * that of its last real change, so its queries are answered "changed".
  */
 final class DataVersionTracker {
-    /** Changing a table and changing it back bumps the version once. Two bumps in a row mean that it just counts. */
+    /** One bump may be a change that was undone. Two in a row show a broker that raises its version every time. */
     static final int BUMPS_TOLERATED = 1;
 
     /** The limit for all brokers together. It covers hundreds of chunking brokers in a few megabytes. */

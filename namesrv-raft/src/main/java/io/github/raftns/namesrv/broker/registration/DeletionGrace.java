@@ -16,8 +16,8 @@ import java.util.List;
 
 /**
  * Times the grace periods of topic deletions on this node. For {@link #PERIOD} after this node has applied a deletion,
- * a report that arrives here may have been sent before it, and so does not bring the topic back. After that the broker
- * is the authority again.
+ * a report that arrives here may have been sent before it, and so does not bring the topic back. After that the
+ * deletion has <em>ended</em>, and a report restores the topic.
  *
  * <p>Only this node's monotonic clock is read. Deletions that were loaded from the disk or from a snapshot count as
  * ended. Thread-safe.
@@ -53,8 +53,8 @@ public final class DeletionGrace {
     }
 
     /**
-     * Returns the index up to which deletions have ended by now, or {@link LogIndex#NONE} if this broker's reports meet
-     * no tombstone that old.
+     * Returns the index up to which deletions have ended by now, or {@link LogIndex#NONE} if no tombstone of an ended
+     * deletion applies to this broker's reports.
      */
     LogIndex ended(RouteView view, BrokerIdentity broker, ActingMaster actingMaster) {
         GroupView group = view.group(broker.name());
@@ -66,9 +66,9 @@ public final class DeletionGrace {
     }
 
     /**
-     * Returns whether a native broker's registration is an update of some topics. That must leave the tombstones of ended
-     * deletions, since only they make a node ask such a broker for its table. It sends an update under a new version,
-     * and its table under the version that is stored.
+     * Returns whether a native broker's registration is a partial update, which has a new data version, unlike a resent
+     * table. An update must not remove the tombstones of ended deletions, since only they make a node ask such a broker
+     * for its whole table.
      */
     static boolean isNativeUpdate(RouteView view, Registration registration) {
         ReplicaRecord replica = view.replica(registration.broker().key());

@@ -84,7 +84,7 @@ public final class LeaseRenewals {
         }
         context.connection(); // creates the connection's state, which records late replies
         if (context.header().oneway()) {
-            context.reply(Response.ok()); // the broker awaits no reply, and its queued requests decide
+            context.reply(Response.ok()); // oneway; the queued requests decide whether the broker stays
         } else if (queues.isFull(broker)) {
             context.reply(OutcomeReply.overloaded());
         } else {
@@ -195,7 +195,7 @@ public final class LeaseRenewals {
     }
 
     private CompletionStage<Outcome> askLeader(ReplicaRecord replica, boolean newConnection) {
-        // Inside a stage, so that an exception becomes an outcome too and the next renewal asks again.
+        // Submit inside a stage, so that an exception also becomes an outcome and the next renewal asks again.
         return CompletableFuture.completedStage(
                         new LeaderRequest.Confirm(replica.key(), replica.epoch(), newConnection))
                 .thenCompose(

@@ -11,8 +11,8 @@ import java.util.Optional;
 
 /**
  * Adds up the parts in which a native broker sends its topics. The broker says with each part how many topics it holds.
- * Those are the same topics for as long as that number and the data version stay the same, so the table is whole once
- * that many different ones have come. Used by one thread at a time.
+ * Its topics are the same while that number and the data version stay the same, so the table is complete once that many
+ * distinct topics have arrived. Used by one thread at a time.
  */
 final class NativeTable {
     private TopicSet reported = TopicSet.EMPTY;
@@ -22,7 +22,7 @@ final class NativeTable {
     /** Adds a part that the view contains. If the table is now whole, returns the stored topics that it lacks. */
     Optional<TopicSet> add(RouteView view, Registration registration, Extensions extensions) {
         TopicTable part = registration.table();
-        // An older client gives no number. It creates a registration with its whole table, or with no topic.
+        // An older client sends no topic count. It creates a registration with its whole table, or with no topic.
         if (extensions.topics() == null
                 && (extensions.epoch() != null || part.topics().isEmpty())) {
             return Optional.empty();

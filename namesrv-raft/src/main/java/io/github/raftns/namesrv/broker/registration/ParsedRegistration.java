@@ -58,7 +58,7 @@ record ParsedRegistration(PendingRegistration pending, Registration registration
         return RegistrationDifference.between(view, registration, endedDeletions(view));
     }
 
-    /** Returns whether the view has a later table of the broker, so that this one is no guide to its topics. */
+    /** Returns whether the view has a later table of the broker, so that this table's topics may be out of date. */
     boolean isOlderThan(RouteView view) {
         ReplicaRecord replica = view.replica(registration.broker().key());
         return replica != null && registration.table().version().isOlderThan(replica.dataVersion());

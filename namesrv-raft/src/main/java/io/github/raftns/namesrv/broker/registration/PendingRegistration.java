@@ -18,8 +18,8 @@ import java.util.concurrent.atomic.AtomicReference;
  *
  * @param request the decoded header; its body buffer is no longer valid
  * @param body a heap copy of the body, until {@link #takeBody}
- * @param number its place among the reports that the reconciler has seen arrive
- * @param featureLevel that of the cluster when it arrived
+ * @param number its sequence number from {@link TopicReconciler#nextNumber}
+ * @param featureLevel the cluster's feature level when it arrived
  * @param needsConfirmation whether the leader must confirm it even if it changes nothing
  * @param arrival what the leader must know of its arrival
  * @param permit accounts for its memory
@@ -43,7 +43,7 @@ record PendingRegistration(
     /** A second less than the 24 s that a stock broker of 5.0 or later waits. */
     static final Duration LONG_TIMEOUT = Registration.REPLY_TIMEOUT.minusSeconds(1);
 
-    /** A second less than the 6 s that an older one waits. A native broker then tries another node. */
+    /** A second less than the 6 s that an older broker waits. A native broker tries another node after this time. */
     static final Duration SHORT_TIMEOUT = Duration.ofSeconds(5);
 
     BrokerIdentity broker() {

@@ -67,7 +67,7 @@ public final class ProvisionalRequests {
 
     /**
      * Returns the factory for a request's context. A stock client's read of routes, also one that {@code ns proxy}
-     * relays, gets the provisional routes whenever there are any, so a lookup that waits may see them begin.
+     * relays, gets the provisional routes whenever there are any, even if they appear only while the lookup waits.
      */
     public RequestContextFactory contextsFor(Call call, RequestContextFactory committed) {
         return viewFor(call)
@@ -95,7 +95,7 @@ public final class ProvisionalRequests {
         return lists ? Optional.of(routes::view) : Optional.empty();
     }
 
-    /** Answers a broker's request if it is not to go to a leader. Returns whether it did. */
+    /** Answers a stock broker's request while this node has no leader. Returns whether it took the request. */
     public boolean answer(RequestContext context, Request request, BrokerSender sender) {
         boolean stock = !context.connection().isNative();
         if (!stock || !routes.takesBrokers()) {

@@ -57,7 +57,7 @@ public final class QueryDataVersionHandler {
         }
         boolean needsConfirmation =
                 replica.isPresent() && (waited || renewals.needsConfirmation(context.connection(), replica.get()));
-        // As of its arrival: it may have waited behind a registration, and must not cancel a close since.
+        // Use the arrival time: the query may have waited behind a registration, and must not cancel a later close.
         replica.ifPresent(found -> liveness.recordHeartbeatAt(found.key(), found.epoch(), context.receivedNanos()));
         Optional<ReplicaRecord> live = replica.filter(found -> !found.isFenced());
         boolean changed = live.isEmpty() || isChanged(context, live.get(), request);

@@ -168,7 +168,7 @@ public final class RegisterBrokerHandler {
         });
     }
 
-    /** Runs on the connection's event loop. The requests ahead may have changed what this one means. */
+    /** Runs on the connection's event loop. The earlier requests may have changed the state, so it is checked again. */
     private void atHeadOfQueue(PendingRegistration pending) {
         RequestContext context = pending.context();
         BrokerIdentity broker = pending.broker();
@@ -220,7 +220,7 @@ public final class RegisterBrokerHandler {
 
     /** Runs on the connection's event loop. */
     private void start(PendingRegistration pending) {
-        // Inside a stage, so that an exception also lets the next request start.
+        // Process inside a stage, so that the next request starts even after an exception.
         CompletableFuture.completedStage(pending)
                 .thenCompose(offers::process)
                 .whenComplete((done, fault) -> finish(pending, fault));

@@ -90,7 +90,7 @@ public final class RegistrationProcessor {
                 : submitter.submit(parsed, difference);
     }
 
-    /** Replies, after any topics that a successful registration shows to be surplus have been removed. */
+    /** Replies. After a success, it first removes any topics that the broker has stopped reporting. */
     private CompletionStage<Void> answer(ParsedRegistration parsed, Outcome outcome) {
         PendingRegistration pending = parsed.pending();
         CompletionStage<Void> reconciled = outcome instanceof Outcome.Success success

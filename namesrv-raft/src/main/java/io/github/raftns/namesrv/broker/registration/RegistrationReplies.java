@@ -45,7 +45,7 @@ public final class RegistrationReplies {
         this.addresses = addresses;
     }
 
-    /** The broker registers again as soon as it has a role. */
+    /** Returns the error for a broker that claims id 0 without a role. It registers again once it has a role. */
     static Response withoutRole(BrokerIdentity broker) {
         return Response.error(
                 ResponseCode.SYSTEM_ERROR,

@@ -33,13 +33,13 @@ import java.util.concurrent.CompletionStage;
  * <p>Thread-safe.
  */
 public final class RegistrationSubmitter {
-    /** The least time that a late registration still gets, since its broker would repeat it only after 30 s. */
+    /** Even a registration past its deadline gets this long, since its broker would repeat it only after 30 s. */
     private static final Duration MIN_TIMEOUT = Duration.ofSeconds(1);
 
     /** How long a native broker waits for this node to catch up. It then retries by itself, perhaps elsewhere. */
     private static final Duration NATIVE_CATCH_UP_TIMEOUT = Duration.ofSeconds(1);
 
-    /** The packed topics of one registration. A log entry has room for these and a mebibyte more. */
+    /** The most bytes of packed topics in one registration. A log entry can hold one mebibyte more. */
     static final int TOPIC_BYTES_MAX = 15 << 20;
 
     private final RouteViewHolder views;
@@ -59,7 +59,7 @@ public final class RegistrationSubmitter {
      * Submits the registration. The stage completes by {@link PendingRegistration#deadlineNanos}, unless that is less
      * than a second away. It fails only on an internal error.
      *
-     * @param difference from this node's view
+     * @param difference what the registration would change in this node's view
      */
     CompletionStage<Outcome> submit(ParsedRegistration parsed, RegistrationDifference difference) {
         PendingRegistration pending = parsed.pending();
@@ -107,7 +107,7 @@ public final class RegistrationSubmitter {
                 });
     }
 
-    /** Returns whether the state has moved under a difference, and now lacks topics that the difference left out. */
+    /** Returns whether the state has changed since the difference was computed, and still differs from the table. */
     private boolean hasMoreChanges(ParsedRegistration parsed, LeaderRequest request) {
         RouteView view = views.view();
         return request instanceof LeaderRequest.Register sent
@@ -126,10 +126,11 @@ public final class RegistrationSubmitter {
     }
 
     /**
-     * The broker has unregistered or got a new epoch since the registration arrived, so its sender may be a former
-     * process. But it may also have just started, or share its {@link UnregisterRecord} with another broker. A stock
-     * broker unregisters on the connection on which it registers, so an answer there shows that its registration is
-     * still valid. A native broker may have unregistered through another node, so the retry is left to it.
+     * Handles an {@code OVERTAKEN} refusal: the broker has unregistered or got a new epoch since the registration
+     * arrived, so its sender may be a former process. But the sender may also have just started, or share its
+     * {@link UnregisterRecord} with another broker. A stock broker unregisters on the connection on which it registers,
+     * so an answer there shows that its registration is still valid. A native broker may have unregistered through
+     * another node, so the retry is left to it.
      */
     private CompletionStage<Outcome> sendAgainIfStillRunning(
             ParsedRegistration parsed, Outcome refusal, long deadline) {
@@ -148,8 +149,8 @@ public final class RegistrationSubmitter {
     }
 
     /**
-     * Probes the sender, and returns whether it has answered. It then still ran after this index was applied, and what
-     * the node reads behind the answer was sent later. The stage never fails.
+     * Probes the sender, and returns whether it has answered. An answer shows that the sender still ran after this
+     * index was applied, and that all later requests on the connection were sent after it. The stage never fails.
      */
     private static CompletionStage<Boolean> probeAfter(LogIndex applied, RequestContext context) {
         return StaleRequestGuard.probe(context).thenApply(result -> {
@@ -160,7 +161,7 @@ public final class RegistrationSubmitter {
         });
     }
 
-    /** Another node has usually brought the same change. If this node is behind, the leader finds that out. */
+    /** Sends the whole table, unless this node has caught up and another node has submitted the same change. */
     private CompletionStage<Outcome> sendWhole(ParsedRegistration parsed, boolean caughtUp, long deadline) {
         RouteView view = views.view();
         return caughtUp && parsed.differenceFrom(view).isEmpty() && renewals.canAnswerLocally(parsed.pending(), view)

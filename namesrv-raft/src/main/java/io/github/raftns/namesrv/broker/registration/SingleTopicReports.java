@@ -7,8 +7,8 @@ import io.github.raftns.rpc.message.RegisterTopicRequest;
 import java.util.Optional;
 
 /**
- * Tells a broker's own {@code REGISTER_TOPIC_IN_NAMESRV} (code 217), which it sends with
- * {@code enableSingleTopicRegister}, from an operator's. A broker's counts as one of its reports.
+ * Distinguishes a broker's own {@code REGISTER_TOPIC_IN_NAMESRV} (code 217), which it sends with
+ * {@code enableSingleTopicRegister}, from an operator's. A broker's request counts as one of its topic reports.
  */
 public final class SingleTopicReports {
     private final BrokerRequestQueues queues;

@@ -20,7 +20,8 @@ import org.slf4j.LoggerFactory;
  * tables that this node has parsed, so {@code ns brokers} asks every node.
  *
  * <p>A table that lacks a skipped topic may be a chunk or an update of other topics. So a topic is forgotten only when
- * a complete pass lacks it, or a report that has all stored topics. It is also forgotten when the broker's epoch ends. Thread-safe.
+ * three tables in a row lack it (see {@link TopicReconciler}), when a report with all stored topics lacks it, or when
+ * the broker's epoch ends. Thread-safe.
  */
 public final class SkippedTopics {
     private static final Logger LOG = LoggerFactory.getLogger(SkippedTopics.class);

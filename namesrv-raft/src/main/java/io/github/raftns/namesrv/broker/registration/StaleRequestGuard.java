@@ -26,7 +26,6 @@ public final class StaleRequestGuard {
     /** Well below a broker's request timeout. */
     private static final Duration PROBE_TIMEOUT = Duration.ofSeconds(1);
 
-    /** The result of a probe. */
     enum ProbeResult {
         ANSWERED,
         /** No reply, but still connected. Some clients ignore requests from the server. */

@@ -21,7 +21,7 @@ import java.util.concurrent.CompletionStage;
 /**
  * Spares followers the parsing and forwarding of a large table, which the leader gets from the broker too. A follower
  * offers the table's fingerprint, and the leader answers once it has stored its own copy. On the leader,
- * {@link PendingTables} lets an offer wait for that copy. A registration that no offer settles goes to the
+ * {@link PendingTables} lets an offer wait for that copy. A registration that is not answered in this way goes to the
  * {@link RegistrationProcessor}.
  *
  * <p>Small tables are not offered, as they cost less than the extra request. Nor are those of native brokers, which
@@ -52,7 +52,7 @@ public final class TableOffers {
         this.bodyBytesMin = bodyBytesMin;
     }
 
-    /** Settles a registration by an offer or has it parsed. Unless the stage fails, the request has been answered. */
+    /** Offers the table to the leader or has it parsed. Unless the stage fails, the request has been answered. */
     CompletionStage<Void> process(PendingRegistration pending) {
         BrokerKey broker = pending.broker().key();
         if (!pending.hasLongTimeout()
@@ -175,7 +175,7 @@ public final class TableOffers {
         return CompletableFuture.completedStage(null);
     }
 
-    /** A registered broker's table may turn out to be unchanged. A new one's is of use only if a leader takes it. */
+    /** Parsing may show a registered broker's table to be unchanged. A new broker's table needs a leader to take it. */
     private boolean isWorthParsing(PendingRegistration pending, Outcome outcome) {
         boolean registered = ports.views().view().replica(pending.broker().key()) != null;
         boolean mayBeTaken =

@@ -29,18 +29,19 @@ import java.util.Optional;
  * </ul>
  *
  * <p>A report does not say whether it is a whole table, a chunk or an update. But a stock broker sends each of its
- * topics once in every pass, so between the first and the third {@linkplain #isTable table} lies one complete pass,
- * however it cuts its chunks. A topic that all those reports omit is surplus. Reports are numbered as they arrive, and
- * one that is never recorded, for whatever reason, starts the count again.
+ * topics once in every periodic registration (a <em>pass</em>), so between the first and the third {@linkplain #isTable
+ * table} lies one complete pass, however it cuts its chunks. A topic that all those reports omit is surplus. Reports
+ * are numbered as they arrive, and one that is never recorded, for whatever reason, starts the count again.
  *
- * <p>It ends with its connection, and losing it only delays a removal. It needs no lock: {@link #nextNumber} belongs to
- * the event loop, and the rest to the request at the head of the broker's {@linkplain BrokerRequestQueues queue}.
+ * <p>An instance ends with its connection, and losing it only delays a removal. It needs no lock: {@link #nextNumber}
+ * belongs to the event loop, and the rest to the request at the head of the broker's {@linkplain BrokerRequestQueues
+ * queue}.
  *
  * <p>A new registration epoch starts the count again too. A table that is older than the stored one is not counted, and
  * one whose connection has closed removes nothing.
  */
 final class TopicReconciler {
-    /** Something that so many tables in a row lack has been missing from a complete pass. */
+    /** A topic that this many tables in a row omit has been missing from a complete pass. */
     static final int TABLES_OF_A_PASS = 3;
 
     /** Every stock broker has this topic, whatever its settings, and lets nobody change or delete it. */
@@ -49,7 +50,7 @@ final class TopicReconciler {
     /**
      * Describes a report that the state contains.
      *
-     * @param revision that of the broker name when it was compared
+     * @param revision the broker name's revision when the report was compared with the state
      * @param featureLevel the level when the report arrived. A higher one may store more of it, such as message types,
      *     so the report must then be sent and parsed again
      * @param deletesOmitted whether {@code deleteTopicWithBrokerRegistration} was on then
@@ -70,7 +71,7 @@ final class TopicReconciler {
         }
     }
 
-    /** Says what the tables have in common that are counted together. */
+    /** Identifies a series of tables that are counted together. The count restarts when either value changes. */
     private record Count(Epoch epoch, TopicName ownTopic) {}
 
     /** For each of the last tables, the oldest first, the topics that it and every later report have omitted. */
@@ -91,8 +92,8 @@ final class TopicReconciler {
     }
 
     /**
-     * Returns whether a report has the one topic by which passes are counted, and some other. That is
-     * {@code SELF_TEST_TOPIC}, or the topic named after a broker that lacks it.
+     * Returns whether a report counts as a table: it has several topics, including the one by which passes are counted.
+     * That topic is {@code SELF_TEST_TOPIC} or, if the broker lacks it, the topic named after the broker.
      *
      * @param view contains the report
      */
@@ -139,12 +140,12 @@ final class TopicReconciler {
                 && last.deletesOmitted() == deletesOmitted(view);
     }
 
-    /** Returns whether the stored topics, apart from the pinned ones, equal the last report. */
+    /** Returns whether the stored topics, apart from those that an operator has pinned, equal the last report. */
     boolean equalsLastReport(RouteView view, BrokerName name) {
         return last != null && view.topicsOf(name).equals(last.equalTopics());
     }
 
-    /** Returns whether they equal the broker's table of this version, and no further table is needed. */
+    /** Returns whether the stored topics equal the broker's table of this version, and no further table is needed. */
     boolean equalsTable(RouteView view, BrokerName name, DataVersion version) {
         return !lastMayBeUpdate
                 && equalsLastReport(view, name)
@@ -152,7 +153,7 @@ final class TopicReconciler {
                 && last.version().equals(version);
     }
 
-    /** Records a report that {@linkplain #isRecognised was recognised}. An update is never repeated. */
+    /** Records a report that {@linkplain #isRecognised was recognised}. A repeat is never a partial update. */
     void recordRepeat(long number) {
         advanceTo(number);
         lastMayBeUpdate = false;
@@ -240,7 +241,7 @@ final class TopicReconciler {
         return Optional.of(omittedSince.get(0)).filter(TopicSet::isEmpty); // more tables would find nothing either
     }
 
-    /** Returns the stored topics that a table omits, and that go if the next ones omit them too. */
+    /** Returns the stored topics that a table omits, and that are removed if the next tables omit them too. */
     private static TopicSet removable(RouteView view, GroupView group, TopicSet table) {
         TopicSet omitted = group.topics().missingFrom(table);
         if (omitted.isEmpty() || group.row().hasFormerTopics()) {

@@ -23,7 +23,7 @@ import org.slf4j.LoggerFactory;
 public final class TopicRemover {
     private static final Logger LOG = LoggerFactory.getLogger(TopicRemover.class);
 
-    /** The most topics that one {@link DropTopics} log entry removes. It has room for that many of the longest names. */
+    /** The most topics that one {@link DropTopics} log entry removes. That many of the longest names fit. */
     static final int DROP_MAX = 10_000;
 
     private final WriteSubmitter submitter;
@@ -33,8 +33,8 @@ public final class TopicRemover {
     }
 
     /**
-     * Removes the topics unless the broker name has changed since the view, and ends its former topics. The stage
-     * completes with or without success: the broker's next table finds what is left.
+     * Removes the topics and records that no former topics remain, unless the broker name has changed since the view.
+     * The stage completes normally even if that is refused, since the broker's next table shows what is left to remove.
      */
     CompletionStage<Void> remove(RouteView view, PendingRegistration report, TopicSet surplus) {
         BrokerKey broker = report.broker().key();

@@ -41,7 +41,7 @@ import java.util.function.Consumer;
  * nothing to remove; a broker that is shutting down could not act on an error.
  */
 public final class UnregisterBrokerHandler {
-    /** When hundreds of brokers shut down at once, the leader has their unregisters long before it has applied all. */
+    /** The wait for an outcome. If hundreds of brokers shut down at once, the leader applies their requests late. */
     private static final Duration OUTCOME_TIMEOUT = Duration.ofSeconds(5);
 
     private final WriteSubmitter submitter;
@@ -159,7 +159,7 @@ public final class UnregisterBrokerHandler {
                 });
     }
 
-    /** Nothing is registered, but a registration may be on its way. If it gets in before the record, it is removed. */
+    /** Only records the unregister, as nothing is registered. A registration that commits first is then removed. */
     private CompletionStage<Response> recordOnly(
             RequestContext context, BrokerIdentity broker, CompletionStage<Boolean> wasConnected) {
         return submit(context, new UnregisterBroker(broker, Epoch.NONE, true, null), context.receivedNanos())
