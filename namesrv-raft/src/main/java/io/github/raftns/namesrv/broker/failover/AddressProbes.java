@@ -56,7 +56,7 @@ final class AddressProbes {
                     ? MasterFailure.Probe.REFUSED
                     : MasterFailure.Probe.REFUSED_BUT_ANSWERED_BEFORE_RESTART;
         }
-        // A container's address vanishes with it, and a proxy without its broker closes at once.
+        // This suggests a death: a container's address vanishes with it, and a proxy without its broker closes at once.
         if (result == ProbeResult.UNREACHABLE && ports.proven().hasAnsweredSinceStart(address)) {
             return MasterFailure.Probe.UNREACHABLE;
         }

@@ -18,11 +18,12 @@ import java.util.SortedSet;
 import java.util.TreeSet;
 
 /**
- * Takes a held group over from its running brokers. A row from a backup or from another controller may be out of date,
- * and could then elect a replica that lacks messages. Stateless.
+ * Adopts a held group by taking its roles from its running brokers. A stored group from a backup or from another
+ * controller may be out of date, and could then elect a replica that lacks messages. Stateless.
  *
  * <p>A broker registers the master epoch as its state version, or 0 with the RocksDB store or split registration. So an
- * adoption takes the higher of that and the heartbeat's epoch. Its set epoch is the seconds since 2020.
+ * adoption takes the higher of that and the heartbeat's epoch. The epoch of the adopted SyncStateSet is at least the
+ * number of seconds since 2020.
  */
 final class AdoptionRules {
     private static final long START_OF_2020_MILLIS = 1_577_836_800_000L;

@@ -7,9 +7,9 @@ import java.util.OptionalLong;
 import java.util.stream.LongStream;
 
 /**
- * Says what the nodes have last heard of one replica. A broker announces its timeout and not its interval.
+ * Describes the last heartbeat that the nodes have had from one replica. It has a timeout, but no interval.
  *
- * @param steadyMillis how long heartbeats had been arriving on one connection, and without a break, when this one did
+ * @param steadyMillis for how long, up to this one, heartbeats have arrived on one connection without a break
  * @param disconnectedMillis how long ago the broker closed the connection, if it has since
  */
 record Contact(
@@ -50,7 +50,7 @@ record Contact(
         return heard.build();
     }
 
-    /** Combines what two nodes have heard. Of an older heartbeat, only the reached offset counts. */
+    /** Combines what two nodes have heard. From the older of two heartbeats, only the reached offset is kept. */
     Contact merge(Contact other) {
         if (other.ageMillis < ageMillis) {
             return other.merge(this);

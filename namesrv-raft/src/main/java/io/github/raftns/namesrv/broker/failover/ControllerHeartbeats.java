@@ -91,7 +91,7 @@ final class ControllerHeartbeats {
                         heartbeat, clock.nanoTime(), steadyMillis, connection, OptionalLong.empty(), history, reached));
     }
 
-    /** Stored ids and the reports of other nodes do not count, or a full row would keep a displaced replica unheard. */
+    /** Counts only unstored ids heard at this node, or a full group would drop a displaced replica's heartbeats. */
     private long idsHeardOutside(FailoverGroup row) {
         return group(row.name().value()).keySet().stream()
                 .filter(source ->
@@ -157,7 +157,7 @@ final class ControllerHeartbeats {
         return contacts;
     }
 
-    /** Keeps this node's record of a stored replica, which may come back with a shorter log after any time. */
+    /** Drops old heartbeats, except this node's of known replicas, which may return with a shorter log at any time. */
     synchronized void forgetOld() {
         latest.removeIf((source, seen) ->
                 isOld(seen) && !(source.node().equals(self.value()) && isKnown.test(seen.heartbeat())));

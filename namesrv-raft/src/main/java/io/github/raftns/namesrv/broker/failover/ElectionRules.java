@@ -28,8 +28,8 @@ final class ElectionRules {
             .reversed();
 
     /**
-     * A broker that was refused a role asks again 5 s after the reply, which takes 0.3 s. A longer allowance would let
-     * a master that hangs cost its slave two such intervals.
+     * A broker that was refused a role asks again 5 s after the reply, which takes 0.3 s. A longer allowance would
+     * delay a slave's election by two such intervals when a restarted master hangs.
      */
     private static final long ASKS_AGAIN_WITHIN_MILLIS = 5_600;
 
@@ -125,7 +125,7 @@ final class ElectionRules {
                                 member == facts.master() ? facts.isStarting(member) : facts.isPresent(member));
     }
 
-    /** A restarted master may have lost messages, so it is a candidate like the others. */
+    /** A restarted master may have lost messages, so it has to compete with the other replicas. */
     private static List<Long> candidates(GroupFacts facts) {
         Predicate<Long> mayFollow = id -> id != facts.master() || facts.isStarting(id);
         List<Long> replicas = facts.row().roles().inSync().stream()

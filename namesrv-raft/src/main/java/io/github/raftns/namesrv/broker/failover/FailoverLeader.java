@@ -78,7 +78,7 @@ final class FailoverLeader {
                         ports::execute);
     }
 
-    /** The broker has had an error in place of such a reply, and so still lacks its role. */
+    /** Returns whether the request has timed out. The broker then got an error, and so still lacks its role. */
     private boolean isTooLate(long beganNanos) {
         return ports.clock().nanoTime() - beganNanos > FailoverService.REPLY_TIMEOUT.toNanos();
     }
@@ -142,7 +142,7 @@ final class FailoverLeader {
         });
     }
 
-    /** @param notified the ids that are told of an election. One without a role would accept any epoch, and is not */
+    /** @param notified which ids get a notice. A replica without a role must not, since it would accept any epoch */
     CompletionStage<Outcome> commit(
             GroupFacts facts, GroupChange change, String requester, Term term, Predicate<Long> notified) {
         Command command = new ChangeFailoverGroup(change.next().nextRevision(), change.event(), term);
@@ -185,7 +185,7 @@ final class FailoverLeader {
      */
     private void sendNotices(GroupFacts facts, FailoverGroup next, Predicate<Long> notified) {
         if (!facts.isPresent(next.roles().master())) {
-            return; // an operator has chosen one that is down, and nobody knows who is at its address
+            return; // an operator has chosen a replica that is down, and another broker may be at its address
         }
         OutgoingRequest notice = ControllerReplies.roleNotice(facts.status(next));
         long former = facts.row().roles().master();

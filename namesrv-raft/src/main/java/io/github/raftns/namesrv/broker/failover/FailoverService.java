@@ -50,9 +50,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Takes the heartbeats and requests of brokers in controller mode, on every node. While it is up to date it answers
- * the poll of a group whose master it hears, and it passes all else to the leader. So a change of the Raft
- * leader costs brokers nothing. Any thread; never blocks.
+ * Takes the heartbeats and requests of brokers in controller mode, on every node. An up-to-date node answers a broker's
+ * poll for its group's roles itself if it gets the master's heartbeats, and forwards all other requests to the leader.
+ * So a change of the Raft leader costs brokers nothing. Any thread; never blocks.
  */
 public final class FailoverService implements FailoverRequests, FailoverPeers.Handler {
     public static final String NEEDS_FINALIZE = "broker failover needs feature level " + FailoverGroup.FEATURE_LEVEL
@@ -75,7 +75,6 @@ public final class FailoverService implements FailoverRequests, FailoverPeers.Ha
         CompletionStage<IncomingResponse> send(BrokerAddress address, OutgoingRequest request, Duration timeout);
     }
 
-    /** The dependencies of the service. */
     public record Ports(
             NodeId self,
             RouteViewHolder views,
@@ -131,7 +130,7 @@ public final class FailoverService implements FailoverRequests, FailoverPeers.Ha
         }
     }
 
-    /** They end with the thread. */
+    /** Starts the periodic checks once. They stop when the failover thread does. */
     private void startTimers() {
         if (observer.arePortsOpen() && timersStarted.compareAndSet(false, true)) {
             ports.thread().every(CHECK_INTERVAL, watch::check);
@@ -166,7 +165,7 @@ public final class FailoverService implements FailoverRequests, FailoverPeers.Ha
                 .toList();
     }
 
-    /** Ignores one that only claims the id of a replica, since it would take the place of that replica's own. */
+    /** Records a heartbeat, unless its cluster or address is wrong: it would replace that of the real replica. */
     public void heartbeat(FailoverHeartbeat heartbeat, long connection) {
         startTimers();
         FailoverGroup row = ports.views().view().failoverGroup(new BrokerName(heartbeat.getBroker()));
@@ -182,7 +181,7 @@ public final class FailoverService implements FailoverRequests, FailoverPeers.Ha
         }
     }
 
-    /** A master that the nodes have removed is absent from the routes too, but it is not shutting down. */
+    /** Absence from the routes is not enough here, since a master that was evicted is not shutting down. */
     private boolean hasUnregistered(BrokerName name, FailoverHeartbeat heartbeat) {
         GroupView group = ports.views().view().group(name);
         return group != null
@@ -190,7 +189,7 @@ public final class FailoverService implements FailoverRequests, FailoverPeers.Ha
                 && group.replicaByAddress(new BrokerAddress(heartbeat.getAddress())) == null;
     }
 
-    /** A registered broker that is yet to be adopted counts too, with the id that it gave last. */
+    /** Returns whether the sender is a stored replica, or a registered broker that last gave this replica id. */
     private boolean isOfKnownBroker(FailoverHeartbeat heartbeat) {
         RouteView view = ports.views().view();
         BrokerName name = new BrokerName(heartbeat.getBroker());
@@ -308,7 +307,7 @@ public final class FailoverService implements FailoverRequests, FailoverPeers.Ha
         return RequestResult.refused(ControllerCode.NOT_LEADER, why).reply();
     }
 
-    /** Every node does so, since it may lead next. A broker sends its first heartbeat before it listens. */
+    /** Runs on every node, since any may lead next. It repeats because a broker sends heartbeats before it listens. */
     private void proveAddresses() {
         Set<BrokerAddress> stored = new HashSet<>();
         ports.views().view().failoverGroups().forEach(row -> {

@@ -17,9 +17,9 @@ import java.util.stream.Stream;
 /**
  * Holds all that the rules know of one broker name.
  *
- * @param heard the last heartbeats by lasting id, whether the row has that id or not
+ * @param heard the last heartbeats by replica id, whether the stored group ({@code row}) has that id or not
  * @param starts the brokers of the name that are asking for a role
- * @param senders who was last heard from the name's addresses, of whatever name
+ * @param senders for each of the name's addresses, the broker that was last heard from it, which may have another name
  * @param registered the name's brokers in the routes
  * @param uncleanAllowed whether a replica that is not in sync may be elected
  * @param listenedMillis how long this node's ports have been open
@@ -83,7 +83,7 @@ record GroupFacts(
         return address(id).filter(address -> isAliveAt(id, address)).isPresent();
     }
 
-    /** Returns whether the replica is alive and has a role. Only then are brokers pointed at it, and is it sent notices. */
+    /** Returns whether the replica is alive and has a role, so that slaves may copy from it and it may get notices. */
     boolean isRunning(long id) {
         return isAlive(id) && !isStarting(id);
     }
@@ -210,7 +210,7 @@ record GroupFacts(
         return status.build();
     }
 
-    /** A later revision may have a replica, or an address for it, that the row lacks. */
+    /** Like {@link #isAlive}, but for an id or an address that the stored group may not have yet. */
     boolean isAliveAt(long id, BrokerAddress address) {
         Contact contact = heard.get(id);
         Sender sender = senders.get(address);

@@ -75,12 +75,12 @@ final class GroupObserver {
                 ports.wallClock().millis());
     }
 
-    /** Takes a request for an id or a role as a sign of life. Only the leader gets all of those. */
+    /** Records a request for an id or a role as a sign of life. Only the leader sees all such requests. */
     void requested(FailoverRequest request) {
         startingSender(request).ifPresent(broker -> {
-            // A claim may be refused, or be a late repetition, so it does not show that the replica of that id starts.
+            // A claim may be refused or be a late retry, so it does not show that the replica with that id is starting.
             starting.asked(broker, request.getKind() == Kind.CLAIM_ID ? Sender.NO_ID : request.getId());
-            if (request.getKind() != Kind.ASK_FOR_ELECTION) { // which names no address
+            if (request.getKind() != Kind.ASK_FOR_ELECTION) { // that request carries no address
                 contacts.requestedAtController(broker, request.getId());
             }
         });
@@ -125,7 +125,7 @@ final class GroupObserver {
                 .isPresent());
     }
 
-    /** Answers another member's question. */
+    /** Answers another member's query with this node's heartbeats and senders. */
     FailoverAnswer report(FailoverCall query) {
         return FailoverAnswer.newBuilder()
                 .addAllHeard(heartbeats.report(query.getNamesList()))

@@ -4,7 +4,7 @@ import io.github.raftns.rpc.wire.FailoverHeartbeat;
 import java.util.Optional;
 
 /**
- * Holds what a replica's last heartbeat shows together with its earlier ones.
+ * Holds the facts that are derived from the series of a replica's heartbeats.
  *
  * <p>Brokers announce a heartbeat timeout and no interval, so the nodes observe the gaps between heartbeats.
  *
@@ -19,7 +19,7 @@ record HeartbeatHistory(long gapMillis, boolean logHasGrown, long idleUnregister
     }
 
     /**
-     * Adds a heartbeat. The remembered gap falls by half the time that has passed. The last gap alone would not do,
+     * Adds a heartbeat. The remembered gap falls by half the time that has passed. The last gap alone is not enough,
      * because a broker with {@code enableSlaveActingMaster} sends two heartbeats at once.
      *
      * @param previous the last heartbeat on the same connection

@@ -8,8 +8,8 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 
 /**
- * Decides when the stored election gives way to what the brokers show, and when it counts again. Each rule compares the
- * present facts with the row, so a wrong conclusion ends by itself. Stateless.
+ * Decides when a group is held or routed by its brokers' registrations, and when its stored election applies again.
+ * Each rule compares the present facts with the row, so a wrong conclusion ends by itself. Stateless.
  */
 final class HoldRules {
     /** The reason of the only hold that ends without an adoption. Release 0.3.0 stored the same words. */
@@ -33,7 +33,7 @@ final class HoldRules {
                                         facts.nowMillis())));
     }
 
-    /** A higher epoch alone shows no master: a slave takes it over from any broker that it copies topics from. */
+    /** Only a registered master's epoch counts, since a slave takes on that of any broker it copies topics from. */
     private static Optional<Integer> epochOfOtherMaster(GroupFacts facts) {
         return facts.registeredMaster()
                 .map(ReplicaRecord::address)
@@ -46,7 +46,7 @@ final class HoldRules {
                 .filter(epoch -> epoch > facts.row().roles().masterEpoch());
     }
 
-    /** Ends that hold if every replica is heard, and no log has a later epoch: no other master has then run. */
+    /** Undoes {@link #hold} if all replicas are alive and no log has a later epoch, so no other master has run. */
     static Optional<GroupChange> release(GroupFacts facts) {
         FailoverGroup row = facts.row();
         int epoch = row.roles().masterEpoch();

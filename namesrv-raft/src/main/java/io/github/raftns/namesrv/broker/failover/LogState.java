@@ -3,7 +3,7 @@ package io.github.raftns.namesrv.broker.failover;
 /** Says whether a replica's commit log still has its {@link ReachedOffset}. */
 enum LogState {
     WHOLE,
-    /** It is shorter after a restart, as after a power cut. */
+    /** The log is shorter after a restart of the broker, for example after a power cut. */
     TAIL_LOST,
     /** It became shorter while the broker ran, or was wiped and has been copied again only in part. */
     TRUNCATED,

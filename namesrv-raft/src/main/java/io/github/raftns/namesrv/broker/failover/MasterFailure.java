@@ -8,8 +8,8 @@ import java.util.stream.Stream;
  * Says why a group needs a new master.
  *
  * @param reason the part of a sentence after "because"
- * @param ageMillis for how long the master has certainly been taken for failed. A replica's heartbeat from before that
- *     may not show all its messages
+ * @param ageMillis for how long, at least, the master has counted as failed. A replica's heartbeat from before that may
+ *     not show all its messages
  * @param restarted whether the master is asking for a role, and so is a candidate itself
  */
 record MasterFailure(String reason, long ageMillis, boolean restarted) {
@@ -22,7 +22,7 @@ record MasterFailure(String reason, long ageMillis, boolean restarted) {
      */
     private static final long IDLE_MILLIS = 500;
 
-    /** Without this allowance, five gaps of almost a second would make an election wait for a sixth. */
+    /** Allows for jitter, or five heartbeat gaps of just under a second would make an election wait for a sixth. */
     private static final long JITTER_MILLIS = 250;
 
     /** What a probe has found at the master's address. */
@@ -32,7 +32,7 @@ record MasterFailure(String reason, long ageMillis, boolean restarted) {
         REFUSED,
         /** The same, but it has answered only before this node's restart, so a new firewall may be what refuses. */
         REFUSED_BUT_ANSWERED_BEFORE_RESTART,
-        /** No connection comes about, and it has answered since this node's start. */
+        /** Connecting fails without a refusal, and the master has answered since this node's start. */
         UNREACHABLE,
         SILENT,
         NOT_PROBED;
@@ -101,10 +101,10 @@ record MasterFailure(String reason, long ageMillis, boolean restarted) {
     }
 
     /**
-     * A master that shuts down unregisters and closes its port at once, but sends heartbeats and feeds its slaves for some
-     * seconds more. That is of use only until the successor has all its messages. No other slave can then have more, so
-     * none is awaited. The successor must have been heard since about when the master unregistered, because a hung
-     * slave's log looks whole while the master is idle.
+     * A master that shuts down unregisters and closes its port at once, but sends heartbeats and replicates to its
+     * slaves for some seconds more. It counts as failed as soon as the successor has all its messages. No other slave
+     * can then have more, so none is awaited. The successor must have been heard since about when the master
+     * unregistered, because a hung slave's log looks complete while the master is idle.
      */
     private static Optional<MasterFailure> shuttingDown(GroupFacts facts, Probe probe, long successor) {
         boolean handedOver = probe == Probe.REFUSED

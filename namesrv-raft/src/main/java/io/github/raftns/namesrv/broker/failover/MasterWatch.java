@@ -75,7 +75,7 @@ final class MasterWatch {
         }
     }
 
-    /** The other members may hear a master or a successor that this node does not. */
+    /** Returns whether to query the members, which may hear a master or a successor that this node does not. */
     private static boolean isSuspect(GroupFacts facts) {
         return facts.row().isHeld()
                 || facts.isStarting(facts.master())
@@ -94,8 +94,8 @@ final class MasterWatch {
     }
 
     /**
-     * Probes the master and asks the members. If the master of a pair has provably ended, no member can know of a better
-     * successor, so a silent one delays nothing.
+     * Probes the master and asks the members. If the master has provably ended and the group has at most two replicas,
+     * no member can know of a better successor, so the members' replies are not awaited.
      */
     private CompletionStage<Probe> confirm(GroupFacts facts) {
         FailoverGroup row = facts.row();
@@ -127,7 +127,7 @@ final class MasterWatch {
                 });
     }
 
-    /** A master that has timed out at the controller port is known to be there until its lease ends. */
+    /** A master whose controller heartbeats have timed out keeps a verified address until its lease ends. */
     private boolean isStillAtItsAddress(GroupFacts facts) {
         long master = facts.master();
         return !facts.isStarting(master)

@@ -13,9 +13,9 @@ import java.util.concurrent.CompletionStage;
 /**
  * Answers the remoting port's questions about roles from the {@link GroupFacts}. Thread-safe.
  *
- * <p>In a held group and in provisional routes, a broker is not named to slaves if another live replica has a longer
- * log, or if only others are heard and it was not the last elected master. Provisional routes refuse its registration
- * too.
+ * <p>In a held group and in provisional routes, slaves are not told that a broker is their master if another live
+ * replica has a longer log, or if only other replicas send heartbeats and it was not the last elected master.
+ * Provisional routes refuse its registration too.
  */
 final class ObservedRoles implements ReplicaRoles {
     private final GroupObserver observer;
@@ -29,7 +29,7 @@ final class ObservedRoles implements ReplicaRoles {
         return observer.askLeaderIfLacksRole(broker);
     }
 
-    /** A broker that cannot find a controller sends no heartbeats, so only the last elected master is trusted unheard. */
+    /** A broker that finds no controller sends no heartbeats. Without them, only the last elected master is trusted. */
     @Override
     public boolean mayLackMessages(BrokerSender broker) {
         GroupFacts facts = observer.facts(broker.name());
@@ -69,15 +69,15 @@ final class ObservedRoles implements ReplicaRoles {
     }
 
     /**
-     * A stored group may have gone back to fixed roles. So it counts without heartbeats only in this node's first minute,
-     * while its brokers may still be connecting.
+     * A stored group's brokers may have left controller mode. So without heartbeats it counts only in this node's first
+     * minute, while its brokers may still be connecting.
      */
     private static boolean usesController(GroupFacts facts) {
         return facts.heard().values().stream().anyMatch(contact -> !contact.isDisconnected())
                 || (facts.row().exists() && facts.listenedMillis() < StockTiming.LONGEST_PERIOD.toMillis());
     }
 
-    /** One that was never heard may not have found this node's controller port yet. */
+    /** A broker that was never heard may still run, since it may not have found this node's controller port yet. */
     private static boolean mayRun(GroupFacts facts, BrokerAddress address) {
         List<Contact> heard = facts.heard().values().stream()
                 .filter(contact -> contact.address().equals(address))

@@ -9,10 +9,10 @@ import java.util.stream.LongStream;
  * Says how long a replica's commit log has been while it was in the SyncStateSet. Such a log only grows within a master
  * epoch, so a shorter one has lost messages.
  *
- * <p>A node that has not heard the master counts every offset, and so may make the group wait needlessly.
+ * <p>A node that has not heard the master trusts every offset of a slave, and so may delay an election needlessly.
  *
  * @param offset the end of a message that the replica has had
- * @param truncatedFrom what that offset was when the log was last wiped, or shrank without a restart; 0 if it never
+ * @param truncatedFrom what that offset was when the log was last emptied, or shrank without a restart; 0 if it never
  *     did, or is that long again
  * @param pendingOffset the master's offset that a slave which lags is to reach next. Nodes do not exchange it
  */
@@ -33,8 +33,8 @@ record ReachedOffset(int masterEpoch, long offset, long truncatedFrom, long pend
         boolean isMaster = heartbeat.getId() == roles.master();
         long length = heartbeat.getMaxOffset();
         if (!roles.inSync().contains(heartbeat.getId()) || (isMaster && heartbeat.getEpoch() < roles.masterEpoch())) {
-            // A wipe counts in the epoch in which it is first seen. So an election accepts one that was known, but not
-            // one that follows before the winner has taken its role.
+            // An emptied log counts in the epoch in which it is first seen. So an election accepts a loss that was
+            // known before it, but not one that occurs before the winner has taken its role.
             return length <= 0 && truncatedFrom == 0
                     ? new ReachedOffset(isMaster ? roles.masterEpoch() : masterEpoch, offset, offset, 0)
                     : this;

@@ -8,7 +8,7 @@ import io.github.raftns.rpc.model.Term;
 import java.util.function.Supplier;
 
 /**
- * Remembers the elections that this leader may give to their winners again. On slow disks each commit outlasts the
+ * Remembers the elections whose result this leader may send to the winner again. On slow disks each commit outlasts the
  * request, so a starting broker would never get its role if each request needed another election.
  *
  * <p>No two processes may get the same epoch. Every process registers at the controller port before it asks for a role,

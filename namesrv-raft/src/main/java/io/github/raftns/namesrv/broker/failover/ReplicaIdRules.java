@@ -48,7 +48,7 @@ final class ReplicaIdRules {
 
     /**
      * Returns the change that adds a replica which sends heartbeats although the row lacks its id. A broker registers
-     * only when it starts, so one that was displaced while it was paused or cut off never asks for that.
+     * only when it starts, so one that was displaced while it was paused or cut off never asks to be added.
      */
     static Optional<GroupChange> addHeard(GroupFacts facts) {
         FailoverGroup row = facts.row();

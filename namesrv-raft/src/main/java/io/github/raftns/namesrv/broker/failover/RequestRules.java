@@ -57,8 +57,9 @@ final class RequestRules {
     }
 
     /**
-     * A poll does not say who sent it. A slave must not be pointed at a master that is not heard, but a deposed master
-     * acknowledges messages until it is told of one. Told of no master in a later epoch, a broker asks for an election.
+     * Answers a poll, which does not say who sent it. A slave must not be pointed at a silent master. The reply names
+     * one only if a deposed master may still run, since that acknowledges messages until it learns of its successor. A
+     * broker that is told of no master in a later epoch asks for an election.
      */
     private static RequestResult read(GroupFacts facts) {
         boolean mayBeDeposedMaster = facts.row().replicas().keySet().stream()

@@ -11,8 +11,8 @@ import java.util.function.Supplier;
 
 /**
  * Keeps the brokers that are asking the leader for an id or a role. Only such requests show that a broker has no role,
- * since some send heartbeats and register without one. They ask until they get it, so a new leader soon knows them too.
- * Thread-safe.
+ * since some brokers send heartbeats and register without a role. They ask until they get it, so a new leader soon
+ * knows them too. Thread-safe.
  */
 final class StartingReplicas {
     /**
@@ -20,7 +20,7 @@ final class StartingReplicas {
      *
      * @param sinceMillis the age of the first
      * @param ageMillis the age of the last
-     * @param repeated whether there were several. A single one may be a delayed one, of a broker that has its role by now
+     * @param repeated whether there were several requests. A single one may be a late one from a broker that has a role
      */
     record Start(long id, long sinceMillis, long ageMillis, boolean repeated) {}
 
