@@ -5,7 +5,7 @@ import java.util.List;
 /**
  * Says whether all vital threads of a node make progress.
  *
- * @param stuck the parts that do not, empty for a node that is alive
+ * @param stuck the parts that make no progress; empty for a healthy node
  */
 public record Health(List<Stuck> stuck) {
     public static final Health LIVE = new Health(List.of());

@@ -11,6 +11,6 @@ public enum LookupResult {
     UNSURE,
     /** The topic was unknown while this node might be stale, so the reply was delayed. Counted again when it ends. */
     HELD,
-    /** The reply was delayed, and the connection was closed in the end. */
+    /** The connection was closed instead of a reply, after such a delay or because too many lookups were waiting. */
     CLOSED
 }

@@ -6,6 +6,6 @@ public enum NoticeResult {
     SENT,
     /** The broker's address is invalid or was not reached in time, or the broker closed the connection. */
     FAILED,
-    /** Too many were waiting. */
+    /** It was not sent, because a limit on notices or connections was reached or an address was not verified. */
     DROPPED
 }

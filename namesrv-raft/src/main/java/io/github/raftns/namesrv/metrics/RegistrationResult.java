@@ -10,6 +10,6 @@ public enum RegistrationResult {
     CHANGED,
     /** Invalid or unreadable, and refused. */
     REFUSED,
-    /** Not done in time, no leader, overload. */
+    /** It failed, for example because of a timeout, a missing leader or overload. */
     FAILED
 }

@@ -12,7 +12,7 @@ public final class StallDetector {
 
     /** Returns whether the piece of work that was running at the previous call is still running. */
     public boolean isStalled() {
-        boolean busy = section.busy(); // before the steps: when these are as they were, it was busy all the while
+        boolean busy = section.busy(); // read first: if the steps are then unchanged, it was busy the whole time
         long steps = section.steps();
         boolean same = steps == seen;
         seen = steps;

@@ -4,7 +4,7 @@ package io.github.raftns.namesrv.metrics;
 public enum Transition {
     /** A registration that was not there before. */
     UP,
-    /** The broker is silent, and routes leave it out. */
+    /** The broker was fenced, because it is silent or seems to be gone. */
     FENCED,
     /** A fenced broker is alive again. */
     UNFENCED,

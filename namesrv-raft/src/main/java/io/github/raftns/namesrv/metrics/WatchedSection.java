@@ -11,7 +11,7 @@ public final class WatchedSection {
     private final AtomicLong begun = new AtomicLong();
     private final AtomicLong ended = new AtomicLong();
 
-    /** The work begins. Each call needs its {@link #leave}, in a {@code finally}. */
+    /** Marks the start of the work. Each call needs its {@link #leave}, in a {@code finally}. */
     public void enter() {
         begun.incrementAndGet();
     }
@@ -20,7 +20,7 @@ public final class WatchedSection {
         ended.incrementAndGet();
     }
 
-    /** Inside: one piece of the work has ended, and the next begins. */
+    /** Marks that one piece of work has ended and the next begins. Call it between enter and leave. */
     public void next() {
         ended.incrementAndGet();
         begun.incrementAndGet();
