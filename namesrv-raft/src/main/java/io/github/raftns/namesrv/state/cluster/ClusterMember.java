@@ -4,15 +4,15 @@ import java.util.Optional;
 import java.util.UUID;
 
 /**
- * Describes one member as the replicated state wants it.
+ * Describes one member as the replicated membership specifies it. Raft's configuration may still differ.
  *
  * @param addresses the node's id and the addresses that it last announced
  * @param admission empty until the leader has admitted a data directory of this node
- * @param leaving whether the member is being removed; its row goes once Raft no longer counts it
+ * @param leaving whether the member is being removed; it is listed until Raft's configuration no longer has it
  */
 public record ClusterMember(Member addresses, MemberRole role, Optional<Admission> admission, boolean leaving) {
     /**
-     * Names the data directory that stands for a member.
+     * Identifies the data directory with which a member was admitted.
      *
      * @param role the role that it was admitted for; a member changes its role only with a new incarnation
      */

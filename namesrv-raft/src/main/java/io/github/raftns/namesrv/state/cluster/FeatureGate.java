@@ -8,12 +8,12 @@ import java.util.function.IntSupplier;
  * never given what it cannot read. JRaft's own messages and forwarded cluster commands do not pass it. Thread-safe.
  */
 public final class FeatureGate {
-    /** For the calls by which a node learns the cluster's level, which every release must be able to read. */
+    /** The gate for the calls by which a node learns the cluster's level. Every release must be able to read them. */
     public static final FeatureGate FIRST_LEVEL = new FeatureGate(() -> Membership.FIRST_FEATURE_LEVEL);
 
     private final IntSupplier clusterLevel;
 
-    /** @param clusterLevel the level that this node has applied. It never falls, so a late value is safe */
+    /** @param clusterLevel the level that this node has applied. It never falls, so an outdated value is safe */
     public FeatureGate(IntSupplier clusterLevel) {
         this.clusterLevel = clusterLevel;
     }

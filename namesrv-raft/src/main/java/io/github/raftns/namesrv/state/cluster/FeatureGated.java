@@ -8,7 +8,7 @@ public interface FeatureGated {
      */
     int requiredLevel();
 
-    /** Returns what a refusal calls this value. */
+    /** Returns the name of this value for the message of a refusal. */
     default String description() {
         return getClass().getSimpleName();
     }

@@ -39,7 +39,7 @@ public record Membership(long revision, int featureLevel, boolean established, L
     /** The newest feature level that this release can run. */
     public static final int NEWEST_FEATURE_LEVEL = FIFTH_FEATURE_LEVEL;
 
-    /** Stands for the membership of a node that has not received any state yet. */
+    /** The membership of a node that has not received any state yet. */
     public static final Membership NONE = new Membership(0, 0, false, List.of());
 
     /** @throws IllegalArgumentException when an id occurs twice or a number is negative */

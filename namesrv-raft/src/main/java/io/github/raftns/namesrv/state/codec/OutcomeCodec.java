@@ -33,7 +33,7 @@ public final class OutcomeCodec {
         } else if (outcome instanceof Outcome.Overloaded overloaded) {
             envelope.setOverloaded(OutcomeWire.Overloaded.newBuilder().setWhat(StrictWire.text(overloaded.what())));
         } else {
-            // the last of the sealed family: a new one would fail this cast in the first test that meets it
+            // Unknown is the only remaining type. A new type would fail this cast in the first test that uses it.
             envelope.setUnknown(
                     OutcomeWire.Unknown.newBuilder().setWhy(StrictWire.text(((Outcome.Unknown) outcome).why())));
         }

@@ -24,7 +24,7 @@ public final class StrictWire {
         } catch (InvalidProtocolBufferException malformed) {
             throw new CommandFormatException(what + " is malformed: " + malformed.getMessage(), malformed);
         }
-        // a field given twice, or a number written longer than needed, is merged in silence and written back shorter
+        // Protobuf silently accepts a duplicate field or an overlong number, but then serializes to fewer bytes.
         if (message.getSerializedSize() != bytes.remaining()) {
             throw new CommandFormatException(what + " has " + bytes.remaining() + " bytes where "
                     + message.getSerializedSize() + " say the same: fields are repeated or trail");
@@ -69,8 +69,8 @@ public final class StrictWire {
     }
 
     /**
-     * The same text, once it is known to survive UTF-8. Half a surrogate pair would be replaced by a question mark, and
-     * two different names could become one.
+     * Returns the text after checking that UTF-8 can encode it. Half a surrogate pair would be replaced by a question
+     * mark, and two different names could become one.
      *
      * @throws CommandFormatException when it holds half a surrogate pair
      */

@@ -42,7 +42,6 @@ public final class ValueCodec {
         return new DataVersion(wire.getStateVersion(), wire.getTimestamp(), wire.getCounter());
     }
 
-    /** Of a broker that is named without its address. */
     static BrokerKey key(String name, long id) {
         return new BrokerKey(new BrokerName(name), new BrokerId(id));
     }
@@ -69,7 +68,7 @@ public final class ValueCodec {
                 new BrokerAddress(wire.getAddress()));
     }
 
-    /** Only for filter servers that were reported; their absence is an absent field. */
+    /** Encodes filter servers that were reported. If they were not, the caller must omit the field. */
     public static ValueWire.FilterServers toWire(FilterServers servers) {
         ValueWire.FilterServers.Builder wire = ValueWire.FilterServers.newBuilder();
         for (String address : servers.addresses()) {

@@ -7,9 +7,9 @@ import java.util.Objects;
 /**
  * Identifies the state that a difference was computed from, so that the state machine can refuse a stale difference.
  *
- * @param epoch of the broker's registration, {@link Epoch#NONE} when it had none
- * @param revision of the broker name: the index that last changed any of its rows (group, replicas, topics, tombstones,
- *     mask), {@link LogIndex#NONE} when it had none
+ * @param epoch the broker's registration epoch; {@link Epoch#NONE} if it was not registered
+ * @param revision the index of the last entry that changed any row of the broker name (group, replicas, topics,
+ *     tombstones, mask); {@link LogIndex#NONE} if it had no rows
  */
 public record Base(Epoch epoch, LogIndex revision) {
     public Base {

@@ -5,7 +5,7 @@ package io.github.raftns.namesrv.state.command;
  * of the log format and is never reused.
  */
 public enum BrokerProcess {
-    /** The same process, or one whose predecessor left nothing behind. */
+    /** The same process, or a new one whose predecessor has left nothing in the state. */
     SAME(0),
     /** A new process. */
     NEW(1),

@@ -5,9 +5,9 @@ import io.github.raftns.namesrv.state.row.FailoverGroup;
 import io.github.raftns.rpc.model.Term;
 
 /**
- * Stores the row that the leader of this term has computed, if it is the revision after the stored one.
+ * Stores the row of a failover group that the leader of this term has computed, if its revision follows the stored one.
  *
- * @param event what the history of events calls the change
+ * @param event the kind of event that records the change
  */
 public record ChangeFailoverGroup(FailoverGroup next, EventKind event, Term term) implements Command {
     public ChangeFailoverGroup {

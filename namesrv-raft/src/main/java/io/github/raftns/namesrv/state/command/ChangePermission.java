@@ -20,12 +20,12 @@ public record ChangePermission(BrokerName broker, boolean writable, long leaderT
         }
     }
 
-    /** One of the stock commands, which know no drain. */
+    /** Creates the command for a stock request, which cannot ask for a drain. */
     public ChangePermission(BrokerName broker, boolean writable, long leaderTimeMillis) {
         this(broker, writable, leaderTimeMillis, false);
     }
 
-    /** Returns whether it changes a broker name that has this mask, which is null for none. A wipe leaves a drain. */
+    /** Returns whether the command changes this mask, which is null for none. A wipe does not replace a drain. */
     public boolean changes(GroupRecord.Mask mask) {
         return writable ? mask != null : mask == null || (drain && !mask.drained());
     }

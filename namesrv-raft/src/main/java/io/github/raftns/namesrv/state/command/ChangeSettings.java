@@ -9,10 +9,10 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * Sets switches of the whole cluster.
+ * Changes cluster settings.
  *
  * @param values sorted, unmodifiable
- * @param initial set only those that nobody has set yet: what a configuration file says of a new cluster
+ * @param initial whether to change only settings that were never set, as for the values of a configuration file
  */
 public record ChangeSettings(SortedMap<ClusterSetting, Boolean> values, boolean initial) implements Command {
     public ChangeSettings {

@@ -16,8 +16,8 @@ import java.util.Objects;
  * {@link ClusterSetting#DELETE_TOPIC_WITH_BROKER_REGISTRATION} is on. It leaves no tombstone, so a later report brings a
  * topic back.
  *
- * @param broker who registered
- * @param base the state in which the table was proven complete and they were missing
+ * @param broker the broker that has registered the table
+ * @param base the state in which the table was found to be complete, and to omit these topics
  * @param topics strictly ascending, unmodifiable
  * @param complete whether the table omits no other topic, so that no former topic is left
  */
@@ -34,7 +34,7 @@ public record DropTopics(BrokerKey broker, Base base, List<TopicName> topics, bo
         }
     }
 
-    /** A removal that may leave former topics. */
+    /** Creates a command after which the broker name may still have former topics. */
     public DropTopics(BrokerKey broker, Base base, List<TopicName> topics) {
         this(broker, base, topics, false);
     }

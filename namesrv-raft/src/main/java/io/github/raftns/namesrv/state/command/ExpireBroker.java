@@ -22,7 +22,7 @@ public record ExpireBroker(BrokerKey broker, Epoch epoch, Term term, DataVersion
         Objects.requireNonNull(term, "term");
     }
 
-    /** Whatever the broker has registered in that epoch. */
+    /** Creates a command that applies whatever the broker's data version is. */
     public ExpireBroker(BrokerKey broker, Epoch epoch, Term term) {
         this(broker, epoch, term, null);
     }

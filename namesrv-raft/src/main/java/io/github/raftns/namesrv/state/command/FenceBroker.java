@@ -9,9 +9,9 @@ import io.github.raftns.rpc.model.Term;
 import java.util.Objects;
 
 /**
- * Fences a hung broker: it stays registered, but sends move to other brokers until it shows that it is alive. Of a
- * broker that is fenced already nothing changes: the first fence keeps its time and cause. Counts 1 when the fence is
- * new, 0 otherwise.
+ * Fences a hung broker: it stays registered, but sends move to other brokers until it shows that it is alive. If the
+ * broker is fenced already, the first fence keeps its time and cause. The outcome's count is 1 if the fence is new, and
+ * 0 otherwise.
  *
  * @param epoch the registration that the decision is about
  * @param term the term in which the leader decided it; the machine refuses it in an entry of another term
@@ -29,7 +29,7 @@ public record FenceBroker(
         Objects.requireNonNull(cause, "cause");
     }
 
-    /** Whatever the broker has registered in that epoch. */
+    /** Creates a command that applies whatever the broker's data version is. */
     public FenceBroker(BrokerKey broker, Epoch epoch, Term term, FenceCause cause, long leaderTimeMillis) {
         this(broker, epoch, term, cause, leaderTimeMillis, null);
     }

@@ -16,7 +16,8 @@ import java.util.stream.Stream;
 
 /**
  * Decides whether a registering broker gets the id that it claims. The state machine applies the decision, and the
- * leader asks it first, so that a lost claim costs no log entry.
+ * leader checks it first, so that a refused claim costs no log entry. A <em>repeat</em> is a stock broker's
+ * registration with the id that it last used on the same connection.
  *
  * <pre>
  * the claim                                                          result
@@ -28,17 +29,17 @@ import java.util.stream.Stream;
  * any other                                                          granted
  * </pre>
  *
- * <p>An election shows in a later state version, or else in a replica's claim of id 0, since DLedger elects without a
- * state version. A renewal claims nothing, so turning strict names on removes no broker.
+ * <p>An election is recognised by a later state version, or else by a replica's claim of id 0, since DLedger elects
+ * without a state version. Strict names do not apply to a renewal, so turning them on removes no broker.
  *
- * @param cluster that of the broker name; may be null if it has no replicas
- * @param replicas those of the broker name, by id
+ * @param cluster the broker name's cluster; may be null if it has no replicas
+ * @param replicas the broker name's replicas, by id
  */
 public record IdClaim(Registration registration, ClusterName cluster, SortedMap<BrokerId, ReplicaRecord> replicas) {
-    /** Less than the usual period. The state machine applies it, so another value needs a new feature level. */
+    /** For this long the leader lets no repeat undo a change. It is less than the usual registration period. */
     private static final long PROTECTED_MILLIS = StockTiming.REPLY_TIMEOUT_MILLIS;
 
-    /** Returns why the state refuses the claim. */
+    /** Returns why the state machine refuses the claim, if it does. */
     public Optional<Outcome.Refused> refusal(BooleanSupplier strictNames) {
         BrokerIdentity claimant = registration.broker();
         Optional<ReplicaRecord> holder = holderElsewhere();
@@ -69,7 +70,7 @@ public record IdClaim(Registration registration, ClusterName cluster, SortedMap<
      * waited on a slow node while the group elected another master. Or its sender has paused, for any length of time,
      * and registers once more before it learns of that election.
      *
-     * @param nowMillis the leader's wall clock. If that differs much from its predecessor's, no change counts as recent
+     * @param nowMillis the leader's wall clock. If it is far from the former leader's, no change counts as recent
      * @param isFirst whether it is the claimant's first repeat since the id got its present holder
      */
     public Optional<Outcome.Refused> refusalOfRepeat(long nowMillis, boolean isFirst) {
@@ -98,7 +99,7 @@ public record IdClaim(Registration registration, ClusterName cluster, SortedMap<
                         .min(Comparator.comparing(this::hasSameAddress).thenComparing(ReplicaRecord::key));
     }
 
-    /** Returns the replica that the claimant has been so far, if it changes its id. */
+    /** Returns the claimant's stored replica if that has another id than the claimed one. */
     public Optional<ReplicaRecord> underAnotherId() {
         return replicas.values().stream()
                 .filter(replica -> hasSameAddress(replica)

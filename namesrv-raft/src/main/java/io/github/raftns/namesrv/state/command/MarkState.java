@@ -4,7 +4,7 @@ import io.github.raftns.namesrv.state.cluster.Membership;
 
 /**
  * Marks a log index at which the nodes' states can be compared, and changes nothing. Every node keeps a read handle on
- * its state at this entry's index for a while, so that all can be recounted and compared at one index.
+ * its state at this entry's index for a while, so that all digests can be recomputed and compared at one index.
  */
 public record MarkState() implements Command {
     @Override

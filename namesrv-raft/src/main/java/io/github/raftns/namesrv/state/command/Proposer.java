@@ -16,8 +16,8 @@ public interface Proposer {
     CompletionStage<Outcome> propose(Command command, Origin origin);
 
     /**
-     * The same for a decision of the leader, such as an expiry: only an entry of exactly this term will carry it;
-     * otherwise {@code NotLeader}.
+     * Proposes a decision of the leader, such as an expiry. The command is logged only in an entry of
+     * {@code expectedTerm}; in any other term the outcome is {@code NotLeader}.
      */
     CompletionStage<Outcome> propose(Command command, Origin origin, Term expectedTerm);
 }

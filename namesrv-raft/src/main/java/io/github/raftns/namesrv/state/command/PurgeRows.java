@@ -7,10 +7,9 @@ import java.util.Objects;
 /**
  * Removes rows that a broker name has left behind, unless they have changed since the leader saw them.
  *
- * @param revision that of the name for its tombstones, and that of the row for a failover group
+ * @param revision the expected revision: the broker name's for tombstones, and the row's own for a failover group
  */
 public record PurgeRows(BrokerName broker, Kind kind, long revision) implements Command {
-    /** Says which rows go. */
     public enum Kind {
         /** The tombstones of a name without replicas. */
         TOMBSTONES,

@@ -12,12 +12,12 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * Puts a topic on broker names that have replicas, without a registration ({@code REGISTER_TOPIC_IN_NAMESRV}, code
- * 217): on all of them or, when one is not registered, on none. The mapping and the order mark that a broker name
- * reports of the topic stay, since this request has neither. A tombstone goes.
+ * Puts a topic on broker names without a registration ({@code REGISTER_TOPIC_IN_NAMESRV}, code 217). If one of them has
+ * no live replica, none gets the topic. The static-topic mapping and the order mark that a broker name has reported are
+ * kept, since this request has neither. The topic's tombstones on these names are removed.
  *
- * @param queues what each broker name holds of the topic, each of them under the topic's own name; sorted, unmodifiable
- * @param pinned whether the topic is an operator's, which stays although the master's tables omit it
+ * @param queues the topic's configuration for each broker name, which must name this topic; sorted, unmodifiable
+ * @param pinned whether an operator has put the topic, so that it stays although the master's tables omit it
  */
 public record PutTopic(TopicName topic, SortedMap<BrokerName, TopicConfig> queues, boolean pinned) implements Write {
     /** @throws IllegalArgumentException when a configuration is of another topic */
@@ -32,7 +32,7 @@ public record PutTopic(TopicName topic, SortedMap<BrokerName, TopicConfig> queue
         }
     }
 
-    /** Puts a topic without a pin. */
+    /** Creates a command for a topic that is not pinned. */
     public PutTopic(TopicName topic, SortedMap<BrokerName, TopicConfig> queues) {
         this(topic, queues, false);
     }

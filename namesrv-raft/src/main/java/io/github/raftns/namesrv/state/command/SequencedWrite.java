@@ -6,8 +6,8 @@ import java.util.Objects;
 /**
  * Wraps a write in a session, so that it is applied once however many log entries carry its number.
  *
- * <p>A leader at its quota answers such a write "busy" and does not refuse it, because another attempt may be in the
- * log.
+ * <p>When the storage quota is reached, the leader answers such a write with {@code Overloaded}. It does not refuse it,
+ * because another attempt may be in the log.
  */
 public record SequencedWrite(WriteNumber number, Write write) implements Command {
     public SequencedWrite {

@@ -7,8 +7,8 @@ import io.github.raftns.rpc.model.Term;
 import java.util.Objects;
 
 /**
- * Lifts the fence of a broker that is alive again, so that responses include it as it is stored. Of a broker that is
- * not fenced nothing changes. Counts 1 when there was a fence to lift, 0 otherwise.
+ * Lifts the fence of a broker that is alive again, so that replies show it as it has registered. The outcome's count is
+ * 1, or 0 if the broker was not fenced and nothing changed.
  *
  * @param epoch the registration that the decision is about
  * @param term the term in which the leader decided it; the machine refuses it in an entry of another term

@@ -13,8 +13,8 @@ import java.util.Objects;
  * @param broker as it identified itself; the replica is found by name and address, as in stock (its id is not compared)
  * @param epoch the registration to remove; {@link Epoch#NONE} if none is known
  * @param recorded whether it leaves an {@link UnregisterRecord}, even if it removes nothing
- * @param timestamp that of the data version of a native registration, or null. That registration or an earlier one
- *     is removed whatever its epoch
+ * @param timestamp the timestamp in the data version of a native broker's registration, or null. That registration or
+ *     an earlier one is removed whatever its epoch
  */
 public record UnregisterBroker(BrokerIdentity broker, Epoch epoch, boolean recorded, Long timestamp)
         implements Command {
@@ -31,7 +31,7 @@ public record UnregisterBroker(BrokerIdentity broker, Epoch epoch, boolean recor
         this(broker, epoch, false, null);
     }
 
-    /** Returns whether it removes this replica at its address. */
+    /** Returns whether the command removes this replica, which must be the one at the broker's address. */
     public boolean removes(ReplicaRecord replica) {
         return replica.epoch().equals(epoch)
                 || (timestamp != null && replica.dataVersion().timestamp() <= timestamp);

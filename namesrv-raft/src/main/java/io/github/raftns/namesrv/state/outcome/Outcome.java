@@ -13,14 +13,15 @@ public sealed interface Outcome extends FeatureGated
         permits Outcome.Success, Outcome.Refused, Outcome.NotLeader, Outcome.Overloaded, Outcome.Unknown {
     /** The state reflects the request. */
     sealed interface Success extends Outcome permits Applied, Unchanged {
-        /** Returns an index at which it does. */
+        /** Returns a log index at which the state reflects the request. */
         LogIndex index();
     }
 
     /**
-     * Committed, applied and visible in the view of the node that says so.
+     * The command is committed and applied, and is visible in the view of the node that reports this outcome.
      *
-     * @param count what the command counts (topics touched by a permission change or a deletion), 0 otherwise
+     * @param count depends on the command: for example, the topics of a permission change or the broker names of a
+     *     deletion; 0 if the command counts nothing
      */
     record Applied(LogIndex index, long count) implements Success {
         public Applied {

@@ -29,8 +29,8 @@ public enum Refusal {
     /** The state has reached {@code raft.tableBytesMax}, or the key-value items or the sessions are at their limit. */
     TABLE_FULL(8, 1),
     /**
-     * The session is not known any more, or the write lies below its window: whether it was applied before is
-     * forgotten.
+     * The session no longer exists, or the write's sequence is below its window, so it is unknown whether the write was
+     * applied before.
      */
     SESSION_EXPIRED(9, 1),
     /** The leader needs the whole registration, of which it was sent only a difference or an offer. */

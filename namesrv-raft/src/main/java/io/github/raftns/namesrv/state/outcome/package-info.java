@@ -1,5 +1,5 @@
 /**
- * Defines how a write has ended. The sender gets this, and the row of a session stores it. All values are immutable,
- * and use no clock, thread, I/O, randomness or logger.
+ * Defines the outcome of a write, which the sender receives and a session's row stores. All values are immutable, and
+ * use no clock, thread, I/O, randomness or logger.
  */
 package io.github.raftns.namesrv.state.outcome;

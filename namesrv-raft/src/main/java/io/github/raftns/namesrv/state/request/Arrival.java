@@ -11,12 +11,12 @@ import java.util.Objects;
  * @param newConnection whether no registration of this broker has been acknowledged on the connection yet
  * @param nativeBroker whether the sender is the raftns client
  * @param endedDeletions the topic deletions up to this index were past their grace period when the registration arrived
- * @param sentAfter how old the registration can be; null if no unregistration is to refuse it
- * @param requester the sender as events name it; empty if they name the broker's address, as without an access policy
+ * @param sentAfter log indexes that preceded the registration; null skips the check for a later unregistration
+ * @param requester the sender's name in events; empty without an access policy, so that they use the broker's address
  */
 public record Arrival(
         boolean newConnection, boolean nativeBroker, LogIndex endedDeletions, SentAfter sentAfter, String requester) {
-    /** A stock broker on a connection that it has used before, with no deletion that has ended. */
+    /** The arrival from a stock broker on a connection that it has used before, without {@code endedDeletions}. */
     public static final Arrival USUAL = new Arrival(false, false, LogIndex.NONE);
 
     public Arrival {
@@ -29,12 +29,12 @@ public record Arrival(
         this(newConnection, nativeBroker, endedDeletions, sentAfter, "");
     }
 
-    /** The arrival of a registration that no unregistration refuses. */
+    /** Creates the arrival of a registration that is not checked against later unregistrations. */
     public Arrival(boolean newConnection, boolean nativeBroker, LogIndex endedDeletions) {
         this(newConnection, nativeBroker, endedDeletions, null);
     }
 
-    /** Returns who has asked for the changes that this broker's registration makes. */
+    /** Returns the requester to record in the events of this broker's registration. */
     public String requesterFor(BrokerIdentity broker) {
         return requester.isEmpty() ? broker.address().value() : requester;
     }

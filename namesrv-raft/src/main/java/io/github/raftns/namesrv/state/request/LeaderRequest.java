@@ -35,12 +35,11 @@ public sealed interface LeaderRequest extends FeatureGated
             Objects.requireNonNull(arrival, "arrival");
         }
 
-        /** One that differs from the state at this base. */
         public Register(Registration registration, Base base) {
             this(registration, base, Arrival.USUAL);
         }
 
-        /** As its broker sent it. */
+        /** Creates a request with the registration as its broker sent it. */
         public Register(Registration registration) {
             this(registration, null);
         }
@@ -64,7 +63,6 @@ public sealed interface LeaderRequest extends FeatureGated
             Objects.requireNonNull(arrival, "arrival");
         }
 
-        /** One that ends no deletion. */
         public Update(Registration changes, Epoch epoch) {
             this(changes, epoch, Arrival.USUAL);
         }
@@ -76,9 +74,9 @@ public sealed interface LeaderRequest extends FeatureGated
     }
 
     /**
-     * Names a registration by its fingerprint, and writes nothing. {@code Unchanged} means that the leader
-     * has received the same from the broker, that the state at that index has all of it, and that the broker's lease
-     * is renewed. {@code Refused} means that the registration itself must be sent.
+     * Asks whether the leader has the registration with this fingerprint, and writes nothing. {@code Unchanged} means
+     * that the leader has received the same registration from the broker, that the state at that index contains all of
+     * it, and that the broker's lease is renewed. {@code Refused} means that the registration itself must be sent.
      */
     record Offer(BrokerKey broker, long fingerprintHigh, long fingerprintLow) implements LeaderRequest {
         public Offer {
@@ -105,7 +103,7 @@ public sealed interface LeaderRequest extends FeatureGated
             Objects.requireNonNull(epoch, "epoch");
         }
 
-        /** One that comes from the process that registered. */
+        /** Creates a request for a broker that is known to be the process that registered. */
         public Confirm(BrokerKey broker, Epoch epoch) {
             this(broker, epoch, false);
         }
@@ -119,7 +117,7 @@ public sealed interface LeaderRequest extends FeatureGated
     /**
      * A command that can be proposed as it is.
      *
-     * @param requester who has asked for it, for its events
+     * @param requester the sender's name in the command's events; empty if it is to record none
      */
     record Direct(Command command, String requester) implements LeaderRequest {
         public Direct {
@@ -127,7 +125,7 @@ public sealed interface LeaderRequest extends FeatureGated
             Objects.requireNonNull(requester, "requester");
         }
 
-        /** One that records no event. */
+        /** Creates a request whose command records no event. */
         public Direct(Command command) {
             this(command, "");
         }

@@ -5,9 +5,9 @@ import io.github.raftns.rpc.model.OuterAddressMapping;
 import java.util.Optional;
 
 /**
- * Lists the switches that are replicated to the whole cluster, because they decide what apply does or what every node
- * answers. The number is part of the log and row formats and is never reused. The key is the property in the
- * configuration file and in {@code UPDATE_NAMESRV_CONFIG} (code 318) and {@code GET_NAMESRV_CONFIG} (code 319).
+ * Lists the settings that are replicated, because they decide what the state machine does or what every node answers.
+ * The number is part of the log and row formats and is never reused. The key is the property in the configuration file
+ * and in {@code UPDATE_NAMESRV_CONFIG} (code 318) and {@code GET_NAMESRV_CONFIG} (code 319).
  */
 public enum ClusterSetting {
     /** A route ({@code GET_ROUTEINFO_BY_TOPIC}, code 105) carries the topic's order configuration. */
@@ -22,21 +22,22 @@ public enum ClusterSetting {
     ENABLE_TOPIC_LIST(5, "enableTopicList", true, Membership.FIRST_FEATURE_LEVEL),
     /** Replicas of a group get {@code NOTIFY_MIN_BROKER_ID_CHANGE} (code 905) when its smallest id changes. */
     NOTIFY_MIN_BROKER_ID_CHANGED(6, "notifyMinBrokerIdChanged", false, Membership.FIRST_FEATURE_LEVEL),
-    /** A topic that a complete registration does not hold any more leaves its broker name. */
+    /** A broker name loses the topics that a complete registration no longer lists. */
     DELETE_TOPIC_WITH_BROKER_REGISTRATION(
             7, "deleteTopicWithBrokerRegistration", false, Membership.FIRST_FEATURE_LEVEL),
-    /** Ours: a broker name and id held by a live broker is not taken over by another address or cluster. */
+    /** Not in stock: another address or cluster cannot take over the name and id of a live broker. */
     STRICT_BROKER_NAMES(8, "raft.strictBrokerNames", false, Membership.FIRST_FEATURE_LEVEL),
     /** A replica that is not in sync may be elected if no other is alive. */
     ELECT_UNCLEAN_MASTER(9, "enableElectUncleanMaster", false, FailoverGroup.FEATURE_LEVEL),
     /** Brokers get {@code NOTIFY_BROKER_ROLE_CHANGED} (code 1008) after an election. */
     NOTIFY_BROKER_ROLE_CHANGED(10, "notifyBrokerRoleChanged", true, FailoverGroup.FEATURE_LEVEL),
     /**
-     * Ours: routes list their queues in stock's order, and not by broker name. A new cluster stores it as on. Any other
-     * keeps its order, because a running Go producer ignores a change of the order alone and would disagree with new ones.
+     * Not in stock: routes list their queues in stock's order, and not by broker name. A new cluster stores it as on.
+     * An existing cluster keeps its order, because a running Go producer ignores a change of the order alone and would
+     * disagree with producers that start later.
      */
     STOCK_QUEUE_ORDER(11, "raft.stockQueueOrder", false, Membership.FOURTH_FEATURE_LEVEL),
-    /** Ours: no client of the outer port uses the VIP channel, so outer addresses may be 2 ports apart. */
+    /** Not in stock: no client of the outer port uses the VIP channel, so outer addresses may be 2 ports apart. */
     OUTER_WITHOUT_VIP_CHANNEL(12, OuterAddressMapping.WITHOUT_VIP_CHANNEL, false, Membership.FIFTH_FEATURE_LEVEL);
 
     private final int number;

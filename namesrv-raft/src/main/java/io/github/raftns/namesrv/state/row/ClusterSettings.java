@@ -5,7 +5,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * Holds the cluster-wide switches as the log has set them.
+ * Holds the cluster settings as the log has set them.
  *
  * @param explicit those that were set; the others have their defaults; sorted, unmodifiable
  */
@@ -22,7 +22,7 @@ public record ClusterSettings(SortedMap<ClusterSetting, Boolean> explicit) {
         return explicit.getOrDefault(setting, setting.defaultValue());
     }
 
-    /** The same with one switch set. */
+    /** Returns a copy in which this setting has this value. */
     public ClusterSettings with(ClusterSetting setting, boolean on) {
         SortedMap<ClusterSetting, Boolean> more = new TreeMap<>(explicit);
         more.put(setting, on);

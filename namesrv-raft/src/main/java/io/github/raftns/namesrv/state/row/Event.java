@@ -39,11 +39,11 @@ public record Event(long sequence, LogIndex index, Origin origin, Change change)
      * Says what changed.
      *
      * @param brokers the broker names concerned, sorted; several only if an administrator changed a topic on several
-     * @param replica the broker that came, went or changed; null if it is about none
+     * @param replica the broker that registered, left or changed; null if the event is about no single broker
      * @param former the registration that {@code replica} replaced; null if there was none
      * @param topics those that were added, changed or removed
-     * @param names the namespace and the key of an item, or {@code key=value} for each setting; of a failover
-     *     group, its {@link Replicas}
+     * @param names the namespace and the key of a key-value item, {@code key=value} for each setting, or the
+     *     {@link Replicas} of a failover group
      */
     public record Change(
             EventKind kind,
@@ -83,7 +83,8 @@ public record Event(long sequence, LogIndex index, Origin origin, Change change)
      * Describes the topics of a change in a bounded space.
      *
      * @param named up to {@link #TOPICS_NAMED_MAX} of them, sorted
-     * @param unnamed the others if they were removed, since the state then no longer shows who had them
+     * @param unnamed the hashes of the other topics, but only for a removal, after which the state no longer shows
+     *     which broker name had them
      */
     public record Topics(int count, List<TopicName> named, TopicHashes unnamed) {
         public static final Topics NONE = new Topics(0, Collections.emptyList(), TopicHashes.EMPTY);
@@ -93,7 +94,7 @@ public record Event(long sequence, LogIndex index, Origin origin, Change change)
             Objects.requireNonNull(unnamed, "unnamed");
         }
 
-        /** Decodes only the topics that it names, since a new broker may bring tens of thousands. */
+        /** Describes stored topics. It decodes only the named ones, as a new broker may bring tens of thousands. */
         public static Topics put(TopicSet topics) {
             List<TopicName> some = topics.stream()
                     .limit(TOPICS_NAMED_MAX)
@@ -107,7 +108,7 @@ public record Event(long sequence, LogIndex index, Origin origin, Change change)
             return new Topics(1, List.of(topic), TopicHashes.EMPTY);
         }
 
-        /** Names the first topics in the order of their names, and does not sort the others. */
+        /** Describes removed topics. It names the first ones by name, and hashes the others without sorting them. */
         public static Topics removed(TopicSet topics) {
             TreeSet<String> first = new TreeSet<>();
             IntStream.Builder others = IntStream.builder();

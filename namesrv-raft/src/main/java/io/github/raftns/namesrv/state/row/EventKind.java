@@ -13,7 +13,7 @@ public enum EventKind {
     BROKER_FENCED(5),
     BROKER_UNFENCED(6),
     TOPICS_CHANGED(7),
-    /** The master's whole table no longer had them. */
+    /** Topics were removed because the master's whole table no longer listed them. */
     TOPICS_DROPPED(8),
     TOPIC_DELETED(9),
     WRITE_WIPED(10),
@@ -28,7 +28,7 @@ public enum EventKind {
     MEMBERSHIP_CHANGED(17),
     MASTER_ELECTED(18),
     IN_SYNC_CHANGED(19),
-    /** A failover group gained or lost an id, one has another address, or routes start or stop showing its election. */
+    /** A failover group's ids or addresses changed, or routes started or stopped showing its elected master. */
     REPLICAS_CHANGED(20),
     GROUP_HELD(21),
     GROUP_ADOPTED(22);

@@ -32,12 +32,12 @@ public record FailoverGroup(
     public static final long NO_MASTER = 0;
 
     /**
-     * The reason of the one hold that only keeps the election out of the routes. Release 0.3.0 knows no other flag for
-     * that. It gives the same routes, but takes it for a hold like any other.
+     * With this reason, {@link Status#held} only keeps the elected master out of the routes, and elections go on.
+     * Release 0.3.0 knows no separate flag for that. It gives the same routes, but treats the group as held.
      */
     private static final String MASTER_SILENT = "its elected master sends no heartbeats";
 
-    /** Release 0.3.0 stored this after an address, for the same purpose. */
+    /** Release 0.3.0 stored an address followed by this text as the reason, for the same purpose. */
     private static final String WITHOUT_CONTROLLER = " runs as its master without a controller";
 
     /** @param checkCode what the broker sent when it claimed its id; empty if another controller gave that id */
@@ -50,7 +50,7 @@ public record FailoverGroup(
             return registered.dataVersion().stateVersion() > epoch;
         }
 
-        /** The address alone does not tell: a broker that has lost its disk returns there with a new id. */
+        /** Compares the id as well, because a broker that has lost its disk returns at its address with a new id. */
         public boolean isRegisteredAs(ReplicaRecord registered) {
             return registered.address().equals(address)
                     && (registered.key().id().isMaster()
@@ -76,9 +76,10 @@ public record FailoverGroup(
     /**
      * Says whether the roles can be trusted, and why the group was last elected, held or adopted.
      *
-     * @param held routes do not show the election; see {@link #isHeld} and {@link #followsRegistrations}
-     * @param adopted it may lack ids, because it was once taken from its running brokers or has displaced an id
-     * @param sinceMillis 0 if unknown. For a group without replicas, it is when that was cleaned
+     * @param held whether routes ignore the election; see {@link #isHeld} and {@link #followsRegistrations}
+     * @param adopted whether the row may lack ids that brokers have, because it was once built from the running brokers
+     *     or a silent replica was removed to make room for another
+     * @param sinceMillis 0 if unknown. For a group without replicas, it is when the last one was removed
      */
     public record Status(boolean held, boolean adopted, String reason, long sinceMillis) {}
 
@@ -103,7 +104,7 @@ public record FailoverGroup(
                 new Status(false, false, "", 0));
     }
 
-    /** Returns false before the first id was claimed, and after all were cleaned. */
+    /** Returns false before the first id was claimed, and once the group is <em>cleaned</em> of all replicas. */
     public boolean exists() {
         return !replicas.isEmpty();
     }
@@ -113,7 +114,7 @@ public record FailoverGroup(
         return status.held() && !followsRegistrations();
     }
 
-    /** Returns whether routes say what brokers register, because the elected master is silent. Elections go on. */
+    /** Returns whether routes show the registered ids, because the elected master is silent. Elections go on. */
     public boolean followsRegistrations() {
         return status.held()
                 && (status.reason().equals(MASTER_SILENT) || status.reason().endsWith(WITHOUT_CONTROLLER));
@@ -177,7 +178,7 @@ public record FailoverGroup(
         return without(List.of(id)).with(new Status(status.held(), true, status.reason(), status.sinceMillis()));
     }
 
-    /** A group without replicas has nothing to hold. */
+    /** Returns the group as held for this reason. A group without replicas is never held. */
     public FailoverGroup held(String reason, long nowMillis) {
         return with(new Status(exists(), status.adopted(), reason, nowMillis));
     }
@@ -186,7 +187,7 @@ public record FailoverGroup(
         return held(MASTER_SILENT, status.sinceMillis());
     }
 
-    /** Ends a hold of either kind, with the roles as they are. */
+    /** Ends {@link #isHeld} or {@link #followsRegistrations}, and keeps the roles. */
     public FailoverGroup released(String reason) {
         return with(new Status(false, status.adopted(), reason, status.sinceMillis()));
     }

@@ -6,8 +6,8 @@ package io.github.raftns.namesrv.state.row;
  */
 public enum FenceCause {
     /**
-     * It stopped answering probes, at its address or on a native client's connections, and nothing else speaks against
-     * it. A master stays in its routes, and loses at most its write permission.
+     * It stopped answering probes, at its address or on a native client's connections, but nothing else suggests that
+     * it is gone. A master stays in its routes, and loses at most its write permission.
      */
     MERELY_SILENT(1, "address-silent"),
     /**

@@ -8,14 +8,14 @@ import java.util.Objects;
 /**
  * Holds the stored row of one broker name. It exists while the name has replicas, tombstones or a mask.
  *
- * @param cluster that of the first replica; it stays when replicas of another cluster join, as in stock
+ * @param cluster the cluster of the first replica; it stays when replicas of another cluster join, as in stock
  * @param revision index of the last entry that changed any row of this name; the base of differences
  * @param mask null when write permission is as reported
  * @param masterUnregistered whether the last master unregistered, so that the next one is a new process
  * @param hasFormerTopics whether the master is a new process that may lack some of the name's topics, and has not shown
  *     a whole table yet
- * @param followsMaster whether a master's epoch has begun at feature level 2. From then on the topics of operators are
- *     pinned, so that any other topic can go when the master's tables omit it
+ * @param followsMaster whether a master has begun a registration epoch at feature level 2 or later. From then on the
+ *     topics that operators put are pinned, so any other topic can be removed when the master's tables omit it
  */
 public record GroupRecord(
         BrokerName name,
@@ -31,15 +31,15 @@ public record GroupRecord(
         Objects.requireNonNull(revision, "revision");
     }
 
-    /** A group that has nothing of a former master. */
+    /** Creates a row whose three flags are false. */
     public GroupRecord(BrokerName name, ClusterName cluster, LogIndex revision, Mask mask) {
         this(name, cluster, revision, mask, false, false, false);
     }
 
     /**
-     * Write permission is wiped for all topics of the name.
+     * Describes a wipe or a drain, which removes the write permission from all topics of the broker name.
      *
-     * @param since index of the entry that wiped it
+     * @param since index of the entry that set the mask
      * @param sinceMillis wall clock of the leader then, for display only
      * @param drained whether it is a drain, which only an administrator ends; a wipe also ends with a restart
      */

@@ -12,7 +12,7 @@ import java.util.Objects;
  * @param reason what only the leader knows of the cause, as a part of a sentence; may be empty
  */
 public record Origin(long timeMillis, String requester, String reason) {
-    /** Of commands that record no event: those of sessions and marks, and all that format 1 wrote. */
+    /** The origin of commands without events: sessions, comparison entries, purges, and all entries of format 1. */
     public static final Origin NONE = new Origin(0, "", "");
 
     public Origin {

@@ -20,8 +20,8 @@ import java.util.Objects;
  * @param haServerAddress null when not reported
  * @param heartbeatTimeoutMillis 0 when not reported
  * @param zone null when not reported
- * @param registeredAtMillis wall clock of the leader at the epoch; the state machine decides nothing by it
- * @param fence null when the broker is live, that is, shown in answers
+ * @param registeredAtMillis the leader's wall clock when the epoch began; the state machine decides nothing by it
+ * @param fence null unless the broker is fenced; a broker without a fence is called <em>live</em>
  */
 public record ReplicaRecord(
         BrokerKey key,
@@ -46,7 +46,7 @@ public record ReplicaRecord(
         Objects.requireNonNull(filterServers, "filterServers");
     }
 
-    /** Of a live broker. */
+    /** Creates the row of a broker that is not fenced. */
     public ReplicaRecord(
             BrokerKey key,
             ClusterName cluster,
@@ -126,7 +126,7 @@ public record ReplicaRecord(
     }
 
     /**
-     * The broker is registered and hangs: answers leave it out, as far as its {@link FenceCause} says.
+     * Describes the fence of a broker that stays registered. The {@link FenceCause} decides how routes show the broker.
      *
      * @param since index of the entry that fenced it
      * @param sinceMillis wall clock of the leader then, for display only

@@ -32,7 +32,6 @@ public sealed interface RouteChange
                 RouteChange.SessionRemoved {
     void accept(Visitor visitor);
 
-    /** One method a kind of change. */
     interface Visitor {
         void on(GroupPut change);
 

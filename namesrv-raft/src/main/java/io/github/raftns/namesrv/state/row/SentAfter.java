@@ -4,8 +4,8 @@ import io.github.raftns.rpc.model.LogIndex;
 import java.util.Objects;
 
 /**
- * Says how old a registration can be at most, so that one can be refused that an {@linkplain UnregisterRecord
- * unregistration} or its broker's next process has overtaken.
+ * Holds log indexes that are known to precede a registration. With them, a delayed registration can be refused if an
+ * {@linkplain UnregisterRecord unregistration} or the broker's next process has overtaken it.
  *
  * @param node the index that the node had applied when the registration arrived, or when it later probed the sender
  * @param broker an index that was committed before the broker sent it; {@link LogIndex#NONE} if none is known

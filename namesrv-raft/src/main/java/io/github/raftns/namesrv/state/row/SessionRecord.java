@@ -14,22 +14,23 @@ import java.util.TreeMap;
 /**
  * Holds the results of a session's latest writes, so that a retry is answered and not applied again.
  *
- * @param used the entry that opened it or applied its last write; a repeat is no use
- * @param lowest what is below this sequence is forgotten, and refused when it comes
+ * @param used the index of the entry that opened it or applied its last write; a retry does not change it
+ * @param lowest writes with a lower sequence are refused, because their results are no longer kept
  * @param results by sequence, {@link Outcome.Applied} or {@link Outcome.Refused}; at most {@link WriteNumber#WINDOW};
  *     unmodifiable
  */
 public record SessionRecord(SessionId id, LogIndex used, long lowest, SortedMap<Long, Outcome> results) {
-    /** Characters of a refusal's text that are kept. Part of what the log means. */
+    /** A refusal's text is cut to this many characters. The limit is part of the log format. */
     public static final int DETAIL_MAX = 128;
 
     /**
-     * Sessions that are kept. With a full window each, about 30 MiB; an idle or steady writer's takes some hundred
-     * bytes. The limit is part of the log format: nodes of two releases that differ here would diverge.
+     * At most this many sessions are kept. With a full window each they take about 30 MiB, while the session of an idle
+     * or steady writer takes a few hundred bytes. The limit is part of the log format: nodes of two releases that
+     * differ here would diverge.
      */
     public static final int SESSIONS_MAX = 4_096;
 
-    /** @throws IllegalArgumentException when a result is none, too long or outside of the window */
+    /** @throws IllegalArgumentException when a result is of another type, too long or outside the window */
     public SessionRecord {
         Objects.requireNonNull(id, "id");
         Objects.requireNonNull(used, "used");
@@ -53,14 +54,14 @@ public record SessionRecord(SessionId id, LogIndex used, long lowest, SortedMap<
         }
     }
 
-    /** As it is when the entry has opened it. */
+    /** Returns the new session that the entry at this index opens. */
     public static SessionRecord opened(LogIndex index) {
         return new SessionRecord(new SessionId(index.value()), index, 1, Collections.emptySortedMap());
     }
 
     /**
-     * What is known of this write, for good: its result, or that it comes too late. Empty when it has not been applied
-     * yet.
+     * Returns the final outcome of this write: its stored result, or a refusal if its sequence is below the window. It
+     * is empty if the write has not been applied yet.
      */
     public Optional<Outcome> resultOf(WriteNumber number) {
         return number.sequence() < lowest
@@ -75,7 +76,7 @@ public record SessionRecord(SessionId id, LogIndex used, long lowest, SortedMap<
         return new Outcome.Refused(Refusal.SESSION_EXPIRED, "there is no session " + session + " any more");
     }
 
-    /** The same after this write, whose result was not known, and without what its writer needs no more. */
+    /** Returns a copy with the result of a new write, and without the results that the writer no longer needs. */
     public SessionRecord with(LogIndex index, WriteNumber number, Outcome result) {
         long from = Math.max(lowest, number.lowest());
         SortedMap<Long, Outcome> kept = new TreeMap<>(results.tailMap(from));

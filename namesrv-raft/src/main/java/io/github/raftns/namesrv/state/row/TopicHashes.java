@@ -10,13 +10,13 @@ import java.util.stream.IntStream;
 import java.util.zip.CRC32;
 
 /**
- * Remembers a set of topics in four bytes each: the CRC-32 values of their names, as ascending big-endian numbers. Of
- * 10,000 topics it wrongly claims to hold a given other one once in 400,000 times, so it serves explanations only.
+ * Remembers a set of topics in four bytes each: the CRC-32 values of their names, as ascending big-endian numbers. With
+ * 10,000 topics, one lookup in 400,000 is a false positive, so the set is used only for explanations.
  */
 public record TopicHashes(ByteString bytes) {
     public static final TopicHashes EMPTY = new TopicHashes(ByteString.EMPTY);
 
-    /** @throws IllegalArgumentException when the bytes are no whole numbers */
+    /** @throws IllegalArgumentException when the length is not a multiple of four bytes */
     public TopicHashes {
         if (bytes.size() % Integer.BYTES != 0) {
             throw new IllegalArgumentException(bytes.size() + " bytes are no list of topic hashes");

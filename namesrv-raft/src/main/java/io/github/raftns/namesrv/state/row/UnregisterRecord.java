@@ -11,15 +11,15 @@ import java.util.TreeMap;
 import java.util.zip.CRC32;
 
 /**
- * Holds the stored row that remembers unregistrations, so that no registration outlives the unregistration behind it.
- * A registration may be delayed for any time, in a socket, on its way to the leader or in the leader's queue.
+ * Holds the stored row that records unregistrations, so that an earlier registration cannot undo them. A registration
+ * may be delayed for any time, in a socket, on its way to the leader or in the leader's queue.
  *
  * <p>Brokers share {@link #SLOTS} rows by the hash of their name and address, which bounds the number of rows. A
- * registration that is refused for another broker's sake is only sent again.
+ * registration that is refused because another broker of its slot has unregistered is simply sent again.
  *
  * @param last the index of the slot's last unregistration
- * @param closed the index at which each of the last native registrations was closed, by the timestamp of its data
- *     version; unmodifiable
+ * @param closed the indexes at which the latest native registrations were unregistered, by the timestamp of their data
+ *     versions; unmodifiable
  */
 public record UnregisterRecord(int slot, LogIndex last, SortedMap<Long, LogIndex> closed) {
     /** Part of the state's format, as are {@link #CLOSED_MAX} and the hash. */
@@ -52,7 +52,7 @@ public record UnregisterRecord(int slot, LogIndex last, SortedMap<Long, LogIndex
     /**
      * Returns the record after one more unregistration.
      *
-     * @param timestamp that of the native registration which it closes, or null
+     * @param timestamp the data version's timestamp of the native registration that it ends, or null
      */
     public UnregisterRecord with(LogIndex index, Long timestamp) {
         SortedMap<Long, LogIndex> next = new TreeMap<>(closed);
@@ -65,7 +65,7 @@ public record UnregisterRecord(int slot, LogIndex last, SortedMap<Long, LogIndex
         return new UnregisterRecord(slot, index, next);
     }
 
-    /** Returns whether a registration with this data version may have been sent before an unregistration behind it. */
+    /** Returns whether a recorded unregistration may have overtaken a registration with this data version. */
     public boolean hasOvertaken(SentAfter sent, DataVersion version) {
         return last.compareTo(sent.node()) > 0
                 || closed.getOrDefault(version.timestamp(), LogIndex.NONE).compareTo(sent.broker()) > 0;
