@@ -77,8 +77,8 @@ public final class Batch {
     }
 
     /**
-     * Returns whether the batch should be committed before another entry is applied. It holds every chunk of topics
-     * that it has written, however small its entries are: a deletion writes one for each broker name.
+     * Returns whether the batch should be committed before another entry is applied. It keeps all topic chunks that it
+     * has written in memory, and even a small entry, such as a deletion, can write one for each broker name.
      */
     public boolean isFull() {
         return chunkBytes >= CHUNK_BYTES_MAX;
@@ -107,7 +107,7 @@ public final class Batch {
 
     private enum Phase {
         OPEN,
-        /** Outside of {@link #apply}: it threw half-way. */
+        /** An entry is being applied, or {@link #apply} has thrown half-way. */
         APPLYING,
         DONE
     }

@@ -22,10 +22,9 @@ import io.github.raftns.rpc.model.TopicTable;
 import java.util.Optional;
 
 /**
- * Applies the commands that register, unregister and expire a broker, and purge what it has left.
- * It stores what brokers report, unchanged; the
- * route view derives the effects on routes (permission masks, acting masters, smallest ids). Called by
- * {@link CommandApplier}; stateless.
+ * Applies the commands that register, unregister and expire a broker, and purge what it has left. It stores what
+ * brokers report, unchanged; the route view derives the effects on routes (permission masks, acting masters, smallest
+ * ids). Called by {@link CommandApplier}; stateless.
  */
 final class BrokerRegistry {
     private BrokerRegistry() {}
@@ -51,7 +50,7 @@ final class BrokerRegistry {
         }
 
         if (!group.hasLiveReplica()) {
-            group.setCluster(broker.cluster()); // as if those that are fenced had expired
+            group.setCluster(broker.cluster()); // as if the fenced replicas had expired
         }
         claim.underAnotherId()
                 .ifPresent(former -> group.removeReplica(former.key().id()));
@@ -135,7 +134,7 @@ final class BrokerRegistry {
                         + ", now at epoch " + found.epoch() + " and revision " + found.revision());
     }
 
-    /** Queue data belongs to the broker name: it goes with the last replica. */
+    /** Removes a replica. Topics belong to the broker name, so they are removed only with its last replica. */
     private static void leave(GroupEdit group, ReplicaRecord replica) {
         group.removeReplica(replica.key().id());
         if (group.replicas().isEmpty()) {

@@ -18,7 +18,7 @@ final class EventRows {
      * Says which events are stored.
      *
      * @param oldest 0 before the first event, like {@code newest}
-     * @param bytes of their values
+     * @param bytes the total size of the stored events' values
      */
     record Range(long oldest, long newest, long bytes) {
         static Range of(Reads state) {

@@ -73,8 +73,8 @@ final class FailoverRows {
     }
 
     /**
-     * Holds all groups of a state that a new history starts from. Their brokers also lose their data versions, so that
-     * an adoption goes only by what they register in the new history.
+     * Marks all failover groups as held in the first state of a new history. Their brokers also lose their data
+     * versions, so that an adoption relies only on what they register in the new history.
      */
     static void holdAll(Reads state, WriteBatch batch) {
         state.scan(RowKeys.table(RowKind.FAILOVER_GROUP), (key, value) -> {

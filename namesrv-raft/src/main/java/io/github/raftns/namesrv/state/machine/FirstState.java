@@ -95,8 +95,9 @@ public final class FirstState {
     }
 
     /**
-     * Drops the write sessions and the records of unregistrations, whose indexes belong to the old history. Then
-     * holds the failover groups, replaces the membership, recounts the digest and moves the state to this entry.
+     * Drops the write sessions and the records of unregistrations, whose indexes belong to the old history. It also
+     * marks the failover groups as held, replaces the membership, recomputes the digest, and stores this index and term
+     * as the applied point.
      *
      * <p>The feature level never falls below that of the rows. A recovery may have replayed an entry that raises it, of
      * which the recovery plan knew nothing.
@@ -113,7 +114,7 @@ public final class FirstState {
         FailoverRows.holdAll(store, batch);
         for (ClusterSetting setting : ClusterSetting.values()) {
             if (setting.level() > level) {
-                // After the finalize, a leader stores the configured ones other than the queue order.
+                // Once the level allows them, a leader stores the configured values, except for the queue order.
                 batch.delete(RowKeys.setting(setting));
             }
         }

@@ -64,22 +64,22 @@ final class GroupEdit {
         return before != null;
     }
 
-    /** Of the row as the entry found it; {@link LogIndex#NONE} without one. */
+    /** Returns the revision before this entry, or {@link LogIndex#NONE} if the group had no row. */
     LogIndex revision() {
         return before == null ? LogIndex.NONE : before.revision();
     }
 
-    /** Of the row as edited so far, null without one. */
+    /** Returns the cluster as edited so far, or null for a new group that has none yet. */
     ClusterName cluster() {
         return cluster;
     }
 
-    /** As edited so far, null without one. */
+    /** Returns the write mask as edited so far, or null. */
     GroupRecord.Mask mask() {
         return mask;
     }
 
-    /** By id, as edited so far; not to be changed. */
+    /** Returns the replicas as edited so far, by id; unmodifiable. */
     SortedMap<BrokerId, ReplicaRecord> replicas() {
         return Collections.unmodifiableSortedMap(replicas);
     }
@@ -92,7 +92,7 @@ final class GroupEdit {
         return replicas.values().stream().anyMatch(replica -> !replica.isFenced());
     }
 
-    /** Whether the replica is in and no live one has a smaller id. */
+    /** Returns whether this is the smallest id among the replicas that are not fenced. */
     boolean isSmallestLive(BrokerId id) {
         return replicas.values().stream()
                 .filter(replica -> !replica.isFenced())
@@ -107,7 +107,7 @@ final class GroupEdit {
                 .findFirst();
     }
 
-    /** Whether the name is part of a cluster: by its own record or by that of a replica. */
+    /** Returns whether the group's row, or one of its replicas, names this cluster. */
     boolean isOf(ClusterName asked) {
         return asked.equals(cluster) || replicas.values().stream().anyMatch(replica -> asked.equals(replica.cluster()));
     }
@@ -220,7 +220,7 @@ final class GroupEdit {
                 topics.topicsRemoved());
     }
 
-    /** Writes the group's row and hands the entry's changes of this name over. */
+    /** Writes or removes the group's row, and adds all changes of this broker name to {@code target}. */
     void close(LogIndex index, List<RouteChange> target) {
         if (!replicas.isEmpty() || mask != null || hasTombstones()) {
             if (!changes.isEmpty() || !isAsBefore()) {

@@ -9,9 +9,10 @@ import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 
 /**
- * Builds a row key from names and numbers so that keys sort by their parts. A name that others follow is closed: a zero
- * byte in it becomes 00 FF, and 00 01 ends it, so that no closed name begins another and keys sort by name first. The
- * last name of a key stands open, to its end. Names sort by their UTF-8 bytes. Not thread-safe; one instance a key.
+ * Builds a row key from names and numbers so that keys sort by their parts. A name that other parts follow is
+ * <em>closed</em>: a zero byte in it is escaped as 00 FF, and 00 01 terminates it, so that no closed name is a prefix
+ * of another and keys sort by name first. The last name of a key is <em>open</em>: it has no terminator. Names sort by
+ * their UTF-8 bytes. Not thread-safe; each instance builds one key.
  */
 final class KeyBytes {
     private static final byte ZERO = 0;
@@ -43,7 +44,7 @@ final class KeyBytes {
         return this;
     }
 
-    /** Big endian with the sign flipped, so that numbers sort as numbers. */
+    /** Appends a number as big endian with the sign bit flipped, so that the bytes sort in numeric order. */
     KeyBytes number(long number) {
         long flipped = number ^ Long.MIN_VALUE;
         for (int shift = Long.SIZE - Byte.SIZE; shift >= 0; shift -= Byte.SIZE) {

@@ -17,7 +17,7 @@ import java.util.List;
  */
 final class KvRows {
     /**
-     * What the rows of all namespaces and items may take, keys and values: every node keeps them in memory, and one
+     * The size limit for the keys and values of all namespace and item rows. Every node keeps them in memory, and one
      * namespace must fit into one reply. This is enough for the order configuration of 20,000 topics on ten brokers.
      * The limit is part of the log format: nodes of two releases that differ here would diverge.
      */
@@ -76,7 +76,7 @@ final class KvRows {
         return before == null ? row.key().length + row.value().length : row.value().length - before.length;
     }
 
-    /** What a row takes of {@link #BYTES_MAX}; 0 for one that is neither namespace nor item. */
+    /** Returns the bytes of a row that count towards {@link #BYTES_MAX}; 0 unless it is a namespace or an item. */
     static long bytes(byte[] key, byte[] value) {
         return key[0] == RowKind.NAMESPACE.letter() || key[0] == RowKind.KV.letter() ? key.length + value.length : 0;
     }

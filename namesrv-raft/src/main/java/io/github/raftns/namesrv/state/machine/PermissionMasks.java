@@ -11,7 +11,7 @@ import io.github.raftns.namesrv.state.row.GroupRecord;
 final class PermissionMasks {
     private PermissionMasks() {}
 
-    /** Counts the name's topics, whether or not the mask was there already, as stock does. */
+    /** Changes the mask. As in stock, the outcome counts the broker name's topics even if nothing changed. */
     static Outcome change(Entry entry, ChangePermission command) {
         GroupEdit group = entry.edit(command.broker());
         if (!group.exists()) {

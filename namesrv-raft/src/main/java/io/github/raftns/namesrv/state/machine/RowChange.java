@@ -16,7 +16,7 @@ final class RowChange {
         return toRow.row;
     }
 
-    /** Of any kind of row that a view holds. */
+    /** Returns the change that puts this stored row, which must be of a kind that a view holds. */
     static RouteChange put(RowKind kind, byte[] key, byte[] value) {
         return switch (kind) {
             case MEMBERSHIP -> new RouteChange.MembershipPut(RowValues.membership(key, value));

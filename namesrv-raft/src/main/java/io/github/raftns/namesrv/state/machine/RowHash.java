@@ -11,7 +11,7 @@ import java.security.NoSuchAlgorithmException;
  * and the value. Not thread-safe; every reader and every batch has its own.
  */
 final class RowHash {
-    /** Buckets of a recount: one for each first byte of a row's digest. */
+    /** A recomputed digest is split into this many partial sums, by the first byte of each row's digest. */
     static final int BUCKETS = 256;
 
     private static final int SHA_256_BYTES = 32;

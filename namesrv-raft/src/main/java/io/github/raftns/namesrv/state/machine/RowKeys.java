@@ -33,7 +33,7 @@ import java.util.function.Function;
  * w number                       session of a writer
  * </pre>
  *
- * <p>A dot is the end of a closed name (see {@link KeyBytes}). All rows of one kind and broker name are neighbours.
+ * <p>A dot is the end of a closed name (see {@link KeyBytes}). The rows of one kind and broker name are adjacent.
  */
 final class RowKeys {
     private RowKeys() {}
@@ -107,7 +107,7 @@ final class RowKeys {
         return KeyBytes.of(RowKind.SESSION).number(session.index()).toByteArray();
     }
 
-    /** The prefix of all rows of one broker name and of a kind whose keys begin with a closed name. */
+    /** Returns the key prefix of a broker name's rows of one kind. The kind's keys must begin with a closed name. */
     static byte[] rowsOf(RowKind kind, BrokerName name) {
         return KeyBytes.of(kind).closed(name.value()).toByteArray();
     }
@@ -192,7 +192,7 @@ final class RowKeys {
         }
     }
 
-    /** For people: {@code tombstone/broker-a/TopicTest}. */
+    /** Returns the key in readable form, such as {@code tombstone/broker-a/TopicTest}. */
     static String text(byte[] key) {
         RowKind kind = kindOf(key);
         return switch (kind) {
@@ -210,7 +210,6 @@ final class RowKeys {
         };
     }
 
-    /** What the key of a row of topics says. */
     record BrokerBucket(BrokerName broker, int bucket) {
         @Override
         public String toString() {
@@ -218,7 +217,7 @@ final class RowKeys {
         }
     }
 
-    /** What the key of a topic or a tombstone says. */
+    /** The decoded key of a tombstone, or of a topic of format 1. */
     record BrokerTopic(BrokerName broker, TopicName topic) {
         @Override
         public String toString() {

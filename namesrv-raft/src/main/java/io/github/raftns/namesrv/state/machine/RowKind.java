@@ -36,7 +36,7 @@ enum RowKind {
         return this == EVENT || this == EVENT_RANGE;
     }
 
-    /** As it stands in key texts. */
+    /** Returns the kind's name in the readable form of a key. */
     String title() {
         return title;
     }

@@ -22,7 +22,7 @@ final class RowOverlay implements Reads {
     private StateDigest digest;
     private Totals totals;
 
-    /** @param totals of the rows below */
+    /** @param totals the totals of the rows in {@code below} */
     RowOverlay(Reads below, StateDigest digest, Totals totals) {
         this.below = below;
         this.digest = digest;
@@ -33,7 +33,7 @@ final class RowOverlay implements Reads {
         return digest;
     }
 
-    /** Of the rows as they stand here. */
+    /** Returns the totals, including the buffered writes. */
     Totals totals() {
         return totals;
     }
@@ -94,7 +94,7 @@ final class RowOverlay implements Reads {
         return found[0];
     }
 
-    /** The net effect of the batch, a write a row. */
+    /** Returns the net effect of the batch, with one write for each row. */
     WriteBatch toWriteBatch() {
         WriteBatch batch = new WriteBatch();
         written.forEach((key, value) -> {
@@ -107,7 +107,7 @@ final class RowOverlay implements Reads {
         return batch;
     }
 
-    /** One pass over both layers in key order; the upper one wins. */
+    /** Scans the store and the buffered writes (the upper layer) in key order. A buffered write hides a stored row. */
     private final class MergedScan {
         private final byte[] prefix;
         private final RowVisitor visitor;

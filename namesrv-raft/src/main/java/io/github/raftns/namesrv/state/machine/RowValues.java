@@ -230,7 +230,7 @@ final class RowValues {
         });
     }
 
-    /** A known namespace says no more than that it is known. */
+    /** Returns an empty value, since a namespace's row only records that the namespace exists. */
     static byte[] of(KvNamespace namespace) {
         return RowWire.NamespaceRow.getDefaultInstance().toByteArray();
     }

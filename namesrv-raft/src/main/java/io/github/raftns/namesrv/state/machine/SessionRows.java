@@ -30,7 +30,7 @@ final class SessionRows {
         return entry.applied(0);
     }
 
-    /** Counts 1 when there was such a session. */
+    /** Closes a session. The outcome counts 1 if the session existed. */
     static Outcome close(Entry entry, CloseSession command) {
         return entry.applied(entry.write(new RouteChange.SessionRemoved(command.session())) ? 1 : 0);
     }
@@ -84,7 +84,7 @@ final class SessionRows {
         String detail = refused.detail();
         int end = SessionRecord.DETAIL_MAX;
         if (Character.isHighSurrogate(detail.charAt(end - 1))) {
-            end--; // never half a pair
+            end--; // do not split a surrogate pair
         }
         return new Outcome.Refused(refused.reason(), detail.substring(0, end));
     }

@@ -28,7 +28,7 @@ final class SessionValues {
                     .setReason(refused.reason().number())
                     .setDetail(StrictWire.text(refused.detail())));
         }
-        Outcome.Applied applied = (Outcome.Applied) result; // the record holds no other
+        Outcome.Applied applied = (Outcome.Applied) result; // a SessionRecord holds no other type
         return wire.setApplied(RowWire.WriteApplied.newBuilder()
                 .setIndex(applied.index().value())
                 .setCount(applied.count()));

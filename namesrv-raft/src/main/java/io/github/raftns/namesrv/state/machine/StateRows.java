@@ -33,9 +33,8 @@ public final class StateRows {
     }
 
     /**
-     * All rows but the applied point and the events as the changes that would make them, in key order: kind by kind in
-     * the order of their letters ({@link RowKind}: the membership, groups, key-value items, replicas, namespaces,
-     * topics, switches, unregistrations, sessions, tombstones), within a kind by the names' UTF-8 bytes.
+     * Passes each row except the applied point and the events to the consumer, as the change that puts it. Rows come in
+     * key order: by the letter of their {@link RowKind}, and within a kind by the names' UTF-8 bytes.
      */
     public static void forEach(Reads state, Consumer<RouteChange> consumer) {
         state.scan(EVERYTHING, (key, value) -> {
@@ -79,12 +78,12 @@ public final class StateRows {
         return new RowHash()::of;
     }
 
-    /** The state's digest, counted from the rows. */
+    /** Recomputes the state's digest from its rows. */
     public static StateDigest recount(Reads state) {
         return sum(recountByBucket(state));
     }
 
-    /** The same by bucket: 256 partial sums, by the first byte of a row's digest. */
+    /** Recomputes the digest as 256 partial sums, by the first byte of each row's digest. */
     public static List<StateDigest> recountByBucket(Reads state) {
         StateDigest[] buckets = new StateDigest[RowHash.BUCKETS];
         Arrays.fill(buckets, StateDigest.EMPTY);
@@ -95,7 +94,6 @@ public final class StateRows {
         return Collections.unmodifiableList(new ArrayList<>(Arrays.asList(buckets)));
     }
 
-    /** The whole of the buckets. */
     public static StateDigest sum(List<StateDigest> buckets) {
         StateDigest sum = StateDigest.EMPTY;
         for (StateDigest bucket : buckets) {
@@ -110,7 +108,7 @@ public final class StateRows {
     }
 
     /**
-     * The digest of the row that a change puts, through the same bytes as in the store: how a view is counted anew.
+     * Returns the digest of the row that a change puts, encoded as in the store. It is used to verify a view.
      *
      * @throws IllegalArgumentException when the change removes a row
      */
@@ -122,17 +120,17 @@ public final class StateRows {
         return new RowHash().of(row.key(), row.value());
     }
 
-    /** The key for people: {@code tombstone/broker-a/TopicTest}. */
+    /** Returns the key in readable form, such as {@code tombstone/broker-a/TopicTest}. */
     public static String keyText(byte[] key) {
         return RowKeys.text(key);
     }
 
-    /** The key of the row that the change puts or removes, for people. */
+    /** Returns the key of the row that the change puts or removes, in readable form. */
     public static String keyText(RouteChange change) {
         return RowKeys.text(RowChange.row(change).key());
     }
 
-    /** Receives rows by digest. */
+    /** Receives the key and the digest of each row. */
     @FunctionalInterface
     public interface DigestVisitor {
         void visit(byte[] key, StateDigest digest);

@@ -11,7 +11,7 @@ import java.util.stream.Stream;
 public final class StoredEvents implements EventHistory {
     private final StoreSnapshot state;
 
-    /** Takes the handle over. */
+    /** Takes ownership of the snapshot, which {@link #close} releases. */
     public StoredEvents(StoreSnapshot state) {
         this.state = state;
     }

@@ -62,7 +62,7 @@ final class StoredTopics {
         put = changed.over(put);
     }
 
-    /** Returns how many of the topics there were. */
+    /** Removes these topics, and returns how many of them existed. */
     int remove(Collection<TopicName> topics) {
         TopicSet known = read(topics.stream().map(TopicChunk::bucketOf).distinct());
         return remove(known, known.without(topics));

@@ -19,7 +19,7 @@ import java.util.TreeMap;
 final class TopicDeletion {
     private TopicDeletion() {}
 
-    /** Counts the broker names it was removed from. */
+    /** Deletes the topic. The outcome counts the broker names that lost it. */
     static Outcome delete(Entry entry, DeleteTopic command) {
         long touched = 0;
         for (BrokerName name : namesWith(entry, command)) {

@@ -20,7 +20,7 @@ import java.util.Optional;
 final class TopicPlacement {
     private TopicPlacement() {}
 
-    /** Counts the broker names it was put on, also where it was so already. */
+    /** Puts the topic. The outcome counts the broker names, including those that already had it. */
     static Outcome put(Entry entry, PutTopic command) {
         List<GroupEdit> groups = new ArrayList<>();
         for (BrokerName name : command.queues().keySet()) {
@@ -40,7 +40,7 @@ final class TopicPlacement {
         return entry.applied(command.queues().size());
     }
 
-    /** Drops the topics and counts them. It drops none if the reason has gone since a node asked for this. */
+    /** Drops the topics and counts them. It drops none if no condition of {@link DropTopics} holds any more. */
     static Outcome drop(Entry entry, DropTopics command) {
         GroupEdit group = entry.edit(command.broker().name());
         if (!group.followsMaster()

@@ -44,14 +44,17 @@ final class TopicReports {
     }
 
     /**
-     * The master; or, unless it is older than acting masters, the slave with the smallest live id of a group without a
-     * live master.
+     * Returns whether this replica's topics count for the group. The master's always do. A slave's do if it has the
+     * smallest live id and is of RocketMQ 5.0 or later, which reports the acting-master flag.
      */
     private static boolean publishes(GroupEdit group, BrokerId replica, ActingMaster actingMaster) {
         return replica.isMaster() || (actingMaster != ActingMaster.UNSAID && group.isSmallestLive(replica));
     }
 
-    /** Below feature level 4, a leader of 0.5.0 or later gets the same result by leaving them out of the entry. */
+    /**
+     * Returns whether a slave's topics are ignored because its master is merely silent. Below feature level 4, a leader
+     * of 0.5.0 or later gets the same result by leaving those topics out of the entry.
+     */
     private static boolean silentMasterKeepsTopics(Entry entry, GroupEdit group, ActingMaster ofSlave) {
         return group.replica(BrokerId.MASTER)
                         .filter(master -> master.keepsTopicsWhileSilent(ofSlave))

@@ -7,7 +7,7 @@ import io.github.raftns.store.Reads;
  * updated with each row that changes.
  *
  * @param kvBytes see {@link KvRows#BYTES_MAX}
- * @param sessions rows of sessions
+ * @param sessions the number of open sessions
  */
 record Totals(long kvBytes, int sessions) {
     static final Totals NONE = new Totals(0, 0);
@@ -23,12 +23,10 @@ record Totals(long kvBytes, int sessions) {
         return totals[0];
     }
 
-    /** With one row more. */
     Totals plus(byte[] key, byte[] value) {
         return changed(key, value, 1);
     }
 
-    /** With one row less. */
     Totals minus(byte[] key, byte[] value) {
         return changed(key, value, -1);
     }
