@@ -11,7 +11,7 @@ import java.util.stream.Collectors;
 
 /**
  * Counts the applications at this node that send to each broker name, and those that avoid it. Names that are not
- * registered are left out, so a client cannot make up series of a metric.
+ * registered are left out, so a client cannot create arbitrary metric series.
  */
 public final class BrokerUseCount {
     private final Set<String> registered;

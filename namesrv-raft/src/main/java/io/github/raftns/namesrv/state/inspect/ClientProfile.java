@@ -11,8 +11,8 @@ import io.github.raftns.rpc.wire.ClientGroup;
 import java.util.regex.Pattern;
 
 /**
- * Holds what the requests of one connection have shown about the program that sent them. The program says all this
- * itself, so nothing may be granted by it.
+ * Holds what the requests of one connection have shown about the program that sent them. The program reports all of
+ * this itself, so it must not be used for access control.
  *
  * @param language of the first request; null until there is one
  * @param version the number in the header of the first request
@@ -67,7 +67,7 @@ public record ClientProfile(
         return new ClientProfile(host, language, version, agent, proxy, broker, extended, report, parts);
     }
 
-    /** Ignores a text that is no short list of words. */
+    /** Returns a copy with the agent's active parts, unless the text is not a short list of lowercase words. */
     public ClientProfile withParts(String active) {
         return PARTS.matcher(active).matches()
                 ? new ClientProfile(host, language, version, agent, proxy, broker, extended, brokers, active)
@@ -118,7 +118,7 @@ public record ClientProfile(
         return extended && agent.isEmpty();
     }
 
-    /** Returns the group of a connection that has sent a request, without its size. */
+    /** Returns the group under which a used connection is listed, without the number of its connections. */
     ClientGroup group() {
         return ClientGroup.newBuilder()
                 .setHost(host)

@@ -66,8 +66,8 @@ public final class EventSearch {
     }
 
     /**
-     * Returns a filter that must see every event, the newest first. Going back in time, a broker name counts from the
-     * start if it has the topic now, and otherwise from the event in which it lost the topic.
+     * Returns a stateful filter for the events that affect the topic. It must see every event, the newest first. A
+     * broker name's events count if the name has the topic now, or if a newer event has named the topic on it.
      */
     private Predicate<Event> affectingTopic(RouteView view) {
         Set<BrokerName> holders = new HashSet<>(view.brokersOf(topic));

@@ -116,7 +116,7 @@ public final class EventText {
         return change.topics().count() == 0 ? "" : " It was the last member, so the name lost " + counted(change) + ".";
     }
 
-    /** The first of all topics of a broker are its system topics, which tell nothing. */
+    /** Counts many topics without naming any, since a broker's first topics are just its system topics. */
     private static String counted(Event.Change change) {
         return change.topics().count() > LISTED_MAX ? change.topics().count() + " topics" : topics(change);
     }

@@ -11,7 +11,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Supplier;
 
-/** Finds why brokers are fenced. The leader has written the reason of its rule into the event of each fence. */
+/** Finds why brokers are fenced. The leader records its reason in the event of each fence. */
 public final class FenceReasons {
     private final Map<LogIndex, String> recorded = new HashMap<>();
 
@@ -38,7 +38,7 @@ public final class FenceReasons {
         return orByCause(recorded.getOrDefault(fence.since(), ""), fence);
     }
 
-    /** Without the event, only the fence's cause is known. */
+    /** Returns the reason, or a text for the fence's cause if the reason is empty, as when its event is gone. */
     static String orByCause(String reason, ReplicaRecord.Fence fence) {
         if (!reason.isEmpty()) {
             return reason;

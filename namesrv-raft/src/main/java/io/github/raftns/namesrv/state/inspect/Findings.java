@@ -21,7 +21,7 @@ import io.github.raftns.rpc.wire.Finding;
 import java.util.List;
 import java.util.Optional;
 
-/** Describes each cause that {@link TopicExplainer} finds for one topic, and says what to do about it. A command stands last, without a full stop, so that it can be copied. */
+/** Words each cause that {@link TopicExplainer} finds, with advice. A command comes last, so that it can be copied. */
 final class Findings {
     private static final String SILENT_BROKER_ADVICE =
             "Check whether the broker hangs or is cut off. The fence ends as soon as it answers, or with its next"
@@ -384,7 +384,7 @@ final class Findings {
                 "Correct the topic on the broker, or delete it there.");
     }
 
-    /** With {@code updateTopic}, the consumers of an existing topic could skip messages. */
+    /** Prefers {@code ns topics spread}, since {@code updateTopic} can make a topic's consumers skip messages. */
     private String giveTopicTo(BrokerName name) {
         return facts.missing.spreadCommand(topic, name).orElseGet(this::createTopic);
     }

@@ -26,7 +26,7 @@ import java.util.function.Supplier;
  * Thread-safe.
  */
 public final class LostBrokers {
-    /** Nothing tells a broker that was killed for good from one that should return, so both are reported for this long. */
+    /** A lost broker is reported for this long, because a node cannot know whether it is meant to return. */
     static final Duration REPORTED_FOR = Duration.ofHours(24);
 
     private final Supplier<EventHistory> events;
@@ -68,7 +68,7 @@ public final class LostBrokers {
         Deque<Event> oldestFirst = new ArrayDeque<>();
         try (EventHistory history = events.get()) {
             if (history.oldest() > lastSequence + 1) {
-                byName.clear(); // a return may be among the events that were dropped unread
+                byName.clear(); // a broker may have returned in an event that was dropped unread
             }
             history.newestFirst(view.at().index())
                     .takeWhile(event -> event.sequence() > lastSequence)
@@ -91,13 +91,14 @@ public final class LostBrokers {
         } else if (event.kind() == EventKind.BROKER_REGISTERED) {
             endedBy(event.change(), departures, view).ifPresent(departures::remove);
         } else if (event.kind() == EventKind.WRITE_RESTORED && view.group(name) == null) {
-            departures.clear(); // the operator has cleared up a name that is gone for good
+            departures.clear(); // the operator has removed the write mask of a name that is gone for good
         }
     }
 
     /**
-     * A broker returns at its address, or as an additional replica at a new one, as a pod does. Then it has its former
-     * id, or another if a slave has taken that over. The promotion of that slave is no return.
+     * Returns the departure that a registration ends. A broker returns at its old address or, as a pod does, as an
+     * additional replica at a new one. In the second case it has its former id, or another one if a slave has taken
+     * that id over. The promotion of that slave does not count as a return.
      */
     private static Optional<Departure> endedBy(Event.Change registration, List<Departure> departures, RouteView view) {
         Event.Replica replica = registration.replica();

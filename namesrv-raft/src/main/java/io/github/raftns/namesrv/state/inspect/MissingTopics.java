@@ -32,7 +32,7 @@ public final class MissingTopics {
                 .collect(Collectors.toMap(GroupView::name, group -> group.row().cluster())));
     }
 
-    /** Returns each master without application topics that is not drained, with a master of its cluster that has some. */
+    /** Maps each master that has neither application topics nor a write mask to a master of its cluster with topics. */
     public Map<BrokerName, BrokerName> emptyMasters() {
         Map<Boolean, List<GroupView>> byEmptiness = masters()
                 .collect(Collectors.partitioningBy(group ->

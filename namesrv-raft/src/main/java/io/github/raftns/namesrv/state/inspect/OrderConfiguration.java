@@ -20,7 +20,7 @@ import java.util.regex.Pattern;
  * Holds a route's {@code orderTopicConf}, such as {@code broker-a:8;broker-b:8}. A stock producer takes its queues from
  * that alone, and ignores the permissions in the route.
  *
- * @param queues by broker name, without those that get none; empty if a producer cannot read the text
+ * @param queues the number of queues by broker name, where it is positive; empty if a producer cannot parse the text
  */
 public record OrderConfiguration(String text, SortedMap<String, Integer> queues) {
     private static final Pattern ITEM = Pattern.compile("([^:]*):([-+]?[0-9]{1,9})(:.*)?");

@@ -22,7 +22,7 @@ import java.util.stream.Stream;
  *
  * <p>The state forgets a topic with its last broker, so such topics come from the history of events, for as long as
  * {@link LostBrokers} would report that broker. An event names a few of them, and the others are counted by their
- * hashes. The two topics that are named after a broker do not count, because any failure takes them.
+ * hashes. The two topics that are named after a broker do not count, because they always fail with it.
  *
  * <p>It reads the events of that time once. While every broker name has a live master, it decodes no topic of the view.
  */
@@ -31,10 +31,10 @@ public final class UnroutedTopics {
     private final List<TopicName> withoutRoute = new ArrayList<>();
     private final List<TopicName> withoutMaster = new ArrayList<>();
 
-    /** The hashes of the topics that have left with a broker name, and in the end only of those that no event names. */
+    /** The hashes of the topics that were removed with a broker name. After construction, only unnamed ones remain. */
     private final Set<Integer> departed = new HashSet<>();
 
-    // What the events that were read so far, the newer ones, have shown.
+    // Events are read newest first, so these sets hold what the newer events have shown.
     private final Set<TopicName> departedNames = new HashSet<>();
     private final Set<Integer> ignoredTopics = new HashSet<>();
     private final Set<BrokerName> decidedBrokers = new HashSet<>();
@@ -92,7 +92,7 @@ public final class UnroutedTopics {
 
     private void note(Event.Change change) {
         if (change.kind() == EventKind.WRITE_RESTORED) {
-            // The operator has cleared up a name that is gone for good.
+            // The operator has removed the write mask of a name that is gone for good.
             change.brokers().stream().filter(name -> view.group(name) == null).forEach(decidedBrokers::add);
         } else if (change.kind() == EventKind.TOPIC_DELETED || change.kind() == EventKind.TOPICS_DROPPED) {
             hashes(change.topics()).forEach(ignoredTopics::add);
@@ -114,7 +114,7 @@ public final class UnroutedTopics {
         return IntStream.concat(TopicHashes.of(topics.named()).stream(), topics.unnamed().stream());
     }
 
-    /** They are texts, because the second may be too long for the name of a topic. */
+    /** Returns the two topics named after a broker, as strings because the second may be too long for a topic name. */
     private static Stream<String> ownTopics(BrokerName name) {
         return Stream.of(name.value(), Configuration.MEMBER_GROUP_TOPIC_PREFIX + name.value());
     }

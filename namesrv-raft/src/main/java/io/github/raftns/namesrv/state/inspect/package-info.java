@@ -3,8 +3,8 @@
  *
  * <p>{@code EventSearch} selects from the replicated history of events, and {@code EventText} puts an event into words.
  * {@code TopicExplainer} compares a topic's route with the {@code TopicFacts} that the view and the history hold, and
- * {@code Findings} words each cause with its advice. The package keeps no state. Workers call it, and the apply thread
- * calls it for the log line of an event.
+ * {@code Findings} words each cause with its advice. Only {@code LostBrokers} keeps state between calls. Workers call
+ * the package, and the apply thread calls it for the log line of an event.
  *
  * <p>{@code GroupReport} compares the failover groups with the routes, on any thread. {@code UnroutedTopics} finds the
  * topics that failed brokers have left without a route.

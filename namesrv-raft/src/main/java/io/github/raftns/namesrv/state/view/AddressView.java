@@ -1,6 +1,6 @@
 package io.github.raftns.namesrv.state.view;
 
-/** Says which addresses of the brokers a reply has. The port that the client has called decides. */
+/** Says whether a reply shows the brokers' registered or outer addresses. That depends on the port that was called. */
 public enum AddressView {
     REGISTERED,
     OUTER

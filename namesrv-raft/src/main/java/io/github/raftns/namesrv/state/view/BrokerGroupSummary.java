@@ -16,12 +16,12 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
- * Holds the part of a broker group that replies show of some of its replicas. When a group's rows change in a way
- * that replies do not show, the group keeps the same summary instance and every body encoded from it stays valid. That
- * is the usual case: most registrations change only a data version or a revision.
+ * Holds what replies show of a broker group, for a selection of its replicas. When a group's rows change in a way that
+ * replies do not show, the group keeps the same summary instance and every body encoded from it stays valid. That is
+ * the usual case: most registrations change only a data version or a revision.
  *
  * @param group with at least one replica
- * @param masked write permission is wiped
+ * @param masked whether the group is wiped or drained
  * @param masterSilent the replica under the master's id is fenced as merely silent
  * @param clusters those that these replicas registered for; sorted, unmodifiable
  * @param filterServers of the replicas that have some; sorted, unmodifiable
@@ -35,7 +35,7 @@ record BrokerGroupSummary(
 
     /**
      * @param replicas those to show, not empty; the one with the lowest id decides the group's zone and acting-master
-     *     flag, and its cluster if none of them is in the row's
+     *     flag, and also its cluster if none of them has registered for the row's cluster
      */
     static BrokerGroupSummary of(GroupRecord row, SortedMap<BrokerId, ReplicaRecord> replicas) {
         ReplicaRecord speaker = replicas.get(replicas.firstKey());
@@ -74,20 +74,19 @@ record BrokerGroupSummary(
                 && topic.writeQueues() > 0;
     }
 
-    /** Masked by an operator, or led by a slave that stands in for its master and takes no messages. */
+    /** Returns whether routes remove the write permission, because of a write mask or an acting master. */
     boolean clearsWrite() {
         return masked || (group.actingMaster() && !group.hasMaster());
     }
 
-    /** Whether a route with these options shows an address under the master's number. */
+    /** Whether a route with these options shows an address under id 0. */
     boolean showsMaster(RouteOptions options) {
         return group.hasMaster() || standsIn(options);
     }
 
     /**
-     * The group in a route with these options: with an acting master that is to be shown, its address stands under the
-     * master's number and no more under its own. Stock asks that the topic be not writable there, too; here it never is
-     * ({@link #clearsWrite}).
+     * Returns the group as a route with these options shows it. An acting master's address moves from its own id to id
+     * 0. Stock also requires that the topic is not writable on this group, which {@link #clearsWrite} ensures here.
      */
     RouteGroup shown(RouteOptions options) {
         if (group.hasMaster() || !standsIn(options)) {
@@ -99,8 +98,8 @@ record BrokerGroupSummary(
     }
 
     /**
-     * Whether a client that stays in this zone is shown the group. One that shows no master is shown everywhere, as in
-     * stock, which filters after the acting master was put in.
+     * Returns whether a client that asks only for this zone sees the group. As in stock, a group that shows neither a
+     * master nor an acting master is visible in every zone.
      */
     boolean servesZone(String zone, RouteOptions options) {
         return !showsMaster(options) || zone.equalsIgnoreCase(group.zone());

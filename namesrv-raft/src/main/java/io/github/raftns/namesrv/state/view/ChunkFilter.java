@@ -23,7 +23,7 @@ final class ChunkFilter {
     private final int[] keys;
     private int remainingCapacity;
 
-    /** Makes a filter of these chunks, which can take as many topics again. It is never more than three quarters full. */
+    /** Makes a filter of these chunks, with room for twice their topics. It is never more than three quarters full. */
     ChunkFilter(List<TopicChunk> chunks) {
         remainingCapacity = 2 * chunks.stream().mapToInt(TopicChunk::size).sum();
         keys = new int[remainingCapacity + remainingCapacity / 3 + 1];
@@ -67,7 +67,7 @@ final class ChunkFilter {
         return true;
     }
 
-    /** The seven highest bits of a hash choose the bucket. The shift drops six, and the last is always set. */
+    /** The seven highest bits of a hash only choose the bucket. A key drops six, and sets the seventh to 1. */
     private static int key(int hash, int slot) {
         return Integer.MIN_VALUE | (hash << SLOT_BITS) | (slot & SLOT_MASK);
     }

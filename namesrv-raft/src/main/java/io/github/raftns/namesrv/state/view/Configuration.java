@@ -24,9 +24,8 @@ import java.util.function.Consumer;
 import java.util.stream.Collectors;
 
 /**
- * Holds the replicated configuration: the key-value items by namespace, the cluster-wide settings and the
- * membership. Immutable; a
- * {@link ConfigurationEdit} gives its successor.
+ * Holds the replicated configuration: the key-value items by namespace, the cluster settings and the membership.
+ * Immutable; a {@link ConfigurationEdit} gives its successor.
  */
 public final class Configuration {
     public static final String MEMBER_GROUP_TOPIC_PREFIX = "rmq_sys_SYNC_BROKER_MEMBER_";
@@ -104,7 +103,7 @@ public final class Configuration {
         return topic.value().startsWith(MEMBER_GROUP_TOPIC_PREFIX);
     }
 
-    /** Returns true only if every topic has the same {@link #routeOptions} there. */
+    /** Returns true only if every topic has the same {@link #routeOptions} in the other configuration. */
     boolean sameRouteOptions(Configuration other) {
         return settings.equals(other.settings)
                 && outerAddresses == other.outerAddresses
@@ -117,9 +116,9 @@ public final class Configuration {
     }
 
     /**
-     * Returns a copy with other items, switches and members.
+     * Returns a copy with other items, settings and members.
      *
-     * @param changed all items of the namespaces that change; its maps are taken over
+     * @param changed all items of the namespaces that change; the maps are not copied
      * @param changedMappings the keys of the outer addresses that were put or removed
      */
     Configuration with(

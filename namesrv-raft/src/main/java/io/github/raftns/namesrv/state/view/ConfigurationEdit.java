@@ -16,7 +16,7 @@ import java.util.TreeMap;
 
 /**
  * Applies changes to a {@link Configuration} and builds the next one. A namespace is copied once, however many of its
- * items change: a start puts every item that there is in one batch. Used by {@link ViewEdit}, on its thread.
+ * items change, because a starting node puts all items in one batch. Used by {@link ViewEdit}, on its thread.
  */
 final class ConfigurationEdit {
     private final Configuration before;

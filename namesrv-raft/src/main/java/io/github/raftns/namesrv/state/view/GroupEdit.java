@@ -106,8 +106,8 @@ final class GroupEdit {
     /**
      * The group after the batch, null when it is gone.
      *
-     * @throws IllegalStateException when rows of the name are left without the row of the group: the changes are not
-     *     those of a whole number of entries
+     * @throws IllegalStateException when the broker name has rows but no group row, which means that the batch holds
+     *     only a part of an entry's changes
      */
     GroupView freeze(FailoverGroup failover) {
         TopicSet topics = replacedChunks.isEmpty()

@@ -53,9 +53,7 @@ public final class GroupView {
         return row;
     }
 
-    /**
-     * Sorted by number, fenced ones included, unmodifiable; empty when only tombstones or a mask are left of the name.
-     */
+    /** Returns the replicas by id, fenced ones too; unmodifiable. A name with only tombstones or a mask has none. */
     public SortedMap<BrokerId, ReplicaRecord> replicas() {
         return replicas;
     }
@@ -104,7 +102,7 @@ public final class GroupView {
                         .noneMatch(replica -> replica.key().id().compareTo(broker.id()) < 0);
     }
 
-    /** Whether the name is part of a cluster: by its own record or by that of a replica. */
+    /** Returns whether the group's row, or one of its replicas, names this cluster. */
     public boolean isOf(ClusterName cluster) {
         return row.cluster().equals(cluster)
                 || replicas.values().stream()
@@ -117,7 +115,8 @@ public final class GroupView {
     }
 
     /**
-     * Returns the live replica that is shown as the master, which after an election may have another id yet; or null.
+     * Returns the live replica that routes show as the master, or null. After an election it may still be registered
+     * under a slave's id.
      */
     public ReplicaRecord routedMaster() {
         return summary == null
@@ -144,7 +143,7 @@ public final class GroupView {
         return isMasked() && !row.mask().drained();
     }
 
-    /** The flag of the live replica with the lowest id; false when it sent none or there is no such replica. */
+    /** Returns {@code enableActingMaster} of the live replica with the lowest id; false if either is missing. */
     public boolean actingMaster() {
         return summary != null && summary.group().actingMaster();
     }
@@ -154,7 +153,7 @@ public final class GroupView {
         return listed == null ? null : listed.group().zone();
     }
 
-    /** Of the group's own row and those of its replicas and topics. */
+    /** Returns the {@link RowWeight} of the group's row, its replicas and its topics. */
     long weightBytes() {
         long weight = RowWeight.of(row) + RowWeight.of(row.name(), topics);
         for (ReplicaRecord replica : replicas.values()) {
@@ -163,14 +162,14 @@ public final class GroupView {
         return weight;
     }
 
-    /** Returns the live replicas, which are all that the brokers of the group are told of; null if there are none. */
+    /** Returns the live replicas, or null if there are none. The group's own brokers are told only of these. */
     BrokerGroupSummary summary() {
         return summary;
     }
 
     /**
      * Returns what routes and cluster information show, or null if they omit the name. That is the {@link #summary}
-     * with a merely silent master that nothing has replaced. If no replica is live, it also has the merely silent
+     * plus a merely silent master that nothing has replaced. If no replica is live, it also has the merely silent
      * slaves. A queue must not vanish from a route, because consumers then lose their offsets in it.
      */
     BrokerGroupSummary listed() {

@@ -14,7 +14,7 @@ final class KvItems {
     private final SortedMap<String, KvValue> byKey;
     private final LazyBody body = new LazyBody();
 
-    /** Takes the map over. */
+    /** Takes ownership of the map, without copying it. */
     KvItems(SortedMap<String, KvValue> byKey) {
         this.byKey = Collections.unmodifiableSortedMap(byKey);
     }

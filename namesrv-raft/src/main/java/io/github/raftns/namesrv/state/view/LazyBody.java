@@ -4,9 +4,9 @@ import io.github.raftns.rpc.model.EncodedBody;
 import java.util.function.Supplier;
 
 /**
- * Encodes a reply body on first use and keeps it. Views that must give the same bytes share the instance. Any thread:
- * whoever asks while it is being encoded waits for that instead of doing the same, since such a body may be as large as
- * the state. Once it is encoded nobody waits.
+ * Encodes a reply body on first use and keeps it. Views that must give the same bytes share the instance. Thread-safe.
+ * While one thread encodes the body, others wait for its result, since the body may be as large as the state. After
+ * that, reads take no lock.
  */
 final class LazyBody {
     private volatile EncodedBody body;

@@ -21,8 +21,8 @@ import java.util.stream.Stream;
 
 /**
  * Encodes the reply bodies that list all brokers or all topics, or a selection of them. Stock writes them in the order
- * of its hash maps; here they are sorted, so that equal states give equal bytes. Only what has a route is listed: in
- * stock, topics leave with their last broker.
+ * of its hash maps; here they are sorted, so that equal states give equal bytes. Only topics with a route are listed,
+ * because stock removes a topic with its last broker.
  */
 final class Listings {
     private Listings() {}
@@ -66,9 +66,9 @@ final class Listings {
     }
 
     /**
-     * Answers {@code SYSTEM_TOPICS} (code 304): despite its name, all cluster names and broker names, and one broker
-     * that the client may ask for its own system topics: the first by name that has a live replica, or else a silent
-     * one, at the address of its lowest id. A name that occurs twice is written once.
+     * Answers {@code SYSTEM_TOPICS} (code 304). Despite its name, the reply lists all cluster names and broker names,
+     * each once, and one address at which the client can ask a broker for its system topics. That is the address of the
+     * lowest id in the first broker name with a live replica, or else in the first with a merely silent one.
      */
     static EncodedBody systemTopics(RouteView view, OuterAddresses addresses) {
         SortedSet<String> names = new TreeSet<>();

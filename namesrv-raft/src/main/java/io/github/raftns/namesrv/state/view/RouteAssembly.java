@@ -29,12 +29,12 @@ import java.util.stream.IntStream;
  *   <li>A merely silent master loses only its write permission. It keeps that too if the topic has an
  *       {@link OrderMark}, or if the route, or its part in the client's zone, has no live writable master.
  *   <li>Broker names come sorted, or in the {@link StockQueueOrder} where the {@link RouteOptions} say so.
- *   <li>Permission is as reported, without write when the group's summary clears it: wiped by an operator, or acting
- *       master without a master.
- *   <li>An acting master stands under the master's number, and the topic's order configuration is shown, where the
+ *   <li>The permission is the reported one. It loses the write bit if the group is wiped or drained, or has an acting
+ *       master in place of its master.
+ *   <li>An acting master is shown under id 0, and the topic's order configuration is shown, where the
  *       {@link RouteOptions} say so.
- *   <li>A mapping is shown under the broker it names itself; of two for one broker that of the higher epoch. It is not
- *       filtered by zone, as in stock.
+ *   <li>A static topic's mapping is shown under the broker name that the mapping names. If two name the same one, the
+ *       higher epoch wins. As in stock, mappings are not filtered by zone.
  * </ul>
  */
 final class RouteAssembly {

@@ -17,25 +17,23 @@ import java.util.TreeMap;
 
 /**
  * Caches the encoded route bodies of one topic for one set of group summaries and options, encoding each on first use.
- * Any thread: two that ask at once may both encode, to equal bytes.
+ * Thread-safe: two threads may encode the same body at once, and get equal bytes.
  *
- * <p>Bounded: two bodies, and two for each zone that occurs among the topic's own groups, and two for all other zones
- * together. It keeps no {@link OuterAddresses}, or each stale route could hold another version of all mappings. Callers
- * pass those of a view for which the bodies are valid.
+ * <p>For each of the two dialects it holds at most one whole route, one body for each zone of the topic's groups, and
+ * one for all other zones. It keeps no {@link OuterAddresses}, because each stale route could then retain another
+ * version of all mappings. Callers pass the outer addresses of a view for which the bodies are valid.
  */
 final class RouteBodies {
-    /**
-     * Stands for every zone that is no group's; zones of groups are kept with a prefix, so none can be mistaken for it.
-     */
+    /** The cache key of all zones that no group is in. Other keys have a prefix, so none can equal this one. */
     private static final String FOREIGN_ZONE = "";
 
-    /** This object with its options, lists and tag, and its place in the cache. */
+    /** The heap size of this object with its options, lists and tag, and of its cache entry. */
     private static final long ROUTE_BYTES = 352;
 
-    /** A {@link TopicReport}, and its places here. */
+    /** The heap size of a {@link TopicReport}, and of its elements in {@link #reports} and {@link #summaries}. */
     private static final long REPORT_BYTES = 36;
 
-    /** A {@link ReportedTopic} without its name and mapping. */
+    /** The heap size of a {@link ReportedTopic} without its name and mapping. */
     private static final long TOPIC_BYTES = 72;
 
     private static final long BODY_BYTES = 64;
@@ -78,7 +76,7 @@ final class RouteBodies {
                 + bytesOf(reports);
     }
 
-    @SuppressWarnings("ReferenceEquality") // an instance that neighbours share is in memory once
+    @SuppressWarnings("ReferenceEquality") // an instance that adjacent reports share is counted once
     private static long bytesOf(List<TopicReport> reports) {
         long sum = REPORT_BYTES * reports.size();
         ReportedTopic previous = null;
@@ -158,7 +156,7 @@ final class RouteBodies {
         return RouteAssembly.route(reports, summaries, options, orderMark.isPresent(), zone);
     }
 
-    /** Empty when none of the topic's broker names has a replica. */
+    /** Returns the whole route, or empty if routes list none of the topic's broker names. */
     Optional<EncodedBody> body(BodyDialect dialect, OuterAddresses mappings) {
         Optional<EncodedBody> known =
                 switch (dialect) {
@@ -184,7 +182,7 @@ final class RouteBodies {
         return known;
     }
 
-    /** The same without the groups of other zones; may hold no group at all, as in stock. */
+    /** Returns the route without the groups of other zones. As in stock, it may have no group at all. */
     Optional<EncodedBody> body(BodyDialect dialect, String zone, OuterAddresses mappings) {
         String seen = FOREIGN_ZONE;
         boolean anyLeftOut = false;

@@ -9,7 +9,7 @@ import java.util.concurrent.ConcurrentHashMap;
 /**
  * Caches the routes of one {@link TopicBucket} that were asked for. An encoded route is several times as large as the
  * topics that it is made from, so the routes of a full route table would not fit the heap. When the cache is full,
- * arbitrary routes make room, and are encoded again at their next lookup. Thread-safe; reading takes no lock.
+ * arbitrary routes are evicted, and are encoded again at their next lookup. Thread-safe; reading takes no lock.
  */
 final class RouteCache {
     /** The caches of all buckets together may take a quarter of the heap. */

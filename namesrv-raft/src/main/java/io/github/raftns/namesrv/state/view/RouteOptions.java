@@ -7,7 +7,7 @@ import io.github.raftns.rpc.model.KvValue;
  *
  * @param order the topic's item of the order configuration, null when there is none or it is not shown
  * @param hasOrderItem the topic has such an item, shown or not
- * @param actingMaster the slave that stands in for a missing master is shown under the master's number
+ * @param actingMaster an acting master is shown under id 0
  * @param stockQueueOrder broker names come in stock's order, and not sorted
  */
 record RouteOptions(KvValue order, boolean hasOrderItem, boolean actingMaster, boolean stockQueueOrder) {}

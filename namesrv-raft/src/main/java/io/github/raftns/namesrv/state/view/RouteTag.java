@@ -11,7 +11,7 @@ import java.util.Base64;
  * again. Stateless, any thread.
  */
 final class RouteTag {
-    /** Sixteen characters; no two routes that anybody will ever see share them. */
+    /** Twelve bytes give 16 Base64 characters, and make a collision between two routes practically impossible. */
     private static final int BYTES = 12;
 
     private RouteTag() {}

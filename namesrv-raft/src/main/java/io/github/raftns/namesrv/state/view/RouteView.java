@@ -44,12 +44,12 @@ import org.pcollections.TreePMap;
  * Answers lookups and listings from an immutable copy of the replicated state as of one applied log entry. Two views of
  * equal rows give equal bytes, on whatever node and by whatever history.
  *
- * <p>Immutable but for caches of encoded bodies, which nobody can see; any thread, without locks. Keep it for one
- * answer, not longer: it holds everything its successors have dropped. Handlers take it from
+ * <p>It is immutable except for internal caches of encoded bodies, and any thread may read it without locks. Do not
+ * keep it longer than for one reply, because it retains everything that later views have dropped. Handlers take it from
  * {@link RouteViewHolder#view()} once for each reply, so that the reply is consistent.
  */
 public final class RouteView {
-    /** The rows of cleaned failover groups may take this much outside the quota, which is about 3,700 of them. */
+    /** Cleaned failover groups, which have no replicas, may take this much outside the quota: about 3,700 rows. */
     private static final long CLEANED_BYTES_MAX = 1 << 20;
 
     static final RouteView EMPTY = new RouteView(
@@ -115,8 +115,8 @@ public final class RouteView {
     }
 
     /**
-     * The body of a reply to {@code LOOKUP_ROUTE} (code 105). Encoded at the first ask after a change in the topic's
-     * bucket or of one of its groups; after that, a map lookup and a volatile read.
+     * The body of a reply to {@code LOOKUP_ROUTE} (code 105). The first call after a change in the topic's bucket or in
+     * one of its groups encodes it. Later calls cost a map lookup and a volatile read.
      *
      * @param zone null for a client that did not ask for its zone only; the filtered body follows the client's dialect,
      *     where stock falls back to the legacy one
@@ -126,7 +126,7 @@ public final class RouteView {
         return route(topic, standardJson, zone, AddressView.REGISTERED);
     }
 
-    /** Returns that body with the addresses of either port. */
+    /** Returns the body of the topic's route, with the registered or the outer addresses. */
     public Optional<EncodedBody> route(TopicName topic, boolean standardJson, String zone, AddressView addresses) {
         TopicBucket bucket = topics.bucketOf(topic);
         RouteBodies bodies = bucket.route(topic, this, addresses);
@@ -141,7 +141,7 @@ public final class RouteView {
         return body;
     }
 
-    /** Returns what {@link #route} encodes, and caches nothing. It has no groups where that finds no route. */
+    /** Returns what {@link #route} encodes, and caches nothing. If the topic has no route, the result has no groups. */
     public TopicRoute describeRoute(TopicName topic, String zone) {
         List<TopicReport> reports = topics.bucketOf(topic).reports(topic);
         if (reports.isEmpty()) {
@@ -178,7 +178,7 @@ public final class RouteView {
 
     /**
      * The body of a reply to {@code ALL_TOPICS} (code 206): every topic that has a route, sorted. Walks over all topics
-     * at the first ask after a change.
+     * at the first call after a change.
      */
     public EncodedBody topicList() {
         return topicList.get(() -> Listings.topics(this));
@@ -230,7 +230,6 @@ public final class RouteView {
         return bodies == null ? Optional.empty() : bodies.orderMark();
     }
 
-    /** Whether {@link #route} finds one. */
     public boolean hasRoute(TopicName topic) {
         return topics.bucketOf(topic).has(topic, name -> lists(name, topic));
     }
@@ -245,7 +244,7 @@ public final class RouteView {
         return routedTopics(any -> true).map(ReportedTopic::name).toList();
     }
 
-    /** Returns the topics of the selected groups that have a route. That of a member group needs a live replica. */
+    /** Returns the routed topics of the selected groups. A member group topic is routed only with a live replica. */
     Stream<ReportedTopic> routedTopics(Predicate<BrokerGroupSummary> selected) {
         Set<BrokerName> names = groups.values().stream()
                 .filter(group -> group.listed() != null && selected.test(group.listed()))
@@ -292,7 +291,7 @@ public final class RouteView {
                                 .anyMatch(replica -> replica.address().equals(address)));
     }
 
-    /** Returns those that have replicas, sorted by name. */
+    /** Returns the failover groups that have replicas, sorted by name. */
     public Stream<FailoverGroup> failoverGroups() {
         return failoverGroups.values().stream().filter(FailoverGroup::exists);
     }
@@ -315,7 +314,7 @@ public final class RouteView {
         return group == null ? TopicSet.EMPTY : group.topics();
     }
 
-    /** Returns whether the broker name has no topic that this view lacks. */
+    /** Returns whether the table lists every topic that the broker name has in this view. */
     public boolean hasOnly(BrokerName broker, TopicTable table) {
         return topicsOf(broker).missingFrom(table.topics()).isEmpty();
     }
@@ -326,13 +325,13 @@ public final class RouteView {
         return group == null ? null : group.tombstones().get(topic);
     }
 
-    /** Fenced or not; null when no such broker is registered. */
+    /** Returns the replica, fenced or not, or null if no such broker is registered. */
     public ReplicaRecord replica(BrokerKey key) {
         GroupView group = groups.get(key.name());
         return group == null ? null : group.replicas().get(key.id());
     }
 
-    /** Fenced or not; null when no broker of that name is registered with that address. */
+    /** Returns the replica of that name at that address, fenced or not, or null if there is none. */
     public ReplicaRecord replicaByAddress(BrokerName name, BrokerAddress address) {
         GroupView group = groups.get(name);
         return group == null ? null : group.replicaByAddress(address);
@@ -349,15 +348,15 @@ public final class RouteView {
     }
 
     /**
-     * About how many bytes the rows take, key-value items included, in memory or on disk, whichever is more; without
-     * cached bodies, sessions and records of unregistrations, which have bounds of their own. Views of equal rows have
-     * equal weights. Cleaned failover groups count only beyond their allowance. Takes constant time.
+     * Estimates the bytes that the rows take, key-value items included, in memory or on disk, whichever is more. Cached
+     * bodies, sessions and records of unregistrations do not count, as they have their own bounds. Views of equal rows
+     * have equal weights. Cleaned failover groups count only beyond their own size limit. It takes constant time.
      */
     public long weightBytes() {
         return weightBytes + surplusCleanedBytes();
     }
 
-    /** Returns the cleaned failover groups that do not fit their allowance, which are those that were cleaned first. */
+    /** Returns the oldest cleaned failover groups, as many as must go to bring the rest within their size limit. */
     public List<FailoverGroup> surplusCleanedGroups() {
         List<FailoverGroup> surplus = new ArrayList<>();
         Iterator<FailoverGroup> oldestFirst = failoverGroups.values().stream()
@@ -381,9 +380,7 @@ public final class RouteView {
         return Math.max(0, cleanedBytes - CLEANED_BYTES_MAX);
     }
 
-    /**
-     * Broker names whose write permission is wiped, also those without a broker at the moment. Walks over all names.
-     */
+    /** Counts the broker names that are wiped or drained, even those without replicas. Walks over all names. */
     public int maskCount() {
         return (int) groups.values().stream().filter(GroupView::isMasked).count();
     }
@@ -393,7 +390,6 @@ public final class RouteView {
         return sessions.get(id);
     }
 
-    /** Open sessions. */
     public int sessionCount() {
         return sessions.size();
     }
@@ -414,14 +410,13 @@ public final class RouteView {
         return configuration.membership().featureLevelOrFirst();
     }
 
-    /** Key-value items and cluster-wide settings. */
     public Configuration configuration() {
         return configuration;
     }
 
     /**
-     * Gives every row back as the change that puts it, in no particular order, so that the view can be counted against
-     * the digest.
+     * Passes every row to the sink as the change that puts it, in no particular order, so that the view can be checked
+     * against the digest.
      */
     public void forEachRow(Consumer<RouteChange> sink) {
         groups.forEach((name, group) -> {

@@ -18,7 +18,7 @@ public final class RouteViewHolder {
 
     /**
      * Apply thread: publishes the state after a batch of entries, all at once. When this throws, the view is as before
-     * and the node must stop, for the state has gone on without it.
+     * and the node must stop, because the stored state is now ahead of the view.
      *
      * @param at last entry of the batch
      * @param changes of the whole batch, in the order of its entries

@@ -11,10 +11,10 @@ import io.github.raftns.rpc.model.KvValue;
 import io.github.raftns.rpc.model.TopicSet;
 
 /**
- * Estimates how many bytes a row takes in memory or on disk, whichever is more. A function of the row alone, not of
- * what it happens to share with others, so that nodes of equal rows count equal weights. A character counts as one
- * byte. Settings weigh nothing: there can only be a few. What {@link RouteView#weightBytes} adds up, and by which a
- * change can be weighed before it is made.
+ * Estimates how many bytes a row takes in memory or on disk, whichever is more. The weight depends on the row alone,
+ * and not on objects that it shares with others, so nodes with equal rows compute equal weights. Settings weigh
+ * nothing, as there are only a few. {@link RouteView#weightBytes} is the sum of these weights, and they also give the
+ * size of a change before it is made.
  */
 public final class RowWeight {
     /** Key, references, object headers and what the store adds. */
@@ -73,7 +73,7 @@ public final class RowWeight {
                 + ofJudged(tombstone.versions().size());
     }
 
-    /** What a tombstone weighs for the data versions of so many replicas. */
+    /** Returns the weight of the data versions that a tombstone stores for this number of replicas. */
     public static long ofJudged(int replicas) {
         return JUDGED * replicas;
     }
@@ -86,7 +86,7 @@ public final class RowWeight {
         return ROW + text(item.namespace().value()) + text(item.key()) + text(value.text());
     }
 
-    /** As the JVM keeps it: one byte a character, or two of each if any needs them. 0 for null. */
+    /** Returns a text's size in the JVM: one byte for each character, or two unless all are Latin-1; 0 for null. */
     private static long text(String text) {
         if (text == null) {
             return 0;

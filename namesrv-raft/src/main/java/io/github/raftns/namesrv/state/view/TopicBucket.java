@@ -155,7 +155,7 @@ final class TopicBucket {
         return fresh;
     }
 
-    /** Call it after asking a route for a body, which may have been encoded only then. */
+    /** Updates the cache's size. Call it after asking a route for a body, because that may have encoded one. */
     void countBodies(TopicName topic, RouteBodies route) {
         if (route.hasGrown()) {
             routes.recount(topic, route);

@@ -41,9 +41,10 @@ public final class TouchedTopics implements RouteChange.Visitor {
     }
 
     /**
-     * Linear in the changes, and in the topics of a known broker that changed in a way that routes show.
+     * Returns the topics whose routes may have changed. The time is linear in the changes, and in the topics of
+     * existing broker names that changed in a way that routes show.
      *
-     * @param changes of whole entries, all those between the two views
+     * @param changes all changes of all entries between the two views
      */
     public static Set<TopicName> between(RouteView before, List<RouteChange> changes, RouteView after) {
         TouchedTopics touched = new TouchedTopics(before);
@@ -126,7 +127,7 @@ public final class TouchedTopics implements RouteChange.Visitor {
     public void on(RouteChange.TopicsReplaced change) {
         TopicChunk former = before.topicsOf(change.broker()).chunk(change.bucket());
         if (compared.add(List.of(former, change.chunk()))) {
-            // In both directions, which finds the removed topics too, and those that have lost their mapping.
+            // Comparing in both directions also finds the removed topics, and those that have lost their mapping.
             change.chunk().differenceFrom(former).stream().forEach(this::touch);
             former.differenceFrom(change.chunk()).stream().forEach(this::touch);
         }

@@ -127,7 +127,7 @@ final class ViewEdit implements RouteChange.Visitor {
         removeFailoverGroup(row.name());
         addWeight(row, RowWeight.of(row));
         failoverGroups = failoverGroups.plus(row.name(), row);
-        group(row.name()); // its routes are built again
+        group(row.name()); // makes freeze rebuild the group's summaries
     }
 
     private void removeFailoverGroup(BrokerName name) {
