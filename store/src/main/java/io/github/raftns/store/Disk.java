@@ -93,13 +93,11 @@ public final class Disk {
             if (!Files.isDirectory(path)) {
                 return Files.size(path);
             }
-            long sum = 0;
-            for (Path entry : list(path)) {
-                sum += bytesBelow(entry);
+            try (Stream<Path> entries = Files.list(path)) {
+                return entries.mapToLong(Disk::bytesBelow).sum();
             }
-            return sum;
         } catch (NoSuchFileException e) {
-            return 0; // the file was deleted after the directory was listed
+            return 0; // it was deleted after its directory was listed
         } catch (IOException e) {
             throw fault("measure", path, e);
         }
