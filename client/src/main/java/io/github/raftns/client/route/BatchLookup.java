@@ -57,6 +57,7 @@ final class BatchLookup {
 
     private final SortedMap<String, Route> found = new TreeMap<>();
     private Stamp oldest;
+    private Duration longestKept = Duration.ZERO;
 
     /** @param topics without duplicates */
     BatchLookup(
@@ -82,7 +83,7 @@ final class BatchLookup {
     private void next() {
         Duration time = Duration.ofNanos(deadlineNanos - clock.nanoTime());
         if (left.isEmpty() && unsure.isEmpty()) {
-            result.complete(new Answer<>(Collections.unmodifiableSortedMap(found), oldest));
+            result.complete(new Answer<>(Collections.unmodifiableSortedMap(found), oldest, longestKept));
         } else if (time.isNegative() || time.isZero()) {
             result.completeExceptionally(new NameServerException(
                     Reason.NO_ANSWER,
@@ -154,6 +155,7 @@ final class BatchLookup {
         CallbackDispatcher.cancelWith(result, asked);
         goOnAfter(asked.thenApply(answer -> {
             answer.value().ifPresent(route -> found.put(topic, route));
+            longestKept = Collections.max(List.of(longestKept, answer.kept()));
             return answer.stamp();
         }));
     }

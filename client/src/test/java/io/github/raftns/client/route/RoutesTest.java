@@ -321,6 +321,19 @@ class RoutesTest {
     }
 
     @Test
+    void manyTopicsCountAsCachedIfOneOfThemCameFromTheCache() {
+        script.brokers.put("U", "broker-u");
+        lookUpAll("T", "U").join();
+        scene.advance(60_000);
+        script.unsure.add("U");
+        CompletableFuture<Answer<SortedMap<String, Route>>> lookup = lookUpAll("T", "U");
+        scene.advance(3_000);
+
+        assertThat(lookup.join().value()).containsOnlyKeys("T", "U");
+        assertThat(lookup.join().kept()).isGreaterThanOrEqualTo(Duration.ofSeconds(60));
+    }
+
+    @Test
     void manyTopicsAreServedFromWhatIsKnownIfAllAre() {
         script.brokers.put("U", "broker-u");
         lookUpAll("T", "U").join();
