@@ -6,6 +6,7 @@ import io.github.raftns.client.cluster.DedicatedConnection;
 import io.github.raftns.rpc.message.ExtensionFields;
 import io.github.raftns.rpc.message.IncomingRequest;
 import io.github.raftns.rpc.message.IncomingResponse;
+import io.github.raftns.rpc.message.NativeRequest;
 import io.github.raftns.rpc.message.OutgoingRequest;
 import io.github.raftns.rpc.message.RequestCode;
 import io.github.raftns.rpc.message.Response;
@@ -55,7 +56,7 @@ final class WatchStream {
     /** How often the node's silence is checked. */
     static final Duration CHECK_INTERVAL = Duration.ofSeconds(1);
 
-    /** The most topics that a node accepts in a watch. With more, the client watches all topics. */
+    /** The most topics that a node accepts in a watch. With more, or too long names, the client watches all topics. */
     static final int TOPICS_MAX = 1_024;
 
     private static final Logger LOG = LoggerFactory.getLogger(WatchStream.class);
@@ -258,6 +259,9 @@ final class WatchStream {
             WatchRequest.Builder request =
                     WatchRequest.newBuilder().setWatch(next.watch()).setAfterIndex(next.after());
             topics.forEach(topic -> request.addTopics(topic.value()));
+            if (request.build().getSerializedSize() > NativeRequest.bodyBytesMax(RequestCode.WATCH)) {
+                request.clearTopics();
+            }
             send(RequestCode.WATCH, request.build().toByteArray())
                     .whenComplete((reply, fault) -> asked(next, before, reply, fault));
         }

@@ -382,6 +382,20 @@ class RouteWatchesTest {
         assertThat(diary.tags).containsOnlyKeys("T7");
     }
 
+    @Test
+    void topicsWhoseNamesExceedOneRequestAreWatchedAsAll() {
+        String[] many = IntStream.range(0, WatchStream.TOPICS_MAX)
+                .mapToObj(i -> "%0127d".formatted(i))
+                .toArray(String[]::new);
+        Diary diary = new Diary();
+        watches.watch(topics(many), diary, Runnable::run);
+        cluster.change("Other", "o1");
+        cluster.change(many[7], "t1");
+
+        assertThat(cluster.pin().watch().getTopicsCount()).isZero();
+        assertThat(diary.tags).containsOnlyKeys(many[7]);
+    }
+
     private static Set<TopicName> topics(String... names) {
         Set<TopicName> topics = new LinkedHashSet<>();
         for (String name : names) {

@@ -11,7 +11,7 @@ public record NativeRequest(int code, EncodedBody body) implements Request {
     /** The body limit of a lookup, which is enough for a thousand topics with the longest names. */
     private static final int LOOKUP_BYTES_MAX = 2 << 20;
 
-    /** The body limit of a watch. It fits any watch that is accepted, and is small enough to parse on an event loop. */
+    /** The body limit of a watch, which is small enough to parse on an event loop. */
     private static final int WATCH_BYTES_MAX = 128 << 10;
 
     /** The limit of a body that holds two names. */
