@@ -90,6 +90,12 @@ import java.util.Objects;
  * ChangeMembership   the same membership                          no change
  *                    the revision before the given one            membership = given
  *                    any other revision                           refused BASE_MOVED
+ * ChangeFailoverGroup
+ *                    entry of another term                        refused WRONG_TERM
+ *                    not the revision before the given one        refused BASE_MOVED
+ *                    an epoch or the next id would fall, or a     refused STALE_EPOCH
+ *                    master is replaced in the same master epoch
+ *                    otherwise                                    the failover group's row = given
  * PurgeRows          another revision, or any replica             refused BASE_MOVED
  *                    of tombstones                                they are removed; so is a group that has no mask
  *                    of a failover group                          its row is removed
