@@ -86,6 +86,14 @@ public final class Json {
         json.writeEndArray();
     }
 
+    public static void messages(JsonGenerator json, String name, List<? extends Message> messages) throws IOException {
+        json.writeArrayFieldStart(name);
+        for (Message message : messages) {
+            MessageJson.write(json, message);
+        }
+        json.writeEndArray();
+    }
+
     /** Returns a parse error with its line and column, or the message of any other exception. */
     public static String problem(IOException unreadable) {
         if (unreadable instanceof JsonProcessingException wrong && wrong.getLocation() != null) {

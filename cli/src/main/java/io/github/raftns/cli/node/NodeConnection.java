@@ -16,6 +16,7 @@ import io.github.raftns.rpc.message.OutgoingRequest;
 import io.github.raftns.rpc.message.RequestCode;
 import io.github.raftns.rpc.message.RequestText;
 import io.github.raftns.rpc.message.ResponseCode;
+import io.github.raftns.rpc.model.BrokerName;
 import io.github.raftns.rpc.model.EncodedBody;
 import io.github.raftns.rpc.model.HostPort;
 import io.github.raftns.rpc.model.KvKey;
@@ -105,6 +106,20 @@ public final class NodeConnection implements AutoCloseable {
     public CompletableFuture<NodeStatus> statusWithGroups() {
         StatusRequest request = StatusRequest.newBuilder().setWithGroups(true).build();
         return ask(RequestCode.NODE_STATUS, body(request), timeout, NodeStatus.parser());
+    }
+
+    /**
+     * Returns the sentences about two brokers that claim this name, with advice. Only a leader knows of them, and none
+     * of release 0.6.0 or earlier says so. A stock NameServer gives none.
+     */
+    public CompletableFuture<Optional<String>> nameConflict(BrokerName broker) {
+        return isNode().thenCompose(isNode -> isNode
+                        ? statusWithGroups()
+                        : CompletableFuture.completedFuture(NodeStatus.getDefaultInstance()))
+                .thenApply(status -> status.getNameConflictsList().stream()
+                        .filter(conflict -> conflict.getBroker().equals(broker.value()))
+                        .map(conflict -> conflict.getDetail() + " " + conflict.getAdvice())
+                        .findFirst());
     }
 
     /** The digest of the state after the entry of this index, if the node keeps it. */

@@ -424,6 +424,7 @@ public final class NodeCore {
                 loopLag,
                 this::events,
                 proposals::refusedReportsOf,
+                proposals::rivals,
                 watches,
                 deletions,
                 new RegistrationBodyDecoder(config.bodies()),

@@ -5,7 +5,6 @@ import io.github.raftns.cli.command.Json;
 import io.github.raftns.cli.command.Masks;
 import io.github.raftns.cli.command.NsContext;
 import io.github.raftns.cli.command.events.EventPrinter;
-import io.github.raftns.rpc.codec.MessageJson;
 import io.github.raftns.rpc.inspect.BrokerState;
 import io.github.raftns.rpc.inspect.GroupReplica;
 import io.github.raftns.rpc.model.BrokerId;
@@ -76,11 +75,7 @@ record BrokerDetails(String name, BrokerTable table, List<Event> events) {
         json.writeArrayFieldStart("members");
         BrokerRows.writeReplicas(json, table, now);
         json.writeEndArray();
-        json.writeArrayFieldStart("events");
-        for (Event event : events) {
-            MessageJson.write(json, event);
-        }
-        json.writeEndArray();
+        Json.messages(json, "events", events);
         json.writeEndObject();
     }
 

@@ -129,6 +129,8 @@ public final class StatusCommand implements Callable<Integer> {
             ports.warning().ifPresent(warning -> ns.note("warning: " + warning));
         }
         leader.getAddressWarningsList().forEach(warning -> ns.note("warning: " + warning));
+        leader.getNameConflictsList()
+                .forEach(conflict -> ns.note("warning: " + conflict.getDetail() + " " + conflict.getAdvice()));
         survey.mixedPoliciesNote().ifPresent(ns::note);
         survey.fencedBrokersNote().ifPresent(ns::note);
         survey.nonMemberNotes().forEach(ns::note);
@@ -246,6 +248,7 @@ public final class StatusCommand implements Callable<Integer> {
             Json.texts(json, "groupWarnings", status.getGroupWarningsList());
             json.writeNumberField("outerPort", status.getOuterPort());
             Json.texts(json, "addressWarnings", status.getAddressWarningsList());
+            Json.messages(json, "nameConflicts", status.getNameConflictsList());
             json.writeEndObject();
         }
         for (Survey.Absent node : survey.absent()) {

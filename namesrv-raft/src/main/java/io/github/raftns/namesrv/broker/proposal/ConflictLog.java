@@ -2,15 +2,20 @@ package io.github.raftns.namesrv.broker.proposal;
 
 import io.github.raftns.namesrv.metrics.ConflictResult;
 import io.github.raftns.namesrv.metrics.NodeMetrics;
+import io.github.raftns.namesrv.state.inspect.RivalBrokers;
 import io.github.raftns.namesrv.state.outcome.Outcome;
+import io.github.raftns.namesrv.state.view.RouteView;
 import io.github.raftns.rpc.model.BrokerIdentity;
 import io.github.raftns.rpc.model.Printable;
 import io.github.raftns.rpc.time.MonotonicClock;
 import java.time.Duration;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -20,7 +25,7 @@ import org.slf4j.LoggerFactory;
  * conflict, which ends when it has not been seen for that long. At most {@link #LINES_A_MINUTE} warnings are logged a
  * minute. The others are counted and left out, and the next line says how many.
  *
- * <p>The state is kept in the leader's memory only, so a new leader warns again. Confined to the proposal thread.
+ * <p>The state is kept in the leader's memory only, so a new leader warns again. Thread-safe.
  */
 final class ConflictLog {
     /** Ten times as long as the longest interval between two registrations of a broker, 60 s. */
@@ -50,7 +55,7 @@ final class ConflictLog {
     }
 
     /** Records the outcome of a conflicting registration. An outcome that decides nothing is ignored. */
-    void record(NameConflict conflict, Outcome outcome) {
+    synchronized void record(NameConflict conflict, Outcome outcome) {
         Optional<ConflictResult> result = conflict.result(outcome);
         if (result.isEmpty()) {
             return;
@@ -62,6 +67,23 @@ final class ConflictLog {
         if (occurrences.isDue()) {
             acquireLine().ifPresent(left -> warn(conflict, result.get(), occurrences, left));
         }
+    }
+
+    /**
+     * Returns the brokers that have recently claimed one id. Two that are both replicas of the name by now are left
+     * out, as a deposed master and its successor are.
+     */
+    synchronized List<RivalBrokers> rivals(RouteView view) {
+        long now = clock.nanoTime();
+        return remembered.entrySet().stream()
+                .filter(entry -> now - entry.getValue().lastNanos() <= RivalBrokers.CURRENT_FOR.toNanos())
+                .map(entry -> entry.getKey().brokers())
+                .filter(pair -> pair.one().key().equals(pair.other().key()))
+                .filter(pair -> !Stream.of(pair.one(), pair.other())
+                        .allMatch(broker -> view.hasBrokerAt(broker.name(), broker.address())))
+                .distinct()
+                .sorted(Comparator.comparing(pair -> pair.one().name()))
+                .toList();
     }
 
     private static void warn(NameConflict conflict, ConflictResult result, Occurrences occurrences, long leftOut) {
@@ -112,13 +134,13 @@ final class ConflictLog {
     }
 
     /** The two brokers of a conflict, whichever of them holds the name at the moment. */
-    private record Parties(BrokerIdentity one, BrokerIdentity other, ConflictResult result) {
+    private record Parties(RivalBrokers brokers, ConflictResult result) {
         static Parties of(NameConflict conflict, ConflictResult result) {
             boolean inOrder =
                     conflict.claimant().toString().compareTo(conflict.holder().toString()) <= 0;
             return inOrder
-                    ? new Parties(conflict.claimant(), conflict.holder(), result)
-                    : new Parties(conflict.holder(), conflict.claimant(), result);
+                    ? new Parties(new RivalBrokers(conflict.claimant(), conflict.holder()), result)
+                    : new Parties(new RivalBrokers(conflict.holder(), conflict.claimant()), result);
         }
     }
 

@@ -16,6 +16,7 @@ import io.github.raftns.namesrv.request.BrokerSender;
 import io.github.raftns.namesrv.state.command.Base;
 import io.github.raftns.namesrv.state.command.Proposer;
 import io.github.raftns.namesrv.state.command.UnregisterBroker;
+import io.github.raftns.namesrv.state.inspect.RivalBrokers;
 import io.github.raftns.namesrv.state.outcome.Outcome;
 import io.github.raftns.namesrv.state.outcome.Refusal;
 import io.github.raftns.namesrv.state.request.Arrival;
@@ -83,6 +84,7 @@ public final class ProposalManager implements LeaderApi {
     private final long registrationBytesMax;
     private final BrokerNameQueues queues;
     private final RefusedBrokers refusedBrokers;
+    private final ConflictLog conflicts;
     private final RegistrationEvaluator evaluator;
     private final AdminCommandProcessor adminCommands;
     private final EventCounter shed;
@@ -101,7 +103,8 @@ public final class ProposalManager implements LeaderApi {
         this.registrationBytesMax = limits.registrationBytes();
         this.queues = new BrokerNameQueues(ports.thread());
         this.refusedBrokers = new RefusedBrokers(ports.clock());
-        this.evaluator = new RegistrationEvaluator(this.ports, refusedBrokers);
+        this.conflicts = new ConflictLog(ports.clock(), ports.metrics());
+        this.evaluator = new RegistrationEvaluator(this.ports, refusedBrokers, conflicts);
         this.adminCommands = new AdminCommandProcessor(this.ports);
         this.shed = ports.metrics().sheds(OverloadSource.DESK);
     }
@@ -278,6 +281,13 @@ public final class ProposalManager implements LeaderApi {
     public List<BrokerIdentity> refusedReportsOf(TopicName topic) {
         return ports.leadership().current().isLeader()
                 ? refusedBrokers.reporting(ports.views().view(), topic)
+                : List.of();
+    }
+
+    /** Returns the brokers that claim one name and id. Empty unless this node leads. */
+    public List<RivalBrokers> rivals() {
+        return ports.leadership().current().isLeader()
+                ? conflicts.rivals(ports.views().view())
                 : List.of();
     }
 

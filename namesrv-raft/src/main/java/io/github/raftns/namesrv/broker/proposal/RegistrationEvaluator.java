@@ -64,10 +64,10 @@ final class RegistrationEvaluator {
     private final Map<Repeat, Long> refusedRepeats = new HashMap<>();
 
     /** @param ports its proposer completes each outcome on the proposal thread */
-    RegistrationEvaluator(ProposalManager.Ports ports, RefusedBrokers refusedBrokers) {
+    RegistrationEvaluator(ProposalManager.Ports ports, RefusedBrokers refusedBrokers, ConflictLog conflicts) {
         this.ports = ports;
         this.refusedBrokers = refusedBrokers;
-        this.conflicts = new ConflictLog(ports.clock(), ports.metrics());
+        this.conflicts = conflicts;
     }
 
     CompletionStage<Outcome> evaluate(Request request) {

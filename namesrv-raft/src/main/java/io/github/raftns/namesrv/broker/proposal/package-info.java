@@ -18,6 +18,6 @@
  * {@link NoOpDetector} to keep duplicates out of the log.
  *
  * <p>Any thread may submit a request. The proposal thread owns all state, except that any thread may read
- * {@link RefusedBrokers} and use {@link PendingTables}.
+ * {@link RefusedBrokers} and {@link ConflictLog}, and use {@link PendingTables}.
  */
 package io.github.raftns.namesrv.broker.proposal;

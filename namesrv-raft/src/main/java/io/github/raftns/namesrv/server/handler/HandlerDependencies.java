@@ -18,12 +18,14 @@ import io.github.raftns.namesrv.request.health.IsolationMonitor;
 import io.github.raftns.namesrv.request.health.PauseDetector;
 import io.github.raftns.namesrv.server.watch.WatchManager;
 import io.github.raftns.namesrv.state.inspect.RefusedReports;
+import io.github.raftns.namesrv.state.inspect.RivalBrokers;
 import io.github.raftns.namesrv.state.row.EventHistory;
 import io.github.raftns.namesrv.state.view.RouteViewHolder;
 import io.github.raftns.rpc.codec.RegistrationBodyDecoder;
 import io.github.raftns.rpc.model.HostPort;
 import io.github.raftns.rpc.time.MonotonicClock;
 import io.github.raftns.rpc.time.Timers;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Executor;
 import java.util.function.Supplier;
@@ -50,6 +52,7 @@ public record HandlerDependencies(
 
         Supplier<EventHistory> events,
         RefusedReports refusedReports,
+        Supplier<List<RivalBrokers>> rivals,
         WatchManager watches,
         DeletionGrace deletions,
         RegistrationBodyDecoder decoder,

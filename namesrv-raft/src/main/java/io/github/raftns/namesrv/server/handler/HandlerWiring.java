@@ -185,7 +185,8 @@ public final class HandlerWiring {
                 node.administration().audit(),
                 node.events(),
                 node.controllerAddress().map(HostPort::port).orElse(0),
-                node.failover()::groups);
+                node.failover()::groups,
+                node.rivals());
         return new NativeHandler(
                 node.administration().cluster(),
                 node.leadership(),
@@ -199,6 +200,7 @@ public final class HandlerWiring {
                 new InspectionHandler(
                         node.events(),
                         node.refusedReports(),
+                        node.rivals(),
                         node.failover()::groups,
                         skippedTopics,
                         node.leadership(),

@@ -17,6 +17,7 @@ import io.github.raftns.namesrv.state.cluster.Membership;
 import io.github.raftns.namesrv.state.inspect.FenceReasons;
 import io.github.raftns.namesrv.state.inspect.GroupReport;
 import io.github.raftns.namesrv.state.inspect.OuterAddressReport;
+import io.github.raftns.namesrv.state.inspect.RivalBrokers;
 import io.github.raftns.namesrv.state.row.ClusterSetting;
 import io.github.raftns.namesrv.state.row.EventHistory;
 import io.github.raftns.namesrv.state.row.GroupRecord;
@@ -56,6 +57,7 @@ final class NativeReplies {
     private final Supplier<EventHistory> events;
     private final int controllerPort;
     private final Supplier<List<FailoverStatus>> failoverGroups;
+    private final Supplier<List<RivalBrokers>> rivals;
 
     /** @param controllerPort 0 if failover is off at this node */
     NativeReplies(
@@ -68,7 +70,8 @@ final class NativeReplies {
             StateAudit audit,
             Supplier<EventHistory> events,
             int controllerPort,
-            Supplier<List<FailoverStatus>> failoverGroups) {
+            Supplier<List<FailoverStatus>> failoverGroups,
+            Supplier<List<RivalBrokers>> rivals) {
         this.nodeInfo = nodeInfo;
         this.leadership = leadership;
         this.leaderAge = leaderAge;
@@ -79,6 +82,7 @@ final class NativeReplies {
         this.events = events;
         this.controllerPort = controllerPort;
         this.failoverGroups = failoverGroups;
+        this.rivals = rivals;
     }
 
     NodeStatus status(RouteView view, boolean forOperator, boolean withGroups) {
@@ -120,6 +124,7 @@ final class NativeReplies {
             GroupReport groups = new GroupReport(failoverGroups.get(), view);
             status.addAllGroupProblems(groups.problems()).addAllGroupWarnings(groups.warnings());
             status.addAllAddressWarnings(new OuterAddressReport(view).warnings());
+            rivals.get().forEach(pair -> status.addNameConflicts(pair.finding()));
         }
         List<String> restricted = health.security().operatorWarnings();
         if (forOperator) {

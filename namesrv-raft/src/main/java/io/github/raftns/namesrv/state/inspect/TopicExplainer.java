@@ -76,6 +76,12 @@ public final class TopicExplainer {
     private TopicExplanation.Builder explain() {
 
         Set<String> routed = route.stream().map(RouteEntry::getBroker).collect(Collectors.toSet());
+        for (RivalBrokers rivals : facts.rivals) {
+            BrokerName name = rivals.one().name();
+            if (view.topic(name, topic) != null || facts.losses.containsKey(name)) {
+                findings.add(rivals.finding());
+            }
+        }
         for (BrokerName name : view.brokersOf(topic)) {
             examineHolder(view.group(name), routed.contains(name.value()));
         }

@@ -32,6 +32,7 @@ public final class TopicFacts {
     final String zone;
 
     final List<BrokerIdentity> refused;
+    final List<RivalBrokers> rivals;
     final Function<ReplicaRecord, List<SkippedTopic>> skippedTopics;
     final GroupReport failover;
     final MissingTopics missing;
@@ -54,12 +55,14 @@ public final class TopicFacts {
             TopicName topic,
             String zone,
             RefusedReports refusedReports,
+            List<RivalBrokers> rivals,
             Function<ReplicaRecord, List<SkippedTopic>> skippedTopics,
             List<FailoverStatus> failoverGroups) {
         this.view = view;
         this.topic = topic;
         this.zone = zone;
         this.refused = refusedReports.of(topic);
+        this.rivals = rivals;
         this.skippedTopics = skippedTopics;
         this.failover = new GroupReport(failoverGroups, view);
         this.missing = new MissingTopics(view);

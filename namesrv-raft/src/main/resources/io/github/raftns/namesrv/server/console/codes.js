@@ -18,7 +18,7 @@ const TONES = [
   // brokers
   ["warn", ["suspect", "drained", "wiped", "old-wipe", "starting", "no-successor", "avoided", "unregistered"]],
   ["warn", ["no-topics", "no-outer-address", "bad-outer-address"]],
-  ["bad", ["fenced", "no-master", "down", "lost", "held", "expired"]],
+  ["bad", ["fenced", "no-master", "down", "lost", "held", "expired", "name-conflict"]],
   // topics
   ["warn", ["never-reported", "deleted", "dropped", "read-only", "not-readable", "zone-filtered", "skipped"]],
   ["warn", ["no-leader", "provisional", "order-omits-broker", "missing"]],

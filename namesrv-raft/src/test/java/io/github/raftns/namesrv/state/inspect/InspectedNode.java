@@ -31,6 +31,8 @@ import io.github.raftns.rpc.wire.DrainRequest;
 import io.github.raftns.rpc.wire.EventPage;
 import io.github.raftns.rpc.wire.EventQuery;
 import io.github.raftns.rpc.wire.ExplainRequest;
+import io.github.raftns.rpc.wire.NodeStatus;
+import io.github.raftns.rpc.wire.StatusRequest;
 import io.github.raftns.rpc.wire.TopicExplanation;
 import java.time.Duration;
 import java.util.stream.IntStream;
@@ -85,6 +87,10 @@ final class InspectedNode {
 
     BrokerTable brokers() {
         return ask(RequestCode.BROKER_TABLE, BrokerTable.getDefaultInstance(), BrokerTable.parser());
+    }
+
+    NodeStatus status(StatusRequest.Builder request) {
+        return ask(RequestCode.NODE_STATUS, request.build(), NodeStatus.parser());
     }
 
     void expire(Brokers broker) {

@@ -1,0 +1,24 @@
+package io.github.raftns.namesrv.state.inspect;
+
+import io.github.raftns.rpc.model.BrokerIdentity;
+import io.github.raftns.rpc.model.StockTiming;
+import io.github.raftns.rpc.wire.Finding;
+import java.time.Duration;
+
+/** Describes two brokers that claim the same name and id, for {@code ns status}, {@code ns explain} and the drain. */
+public record RivalBrokers(BrokerIdentity one, BrokerIdentity other) {
+    /** The leader refuses a broker's first repeat of an id that it has lost, so a live one claims it again this soon. */
+    public static final Duration CURRENT_FOR = StockTiming.LONGEST_GAP.multipliedBy(2);
+
+    public Finding finding() {
+        return Finding.newBuilder()
+                .setCause("name-conflict")
+                .setBroker(one.name().value())
+                .setDetail("Two brokers claim the name " + one.name() + " with id " + one.id() + ": " + one.address()
+                        + " of cluster " + one.cluster() + ", and " + other.address() + " of cluster "
+                        + other.cluster() + ". Clients reach only one of them at a time.")
+                .setAdvice("If both run, stop one, or give it another brokerName or brokerId. This report ends "
+                        + CURRENT_FOR.toSeconds() + " s after the last conflicting registration.")
+                .build();
+    }
+}
