@@ -35,9 +35,9 @@ final class AbsentGroups {
         Set<Subscription> reading = offsets.keySet().stream()
                 .filter(each -> !offsets.get(each).equals(first.get(each)))
                 .collect(Collectors.toCollection(HashSet::new));
-        facts.connected()
-                .forEach((group, members) ->
-                        members.topics().forEach(topic -> reading.add(new Subscription(topic, group))));
+        facts.connected().values().stream()
+                .flatMap(Broker.Members::subscriptions)
+                .forEach(reading::add);
         Set<String> running = reading.stream().map(Subscription::group).collect(Collectors.toCollection(HashSet::new));
         running.addAll(facts.connected().keySet());
 

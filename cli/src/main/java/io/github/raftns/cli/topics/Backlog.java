@@ -1,24 +1,24 @@
 package io.github.raftns.cli.topics;
 
+import io.github.raftns.cli.json.JsonObject;
 import io.github.raftns.cli.topics.Remainder.Kind;
+import io.github.raftns.rpc.model.Permission;
 import io.github.raftns.rpc.model.TopicName;
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.IntPredicate;
+import java.util.function.IntToLongFunction;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /** Works out what is left on a broker. It asks nobody. */
 final class Backlog {
-    /** The broker keeps each pop as a timed message for this topic, which has its cluster's name at the end. */
-    private static final String POP_TOPIC_PREFIX = "rmq_sys_REVIVE_LOG_";
-
     private static final List<String> ROCKSDB_KEYS =
             List.of("popConsumerKVServiceEnable", "timerRocksDBEnable", "transRocksDBEnable");
 
@@ -43,9 +43,9 @@ final class Backlog {
     /**
      * Returns it by kind, and the largest of each kind first.
      *
-     * @param elsewhere the subscriptions that other masters know
+     * @param elsewhere the subscriptions that other brokers know, and whether only those of other zones do
      */
-    static List<Remainder> of(BacklogFacts facts, Collection<Subscription> elsewhere) {
+    static List<Remainder> of(BacklogFacts facts, Map<Subscription, Boolean> elsewhere) {
         Backlog backlog = new Backlog(facts);
         backlog.addTopics();
         elsewhere.forEach(backlog::addIfWithoutOffset);
@@ -81,26 +81,74 @@ final class Backlog {
     private void addTopic(String topic) {
         Kind kind = kindOf(topic);
         for (String group : readers.getOrDefault(topic, Set.of())) {
-            found.add(new Remainder(kind, unread(new Subscription(topic, group)), topic, group));
+            addUnread(kind, new Subscription(topic, group));
         }
         for (String group : broadcasters.getOrDefault(topic, Set.of())) {
             found.add(new Remainder(Kind.BROADCASTING, 0, topic, group));
         }
         if (hasNoGroup(topic)) {
-            found.add(new Remainder(
+            addUnread(
                     kind == Kind.UNREAD ? Kind.NO_OFFSET : kind,
-                    stored(topic),
-                    topic,
-                    kind == Kind.RETRIES ? topic.substring(Subscription.RETRY_PREFIX.length()) : ""));
+                    new Subscription(
+                            topic, kind == Kind.RETRIES ? topic.substring(Subscription.RETRY_PREFIX.length()) : ""));
         }
     }
 
     /** Such a group was created while this broker was down. If no group has an offset, the topic is listed already. */
-    private void addIfWithoutOffset(Subscription each) {
-        Set<String> groups = readers.getOrDefault(each.topic(), Set.of());
-        if (kindOf(each.topic()) == Kind.UNREAD && !groups.contains(each.group()) && !hasNoGroup(each.topic())) {
-            found.add(new Remainder(Kind.NO_OFFSET, stored(each.topic()), each.topic(), each.group()));
+    private void addIfWithoutOffset(Subscription each, boolean isOnlyInOtherZones) {
+        String topic = each.topic();
+        boolean isReader = readers.getOrDefault(topic, Set.of()).contains(each.group());
+        if (kindOf(topic) != Kind.UNREAD || isReader || hasNoGroup(topic) || stored(topic) == 0) {
+            return;
         }
+        String advice = isOnlyInOtherZones
+                ? "the group has offsets only in other zones; if its consumers stay there, they cannot read here, so"
+                        + " leave it out with --exclude-group"
+                : Kind.NO_OFFSET.advice;
+        found.add(new Remainder(Kind.NO_OFFSET, stored(topic), topic, each.group(), advice));
+    }
+
+    /**
+     * An offset beyond a queue's end says nothing about the messages there, so all of them count. A broker of
+     * RocketMQ 4 keeps such offsets when a topic is deleted and created again.
+     */
+    private void addUnread(Kind kind, Subscription each) {
+        List<QueueRange> queues = facts.queues().get(each.topic());
+        IntPredicate isBeyondEnd = id -> offset(each, id) > queues.get(id).end();
+        found.add(new Remainder(
+                kind, unread(each, isBeyondEnd.negate()), each.topic(), each.group(), advice(kind, each)));
+        found.add(new Remainder(
+                kind == Kind.UNREAD ? Kind.NO_OFFSET : kind,
+                unread(each, isBeyondEnd),
+                each.topic(),
+                each.group(),
+                "the group's offset is beyond a queue's end, so it may skip these; before it starts, move it to a time"
+                        + " before them with mqadmin resetOffsetByTime"));
+    }
+
+    private String advice(Kind kind, Subscription each) {
+        TopicSettings topic = facts.topics().get(new TopicName(each.topic()));
+        if (unread(each, id -> id >= topic.readQueues()) > 0) {
+            return "some are in queues that the topic no longer offers; raise its readQueueNums and writeQueueNums on"
+                    + " this broker with mqadmin updateTopic";
+        }
+        JsonObject group = facts.consumers().groups().getOrDefault(each.group(), JsonObject.EMPTY);
+        int ofBroker = Integer.parseInt(facts.settings().get("brokerPermission").orElse("6"));
+        if (!Permission.of(ofBroker & topic.permission().bits()).isReadable()
+                || Boolean.FALSE.equals(group.fields().get("consumeEnable"))
+                || facts.consumers().forbidden().contains(each)) {
+            return "the broker forbids reading these; allow it in the topic's perm, the group's settings and"
+                    + " brokerPermission";
+        }
+        Broker.Members members = facts.connected().get(each.group());
+        if (members == null || kind == Kind.DEAD_LETTERS) {
+            return kind.advice;
+        }
+        return members.topics().contains(each.topic()) || each.isOfRetries()
+                ? "the group's consumers run; if the number does not fall, they may have filtered the rest out, or"
+                        + " commit no offsets; check that, and then leave the group out with --exclude-group"
+                : "the group runs, but no longer reads that topic; subscribe to it again, or leave it out with"
+                        + " --absent-for";
     }
 
     private static Kind kindOf(String topic) {
@@ -112,20 +160,37 @@ final class Backlog {
 
     /** These are in no queue that a consumer reads, but will be. */
     private void addWaitingMessages() {
-        List<QueueRange> levels = facts.queues().get(BacklogFacts.DELAYED_TOPIC);
-        found.add(Remainder.ofBroker(
-                Kind.DELAYED,
-                IntStream.range(0, levels.size())
-                        .mapToLong(queue -> levels.get(queue).countFrom(facts.nextDelayedOffset(queue + 1)))
-                        .sum()));
+        addWaiting(Kind.DELAYED, BacklogFacts.DELAYED_TOPIC, id -> facts.nextDelayedOffset(id + 1));
+        addWaiting(
+                Kind.TRANSACTIONS,
+                BacklogFacts.TRANSACTION_CHECK.topic(),
+                id -> offset(BacklogFacts.TRANSACTION_CHECK, id));
+        if (stored(BacklogFacts.TIMER_TOPIC) > 0 && !facts.isTimerReliable()) {
+            found.add(new Remainder(Kind.UNRELIABLE_COUNT, 0, BacklogFacts.TIMER_TOPIC, ""));
+        }
         // The counts by topic can be wrong after a crash, so they only divide the timer's own total.
         long pops = facts.timed().entrySet().stream()
-                .filter(topic -> topic.getKey().startsWith(POP_TOPIC_PREFIX))
+                .filter(topic -> topic.getKey().startsWith(BacklogFacts.POP_TOPIC_PREFIX))
                 .mapToLong(topic -> Math.max(0, topic.getValue()))
                 .sum();
         found.add(Remainder.ofBroker(Kind.POPS, Math.min(pops, facts.inTimer())));
         found.add(Remainder.ofBroker(Kind.TIMED, facts.inTimer() - Math.min(pops, facts.inTimer())));
-        found.add(Remainder.ofBroker(Kind.TRANSACTIONS, unread(BacklogFacts.TRANSACTION_CHECK)));
+    }
+
+    /** After a crash or a failover, the broker's offset in its own topic can be beyond the end. */
+    private void addWaiting(Kind kind, String topic, IntToLongFunction offsets) {
+        List<QueueRange> queues = facts.queues().get(topic);
+        long waiting = 0;
+        boolean isReliable = true;
+        for (int id = 0; id < queues.size(); id++) {
+            QueueRange queue = queues.get(id);
+            waiting += queue.countFrom(offsets.applyAsLong(id));
+            isReliable &= offsets.applyAsLong(id) <= queue.end() || queue.countFrom(0) == 0;
+        }
+        found.add(Remainder.ofBroker(kind, waiting));
+        if (!isReliable) {
+            found.add(new Remainder(Kind.UNRELIABLE_COUNT, 0, topic, ""));
+        }
     }
 
     /** A group's first heartbeat creates its retry topic. If it has left without storing any offset, it keeps its own. */
@@ -148,12 +213,19 @@ final class Backlog {
                 .sum();
     }
 
-    /** All messages of a queue count if the group has no offset in it. */
-    private long unread(Subscription subscription) {
+    private long offset(Subscription subscription, int queue) {
+        return facts.consumers().offset(subscription, queue).orElse(0);
+    }
+
+    /** All messages of a queue count if the group has no offset in it, or one beyond its end. */
+    private long unread(Subscription subscription, IntPredicate chosenQueues) {
         List<QueueRange> queues = facts.queues().get(subscription.topic());
         return IntStream.range(0, queues.size())
-                .mapToLong(id -> queues.get(id)
-                        .countFrom(facts.consumers().offset(subscription, id).orElse(0)))
+                .filter(chosenQueues)
+                .mapToLong(id -> {
+                    long offset = offset(subscription, id);
+                    return queues.get(id).countFrom(offset > queues.get(id).end() ? 0 : offset);
+                })
                 .sum();
     }
 }

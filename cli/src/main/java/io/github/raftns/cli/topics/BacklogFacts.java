@@ -9,15 +9,17 @@ import java.util.Map;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeSet;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Holds all that a master says about the messages which it has not delivered. The parts are read one after another, so
  * they fit together only if the broker has stored nothing meanwhile.
  *
- * @param topics its application topics, and those for retries and dead letters
- * @param queues of those that are not static, and of the broker's topics for delayed messages and transactions
+ * @param topics all but those for RocketMQ's own bookkeeping that no application reads
+ * @param queues of those that are not static, and of the broker's topics for delays, timers and transactions
  * @param statistics read last
- * @param timed how many messages wait in the timer for each topic; empty if the timer has none
+ * @param timed how many messages wait in the timer for each topic; empty if the timer is not in use
  */
 record BacklogFacts(
         BrokerSettings settings,
@@ -32,24 +34,39 @@ record BacklogFacts(
     /** It has a queue for each delay level. */
     static final String DELAYED_TOPIC = "SCHEDULE_TOPIC_XXXX";
 
+    /** Each timed message is stored here until it is due. */
+    static final String TIMER_TOPIC = "rmq_sys_wheel_timer";
+
+    /** The broker keeps each pop as a timed message for this topic, which has its cluster's name at the end. */
+    static final String POP_TOPIC_PREFIX = "rmq_sys_REVIVE_LOG_";
+
     static final Subscription TRANSACTION_CHECK = new Subscription("RMQ_SYS_TRANS_HALF_TOPIC", "CID_RMQ_SYS_TRANS");
 
     /** A transaction ends here if its producer has answered none of the checks. */
     private static final String DISCARDED_TRANSACTIONS_TOPIC = "TRANS_CHECK_MAX_TIME_TOPIC";
+
+    /** RocketMQ's proxies tell each other of their consumers through this topic. */
+    private static final Subscription OF_PROXIES =
+            new Subscription("DefaultHeartBeatSyncerTopic", "CID_DefaultHeartBeatSyncerTopic");
 
     private static final int DEFAULT_DELAY_LEVELS = 18;
 
     static BacklogFacts read(Broker master, SystemTopics systemTopics) {
         BrokerSettings settings = master.requireMaster();
         SortedMap<TopicName, TopicSettings> topics = master.topics();
-        topics.keySet()
-                .removeIf(topic -> systemTopics.contains(topic)
-                        && !topic.value().startsWith(Subscription.RETRY_PREFIX)
-                        && !isOfDeadLetters(topic.value()));
         ConsumerState consumers = master.consumers();
         Set<String> groups = new TreeSet<>(consumers.groups().keySet());
         consumers.subscriptionsOfAnyGroup().forEach(each -> groups.add(each.group()));
         Map<String, Broker.Members> connected = master.membersOf(groups);
+        Set<String> read = Stream.of(
+                        consumers.subscriptionsOfAnyGroup(),
+                        consumers.broadcasts().stream(),
+                        connected.values().stream().flatMap(Broker.Members::subscriptions))
+                .flatMap(each -> each)
+                .filter(each -> !each.equals(OF_PROXIES))
+                .map(Subscription::topic)
+                .collect(Collectors.toSet());
+        topics.keySet().removeIf(topic -> systemTopics.isBookkeeping(topic) && !read.contains(topic.value()));
 
         Map<String, Integer> queueCounts = new HashMap<>();
         topics.forEach((topic, own) -> {
@@ -72,17 +89,22 @@ record BacklogFacts(
         int levels = settings.get("messageDelayLevel").orElse("").split("\\s+", -1).length;
         queueCounts.put(DELAYED_TOPIC, Math.max(DEFAULT_DELAY_LEVELS, levels));
         queueCounts.put(TRANSACTION_CHECK.topic(), 1);
+        queueCounts.put(TIMER_TOPIC, 1);
         MessageStore store = master.store();
-        Map<String, List<QueueRange>> queues = store.ranges(queueCounts);
-        JsonObject statistics = store.statistics();
-        return new BacklogFacts(
-                settings,
-                topics,
-                consumers,
-                connected,
-                queues,
-                statistics,
-                inTimer(statistics) > 0 ? store.timedMessages() : Map.of());
+        Map<String, List<QueueRange>> queues = store.rangesWithFormerQueues(queueCounts);
+        if (!settings.isVersion5()) {
+            store.dropExpired(queues);
+        }
+        // A compacted topic is read from a log of its own, which keeps messages from before the start of its queues.
+        topics.forEach((topic, own) -> {
+            if (!own.isStatic() && "COMPACTION".equals(own.attributes().get("cleanup.policy"))) {
+                queues.get(topic.value()).replaceAll(queue -> new QueueRange(0, queue.end()));
+            }
+        });
+        boolean hasTimer = settings.isOn("timerWheelEnable")
+                && queues.get(TIMER_TOPIC).get(0).end() > 0;
+        Map<String, Long> timed = hasTimer ? store.timedMessages() : Map.of();
+        return new BacklogFacts(settings, topics, consumers, connected, queues, store.statistics(), timed);
     }
 
     static boolean isOfDeadLetters(String topic) {
@@ -91,31 +113,49 @@ record BacklogFacts(
 
     /** Returns how many entries the timer has, or has yet to take from its topic. */
     long inTimer() {
-        return inTimer(statistics);
+        return Math.max(0, number("timerCongestNum")) + Math.max(0, number("timerOffsetBehind"));
     }
 
-    private static long inTimer(JsonObject statistics) {
-        return number(statistics, "timerCongestNum") + number(statistics, "timerOffsetBehind");
+    /**
+     * Returns whether the timer's count can be believed. Each recall lowers it by one, even if it matches no message,
+     * and a broker whose timer is switched off reports 0.
+     */
+    boolean isTimerReliable() {
+        return settings.isOn("timerWheelEnable")
+                && !settings.isOn("recallMessageEnable")
+                && number("timerCongestNum") >= 0
+                && number("timerOffsetBehind") >= 0
+                && timed.keySet().stream()
+                        .allMatch(topic -> timed.get(topic) >= 0 || topic.startsWith(POP_TOPIC_PREFIX));
     }
 
     /** Returns the offset of the next delayed message to deliver. The broker lists only the levels that it has begun. */
     long nextDelayedOffset(int level) {
-        return number(statistics, "scheduleMessageOffset_" + level);
+        return number("scheduleMessageOffset_" + level);
     }
 
-    /** Returns the end of the commit log, which grows with each message of any kind. */
-    long storedBytes() {
-        return number(statistics, "commitLogMaxOffset");
+    /**
+     * Returns a number that grows with each stored message of any kind. It also grows while the broker goes through the
+     * pops that have left the timer, which are in no count until it returns the unacknowledged ones.
+     */
+    long activity() {
+        return number("commitLogMaxOffset")
+                + consumers.offsets().entrySet().stream()
+                        .filter(each -> each.getKey().topic().startsWith(POP_TOPIC_PREFIX))
+                        .map(Map.Entry::getValue)
+                        .flatMapToLong(
+                                byQueue -> byQueue.fields().keySet().stream().mapToLong(byQueue::number))
+                        .sum();
     }
 
     /** Returns whether every stored message is in its queue, where it can be counted. */
     boolean isDispatched() {
-        return number(statistics, "dispatchBehindBytes") == 0;
+        return number("dispatchBehindBytes") <= 0;
     }
 
     /** Returns the number at the start of a value, and 0 if the release lacks the key. */
-    private static long number(JsonObject statistics, String key) {
+    private long number(String key) {
         String first = statistics.text(key).split(",", -1)[0];
-        return first.isEmpty() ? 0 : Math.max(0, Long.parseLong(first));
+        return first.isEmpty() ? 0 : Long.parseLong(first);
     }
 }

@@ -13,6 +13,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -21,6 +22,7 @@ import java.util.TreeMap;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Reads and writes the topics, groups and offsets of one master or slave, of RocketMQ 4.7 to 5.5. */
 final class Broker {
@@ -44,7 +46,11 @@ final class Broker {
     }
 
     /** Describes the connected consumers of a group, and names one of them. */
-    record Members(String group, String clientId, boolean isPush, boolean isBroadcasting, Set<String> topics) {}
+    record Members(String group, String clientId, boolean isPush, boolean isBroadcasting, Set<String> topics) {
+        Stream<Subscription> subscriptions() {
+            return topics.stream().map(topic -> new Subscription(topic, group));
+        }
+    }
 
     static Broker masterOf(BrokerConnector connector, RouteGroup group) {
         return new Broker(connector, group.name(), group.addresses().get(BrokerId.MASTER));
@@ -58,8 +64,16 @@ final class Broker {
 
     /** Returns what waits for its settings, so that many brokers can be asked at once. */
     Supplier<BrokerSettings> askForSettings() {
-        Supplier<IncomingResponse> reply = channel.begin(BrokerRequest.GET_BROKER_CONFIG);
+        Supplier<IncomingResponse> reply = channel.begin(BrokerRequest.GET_BROKER_CONFIG, Map.of());
         return () -> BrokerSettings.parse(text(reply.get()));
+    }
+
+    /** Returns what waits to learn whether an application's group has an offset or a subscription in the topic. */
+    Supplier<Boolean> askWhetherRead(TopicName topic) {
+        Supplier<IncomingResponse> reply =
+                channel.begin(BrokerRequest.QUERY_TOPIC_CONSUME_BY_WHO, Map.of("topic", topic));
+        return () -> channel.json(reply.get()).fields().get("groupList") instanceof List<?> groups
+                && !groups.stream().map(String::valueOf).allMatch(ConsumerState::isSystemGroup);
     }
 
     /** Returns its settings. Routes lag, so their address may lead to a former master or to another broker. */

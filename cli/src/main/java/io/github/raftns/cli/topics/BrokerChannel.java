@@ -52,9 +52,9 @@ final class BrokerChannel {
         return await(request, subject, send(request, fields, body));
     }
 
-    /** Sends a request without fields, and returns what waits for the reply. */
-    Supplier<IncomingResponse> begin(BrokerRequest request) {
-        CompletableFuture<IncomingResponse> reply = send(request, Map.of(), EncodedBody.EMPTY);
+    /** Sends a request, and returns what waits for the reply. */
+    Supplier<IncomingResponse> begin(BrokerRequest request, Map<String, ?> fields) {
+        CompletableFuture<IncomingResponse> reply = send(request, fields, EncodedBody.EMPTY);
         return () -> await(request, "", reply);
     }
 

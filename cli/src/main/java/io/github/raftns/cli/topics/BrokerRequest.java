@@ -21,6 +21,7 @@ enum BrokerRequest {
     GET_TOPIC_STATS_INFO(202, "look for the topic", ResponseCode.TOPIC_NOT_EXIST),
     GET_CONSUMER_CONNECTION_LIST(203, "list its consumers", BrokerRequest.CONSUMER_NOT_ONLINE),
     DELETE_TOPIC_IN_BROKER(215, "delete its empty copy of"),
+    QUERY_TOPIC_CONSUME_BY_WHO(300, "list the readers of its topics"),
     QUERY_CONSUME_TIME_SPAN(303, "tell the age of messages in", ResponseCode.TOPIC_NOT_EXIST),
     GET_CONSUMER_RUNNING_INFO(
             307,

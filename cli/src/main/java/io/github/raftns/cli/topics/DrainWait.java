@@ -9,6 +9,7 @@ import io.github.raftns.rpc.model.BrokerName;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -35,12 +36,12 @@ public final class DrainWait {
     private final BrokerName name;
     private final Options options;
     private final Progress progress;
-    private final List<Remainder> openTopics;
+    private final List<Remainder> ofEachCount = new ArrayList<>();
     private final Optional<AbsentGroups> absentGroups;
-    private final Set<Subscription> elsewhere = new HashSet<>();
+    private final Map<Subscription, Boolean> elsewhere = new HashMap<>();
 
     private Optional<Broker> master = Optional.empty();
-    private OptionalLong storedBytes = OptionalLong.empty();
+    private OptionalLong activity = OptionalLong.empty();
     private Supplier<Duration> untilQuiet;
     private boolean hasJustStored;
     private Duration countTime = Duration.ZERO;
@@ -71,7 +72,9 @@ public final class DrainWait {
 
         /** Returns whether waiting longer would change nothing. */
         public boolean isFinal() {
-            return has(Effect.STAYS_OPEN) || (isQuiet && !has(Effect.COUNTED));
+            return has(Effect.STAYS_OPEN)
+                    || left.stream().anyMatch(each -> each.kind() == Kind.NAME_CONFLICT)
+                    || (isQuiet && !has(Effect.COUNTED));
         }
 
         public boolean mayStop() {
@@ -94,9 +97,7 @@ public final class DrainWait {
         this.progress = progress;
         this.untilQuiet = progress.countDown(options.quietTime());
         this.absentGroups = options.absentFor().map(AbsentGroups::new);
-        this.openTopics = orderTopics.stream()
-                .map(topic -> new Remainder(Kind.ORDER_CONFIGURATION, 0, topic, ""))
-                .toList();
+        orderTopics.forEach(topic -> ofEachCount.add(new Remainder(Kind.ORDER_CONFIGURATION, 0, topic, "")));
     }
 
     /**
@@ -109,7 +110,7 @@ public final class DrainWait {
         Optional<Supplier<Duration>> timeLeft = options.waitMax().map(progress::countDown);
         Supplier<Boolean> isOver = () -> timeLeft.filter(left -> left.get().compareTo(Duration.ZERO) <= 0)
                 .isPresent();
-        readOtherMasters(placement.orElseGet(() -> Placement.read(servers, progress)));
+        readOtherBrokers(placement.orElseGet(() -> Placement.read(servers, progress)));
         Count count = count();
         while (!count.isFinal() && !isOver.get()) {
             observer.accept(count);
@@ -145,7 +146,7 @@ public final class DrainWait {
         if (master.filter(known -> known.address.equals(group.addresses().get(BrokerId.MASTER)))
                 .isEmpty()) {
             master = Optional.of(Broker.masterOf(connector, group));
-            storedBytes = OptionalLong.empty();
+            activity = OptionalLong.empty();
         }
         if (!servers.isClosed(name)) {
             throw new TopicsFailure("the routes show " + name + " as writable; somebody may have ended the drain");
@@ -155,16 +156,19 @@ public final class DrainWait {
         Supplier<Duration> sinceBegun = progress.countDown(Duration.ZERO);
         BacklogFacts facts = BacklogFacts.read(broker, Placement.systemTopics(routed));
         countTime = sinceBegun.get().negated();
-        OptionalLong stored = facts.isDispatched() ? OptionalLong.of(facts.storedBytes()) : OptionalLong.empty();
-        boolean isUnchanged = stored.isPresent() && stored.equals(storedBytes);
-        hasJustStored = !isUnchanged && storedBytes.isPresent();
+        OptionalLong stored = facts.isDispatched() ? OptionalLong.of(facts.activity()) : OptionalLong.empty();
+        boolean isUnchanged = stored.isPresent() && stored.equals(activity);
+        hasJustStored = !isUnchanged && activity.isPresent();
         if (!isUnchanged) {
-            storedBytes = stored;
+            activity = stored;
             untilQuiet = progress.countDown(options.quietTime());
         }
         List<Remainder> all = new ArrayList<>(Backlog.of(facts, elsewhere));
         warnOfUnknownGroups(facts, all);
-        all.addAll(openTopics);
+        all.addAll(ofEachCount);
+        servers.nameConflict(name)
+                .ifPresent(text ->
+                        all.add(new Remainder(Kind.NAME_CONFLICT, 0, "", "", text + " " + Kind.NAME_CONFLICT.advice)));
         Set<Remainder> absent = absentGroups
                 .map(finder -> finder.among(all, facts, broker.store()::longestWait))
                 .orElse(Set.of());
@@ -185,14 +189,22 @@ public final class DrainWait {
                         + TopicSelection.suggestion(group, known.stream())));
     }
 
-    /** A group that was created while this broker was down has offsets only at the others. */
-    private void readOtherMasters(Placement placement) {
+    /** A group that was created while this broker was down has offsets only at the others. A slave has its master's. */
+    private void readOtherBrokers(Placement placement) {
         for (RouteGroup other : placement.sharingTopicsWith(name)) {
+            Optional<String> zone = placement.zoneOf(other.name());
+            boolean isInOtherZone = zone.isPresent() && !zone.equals(placement.zoneOf(name));
             try {
-                Broker.masterOf(connector, other).consumers().subscriptions().forEach(elsewhere::add);
+                new Broker(
+                                connector,
+                                other.name(),
+                                other.addresses().get(other.addresses().firstKey()))
+                        .consumers()
+                        .subscriptions()
+                        .forEach(each -> elsewhere.merge(each, isInOtherZone, Boolean::logicalAnd));
             } catch (TopicsFailure failed) {
-                progress.warn(
-                        "a group that has no offsets on " + name + " may be missed, because " + failed.getMessage());
+                ofEachCount.add(new Remainder(
+                        Kind.OTHER_GROUPS, 0, "", "", failed.getMessage() + "; " + Kind.OTHER_GROUPS.advice));
             }
         }
     }

@@ -40,6 +40,49 @@ final class MessageStore {
         return ranges(Map.of(topic, queues)).get(topic);
     }
 
+    /** Also returns the queues that follow and have had messages, which a topic keeps when it is shrunk. */
+    Map<String, List<QueueRange>> rangesWithFormerQueues(Map<String, Integer> queueCounts) {
+        Map<String, List<QueueRange>> ranges = new HashMap<>();
+        Map<String, Integer> asked = new HashMap<>(queueCounts);
+        asked.replaceAll((topic, count) -> count + 1);
+        while (!asked.isEmpty()) {
+            ranges.putAll(ranges(asked));
+            asked.entrySet()
+                    .removeIf(topic ->
+                            ranges.get(topic.getKey()).get(topic.getValue() - 1).end() == 0);
+            asked.replaceAll((topic, count) -> count * 2);
+        }
+        return ranges;
+    }
+
+    /**
+     * Empties each write queue whose last message is deleted. Before RocketMQ 5, such a queue keeps its former start.
+     */
+    void dropExpired(Map<String, List<QueueRange>> ranges) {
+        channel.askAll(
+                BrokerRequest.QUERY_CONSUME_TIME_SPAN,
+                ranges.keySet().stream()
+                        .filter(topic -> ranges.get(topic).stream().anyMatch(queue -> queue.countFrom(0) > 0))
+                        .toList(),
+                topic -> Map.of("topic", topic, "group", "TOOLS_CONSUMER"),
+                (topic, reply) -> {
+                    List<QueueRange> queues = ranges.get(topic);
+                    for (JsonObject span : spans(reply)) {
+                        int id = (int) span.object("messageQueue").number("queueId");
+                        if (span.number("maxTimeStamp") == -1 && id < queues.size()) {
+                            queues.set(
+                                    id,
+                                    new QueueRange(
+                                            queues.get(id).end(), queues.get(id).end()));
+                        }
+                    }
+                });
+    }
+
+    private List<JsonObject> spans(IncomingResponse reply) {
+        return reply.isSuccess() ? channel.json(reply).list("consumeTimeSpanSet") : List.of();
+    }
+
     private Map<Queue, Long> offsets(BrokerRequest request, Collection<Queue> queues) {
         Map<Queue, Long> offsets = new HashMap<>();
         channel.askAll(
@@ -72,10 +115,8 @@ final class MessageStore {
                 BrokerRequest.QUERY_CONSUME_TIME_SPAN,
                 subscription.topic(),
                 Map.of("topic", subscription.topic(), "group", subscription.group()));
-        JsonObject spans = reply.isSuccess() ? channel.json(reply) : JsonObject.EMPTY;
-        return Duration.ofMillis(spans.list("consumeTimeSpanSet").stream()
-                .mapToLong(MessageStore::waitMillis)
-                .reduce(0, Math::max));
+        return Duration.ofMillis(
+                spans(reply).stream().mapToLong(MessageStore::waitMillis).reduce(0, Math::max));
     }
 
     /** If the offset names no stored message, the broker gives the time since 1970. Its oldest message is then next. */

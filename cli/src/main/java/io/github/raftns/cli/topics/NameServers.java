@@ -108,6 +108,19 @@ public final class NameServers {
                 : List.of());
     }
 
+    /** Returns the leader's sentences about two brokers that claim this name. Any server may have become the leader. */
+    Optional<String> nameConflict(BrokerName broker) {
+        List<CompletableFuture<Optional<String>>> replies = addresses.stream()
+                .map(server -> connector
+                        .call(server, node -> node.nameConflict(broker))
+                        .exceptionally(down -> Optional.empty()))
+                .toList();
+        return replies.stream()
+                .map(CompletableFuture::join)
+                .flatMap(Optional::stream)
+                .findFirst();
+    }
+
     /** Returns the topics that were deleted from a broker name and not created again, or empty if no events are kept. */
     Optional<Set<String>> topicsDeletedFrom(BrokerName broker) {
         return first(server -> {

@@ -1,5 +1,6 @@
 package io.github.raftns.cli.topics;
 
+import io.github.raftns.cli.node.BrokerConnector;
 import io.github.raftns.rpc.inspect.SystemTopics;
 import io.github.raftns.rpc.inspect.TopicSpread;
 import io.github.raftns.rpc.message.RouteGroup;
@@ -14,17 +15,24 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Consumer;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
 /** Knows from the routes which broker names have which application topics. */
 public final class Placement {
     private final Map<BrokerName, RouteGroup> brokers; // sorted by name
+    private final SortedMap<TopicName, Holders> routes; // also of the system topics to which applications can send
+    private final SystemTopics systemTopics;
+    private final Set<TopicName> inUse;
     private final SortedMap<TopicName, Holders> topics;
     private final Set<BrokerName> withTopics = new HashSet<>();
 
@@ -64,23 +72,77 @@ public final class Placement {
      */
     public record Missing(TopicName topic, boolean unfinished, Optional<BrokerName> source) {}
 
-    Placement(SortedMap<BrokerName, RouteGroup> brokers, SortedMap<TopicName, Holders> topics) {
+    /** @param inUse the system topics that count as application topics */
+    Placement(Map<BrokerName, RouteGroup> brokers, SortedMap<TopicName, Holders> routes, Set<TopicName> inUse) {
         this.brokers = brokers;
-        this.topics = topics;
+        this.routes = routes;
+        this.systemTopics = systemTopics(brokers);
+        this.inUse = inUse;
+        this.topics = new TreeMap<>(routes);
+        topics.keySet().removeIf(this::isSystem);
         topics.values().forEach(holders -> withTopics.addAll(holders.finished()));
     }
 
     public static Placement read(NameServers servers, Progress progress) {
         SortedMap<BrokerName, RouteGroup> brokers = servers.brokers();
+        SystemTopics system = systemTopics(brokers);
         List<TopicName> topics = servers.topics().stream()
-                .filter(Predicate.not(systemTopics(brokers)::contains))
+                .filter(topic -> !system.contains(topic) || system.isUsable(topic) || isSwitchedOnBySetting(topic))
                 .toList();
         Map<Holders, Holders> shared = new HashMap<>(); // most topics have the same holders
         AtomicInteger done = new AtomicInteger();
-        return new Placement(brokers, servers.routes(topics, route -> {
-            progress.countIfMany("reading routes", Math.min(done.incrementAndGet(), topics.size()), topics.size());
-            return shared.computeIfAbsent(Holders.of(route), same -> same);
+        return new Placement(
+                brokers,
+                servers.routes(topics, route -> {
+                    progress.countIfMany(
+                            "reading routes", Math.min(done.incrementAndGet(), topics.size()), topics.size());
+                    return shared.computeIfAbsent(Holders.of(route), same -> same);
+                }),
+                Set.of());
+    }
+
+    /** Returns whether clients need the route of this system topic, which a broker has only with a certain setting. */
+    private static boolean isSwitchedOnBySetting(TopicName topic) {
+        return topic.equals(SystemTopics.TRACES) || topic.equals(SystemTopics.AUTO_CREATION);
+    }
+
+    /**
+     * Returns a placement in which a system topic counts as an application topic if an application reads it, as one
+     * named like its cluster may. It asks all chosen masters at once.
+     *
+     * @param failures gets the reason whenever a master does not answer
+     */
+    public Placement withTopicsInUse(
+            BrokerConnector connector, Predicate<BrokerName> asked, Consumer<String> failures) {
+        List<TopicName> usable =
+                routes.keySet().stream().filter(systemTopics::isUsable).toList();
+        List<Map.Entry<TopicName, Supplier<Boolean>>> replies = new ArrayList<>();
+        for (RouteGroup group : brokers.values()) {
+            List<TopicName> own = usable.stream()
+                    .filter(topic -> routes.get(topic).contains(group.name()))
+                    .toList();
+            if (asked.test(group.name()) && group.hasMaster() && !own.isEmpty()) {
+                attempt(failures, () -> {
+                    Broker master = Broker.masterOf(connector, group);
+                    own.forEach(topic -> replies.add(Map.entry(topic, master.askWhetherRead(topic))));
+                });
+            }
+        }
+        Set<TopicName> read = new HashSet<>();
+        replies.forEach(reply -> attempt(failures, () -> {
+            if (reply.getValue().get()) {
+                read.add(reply.getKey());
+            }
         }));
+        return new Placement(brokers, routes, read);
+    }
+
+    private static void attempt(Consumer<String> failures, Runnable request) {
+        try {
+            request.run();
+        } catch (TopicsFailure failed) {
+            failures.accept(failed.getMessage());
+        }
     }
 
     public Set<TopicName> topics() {
@@ -117,26 +179,41 @@ public final class Placement {
         return missing;
     }
 
-    /** Returns the topics whose producers send only to this broker name. A drain does not close a static topic. */
-    public List<TopicName> writableOnlyAt(BrokerName name) {
-        return topics.keySet().stream()
-                .filter(topic -> !topics.get(topic).isStatic()
-                        && topics.get(topic).writable().equals(Set.of(name)))
+    /**
+     * Returns the topics whose producers send only to this broker name. A drain does not close a static topic.
+     *
+     * @param withinZone whether the producers stay in the broker's zone, if it has one
+     */
+    public List<TopicName> writableOnlyAt(BrokerName name, boolean withinZone) {
+        Optional<String> zone = zoneOf(name).filter(any -> withinZone);
+        return routes.keySet().stream()
+                .filter(topic -> (!isSystem(topic) || isSwitchedOnBySetting(topic))
+                        && !routes.get(topic).isStatic())
+                .filter(topic -> routes.get(topic).writable().stream()
+                        .filter(writable -> zone.isEmpty() || zoneOf(writable).equals(zone))
+                        .toList()
+                        .equals(List.of(name)))
                 .toList();
     }
 
-    /** Returns few other masters, which together have all topics that they share with this broker name. */
-    Set<RouteGroup> sharingTopicsWith(BrokerName name) {
-        return topics.values().stream()
+    /** Returns the zone in lower case, since the NameServers ignore its case. */
+    Optional<String> zoneOf(BrokerName name) {
+        return Optional.ofNullable(brokers.get(name))
+                .map(RouteGroup::zone)
+                .filter(zone -> !zone.isBlank())
+                .map(zone -> zone.toLowerCase(Locale.ROOT));
+    }
+
+    /** Returns the other broker names that have a topic of this one. */
+    List<RouteGroup> sharingTopicsWith(BrokerName name) {
+        Set<BrokerName> sharing = topics.values().stream()
                 .distinct()
                 .filter(holders -> holders.contains(name))
-                .flatMap(holders -> holders.finished().stream()
-                        .filter(other -> !other.equals(name))
-                        .sorted()
-                        .map(brokers::get)
-                        .filter(other -> other != null && other.hasMaster())
-                        .limit(1))
+                .flatMap(holders -> holders.finished().stream())
                 .collect(Collectors.toSet());
+        return brokers.values().stream()
+                .filter(other -> sharing.contains(other.name()) && !other.name().equals(name))
+                .toList();
     }
 
     boolean isOnlyAt(TopicName topic, BrokerName name) {
@@ -180,8 +257,8 @@ public final class Placement {
                                 name.value(), brokers.keySet().stream().map(BrokerName::value)));
     }
 
-    SystemTopics systemTopics() {
-        return systemTopics(brokers);
+    boolean isSystem(TopicName topic) {
+        return systemTopics.contains(topic) && !inUse.contains(topic);
     }
 
     static SystemTopics systemTopics(Map<BrokerName, RouteGroup> brokers) {

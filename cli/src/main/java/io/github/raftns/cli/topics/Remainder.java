@@ -8,8 +8,9 @@ import java.util.Locale;
  * @param messages 0 for a kind that is not counted
  * @param topic empty if it is not about one topic
  * @param group empty if it is not about one group
+ * @param advice says what would end it
  */
-public record Remainder(Kind kind, long messages, String topic, String group) {
+public record Remainder(Kind kind, long messages, String topic, String group, String advice) {
     /** Says what a kind means for the wait. */
     public enum Effect {
         /** The broker counts these messages, and the wait lasts until none is left. */
@@ -23,27 +24,46 @@ public record Remainder(Kind kind, long messages, String topic, String group) {
     /** Lists the kinds. */
     public enum Kind {
         UNREAD(Effect.COUNTED, "start the group's consumers, or leave it out with --exclude-group or --absent-for"),
-        RETRIES(Effect.COUNTED, "the group's consumers read these again"),
-        POPS(Effect.COUNTED, "a pop counts until its invisible time is over, even if it was acknowledged"),
+        RETRIES(
+                Effect.COUNTED,
+                "start the group's consumers, which read these again, or leave it out with --exclude-group"),
+        POPS(Effect.COUNTED, "wait, since a pop counts until its invisible time is over, even if it was acknowledged"),
         NO_OFFSET(
                 Effect.COUNTED,
                 "the group has no offset in that topic here, or no group has; let one read it from its first message"),
-        DELAYED(Effect.COUNTED, "these have a delay level or wait for a retry, and come when their time is over"),
+        DELAYED(
+                Effect.COUNTED,
+                "these have a delay level or wait for a retry, and come when their time is over; if the number"
+                        + " stays after the longest delay, as it can on RocketMQ 4.9.3, ignore them"),
         TIMED(Effect.COUNTED, "these come when their time is over, which may be days"),
         DEAD_LETTERS(Effect.COUNTED, "these stay until a group reads that topic; export them, and then ignore them"),
-        TRANSACTIONS(Effect.COUNTED, "a transaction counts until the broker's next check finds it finished"),
+        TRANSACTIONS(Effect.COUNTED, "keep their producers running, until the broker's next check finds them finished"),
         BROADCASTING(
-                Effect.UNKNOWN, "that group keeps its own offsets; check in its consumers that they have read all"),
-        LIGHT_QUEUES(Effect.UNKNOWN, "a broker with enableLmq does not list them; check their consumers"),
+                Effect.UNKNOWN,
+                "that group keeps its own offsets; check in its consumers that they have read all, and then ignore it"),
+        LIGHT_QUEUES(
+                Effect.UNKNOWN,
+                "a broker with enableLmq does not list them; check their consumers, and then ignore them"),
         ROCKSDB(
                 Effect.UNKNOWN,
-                "the broker keeps pops, timed messages or transactions in RocksDB, and does not count them"),
+                "the broker keeps pops, timed messages or transactions in RocksDB, and does not count them; wait until the"
+                        + " last one is due and read, and then ignore them"),
+        UNRELIABLE_COUNT(
+                Effect.UNKNOWN,
+                "the broker's count of the timed or delayed messages or the transactions in that topic may be too low, as"
+                        + " after a recall; wait until the last one is due and read, and then ignore this"),
+        OTHER_GROUPS(
+                Effect.UNKNOWN,
+                "a group that only that broker knows may have unread messages here; run this again when it answers"),
+        NAME_CONFLICT(Effect.UNKNOWN, "Only one of them is counted, so run this again when the report has ended"),
         ORDER_CONFIGURATION(Effect.STAYS_OPEN, "remove the broker from that topic's item in ORDER_TOPIC_CONFIG"),
-        STATIC_TOPIC(Effect.STAYS_OPEN, "move its queues with mqadmin remappingStaticTopic, and check its consumers");
+        STATIC_TOPIC(
+                Effect.STAYS_OPEN,
+                "move its queues with mqadmin remappingStaticTopic, check that its consumers have read all, and then ignore it");
 
         public final Effect effect;
 
-        /** Says what the kind is, or what to do about it. */
+        /** Says what ends a row of this kind, unless the row knows better. */
         public final String advice;
 
         Kind(Effect effect, String advice) {
@@ -56,6 +76,10 @@ public record Remainder(Kind kind, long messages, String topic, String group) {
         public String toString() {
             return name().toLowerCase(Locale.ROOT).replace('_', '-');
         }
+    }
+
+    Remainder(Kind kind, long messages, String topic, String group) {
+        this(kind, messages, topic, group, kind.advice);
     }
 
     static Remainder ofBroker(Kind kind, long messages) {

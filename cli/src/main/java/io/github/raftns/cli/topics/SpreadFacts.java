@@ -1,6 +1,5 @@
 package io.github.raftns.cli.topics;
 
-import io.github.raftns.rpc.inspect.SystemTopics;
 import io.github.raftns.rpc.model.BrokerName;
 import io.github.raftns.rpc.model.TopicName;
 import java.util.HashMap;
@@ -67,10 +66,10 @@ record SpreadFacts(
         }
 
         /** Returns its topics that the selection has, without system and static ones. */
-        Set<TopicName> applicationTopics(TopicSelection selection, SystemTopics systemTopics) {
+        Set<TopicName> applicationTopics(TopicSelection selection, Placement placement) {
             return topics.keySet().stream()
                     .filter(topic -> selection.contains(topic)
-                            && !systemTopics.contains(topic)
+                            && !placement.isSystem(topic)
                             && !topics.get(topic).isStatic())
                     .collect(Collectors.toSet());
         }

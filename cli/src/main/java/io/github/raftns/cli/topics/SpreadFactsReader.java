@@ -54,7 +54,7 @@ final class SpreadFactsReader {
     SpreadFacts read(RouteGroup targetGroup) {
         Broker to = Broker.masterOf(connector, targetGroup);
         Master target = Master.read(to);
-        Set<TopicName> wanted = source.applicationTopics(request.topics(), placement.systemTopics());
+        Set<TopicName> wanted = source.applicationTopics(request.topics(), placement);
         Set<String> missing = target.topicsMissingOf(source)
                 .filter(wanted::contains)
                 .map(TopicName::value)

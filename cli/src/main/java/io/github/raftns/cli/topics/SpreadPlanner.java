@@ -3,7 +3,6 @@ package io.github.raftns.cli.topics;
 import io.github.raftns.cli.topics.SpreadPlan.Action;
 import io.github.raftns.cli.topics.SpreadPlan.Cause;
 import io.github.raftns.cli.topics.SpreadPlan.Reason;
-import io.github.raftns.rpc.inspect.SystemTopics;
 import io.github.raftns.rpc.model.BrokerName;
 import io.github.raftns.rpc.model.OrderMark;
 import io.github.raftns.rpc.model.TopicName;
@@ -25,7 +24,6 @@ final class SpreadPlanner {
     private final SpreadRequest request;
     private final Set<BrokerName> targets;
     private final TopicSelection selection;
-    private final SystemTopics systemTopics;
     private final Map<String, List<String>> readers;
     private final Map<String, List<String>> orderlyReaders;
     private final Map<String, List<String>> forbiddenReaders;
@@ -38,7 +36,6 @@ final class SpreadPlanner {
         this.request = request;
         this.targets = targets;
         this.selection = request.topics();
-        this.systemTopics = facts.placement().systemTopics();
         ConsumerState consumers = source.consumers();
         this.readers = groupsByTopic(consumers.subscriptions().filter(each -> isIncluded(each.group())));
         this.orderlyReaders = groupsByTopic(Stream.concat(
@@ -76,7 +73,7 @@ final class SpreadPlanner {
 
     /** An empty copy that this run opens is left out, since its entry names its groups. */
     private List<SpreadPlan.FirstOffsets> firstOffsets(Set<TopicName> opened) {
-        return target.subscriptionsWithoutOffset(source, source.applicationTopics(selection, systemTopics))
+        return target.subscriptionsWithoutOffset(source, source.applicationTopics(selection, facts.placement()))
                 .filter(each -> isIncluded(each.group()))
                 .sorted(Comparator.comparing(Subscription::topic).thenComparing(Subscription::group))
                 .map(this::firstOffsets)
@@ -115,7 +112,7 @@ final class SpreadPlanner {
     private Optional<Reason> whyNever(TopicName topic) {
         TopicSettings original = source.topics().get(topic);
         TopicSettings present = target.topics().get(topic);
-        if (systemTopics.contains(topic)) {
+        if (facts.placement().isSystem(topic)) {
             return reason(Cause.SYSTEM, "it is a system topic, which brokers create themselves");
         }
         if (original.isStatic() || (present != null && present.isStatic())) {

@@ -83,7 +83,7 @@ final class SpreadRun {
             awaitSlaves(() -> {
                 Set<TopicName> opened = writableAt(target);
                 opened.retainAll(planned.source().topics().keySet());
-                opened.removeIf(planned.placement().systemTopics()::contains);
+                opened.removeIf(planned.placement()::isSystem);
                 return slave -> writableAt(slave).containsAll(opened);
             });
             return report.result();

@@ -26,7 +26,7 @@ class BacklogTest {
     private final Map<Subscription, JsonObject> offsets = new HashMap<>(Map.of(BILLING, json("{0:10,1:3}")));
     private final Map<String, Broker.Members> connected = new HashMap<>();
     private final Map<String, Long> timed = new HashMap<>();
-    private List<Subscription> elsewhere = List.of(BILLING);
+    private Map<Subscription, Boolean> elsewhere = Map.of(BILLING, false);
     private String statistics = "{}";
     private String settings = "";
 
@@ -61,7 +61,8 @@ class BacklogTest {
 
     @Test
     void aGroupThatHasOffsetsOnlyAtAnotherMasterCounts() {
-        elsewhere = List.of(BILLING, new Subscription("orders", "late"), new Subscription("not-here", "late"));
+        elsewhere = Map.of(
+                BILLING, false, new Subscription("orders", "late"), false, new Subscription("not-here", "late"), false);
 
         assertThat(left()).containsExactly("8 no-offset (orders, group late)");
     }
@@ -116,7 +117,7 @@ class BacklogTest {
     @Test
     void aBroadcastingGroupIsNamedWhetherItRunsOrHasLeft() {
         offsets.clear();
-        elsewhere = List.of();
+        elsewhere = Map.of();
         groups.put("cache", JsonObject.EMPTY);
         groups.put("never-connected", JsonObject.EMPTY);
         addTopic("%RETRY%cache", new QueueRange(0, 0));

@@ -306,7 +306,8 @@ class SpreadPlannerTest {
                         topic,
                         new Placement.Holders(holders, Set.of(), holders, false),
                         new TopicName("other"),
-                        new Placement.Holders(Set.of(A, B, foreign), Set.of(), Set.of(), false))));
+                        new Placement.Holders(Set.of(A, B, foreign), Set.of(), Set.of(), false))),
+                Set.of());
     }
 
     private static TopicSettings settings(String config) {

@@ -54,6 +54,13 @@ record BrokerAdmin(StockBroker broker, RequestSigner signer) {
         }
     }
 
+    /** Stores a message of this many bytes in the given queue. */
+    void sendTo(String topic, int queue, int bytes) throws IOException {
+        Map<String, String> fields = new TreeMap<>(SendRequest.fields(topic));
+        fields.put("queueId", Integer.toString(queue));
+        ask(SendRequest.CODE, fields, "x".repeat(bytes));
+    }
+
     /** @param properties names and values in turn */
     void sendWith(String topic, int systemFlags, String... properties) throws IOException {
         StringBuilder encoded = new StringBuilder();
@@ -137,6 +144,10 @@ record BrokerAdmin(StockBroker broker, RequestSigner signer) {
                 .object(topic + "@" + group)
                 .fields()
                 .values();
+    }
+
+    JsonObject statistics() throws IOException {
+        return read(28).object("table");
     }
 
     /** Returns its topics and groups with their data versions, and its offsets. */

@@ -22,6 +22,8 @@ import io.github.raftns.testkit.Group;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
@@ -96,6 +98,104 @@ final class DrainWaitE2E {
         assertThat(servers.ns(4, others + " --absent-for 1s")).contains("--ignore broadcasting", "17 unread");
         assertThat(servers.ns(0, others + " --exclude-group billing,cache --json"))
                 .contains("\"mayStop\":true,\"left\":[]", "{\"kind\":\"unread\",\"messages\":17,");
+    }
+
+    static Stream<StockRelease> oldReleasesAndTheNewest() {
+        return Stream.of(OtherRelease.V4_3_2, OtherRelease.V4_7_1, OtherRelease.V5_5_1);
+    }
+
+    @ParameterizedTest
+    @MethodSource("oldReleasesAndTheNewest")
+    void noNameOrOffsetOrShrinkingHidesAMessage(StockRelease release) throws Exception {
+        SpreadLab servers = SpreadLab.withNode(lab);
+        BrokerAdmin a = new BrokerAdmin(StockBroker.startWithTopics(
+                lab,
+                servers.master(release, "broker-a").inCluster("ledger").with("autoCreateTopicEnable", "true"),
+                List.of("orders", "shrunk", "RMQ_SYS_AUDIT")));
+        servers.awaitRegistered(a.broker());
+        a.putGroup("billing", "");
+        for (String topic : List.of("orders", "ledger", "RMQ_SYS_AUDIT")) {
+            a.send(topic, 2);
+            a.putOffset(topic, "billing", topic.equals("orders") ? 15 : 0);
+        }
+        a.sendTo("shrunk", 2, 1);
+        a.sendTo("shrunk", 3, 1);
+        a.putTopic("shrunk", 2, 6, "");
+
+        assertThat(servers.ns(1, "drain broker-a --dry-run"))
+                .startsWith("RMQ_SYS_AUDIT\nTBW102\nledger\norders\nshrunk\n");
+        await().atMost(SpreadLab.TIMEOUT)
+                .untilAsserted(() -> assertThat(servers.ns(1, "drain broker-a --wait-max 0s"))
+                        .containsPattern("unread +2 +RMQ_SYS_AUDIT +billing")
+                        .containsPattern("unread +2 +ledger +billing")
+                        .containsPattern("no-offset +2 +orders +billing")
+                        .contains("2 no-offset (shrunk): some are in queues that the topic no longer offers"));
+    }
+
+    /** The broker deletes the first file of its commit log, as it does after three days. */
+    @ParameterizedTest
+    @MethodSource("newestOfEachMajorRelease")
+    void onlyTheMessagesThatHaveNotExpiredCount(StockRelease release) throws Exception {
+        SpreadLab servers = SpreadLab.withNode(lab);
+        String everyHour = IntStream.range(0, 24).mapToObj("%02d"::formatted).collect(Collectors.joining(";"));
+        BrokerAdmin a = new BrokerAdmin(StockBroker.startWithTopics(
+                lab,
+                servers.master(release, "broker-a")
+                        .with("mappedFileSizeCommitLog", "1048576")
+                        .with("fileReservedTime", "0")
+                        .with("cleanResourceInterval", "1000")
+                        .with("deleteWhen", everyHour),
+                List.of("idle", "%DLQ%billing", "busy")));
+        servers.awaitRegistered(a.broker());
+        a.send("idle", 7);
+        a.send("%DLQ%billing", 5);
+        a.sendTo("busy", 0, 600_000);
+        a.sendTo("busy", 0, 600_000);
+        await().atMost(SpreadLab.TIMEOUT)
+                .until(() -> a.statistics().text("commitLogMinOffset").equals("1048576"));
+
+        await().atMost(Duration.ofSeconds(30))
+                .untilAsserted(() -> assertThat(servers.ns(1, "drain broker-a --wait-max 0s"))
+                        .containsPattern("no-offset +1 +busy")
+                        .doesNotContainPattern("no-offset +\\d+ +idle")
+                        .doesNotContain("dead-letters"));
+    }
+
+    @Test
+    void aTimerWhoseCountCanBeTooLowIsNotBelieved() throws Exception {
+        SpreadLab servers = SpreadLab.withNode(lab);
+        BrokerAdmin a = new BrokerAdmin(StockBroker.startWithTopics(
+                lab,
+                servers.master(OtherRelease.V5_5_1, "broker-a").with("timerWheelEnable", "true"),
+                List.of("orders", "audit")));
+        servers.awaitRegistered(a.broker());
+        a.sendWith("orders", 0, "TIMER_DELAY_SEC", "3600");
+        await().atMost(SpreadLab.TIMEOUT)
+                .until(() -> a.statistics().text("timerCongestNum").equals("1"));
+        String drain = "drain broker-a --quiet-time 0s --wait-max 20s";
+        String row = "unreliable-count +unknown +rmq_sys_wheel_timer";
+
+        a.configure("timerWheelEnable", "false");
+        assertThat(servers.ns(4, drain)).containsPattern(row);
+
+        a.configure("timerWheelEnable", "true");
+        a.sendWith("audit", 0, "TIMER_DELAY_SEC", "3600", "TIMER_DEL_UNIQKEY", "matches-no-message");
+        await().atMost(SpreadLab.TIMEOUT)
+                .until(() -> a.statistics().text("timerCongestNum").equals("0"));
+        assertThat(servers.ns(4, drain)).containsPattern(row);
+    }
+
+    @Test
+    void itCannotTellWhileTwoBrokersHaveTheName() throws Exception {
+        SpreadLab servers = SpreadLab.withNode(lab);
+        BrokerSpec spec = servers.master(RocketmqVersion.V4_9_7, "broker-a");
+        StockBroker first = StockBroker.startWithTopics(lab, spec, List.of("orders"));
+        servers.awaitRegistered(first);
+        new BrokerAdmin(first).send("orders", 1);
+        servers.awaitRegistered(StockBroker.start(lab, spec.inCluster("other")));
+
+        assertThat(servers.ns(4, "drain broker-a --quiet-time 0s --wait-max 10s"))
+                .contains("Two brokers claim the name broker-a", "cannot tell");
     }
 
     static Stream<StockRelease> newestOfEachMajorRelease() {

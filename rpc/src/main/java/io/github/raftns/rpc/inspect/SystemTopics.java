@@ -9,21 +9,44 @@ import java.util.Map;
 import java.util.Set;
 import java.util.regex.Pattern;
 
-/** Recognises the topics that brokers create for themselves and for consumer groups. */
+/** Recognises by their names the topics that RocketMQ creates for itself and for consumer groups. */
 public final class SystemTopics {
-    private static final Pattern FIXED = Pattern.compile(
-            "(%RETRY%|%DLQ%|%LMQ%|rmq_sys_|RMQ_SYS_).*|TBW102|SCHEDULE_TOPIC_XXXX|BenchmarkTest|SELF_TEST_TOPIC"
-                    + "|OFFSET_MOVED_EVENT|TRANS_CHECK_MAX_TIME_TOPIC|CHECKPOINT_TOPIC|DefaultHeartBeatSyncerTopic");
+    /** A producer gets the route of this topic for one that does not exist yet, and the broker then creates that. */
+    public static final TopicName AUTO_CREATION = new TopicName("TBW102");
+
+    public static final TopicName TRACES = new TopicName("RMQ_SYS_TRACE_TOPIC");
+
+    private static final Pattern BOOKKEEPING = Pattern.compile(
+            "rmq_sys_(REVIVE_LOG_.*|SYNC_BROKER_MEMBER_.*|wheel_timer)|RMQ_SYS_(TRACE|(ROCKSDB_)?TRANS_(OP_)?HALF)_TOPIC"
+                    + "|SCHEDULE_TOPIC_XXXX|OFFSET_MOVED_EVENT|DefaultHeartBeatSyncerTopic");
+    private static final Pattern NEVER_COPIED =
+            Pattern.compile("(%RETRY%|%DLQ%|%LMQ%).*|TBW102|TRANS_CHECK_MAX_TIME_TOPIC");
+    private static final Pattern USABLE = Pattern.compile("rmq_sys_.*|BenchmarkTest|SELF_TEST_TOPIC");
 
     private final Set<String> ofBrokers = new HashSet<>();
+    private final Set<String> ofReplies = new HashSet<>();
 
     /** @param clusters the cluster of each broker name */
     public SystemTopics(Map<BrokerName, ClusterName> clusters) {
-        clusters.forEach((name, cluster) ->
-                Collections.addAll(ofBrokers, name.value(), cluster.value(), cluster + "_REPLY_TOPIC"));
+        clusters.forEach((name, cluster) -> {
+            Collections.addAll(ofBrokers, name.value(), cluster.value());
+            ofReplies.add(cluster + "_REPLY_TOPIC");
+        });
     }
 
     public boolean contains(TopicName topic) {
-        return ofBrokers.contains(topic.value()) || FIXED.matcher(topic.value()).matches();
+        return isBookkeeping(topic) || NEVER_COPIED.matcher(topic.value()).matches() || isUsable(topic);
+    }
+
+    /** Returns whether RocketMQ fills the topic with its own records, such as traces or the state of transactions. */
+    public boolean isBookkeeping(TopicName topic) {
+        return ofReplies.contains(topic.value())
+                || BOOKKEEPING.matcher(topic.value()).matches();
+    }
+
+    /** Returns whether it is a system topic that applications can use like any other, as that of the cluster's name. */
+    public boolean isUsable(TopicName topic) {
+        return ofBrokers.contains(topic.value())
+                || (USABLE.matcher(topic.value()).matches() && !isBookkeeping(topic));
     }
 }

@@ -12,6 +12,8 @@ import io.github.raftns.cli.topics.Remainder.Effect;
 import io.github.raftns.rpc.model.BrokerName;
 import java.io.IOException;
 import java.util.EnumSet;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -25,18 +27,22 @@ final class BacklogPrinter {
 
     private final NsContext ns;
     private final BrokerName broker;
-    private final Set<Remainder.Kind> explained = EnumSet.noneOf(Remainder.Kind.class);
+    private final Set<String> explained = new HashSet<>();
 
     BacklogPrinter(NsContext ns, BrokerName broker) {
         this.ns = ns;
         this.broker = broker;
     }
 
-    /** Prints the table whenever it has a kind that the user has not seen yet. */
+    /** Prints the table whenever a row has advice that the user has not seen yet. */
     void printNews(Count count) {
-        if (!explained.containsAll(kindsOf(count.left()))) {
+        if (hasNewAdvice(count.left())) {
             printTable(count.left());
         }
+    }
+
+    private boolean hasNewAdvice(List<Remainder> left) {
+        return left.stream().anyMatch(each -> !explained.contains(each.advice()));
     }
 
     private void printTable(List<Remainder> left) {
@@ -59,8 +65,17 @@ final class BacklogPrinter {
             }
         }
         table.printTo(ns.out());
-        if (!explained.containsAll(kindsOf(left))) {
-            kindsOf(left).stream().filter(explained::add).forEach(kind -> ns.print(kind + ": " + kind.advice + "."));
+        if (hasNewAdvice(left)) {
+            left.stream()
+                    .collect(Collectors.groupingBy(Remainder::advice, LinkedHashMap::new, Collectors.toList()))
+                    .forEach((advice, rows) -> {
+                        Remainder.Kind kind = rows.get(0).kind();
+                        String named = Phrases.some(
+                                rows.stream().map(Remainder::describe).toList());
+                        if (explained.add(advice)) {
+                            ns.print((advice.equals(kind.advice) ? kind.toString() : named) + ": " + advice + ".");
+                        }
+                    });
             ns.print("To accept the loss of a kind, add --ignore KIND.");
         }
     }
@@ -91,8 +106,7 @@ final class BacklogPrinter {
                 .collect(Collectors.joining(","));
         ns.note((count.has(Effect.STAYS_OPEN)
                         ? "producers can still send to " + broker + ", so it may not stop. Mend that"
-                        : "no counted message is left on " + broker
-                                + ", but it cannot know of all. Check the rest yourself")
+                        : "cannot tell whether all messages of " + broker + " are read. Check that yourself")
                 + "; to accept the risk, add --ignore " + kinds);
         return CANNOT_TELL;
     }
@@ -117,6 +131,7 @@ final class BacklogPrinter {
             json.writeObjectField("messages", each.kind().effect == Effect.COUNTED ? each.messages() : null);
             Json.textOrNull(json, "topic", each.topic());
             Json.textOrNull(json, "group", each.group());
+            json.writeStringField("advice", each.advice());
             json.writeEndObject();
         }
         json.writeEndArray();

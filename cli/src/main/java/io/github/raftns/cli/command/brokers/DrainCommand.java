@@ -18,6 +18,7 @@ import io.github.raftns.cli.topics.Phrases;
 import io.github.raftns.cli.topics.Placement;
 import io.github.raftns.cli.topics.TopicsFailure;
 import io.github.raftns.rpc.codec.MessageJson;
+import io.github.raftns.rpc.inspect.SystemTopics;
 import io.github.raftns.rpc.inspect.TopicSpread;
 import io.github.raftns.rpc.model.BrokerName;
 import io.github.raftns.rpc.model.HostPort;
@@ -25,8 +26,10 @@ import io.github.raftns.rpc.model.ShellText;
 import io.github.raftns.rpc.model.TopicName;
 import io.github.raftns.rpc.wire.DrainReply;
 import io.github.raftns.rpc.wire.DrainRequest;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -48,7 +51,7 @@ import picocli.CommandLine.Spec;
             "0:it is drained; with --wait, it may stop",
             "1:it could not be done, or messages are left at --wait-max",
             "2:wrong usage",
-            BacklogPrinter.CANNOT_TELL + ":with --wait, the broker cannot know of all messages, or a topic stays open"
+            BacklogPrinter.CANNOT_TELL + ":with --wait, it cannot tell whether messages are left, or a topic stays open"
         },
         footer = {"  ns drain broker-a --dry-run", "  ns drain broker-a", "  ns drain broker-a --wait --absent-for 2d"})
 public final class DrainCommand implements Callable<Integer> {
@@ -66,7 +69,7 @@ public final class DrainCommand implements Callable<Integer> {
     @Option(
             names = "--dry-run",
             description =
-                    "Only list the topics that would lose their last writable broker. Exits with 1 if there are any.")
+                    "Only list the topics that would lose their last writable broker, in all or in its zone. Exits with 1 if there are any.")
     private boolean dryRun;
 
     @Mixin
@@ -83,33 +86,44 @@ public final class DrainCommand implements Callable<Integer> {
         if (dryRun && waiting.isGiven()) {
             throw new ParameterException(spec.commandLine(), "--dry-run does not drain, so it cannot wait");
         }
-        try (Nodes nodes = ns.connect()) {
+        try (BrokerConnector brokers =
+                        waiting.isGiven() ? security.patientConnector(ns.timeout()) : security.connector(ns.timeout());
+                Nodes nodes = ns.connect()) {
             List<HostPort> leaderFirst = Survey.take(nodes, ns.addresses()).leaderFirst();
             NameServers servers = nodes.nameServers(leaderFirst);
             if (dryRun) {
-                return listLastWritable(Placement.read(servers, nodes.progress(ns)), servers);
+                Placement placement = Placement.read(servers, nodes.progress(ns));
+                placement.master(broker, servers);
+                return listLastWritable(withTopicsInUse(placement, brokers));
             }
+            Drained drained = drain(nodes, leaderFirst, servers, brokers);
             if (!waiting.isGiven()) {
-                printJson(drain(nodes, leaderFirst, servers), Optional.empty());
+                printJson(drained, Optional.empty());
                 return 0;
             }
-            try (BrokerConnector brokers = security.patientConnector(ns.timeout())) {
-                Drained drained = drain(nodes, leaderFirst, servers);
-                return await(
-                        drained,
-                        new DrainWait(
-                                servers,
-                                brokers,
-                                broker,
-                                drained.reply().getOrderTopicsList(),
-                                waiting.options(),
-                                nodes.progress(ns)));
-            }
+            return await(
+                    drained,
+                    new DrainWait(
+                            servers,
+                            brokers,
+                            broker,
+                            drained.reply().getOrderTopicsList(),
+                            waiting.options(),
+                            nodes.progress(ns)));
         }
     }
 
-    private int listLastWritable(Placement placement, NameServers servers) {
-        placement.master(broker, servers);
+    private Placement withTopicsInUse(Placement placement, BrokerConnector brokers) {
+        List<String> failures = new ArrayList<>();
+        Placement completed = placement.withTopicsInUse(brokers, broker::equals, failures::add);
+        if (!failures.isEmpty()) {
+            ns.note("warning: topics named like a broker or a cluster are taken to be unused, because "
+                    + failures.get(0));
+        }
+        return completed;
+    }
+
+    private int listLastWritable(Placement placement) {
         List<String> topics = lastWritable(placement);
         if (ns.json()) {
             Json.print(ns.out(), json -> {
@@ -122,12 +136,32 @@ public final class DrainCommand implements Callable<Integer> {
         } else {
             topics.forEach(ns::print);
             ns.note("a drain would fail the sends to these topics; to copy each first, run: " + copyCommand());
+            noteSpecialCases(placement);
         }
         return topics.isEmpty() ? 0 : 1;
     }
 
     private List<String> lastWritable(Placement placement) {
-        return placement.writableOnlyAt(broker).stream().map(TopicName::value).toList();
+        return placement.writableOnlyAt(broker, true).stream()
+                .map(TopicName::value)
+                .toList();
+    }
+
+    private void noteSpecialCases(Placement placement) {
+        List<TopicName> topics = new ArrayList<>(placement.writableOnlyAt(broker, true));
+        if (topics.contains(SystemTopics.AUTO_CREATION)) {
+            ns.note(SystemTopics.AUTO_CREATION + " serves the sends to new topics, and cannot be copied; if they are"
+                    + " needed, start another broker with autoCreateTopicEnable");
+        }
+        if (topics.contains(SystemTopics.TRACES)) {
+            ns.note(SystemTopics.TRACES + " takes the traces of messages, and cannot be copied; if they are needed,"
+                    + " start another broker with traceTopicEnable");
+        }
+        topics.removeAll(Set.copyOf(placement.writableOnlyAt(broker, false)));
+        if (!topics.isEmpty()) {
+            ns.note("the sends to " + Phrases.some(topics) + " fail only if producers stay in the zone of " + broker
+                    + " (rocketmq.zone.mode); those need another broker in that zone");
+        }
     }
 
     private String copyCommand() {
@@ -136,8 +170,9 @@ public final class DrainCommand implements Callable<Integer> {
 
     private record Drained(DrainReply reply, List<String> lastWritableTopics, Optional<Placement> placement) {}
 
-    /** An operator may be draining a sick broker, so a failure to read the routes does not stop that. */
-    private Drained drain(Nodes nodes, List<HostPort> leaderFirst, NameServers servers) throws CliFailure {
+    /** An operator may be draining a sick broker, so unreadable routes do not stop that, and it is asked only afterwards. */
+    private Drained drain(Nodes nodes, List<HostPort> leaderFirst, NameServers servers, BrokerConnector brokers)
+            throws CliFailure {
         Optional<Placement> placement = Optional.empty();
         Optional<String> unread = Optional.empty();
         try {
@@ -145,16 +180,18 @@ public final class DrainCommand implements Callable<Integer> {
         } catch (TopicsFailure failed) {
             unread = Optional.of(failed.getMessage());
         }
-        List<String> topics = placement.map(this::lastWritable).orElse(List.of());
-        if (!topics.isEmpty()) {
-            ns.note("warning: a drain fails the sends to " + String.join(", ", topics) + ", because " + broker
-                    + " is their last writable broker; to copy each, run: " + copyCommand());
-        }
         DrainReply reply = send(ns, nodes, leaderFirst, broker, true);
         if (!ns.json()) {
             ns.print(broker + (reply.getChanged() ? " is drained (" : " was already drained (")
                     + Phrases.count(reply.getTopics(), "topic") + "); to end the drain, run: "
                     + Masks.undrainCommand(broker.value()));
+        }
+        placement = placement.map(routed -> withTopicsInUse(routed, brokers));
+        List<String> topics = placement.map(this::lastWritable).orElse(List.of());
+        if (!topics.isEmpty()) {
+            ns.note("warning: a drain fails the sends to " + String.join(", ", topics) + ", because " + broker
+                    + " is their last writable broker; to copy each, run: " + copyCommand());
+            noteSpecialCases(placement.orElseThrow());
         }
         unread.ifPresent(why -> ns.note("warning: topics may have lost their last writable broker, since the routes"
                 + " could not be read: " + why));

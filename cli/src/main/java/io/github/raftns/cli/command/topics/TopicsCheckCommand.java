@@ -69,7 +69,8 @@ final class TopicsCheckCommand implements Callable<Integer> {
         try (BrokerConnector brokers = security.connector(ns.timeout());
                 Nodes nodes = ns.connect()) {
             NameServers servers = parent.nameServers(nodes);
-            Placement placement = Placement.read(servers, nodes.progress(ns));
+            Placement placement = Placement.read(servers, nodes.progress(ns))
+                    .withTopicsInUse(brokers, any -> true, reportedLater -> {});
             selection.requireKnown("the cluster", placement.topics(), Set.of());
             List<RouteGroup> chosen = choose(placement, servers);
             List<RouteGroup> masters =
