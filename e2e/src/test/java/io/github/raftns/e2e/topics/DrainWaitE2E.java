@@ -151,8 +151,7 @@ final class DrainWaitE2E {
         a.send("%DLQ%billing", 5);
         a.sendTo("busy", 0, 600_000);
         a.sendTo("busy", 0, 600_000);
-        await().atMost(SpreadLab.TIMEOUT)
-                .until(() -> a.statistics().text("commitLogMinOffset").equals("1048576"));
+        awaitStatistic(a, "commitLogMinOffset", "1048576");
 
         await().atMost(Duration.ofSeconds(30))
                 .untilAsserted(() -> assertThat(servers.ns(1, "drain broker-a --wait-max 0s"))
@@ -170,8 +169,7 @@ final class DrainWaitE2E {
                 List.of("orders", "audit")));
         servers.awaitRegistered(a.broker());
         a.sendWith("orders", 0, "TIMER_DELAY_SEC", "3600");
-        await().atMost(SpreadLab.TIMEOUT)
-                .until(() -> a.statistics().text("timerCongestNum").equals("1"));
+        awaitStatistic(a, "timerCongestNum", "1");
         String drain = "drain broker-a --quiet-time 0s --wait-max 20s";
         String row = "unreliable-count +unknown +rmq_sys_wheel_timer";
 
@@ -180,8 +178,7 @@ final class DrainWaitE2E {
 
         a.configure("timerWheelEnable", "true");
         a.sendWith("audit", 0, "TIMER_DELAY_SEC", "3600", "TIMER_DEL_UNIQKEY", "matches-no-message");
-        await().atMost(SpreadLab.TIMEOUT)
-                .until(() -> a.statistics().text("timerCongestNum").equals("0"));
+        awaitStatistic(a, "timerCongestNum", "0");
         assertThat(servers.ns(4, drain)).containsPattern(row);
     }
 
@@ -192,10 +189,18 @@ final class DrainWaitE2E {
         StockBroker first = StockBroker.startWithTopics(lab, spec, List.of("orders"));
         servers.awaitRegistered(first);
         new BrokerAdmin(first).send("orders", 1);
-        servers.awaitRegistered(StockBroker.start(lab, spec.inCluster("other")));
+        BrokerAdmin second = new BrokerAdmin(StockBroker.start(lab, spec.inCluster("other")));
+        servers.awaitRegistered(second.broker());
+        awaitStatistic(second, "dispatchBehindBytes", "0");
 
         assertThat(servers.ns(4, "drain broker-a --quiet-time 0s --wait-max 10s"))
                 .contains("Two brokers claim the name broker-a", "cannot tell");
+    }
+
+    /** A broker of RocketMQ 4 answers with an error during its first second. */
+    private static void awaitStatistic(BrokerAdmin admin, String key, String value) {
+        await().atMost(SpreadLab.TIMEOUT)
+                .untilAsserted(() -> assertThat(admin.statistics().text(key)).isEqualTo(value));
     }
 
     static Stream<StockRelease> newestOfEachMajorRelease() {
