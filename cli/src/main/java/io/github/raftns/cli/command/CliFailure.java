@@ -13,7 +13,7 @@ public final class CliFailure extends Exception {
         this(message, List.of());
     }
 
-    private CliFailure(String message, List<String> details) {
+    public CliFailure(String message, List<String> details) {
         super(message);
         this.details = List.copyOf(details);
     }

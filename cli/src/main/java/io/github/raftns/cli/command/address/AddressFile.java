@@ -12,6 +12,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.regex.MatchResult;
@@ -19,11 +20,13 @@ import java.util.regex.Pattern;
 
 /**
  * Reads the input of {@code ns address import}: lines with the arguments of {@code ns address set}, or either output of
- * {@code ns address list}. It collects the problems of all lines.
+ * {@code ns address list}. It collects the problems of all lines, unless there are too many.
  */
 final class AddressFile {
     /** The listing of as many mappings as a cluster can store. */
     private static final int BYTES_MAX = 16 << 20;
+
+    private static final int PROBLEMS_MAX = 100;
 
     private static final String KIND = "address file";
     private static final String FORM = "NAME REGISTERED OUTER, such as: broker-a 10.0.0.5:10911 mq.example.com:30911";
@@ -57,7 +60,7 @@ final class AddressFile {
         if (decoded.text().stripLeading().startsWith("{")) {
             content.addJson();
         } else {
-            content.addLines(decoded.text().lines().toList());
+            content.addLines(decoded.text().lines().iterator());
         }
         if (content.wanted.isEmpty()) {
             Problem.requireNone(content.problems.stream());
@@ -75,11 +78,14 @@ final class AddressFile {
         return problems;
     }
 
-    private void addLines(List<String> lines) {
-        for (int number = 1; number <= lines.size(); number++) {
-            String content = COMMENT.matcher(lines.get(number - 1)).replaceFirst("");
-            List<String> words =
-                    WORD.matcher(content).results().map(MatchResult::group).toList();
+    private void addLines(Iterator<String> lines) throws CliFailure {
+        for (int number = 1; lines.hasNext(); number++) {
+            String content = COMMENT.matcher(lines.next()).replaceFirst("");
+            List<String> words = WORD.matcher(content)
+                    .results()
+                    .limit(AddressListCommand.COLUMNS.size() + 1L)
+                    .map(MatchResult::group)
+                    .toList();
             InputPlace place = new InputPlace(name + ":" + number + ": ", number);
             boolean isListed =
                     words.size() > 3 && LISTED_ID.matcher(words.get(1)).matches();
@@ -91,8 +97,17 @@ final class AddressFile {
             } else if (isListed && words.size() == 4 && !hasNoMapping) {
                 add(List.of(words.get(0), words.get(2), words.get(3)), place, "on line ");
             } else if (!hasNoMapping) {
-                problems.add(place.problem("expected " + FORM));
+                addProblem(place.problem("expected " + FORM));
             }
+        }
+    }
+
+    private void addProblem(Problem problem) throws CliFailure {
+        problems.add(problem);
+        if (problems.size() == PROBLEMS_MAX) {
+            throw new CliFailure(
+                    "nothing was changed, and " + name + " was not read beyond these " + PROBLEMS_MAX + " problems",
+                    problems.stream().map(Problem::message).toList());
         }
     }
 
@@ -114,9 +129,9 @@ final class AddressFile {
         }
     }
 
-    private void add(List<String> words, InputPlace place, String beforeNumber) {
+    private void add(List<String> words, InputPlace place, String beforeNumber) throws CliFailure {
         if (!words.stream().allMatch(text::isCertain)) {
-            problems.add(place.problem("the mapping " + TextFile.NOT_UNICODE));
+            addProblem(place.problem("the mapping " + TextFile.NOT_UNICODE));
             return;
         }
         try {
@@ -125,11 +140,11 @@ final class AddressFile {
             if (earlier == null) {
                 wanted.add(new AddressPlan.Wanted(mapping, place));
             } else {
-                problems.add(place.problem(mapping.broker() + " at " + mapping.registered() + " is also " + beforeNumber
+                addProblem(place.problem(mapping.broker() + " at " + mapping.registered() + " is also " + beforeNumber
                         + earlier + "; remove one of them"));
             }
         } catch (IllegalArgumentException malformed) {
-            problems.add(place.problem(malformed.getMessage()));
+            addProblem(place.problem(malformed.getMessage()));
         }
     }
 }

@@ -3,6 +3,7 @@ package io.github.raftns.cli.command.address;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.github.raftns.cli.command.CliFailure;
 import io.github.raftns.rpc.model.OuterAddressMapping;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
@@ -102,6 +103,22 @@ class AddressFileTest {
                 .singleElement()
                 .asString()
                 .contains(":2: ", "save it as UTF-8");
+    }
+
+    @Test
+    void readingStopsAtTheHundredthWrongLine() throws Exception {
+        assertThat(AddressFile.read(write("a in:1 mq:1\n" + "x\n".repeat(99))).problems())
+                .hasSize(99);
+
+        assertThatThrownBy(() -> AddressFile.read(write("a in:1 mq:1\n" + "x\n".repeat(1_000))))
+                .hasMessageContaining("was not read beyond these 100 problems")
+                .isInstanceOfSatisfying(
+                        CliFailure.class,
+                        failure -> assertThat(failure.details())
+                                .hasSize(100)
+                                .last()
+                                .asString()
+                                .contains(":101: "));
     }
 
     private Path write(String text) throws IOException {
