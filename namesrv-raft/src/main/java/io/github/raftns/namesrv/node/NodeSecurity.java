@@ -123,7 +123,7 @@ final class NodeSecurity {
     }
 
     NodeCondition.Security summary() {
-        List<String> operatorWarnings = new ArrayList<>();
+        List<String> operatorWarnings = new ArrayList<>(access.policy().publishedSecretWarnings());
         policyRefusal().ifPresent(why -> operatorWarnings.add("the former access policy stays in use: " + why));
         if (access.policy().hasLimitsThatAnonymousCallersLack()) {
             operatorWarnings.add(

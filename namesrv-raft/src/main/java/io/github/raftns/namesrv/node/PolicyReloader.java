@@ -67,5 +67,7 @@ final class PolicyReloader {
                 policy.keys().size(),
                 policy.certificates().size(),
                 policy.digest());
+        policy.publishedSecretWarnings()
+                .forEach(warning -> LOG.warn("event=access-policy-weak reason={}", Printable.quoted(warning)));
     }
 }

@@ -238,6 +238,18 @@ class AccessByRoleIT {
     }
 
     @Test
+    void onlyAnOperatorLearnsWhichKeyHasASecretFromTheDocumentation() throws Exception {
+        files.policy("mode=enforce\nanonymous=reader\nkey.old.role=reader\nkey.old.secret=a long random text\n"
+                + SecurityFiles.IDENTITIES);
+        TestNodes.reloadFiles(cluster.node(1));
+
+        assertThat(new Operator(cluster).run("status", "--credentials", files.credentials(Role.OPERATOR)))
+                .contains("key old has a secret from an example");
+        assertThat(new Operator(cluster).run("status", "--credentials", files.credentials(Role.READER)))
+                .doesNotContain("key old", "lost brokers are not shown");
+    }
+
+    @Test
     void aBrokerMayNotWriteInASession() throws Exception {
         usePolicy("enforce", Role.BROKER);
         Map<String, String> fields = Map.of(

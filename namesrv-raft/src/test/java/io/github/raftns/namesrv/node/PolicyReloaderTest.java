@@ -69,6 +69,30 @@ class PolicyReloaderTest {
         assertThat(used).containsOnly(AccessMode.AUDIT);
     }
 
+    @Test
+    void aSecretFromTheDocumentationIsWarnedOfButUsed() throws IOException {
+        try (CapturedLog log = new CapturedLog(NameServerNode.class)) {
+            Files.writeString(file, ENFORCE + """
+                    key.a.role=operator
+                    key.a.secret=a long random text
+                    key.b.role=broker
+                    key.b.secret=known to nobody
+                    key.b.secondSecret=another long random text
+                    key.c.role=reader
+                    key.c.secret=known to nobody
+                    """);
+            check(4);
+
+            assertThat(log.messages())
+                    .noneMatch(line -> line.contains("random text"))
+                    .filteredOn(line -> line.contains("event=access-policy-weak"))
+                    .satisfiesExactly(
+                            line -> assertThat(line).contains("key a has a secret"),
+                            line -> assertThat(line).contains("key b has a secret"));
+        }
+        assertThat(used).endsWith(AccessMode.ENFORCE);
+    }
+
     private void check(int times) {
         for (int i = 0; i < times; i++) {
             reloader.check();

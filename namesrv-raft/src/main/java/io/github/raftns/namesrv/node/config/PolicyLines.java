@@ -7,12 +7,16 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 /**
  * Holds the lines of a policy file that share a prefix, such as {@code key.ops.}, and parses their values. No message
  * repeats a value, since a secret may stand on the wrong line.
  */
 final class PolicyLines {
+    private static final Pattern IN_BRACKETS = Pattern.compile("\\[([^\\[\\]]*)]");
+
     private final Map<String, Assignment> lines = new LinkedHashMap<>();
 
     /** @param attribute the part of the line's key behind the prefix */
@@ -65,7 +69,10 @@ final class PolicyLines {
         if (names.isEmpty() || text.contains("*") || text.contains("${")) {
             throw new IllegalArgumentException("no list of plain names");
         }
-        return names.stream().distinct().sorted().toList();
+        Matcher brackets = IN_BRACKETS.matcher(String.join(",", names));
+        List<String> inner = brackets.matches() ? ListText.items(brackets.group(1)) : List.of();
+        // Empty brackets stay a name that no broker has, because an empty list would lift the limit.
+        return (inner.isEmpty() ? names : inner).stream().distinct().sorted().toList();
     }
 
     private static ConfigFault fault(Assignment line, String problem) {

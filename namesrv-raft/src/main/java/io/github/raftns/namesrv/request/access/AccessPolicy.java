@@ -4,7 +4,9 @@ import io.github.raftns.rpc.auth.Credentials;
 import java.nio.charset.StandardCharsets;
 import java.util.Collections;
 import java.util.HexFormat;
+import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Stream;
@@ -30,9 +32,22 @@ public record AccessPolicy(
     public static final AccessPolicy NONE = new AccessPolicy(
             AccessMode.OFF, Role.ADMIN, new TreeMap<>(), new TreeMap<>(), Optional.empty(), Optional.empty());
 
+    /** The documentation of release 0.6.0 and earlier printed these in its examples. */
+    private static final Set<String> PUBLISHED_SECRETS = Set.of("a long random text", "another long random text");
+
     public AccessPolicy {
         keys = Collections.unmodifiableSortedMap(new TreeMap<>(keys));
         certificates = Collections.unmodifiableSortedMap(new TreeMap<>(certificates));
+    }
+
+    /** Returns a warning for each key that has a secret which anybody can know. */
+    public List<String> publishedSecretWarnings() {
+        return keys.values().stream()
+                .filter(key -> !Collections.disjoint(key.secrets(), PUBLISHED_SECRETS))
+                .map(key ->
+                        key.name() + " has a secret from an example in the documentation, so anybody can use that key;"
+                                + " give it a random one, as from: openssl rand -hex 24")
+                .toList();
     }
 
     /** Returns whether a broker could leave its scope by showing no identity at all. */

@@ -99,6 +99,21 @@ class AccessPolicyFileTest {
                 .hasNoSuppressedExceptions();
     }
 
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
+            [broker-a, broker-b]         | broker-a broker-b
+            [ "broker-a", "broker-b" ]   | broker-a broker-b
+            '[broker-a]'                 | broker-a
+            [east]-a, b[1]               | [east]-a b[1]
+            []                           | []
+            """)
+    void aListMayStandInBracketsAndEmptyOnesLiftNoLimit(String written, String names) throws ConfigFault {
+        AccessPolicy policy = parse(HEAD + "cert.a.role=address-writer\ncert.a.brokerNames=" + written);
+
+        assertThat(policy.certificates().get("a").scope())
+                .isEqualTo(new BrokerScope(List.of(), List.of(), List.of(names.split(" ", -1))));
+    }
+
     @Test
     void anonymousCallersCannotBeAddressWriters() {
         assertThatThrownBy(() -> parse("mode=enforce\nanonymous=address-writer"))
