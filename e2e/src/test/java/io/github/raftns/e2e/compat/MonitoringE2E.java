@@ -81,6 +81,29 @@ final class MonitoringE2E {
     }
 
     @Test
+    void withoutAMajorityTheTopRowOfTheDashboardIsRedAndNothingInItIsGreen() throws Exception {
+        String leader = MonitoringFiles.dashboard().get(0).expression().replaceAll("\\$\\w+", "a");
+        String test = """
+                tests:
+                  - interval: 1m
+                    input_series:
+                      - {series: 'raftns_leader{cluster="a",namespace="a",job="a",instance="n1"}', values: '0'}
+                    promql_expr_test:
+                      - {expr: '%s', eval_time: 0m, exp_samples: [{labels: '{instance="none"}', value: 0}]}
+                """.formatted(leader);
+        assertAccepted("test", "rules", write("no-leader.yml", test));
+
+        String dashboard = Files.readString(MonitoringFiles.DASHBOARD);
+        assertThat(dashboard
+                        .substring(0, dashboard.indexOf("\"title\": \"Requests\""))
+                        .split("\"title\": ", -1))
+                .filteredOn(panel -> panel.startsWith("\"Leader\"") || panel.contains("\"green\""))
+                .as("Leader and Failures tolerated, whose values need a leader")
+                .hasSize(2)
+                .allMatch(panel -> panel.contains("{\"color\": \"red\", \"value\": null}"));
+    }
+
+    @Test
     void theMetricsOfAHealthyClusterFollowTheConventionsAndFireNoAlert() throws Exception {
         try (Lab lab = Lab.open("monitoring")) {
             RaftnsCluster cluster = RaftnsCluster.start(lab, 3, new ReadyzLeaderLookup());
