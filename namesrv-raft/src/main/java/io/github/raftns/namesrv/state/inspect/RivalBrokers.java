@@ -14,7 +14,8 @@ public record RivalBrokers(BrokerIdentity one, BrokerIdentity other) {
         return Finding.newBuilder()
                 .setCause("name-conflict")
                 .setBroker(one.name().value())
-                .setDetail("Two brokers claim the name " + one.name() + " with id " + one.id() + ": " + one.address()
+                .setDetail("Two brokers have claimed the name " + one.name() + " with id " + one.id() + ": "
+                        + one.address()
                         + " of cluster " + one.cluster() + ", and " + other.address() + " of cluster "
                         + other.cluster() + ". Clients reach only one of them at a time.")
                 .setAdvice("If both run, stop one, or give it another brokerName or brokerId. This report ends "
