@@ -6,6 +6,9 @@ import io.github.raftns.cli.command.Ages;
 import io.github.raftns.rpc.wire.BrokerRow;
 import io.github.raftns.rpc.wire.BrokerTable;
 import io.github.raftns.rpc.wire.Event;
+import io.github.raftns.rpc.wire.FailoverStatus;
+import io.github.raftns.rpc.wire.Losses;
+import io.github.raftns.rpc.wire.LostBroker;
 import io.github.raftns.rpc.wire.WriteMask;
 import java.time.Duration;
 import java.time.Instant;
@@ -123,6 +126,36 @@ class NsBrokersIT {
 
         assertThat(table.lines()).last().asString().contains(" gone ", "wiped 3 h ago (");
         assertThat(json.out()).contains("{\"name\":\"gone\",\"maskSinceMillis\":" + since + ",");
+    }
+
+    @Test
+    void aLostBrokerHasARowUnlessItsFailoverGroupListsIt() {
+        FakeNode leader = cluster.node(1);
+        leader.brokers = leader.brokers.toBuilder()
+                .addGroups(FailoverStatus.newBuilder().setName("pair"))
+                .build();
+        leader.status = leader.status.toBuilder()
+                .setLosses(Losses.newBuilder()
+                        .addBrokers(LostBroker.newBuilder()
+                                .setName("gone")
+                                .setAddress("h:1")
+                                .setSinceMillis(1))
+                        .addBrokers(LostBroker.newBuilder().setName("pair").setAddress("h:2"))
+                        .addTopics("audit")
+                        .setTopicCount(1))
+                .build();
+
+        Ns all = Ns.ask(cluster.all(), "brokers", "-c", "CL");
+        Ns one = Ns.ask(cluster.all(), "brokers", "gone");
+
+        assertThat(all.code()).isZero();
+        assertThat(all.out()).containsPattern("gone +0 .*h:1 .* lost .* ago").doesNotContain("h:2");
+        assertThat(all.err()).contains("1 topic has lost its route: audit");
+        assertThat(one.code()).isOne();
+        assertThat(one.out()).contains("state: absent, lost").containsPattern("h:1 .* lost ");
+        assertThat(Ns.ask(cluster.all(), "brokers", "--json").out())
+                .contains(
+                        "{\"name\":\"gone\",\"state\":\"lost\",\"lost\":{\"name\":\"gone\",\"id\":0,\"address\":\"h:1\"");
     }
 
     @Test

@@ -3,6 +3,9 @@ package io.github.raftns.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.github.raftns.client.testing.Waits;
+import io.github.raftns.rpc.wire.Finding;
+import io.github.raftns.rpc.wire.Losses;
+import io.github.raftns.rpc.wire.LostBroker;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -23,6 +26,32 @@ class NsStatusIT {
         assertThat(ns.lines().get(3))
                 .contains("3 ", cluster.node(3).address(), "FOLLOWER", "12 ms")
                 .endsWith("  test");
+    }
+
+    @Test
+    void lossesAndNameConflictsAreWarningsAndStayText() {
+        FakeNode leader = cluster.node(1);
+        leader.status = leader.status.toBuilder()
+                .addNameConflicts(Finding.newBuilder()
+                        .setBroker("a")
+                        .setDetail("Two claim a.")
+                        .setAdvice("Stop one."))
+                .setLosses(Losses.newBuilder()
+                        .addBrokers(LostBroker.newBuilder().setName("b\n").setAddress("h:1"))
+                        .addTopics("audit")
+                        .setTopicCount(30))
+                .build();
+
+        Ns ns = Ns.ask(List.of(cluster.node(3)), "status");
+
+        assertThat(ns.code()).isZero();
+        assertThat(ns.err().lines())
+                .containsExactly(
+                        "ns: warning: Two claim a. Stop one.",
+                        "ns: warning: 1 broker is lost: b\\u000a at h:1; to see when, run: ns brokers",
+                        "ns: warning: 30 topics have lost their route, among them audit; to see why, run: ns explain TOPIC");
+        assertThat(Ns.ask(cluster.all(), "status", "--json").out())
+                .contains("\"detail\":\"Two claim a.\"", "\"topics\":[\"audit\"],\"topicCount\":30");
     }
 
     @Test

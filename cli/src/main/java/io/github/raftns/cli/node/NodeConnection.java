@@ -40,6 +40,7 @@ import io.github.raftns.rpc.wire.ExplainRequest;
 import io.github.raftns.rpc.wire.FailoverReply;
 import io.github.raftns.rpc.wire.FailoverRequest;
 import io.github.raftns.rpc.wire.KvNamespaces;
+import io.github.raftns.rpc.wire.Losses;
 import io.github.raftns.rpc.wire.MarkReply;
 import io.github.raftns.rpc.wire.NodeStatus;
 import io.github.raftns.rpc.wire.RecountReply;
@@ -106,6 +107,13 @@ public final class NodeConnection implements AutoCloseable {
     public CompletableFuture<NodeStatus> statusWithGroups() {
         StatusRequest request = StatusRequest.newBuilder().setWithGroups(true).build();
         return ask(RequestCode.NODE_STATUS, body(request), timeout, NodeStatus.parser());
+    }
+
+    /** Returns the lost brokers and routes. A node of release 0.6.0 or earlier reports none. */
+    public CompletableFuture<Losses> losses() {
+        StatusRequest request = StatusRequest.newBuilder().setOnlyLosses(true).build();
+        return ask(RequestCode.NODE_STATUS, body(request), timeout, NodeStatus.parser())
+                .thenApply(NodeStatus::getLosses);
     }
 
     /**

@@ -137,8 +137,8 @@ final class ConsoleE2E {
         browser.awaitText("#cluster-tiles", "Leader Node " + leader.id(), "Failures tolerated 1");
         browser.awaitText("#members", leader.id() + " leader active", shown.id() + " (this node) follower active 0");
         browser.awaitText("#broker-tile .bad", "Running brokers 4 of 5 1 fenced, 1 wiped, 1 drained");
-        browser.awaitText("#route-tile .warn", "Topics without a live master 1");
-        assertThat(browser.text("#overview")).containsSubsequence("without a live master", "Problems", "Members");
+        browser.awaitText("#route-tile .warn", "Topics that nobody can send to 1");
+        assertThat(browser.text("#overview")).containsSubsequence("nobody can send to", "Problems", "Members");
         browser.awaitText("#problems", "broker-d wiped", "broker-c drained");
         assertThat(browser.text(".sidebar")).contains("rocketmq-dashboard");
         browser.awaitText("#latest-events", "broker fenced billing-0");
@@ -161,6 +161,7 @@ final class ConsoleE2E {
         browser.awaitText("#broker-list", "broker-a master live", "broker-c master drained", "broker-d master wiped");
         browser.awaitTrue("document.querySelector('#broker-list progress').value > 0");
         checkBothLanguages("brokers");
+        browser.awaitText("#broker-list .tabs", "All 5 fenced 1 wiped 1 drained 1 live 2");
         browser.click(".tabs a[href$=fenced]");
         browser.awaitText("#broker-list", "billing-0", "Version 4.9.7", "1 of 1 broker");
     }
@@ -327,6 +328,18 @@ final class ConsoleE2E {
         browser.click("#problems td a");
         browser.awaitText("#broker", "slave 1 no master", "master lost", "of-billing-0", "broker expired");
         checkBothLanguages("broker");
+
+        DrainRequest drain =
+                DrainRequest.newBuilder().setBroker("broker-a").setDrain(true).build();
+        register("DefaultCluster", "broker-a", "east", "orders");
+        ask(node, RequestCode.DRAIN_BROKER, Map.of(), drain.toByteArray());
+        browser.click("#to-overview");
+        browser.awaitText("#route-tile .warn", "Topics that nobody can send to 2");
+        browser.click("#to-brokers");
+        browser.awaitText("#broker-list .tabs", "All 3 lost 1 no master 1 drained 1");
+        browser.click(".tabs a[href$=lost]");
+        browser.awaitText("#broker-list", "billing-0 master lost", "1 of 1 broker");
+        checkBothLanguages("brokers-lost");
     }
 
     @Test

@@ -30,7 +30,6 @@ import io.github.raftns.namesrv.server.handler.Administration;
 import io.github.raftns.namesrv.server.handler.WorkerPool;
 import io.github.raftns.namesrv.state.cluster.ClusterMember;
 import io.github.raftns.namesrv.state.cluster.FeatureGate;
-import io.github.raftns.namesrv.state.inspect.LostBrokers;
 import io.github.raftns.namesrv.state.row.AppliedPoint;
 import io.github.raftns.namesrv.state.row.Origin;
 import io.github.raftns.namesrv.state.view.RouteView;
@@ -141,7 +140,6 @@ final class NodeAssembly {
     final RouteViewHolder views = new RouteViewHolder();
     final LeadershipWatch leadership = new LeadershipWatch();
     final RaftReplication replication;
-    final LostBrokers lostBrokers;
     final LeaderAge leaderAge;
     final MarkedStates marked;
 
@@ -250,7 +248,6 @@ final class NodeAssembly {
                         probe, new ReachableAddressFile(config.dataDirectory(), diskTime), notifier::ask),
                 metrics);
 
-        lostBrokers = new LostBrokers(core::events, time::millis);
         marked = new MarkedStates(replication.digests(), time);
         watchdog = new Watchdog(watchdogTime, metrics, config.health().stuckAfter());
         memberState = new MemberState(core.isolation()::isIsolated);

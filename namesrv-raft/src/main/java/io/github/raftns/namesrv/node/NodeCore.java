@@ -45,6 +45,7 @@ import io.github.raftns.namesrv.server.watch.WatchManager;
 import io.github.raftns.namesrv.state.cluster.Member;
 import io.github.raftns.namesrv.state.cluster.NodeId;
 import io.github.raftns.namesrv.state.command.Proposer;
+import io.github.raftns.namesrv.state.inspect.LostBrokers;
 import io.github.raftns.namesrv.state.machine.StateRows;
 import io.github.raftns.namesrv.state.machine.StoredEvents;
 import io.github.raftns.namesrv.state.row.AppliedPoint;
@@ -172,6 +173,7 @@ public final class NodeCore {
     private final WatchManager watches;
     private final DeletionGrace deletions;
     private final Optional<ProvisionalRoutes> provisional;
+    private final LostBrokers lostBrokers;
     private final ConnectedClients clients = new ConnectedClients();
 
     private volatile boolean portsOpen;
@@ -197,6 +199,7 @@ public final class NodeCore {
 
         loopLag = new EventLoopLagMonitor(threads.eventLoops(), clock);
         pauses = new PauseDetector(clock);
+        lostBrokers = new LostBrokers(this::events, threads.wallClock()::millis);
         isolation = new IsolationMonitor(
                 raft.leaderAge(), config.handlers().maxStaleness(), config.followsBrokers(), metrics);
 
@@ -398,6 +401,10 @@ public final class NodeCore {
         return clients;
     }
 
+    LostBrokers lostBrokers() {
+        return lostBrokers;
+    }
+
     boolean hasProvisionalRoutes() {
         return provisional.filter(ProvisionalRoutes::isInUse).isPresent();
     }
@@ -425,6 +432,7 @@ public final class NodeCore {
                 this::events,
                 proposals::refusedReportsOf,
                 proposals::rivals,
+                lostBrokers,
                 watches,
                 deletions,
                 new RegistrationBodyDecoder(config.bodies()),

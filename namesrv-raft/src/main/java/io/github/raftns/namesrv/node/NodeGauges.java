@@ -164,7 +164,7 @@ final class NodeGauges {
         metrics.gauge(
                 "raftns.brokers.lost",
                 "Brokers that left without unregistering in the last 24 hours, and have not come back",
-                () -> parts.lostBrokers.of(parts.views.view()).size());
+                () -> parts.core.lostBrokers().of(parts.views.view()).size());
         metrics.gauge(
                 "raftns.broker.names.without.master",
                 "Broker names of which routes show only slaves",

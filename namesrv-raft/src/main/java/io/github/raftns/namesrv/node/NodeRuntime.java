@@ -80,7 +80,7 @@ final class NodeRuntime implements RaftRuntime {
         this.console = new Console.Serving(
                 parts.views::view,
                 parts.core::events,
-                parts.lostBrokers,
+                parts.core.lostBrokers(),
                 parts.core.clients()::brokerVersions,
                 new MemberRequests(
                         new ConnectionCache(parts.memberClient, parts.time),

@@ -105,6 +105,10 @@ class FailoverVisibilityIT {
             assertThat(operator.fail("status")).contains("a has no live master", advice);
             assertThat(operator.fail("explain", "orders")).contains(advice);
             assertThat(cluster.page(follower, "/api/problems")).contains("no-master", advice);
+            assertThat(cluster.page(follower, "/api/brokers?state=no-master,down&exactly=true"))
+                    .contains("\"combinations\":{\"no-master,down\":2},\"matches\":2");
+            assertThat(cluster.page(follower, "/api/brokers?state=down&exactly=true"))
+                    .contains("\"matches\":0,\"rows\":[],");
             assertThat(cluster.page(follower, "/api/groups")).contains("\"finding\":{\"kind\":\"no-master\"");
             assertThat(cluster.counter(cluster.leader(), "raftns_failover_groups_without_master"))
                     .isOne();

@@ -43,6 +43,7 @@ class MqadminHabitsIT {
                 .contains("\"total\":1,", "\"kind\":\"drained\",\"name\":\"west-a\"");
         assertThat(cluster.page(1, "/api/brokers")).contains("\"total\":2,\"running\":2,");
         assertThat(cluster.page(1, "/api/problems")).contains("\"total\":0,");
+        assertThat(cluster.page(1, "/api/unrouted")).contains("\"closed\":1,", "west-orders");
         assertThat(operator.run("undrain", "-b", "west-a")).contains("write permission back");
         assertThat(operator.run("events", "-b", "west-a")).contains("west-a").doesNotContain("east");
         assertThat(operator.run("brokers", "-b", "west-a")).contains("west-a").doesNotContain("east");

@@ -70,6 +70,7 @@ class ProbesIT {
             Cluster.await(Cluster.PATIENCE)
                     .until(() -> cluster.numbers().stream().noneMatch(node -> cluster.knows(node, "dead")));
             cluster.route("successor");
+            assertThat(new Operator(cluster).run("status")).contains("1 broker is lost: dead at " + port.address());
         }
     }
 

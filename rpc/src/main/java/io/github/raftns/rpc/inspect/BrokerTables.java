@@ -20,6 +20,10 @@ public final class BrokerTables {
                 table.getGroupsList().stream().map(FailoverStatus::getCluster));
     }
 
+    public static boolean isUnderFailover(BrokerTable table, String name) {
+        return table.getGroupsList().stream().anyMatch(group -> group.getName().equals(name));
+    }
+
     /** Keeps the brokers and groups of the wanted clusters. The mask of a name without brokers names none, and stays. */
     public static BrokerTable ofCluster(BrokerTable table, Predicate<String> isWanted) {
         List<BrokerRow> brokers = table.getBrokersList().stream()

@@ -11,6 +11,7 @@ import io.github.raftns.rpc.model.BrokerId;
 import io.github.raftns.rpc.wire.BrokerRow;
 import io.github.raftns.rpc.wire.BrokerTable;
 import io.github.raftns.rpc.wire.Event;
+import io.github.raftns.rpc.wire.LostBroker;
 import io.github.raftns.rpc.wire.WriteMask;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -25,10 +26,10 @@ import java.util.Set;
  * @param table only the replicas, the mask and the failover group of this name
  * @param events its latest, oldest first
  */
-record BrokerDetails(String name, BrokerTable table, List<Event> events) {
+record BrokerDetails(String name, BrokerTable table, List<LostBroker> lost, List<Event> events) {
     static final int EVENTS_SHOWN = 10;
 
-    static BrokerDetails of(String name, BrokerTable all, List<Event> events) {
+    static BrokerDetails of(String name, BrokerTable all, List<LostBroker> lost, List<Event> events) {
         BrokerTable.Builder own = BrokerTable.newBuilder();
         all.getBrokersList().stream().filter(row -> row.getName().equals(name)).forEach(own::addBrokers);
         all.getMasksList().stream()
@@ -37,14 +38,18 @@ record BrokerDetails(String name, BrokerTable table, List<Event> events) {
         all.getGroupsList().stream()
                 .filter(group -> group.getName().equals(name))
                 .forEach(own::addGroups);
-        return new BrokerDetails(name, own.build(), events);
+        return new BrokerDetails(
+                name,
+                own.build(),
+                lost.stream().filter(row -> row.getName().equals(name)).toList(),
+                events);
     }
 
     boolean exists() {
         return table.getBrokersCount() > 0 || table.getMasksCount() > 0 || table.getGroupsCount() > 0;
     }
 
-    /** Returns whether only the replicas of a failover group are left of the name. */
+    /** Returns whether only lost brokers or the replicas of a failover group are left of the name. */
     boolean isUnregistered() {
         return table.getBrokersCount() == 0 && table.getMasksCount() == 0;
     }
@@ -56,9 +61,9 @@ record BrokerDetails(String name, BrokerTable table, List<Event> events) {
         ns.print("write mask: "
                 + mask().map(mask -> Masks.text(mask, now) + "; to end it, run: " + Masks.undrainCommand(name))
                         .orElse("none"));
-        if (table.getBrokersCount() > 0 || table.getGroupsCount() > 0) {
+        if (table.getBrokersCount() > 0 || table.getGroupsCount() > 0 || !lost.isEmpty()) {
             ns.print("");
-            BrokerRows.print(ns, table, now);
+            BrokerRows.print(ns, table, lost, now);
         }
         if (!events.isEmpty()) {
             ns.print("");
@@ -73,7 +78,7 @@ record BrokerDetails(String name, BrokerTable table, List<Event> events) {
         json.writeNumberField("topics", topics());
         BrokerRows.writeMask(json, mask().orElse(WriteMask.getDefaultInstance()), now);
         json.writeArrayFieldStart("members");
-        BrokerRows.writeReplicas(json, table, now);
+        BrokerRows.writeReplicas(json, table, lost, now);
         json.writeEndArray();
         Json.messages(json, "events", events);
         json.writeEndObject();
@@ -107,6 +112,9 @@ record BrokerDetails(String name, BrokerTable table, List<Event> events) {
             GroupReplica.of(table).forEach(replica -> states.add(replica.state()));
         }
         states.forEach(state -> words.add(state.toString()));
+        if (registered.isEmpty() && !lost.isEmpty()) {
+            words.add("lost");
+        }
         return words;
     }
 }

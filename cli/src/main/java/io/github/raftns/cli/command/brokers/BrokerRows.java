@@ -5,9 +5,11 @@ import io.github.raftns.cli.command.Ages;
 import io.github.raftns.cli.command.Masks;
 import io.github.raftns.cli.command.NsContext;
 import io.github.raftns.cli.command.Table;
+import io.github.raftns.rpc.codec.MessageJson;
 import io.github.raftns.rpc.inspect.GroupReplica;
 import io.github.raftns.rpc.wire.BrokerRow;
 import io.github.raftns.rpc.wire.BrokerTable;
+import io.github.raftns.rpc.wire.LostBroker;
 import io.github.raftns.rpc.wire.WriteMask;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -23,7 +25,7 @@ import java.util.stream.Stream;
 final class BrokerRows {
     private BrokerRows() {}
 
-    static void print(NsContext ns, BrokerTable brokers, long now) {
+    static void print(NsContext ns, BrokerTable brokers, List<LostBroker> lost, long now) {
         List<String> headers = new ArrayList<>(List.of(
                 "CLUSTER",
                 "BROKER",
@@ -47,6 +49,11 @@ final class BrokerRows {
             rows.add(cells);
         }
         GroupReplica.unregistered(brokers).forEach(replica -> rows.add(cells(replica)));
+        for (LostBroker broker : lost) {
+            String why = "lost " + Ages.ago(broker.getSinceMillis(), now) + ", when it left without unregistering";
+            rows.add(Map.of(
+                    "BROKER", broker.getName(), "ID", broker.getId(), "ADDRESS", broker.getAddress(), "WHY", why));
+        }
         // The sort is stable, so a name's replicas that are not registered follow its brokers.
         rows.sort(Comparator.comparing(cells -> cells.get("BROKER").toString()));
         for (WriteMask mask : Masks.withoutBroker(brokers)) {
@@ -115,9 +122,9 @@ final class BrokerRows {
         return row.getFenced() ? row.getFenceCause() + " " + Ages.ago(row.getFencedSinceMillis(), now) : "-";
     }
 
-    static void write(JsonGenerator json, BrokerTable brokers, long now) throws IOException {
+    static void write(JsonGenerator json, BrokerTable brokers, List<LostBroker> lost, long now) throws IOException {
         json.writeStartArray();
-        writeReplicas(json, brokers, now);
+        writeReplicas(json, brokers, lost, now);
         for (WriteMask mask : Masks.withoutBroker(brokers)) {
             json.writeStartObject();
             json.writeStringField("name", mask.getBrokerName());
@@ -127,8 +134,9 @@ final class BrokerRows {
         json.writeEndArray();
     }
 
-    /** Writes an object for each registered broker, and then for each replica that is not registered. */
-    static void writeReplicas(JsonGenerator json, BrokerTable brokers, long now) throws IOException {
+    /** Writes an object for each registered broker, and then for each one that is not registered, which has no {@code address}. */
+    static void writeReplicas(JsonGenerator json, BrokerTable brokers, List<LostBroker> lost, long now)
+            throws IOException {
         Map<BrokerRow, Long> replicaIds = GroupReplica.ids(brokers);
         for (BrokerRow row : brokers.getBrokersList()) {
             json.writeStartObject();
@@ -145,6 +153,14 @@ final class BrokerRows {
             json.writeStringField("replicaAddress", unregistered.replica().getAddress());
             json.writeNumberField("replica", unregistered.replica().getId());
             json.writeStringField("state", unregistered.state().toString());
+            json.writeEndObject();
+        }
+        for (LostBroker broker : lost) {
+            json.writeStartObject();
+            json.writeStringField("name", broker.getName());
+            json.writeStringField("state", "lost");
+            json.writeFieldName("lost");
+            MessageJson.write(json, broker);
             json.writeEndObject();
         }
     }

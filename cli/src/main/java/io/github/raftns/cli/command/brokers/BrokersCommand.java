@@ -6,6 +6,7 @@ import io.github.raftns.cli.command.CliFailure;
 import io.github.raftns.cli.command.ClusterFilter;
 import io.github.raftns.cli.command.FirstAnswer;
 import io.github.raftns.cli.command.Json;
+import io.github.raftns.cli.command.LossReport;
 import io.github.raftns.cli.command.Nodes;
 import io.github.raftns.cli.command.NsContext;
 import io.github.raftns.cli.command.ProvisionalNote;
@@ -19,6 +20,8 @@ import io.github.raftns.rpc.wire.BrokerTable;
 import io.github.raftns.rpc.wire.Event;
 import io.github.raftns.rpc.wire.EventPage;
 import io.github.raftns.rpc.wire.EventQuery;
+import io.github.raftns.rpc.wire.Losses;
+import io.github.raftns.rpc.wire.LostBroker;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.SortedSet;
@@ -32,8 +35,8 @@ import picocli.CommandLine.ParentCommand;
 @Command(
         name = "brokers",
         description = {
-            "Lists every broker with its lease, fence and write mask, as the leader knows them, and the replicas of"
-                    + " failover groups that are not registered.",
+            "Lists every broker with its lease, fence and write mask, as the leader knows them, the lost brokers,"
+                    + " and the replicas of failover groups that are not registered.",
             "With a name, shows that broker name with its latest events, and exits with 1 when there is none."
         },
         footer = {"  ns brokers", "  ns brokers broker-a", "  ns brokers -c DefaultCluster"})
@@ -62,18 +65,34 @@ public final class BrokersCommand implements Callable<Integer> {
             others.remove(answer.address());
             BrokerTable brokers =
                     ofCluster(BrokerSkippedTopics.merge(answer.value(), nodes.askAll(others, NodeConnection::brokers)));
+            Losses losses = LossReport.read(ns, nodes, survey);
+            List<LostBroker> lost = losses.getBrokersList().stream()
+                    .filter(broker -> needsRow(broker.getName(), answer.value(), brokers))
+                    .toList();
             long now = nodes.wallMillis();
             ProvisionalNote.print(ns, survey);
             FirstAnswer.warnUnlessFromLeader(ns, survey, answer, "leases are not shown");
             if (name != null) {
-                printOne(brokers, events(nodes, answer.address()), now);
-            } else if (ns.json()) {
-                Json.print(ns.out(), json -> BrokerRows.write(json, brokers, now));
-            } else {
-                BrokerRows.print(ns, brokers, now);
+                printOne(brokers, lost, events(nodes, answer.address()), now);
+                return 0;
             }
+            if (ns.json()) {
+                Json.print(ns.out(), json -> BrokerRows.write(json, brokers, lost, now));
+            } else {
+                BrokerRows.print(ns, brokers, lost, now);
+            }
+            LossReport.warnOfTopics(ns, losses);
         }
         return 0;
+    }
+
+    /** A lost replica of a failover group has a row already. The cluster of a name without brokers is unknown. */
+    private static boolean needsRow(String lost, BrokerTable all, BrokerTable chosen) {
+        return !BrokerTables.isUnderFailover(all, lost) && (has(chosen, lost) || !has(all, lost));
+    }
+
+    private static boolean has(BrokerTable table, String name) {
+        return BrokerDetails.of(name, table, List.of(), List.of()).exists();
     }
 
     private BrokerTable ofCluster(BrokerTable all) throws CliFailure {
@@ -81,9 +100,7 @@ public final class BrokersCommand implements Callable<Integer> {
             return all;
         }
         BrokerTable chosen = BrokerTables.ofCluster(all, cluster.among(BrokerTables.clusters(all)));
-        if (name != null
-                && BrokerDetails.of(name.value(), all, List.of()).exists()
-                && !BrokerDetails.of(name.value(), chosen, List.of()).exists()) {
+        if (name != null && has(all, name.value()) && !has(chosen, name.value())) {
             throw cluster.lacks(name.value());
         }
         return chosen;
@@ -104,16 +121,16 @@ public final class BrokersCommand implements Callable<Integer> {
     }
 
     /** The events of a name that is gone are still shown, because they say where it went. */
-    private void printOne(BrokerTable brokers, List<Event> events, long now) throws CliFailure {
-        BrokerDetails details = BrokerDetails.of(name.value(), brokers, events);
-        if (details.exists() || !events.isEmpty()) {
+    private void printOne(BrokerTable brokers, List<LostBroker> lost, List<Event> events, long now) throws CliFailure {
+        BrokerDetails details = BrokerDetails.of(name.value(), brokers, lost, events);
+        if (details.exists() || !details.lost().isEmpty() || !events.isEmpty()) {
             if (ns.json()) {
                 Json.print(ns.out(), json -> details.write(json, now));
             } else {
                 details.print(ns, now);
             }
         }
-        if (!details.exists()) {
+        if (!details.exists() && details.lost().isEmpty()) {
             SortedSet<String> known = new TreeSet<>();
             brokers.getBrokersList().forEach(row -> known.add(row.getName()));
             brokers.getMasksList().forEach(mask -> known.add(mask.getBrokerName()));
@@ -121,8 +138,8 @@ public final class BrokersCommand implements Callable<Integer> {
             throw new CliFailure("there is no broker name '" + name + "'" + Suggestions.question(name.value(), known));
         }
         if (details.isUnregistered()) {
-            throw new CliFailure(
-                    "no broker of '" + name + "' is registered; for its replicas, run: ns failover status");
+            throw new CliFailure("no broker of '" + name + "' is registered; "
+                    + (details.exists() ? "for its replicas, run: ns failover status" : "start the lost one"));
         }
     }
 }

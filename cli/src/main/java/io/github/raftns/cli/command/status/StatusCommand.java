@@ -7,12 +7,15 @@ import io.github.raftns.cli.command.ControllerPorts;
 import io.github.raftns.cli.command.Converters;
 import io.github.raftns.cli.command.HttpFallback;
 import io.github.raftns.cli.command.Json;
+import io.github.raftns.cli.command.LossReport;
 import io.github.raftns.cli.command.Nodes;
 import io.github.raftns.cli.command.NsContext;
 import io.github.raftns.cli.command.OuterPorts;
 import io.github.raftns.cli.command.Survey;
 import io.github.raftns.cli.command.Table;
 import io.github.raftns.cli.command.Timeouts;
+import io.github.raftns.rpc.codec.MessageJson;
+import io.github.raftns.rpc.wire.Losses;
 import io.github.raftns.rpc.wire.NodeStatus;
 import java.io.IOException;
 import java.time.Duration;
@@ -87,20 +90,24 @@ public final class StatusCommand implements Callable<Integer> {
     @Override
     public Integer call() throws CliFailure {
         StatusWait.Condition condition = until.orElse(StatusWait.Condition.HEALTHY);
-        StatusWait.Result result;
         try (Nodes nodes = ns.connect()) {
             if (wait.isEmpty() && until.isEmpty()) {
-                return report(Survey.takeWithGroups(nodes, ns.addresses())) ? 0 : 1;
+                return report(nodes, Survey.takeWithGroups(nodes, ns.addresses())) ? 0 : 1;
             }
             StatusWait waiting = new StatusWait(ns, nodes, wait.orElse(Duration.ZERO));
             waiting.awaitAddresses();
-            result = switch (condition) {
-                case HEALTHY -> waiting.untilHealthy(nodesOnly);
-                case READY -> waiting.untilReady(http);
-                case LEADER -> waiting.untilLeader(http);
-            };
+            StatusWait.Result result =
+                    switch (condition) {
+                        case HEALTHY -> waiting.untilHealthy(nodesOnly);
+                        case READY -> waiting.untilReady(http);
+                        case LEADER -> waiting.untilLeader(http);
+                    };
+            report(nodes, result.survey());
+            return exitCode(result);
         }
-        report(result.survey());
+    }
+
+    private int exitCode(StatusWait.Result result) throws CliFailure {
         if (result.unmet().isPresent()) {
             throw new CliFailure(result.unmet().get());
         }
@@ -113,10 +120,11 @@ public final class StatusCommand implements Callable<Integer> {
     }
 
     /** Prints the status, and returns whether nothing is wrong. */
-    private boolean report(Survey survey) {
+    private boolean report(Nodes nodes, Survey survey) throws CliFailure {
+        Losses losses = LossReport.read(ns, nodes, survey);
         ControllerPorts ports = new ControllerPorts(survey);
         if (ns.json()) {
-            Json.print(ns.out(), json -> write(json, survey));
+            Json.print(ns.out(), json -> write(json, survey, losses));
         } else {
             print(survey, ports.isOnAnywhere());
         }
@@ -133,6 +141,8 @@ public final class StatusCommand implements Callable<Integer> {
                 .forEach(conflict -> ns.note("warning: " + conflict.getDetail() + " " + conflict.getAdvice()));
         survey.mixedPoliciesNote().ifPresent(ns::note);
         survey.fencedBrokersNote().ifPresent(ns::note);
+        LossReport.warnOfBrokers(ns, losses);
+        LossReport.warnOfTopics(ns, losses);
         survey.nonMemberNotes().forEach(ns::note);
         return survey.findings().isEmpty() && (nodesOnly || leader.getGroupProblemsCount() == 0);
     }
@@ -208,7 +218,7 @@ public final class StatusCommand implements Callable<Integer> {
         return status.getRaftTlsMode().isEmpty() ? "disabled" : status.getRaftTlsMode();
     }
 
-    private static void write(JsonGenerator json, Survey survey) throws IOException {
+    private static void write(JsonGenerator json, Survey survey, Losses losses) throws IOException {
         json.writeStartArray();
         for (Survey.Present node : survey.present()) {
             NodeStatus status = node.status();
@@ -249,6 +259,8 @@ public final class StatusCommand implements Callable<Integer> {
             json.writeNumberField("outerPort", status.getOuterPort());
             Json.texts(json, "addressWarnings", status.getAddressWarningsList());
             Json.messages(json, "nameConflicts", status.getNameConflictsList());
+            json.writeFieldName("losses");
+            MessageJson.write(json, losses);
             json.writeEndObject();
         }
         for (Survey.Absent node : survey.absent()) {

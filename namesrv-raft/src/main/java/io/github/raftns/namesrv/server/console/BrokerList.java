@@ -5,6 +5,8 @@ import io.github.raftns.namesrv.server.http.RequestFailed;
 import io.github.raftns.namesrv.state.inspect.LostBrokers.Departure;
 import io.github.raftns.rpc.codec.MessageJson;
 import io.github.raftns.rpc.inspect.BrokerState;
+import io.github.raftns.rpc.inspect.BrokerTables;
+import io.github.raftns.rpc.inspect.GroupHealth;
 import io.github.raftns.rpc.inspect.GroupReplica;
 import io.github.raftns.rpc.model.BrokerAddress;
 import io.github.raftns.rpc.model.BrokerId;
@@ -14,7 +16,6 @@ import io.github.raftns.rpc.model.ClusterName;
 import io.github.raftns.rpc.model.Printable;
 import io.github.raftns.rpc.wire.BrokerRow;
 import io.github.raftns.rpc.wire.BrokerTable;
-import io.github.raftns.rpc.wire.FailoverStatus;
 import io.github.raftns.rpc.wire.WriteMask;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -28,6 +29,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -40,6 +42,7 @@ final class BrokerList {
     private final String search;
     private final String onlyName;
     private final Set<BrokerState> wanted;
+    private final boolean exactly;
     private final int limit;
 
     private record Row(
@@ -49,10 +52,9 @@ final class BrokerList {
             Optional<WriteMask> mask,
             boolean lacksMaster) {
         Set<BrokerState> states() {
-            if (broker.isEmpty() && replica.isPresent()) {
-                return EnumSet.of(replica.get().state());
-            }
-            Set<BrokerState> states = EnumSet.copyOf(BrokerState.of(broker, mask));
+            Set<BrokerState> states = broker.isEmpty() && replica.isPresent()
+                    ? EnumSet.of(replica.get().state())
+                    : EnumSet.copyOf(BrokerState.of(broker, mask));
             if (lacksMaster) {
                 states.remove(BrokerState.LIVE);
                 states.add(BrokerState.NO_MASTER);
@@ -61,11 +63,15 @@ final class BrokerList {
         }
     }
 
-    /** @param onlyName a whole broker name, or empty for all */
-    BrokerList(String search, String onlyName, Set<BrokerState> wanted, int limit) {
+    /**
+     * @param onlyName a whole broker name, or empty for all
+     * @param exactly whether a row must have all wanted states and no other, or just one of them
+     */
+    BrokerList(String search, String onlyName, Set<BrokerState> wanted, boolean exactly, int limit) {
         this.onlyName = onlyName;
         this.search = search.toLowerCase(Locale.ROOT);
         this.wanted = wanted;
+        this.exactly = exactly;
         this.limit = limit;
     }
 
@@ -84,6 +90,16 @@ final class BrokerList {
             json.writeNumberField(
                     state.toString(),
                     all.stream().filter(row -> row.states().contains(state)).count());
+        }
+        json.writeEndObject();
+        Map<String, Long> combinations = all.stream()
+                .collect(Collectors.groupingBy(
+                        row -> row.states().stream().map(BrokerState::toString).collect(Collectors.joining(",")),
+                        TreeMap::new,
+                        Collectors.counting()));
+        json.writeObjectFieldStart("combinations");
+        for (Map.Entry<String, Long> combination : combinations.entrySet()) {
+            json.writeNumberField(combination.getKey(), combination.getValue());
         }
         json.writeEndObject();
         json.writeNumberField("matches", matches.size());
@@ -134,13 +150,15 @@ final class BrokerList {
                 new BrokerAddress(broker.getAddress()));
     }
 
-    /** Writes the lost brokers, except those of failover groups, whose dead replicas have rows until they are cleaned. */
-    void writeLost(JsonGenerator json, BrokerTable table, List<Departure> lost) throws IOException {
-        Set<String> groups =
-                table.getGroupsList().stream().map(FailoverStatus::getName).collect(Collectors.toSet());
-        List<Departure> all = lost.stream()
-                .filter(left -> !groups.contains(left.name().value()))
+    /** Leaves out the brokers of failover groups, whose dead replicas have rows until they are cleaned. */
+    static List<Departure> withoutRows(BrokerTable table, List<Departure> lost) {
+        return lost.stream()
+                .filter(left -> !BrokerTables.isUnderFailover(table, left.name().value()))
                 .toList();
+    }
+
+    void writeLost(JsonGenerator json, BrokerTable table, List<Departure> lost) throws IOException {
+        List<Departure> all = withoutRows(table, lost);
         List<Departure> matches = all.stream()
                 .filter(left -> isSought(
                         left.name().value(),
@@ -152,12 +170,7 @@ final class BrokerList {
         json.writeNumberField("matches", matches.size());
         json.writeArrayFieldStart("rows");
         for (Departure left : matches.subList(0, Math.min(limit, matches.size()))) {
-            json.writeStartObject();
-            json.writeStringField("name", left.name().value());
-            json.writeNumberField("id", left.replica().id().value());
-            json.writeStringField("address", left.replica().address().value());
-            json.writeNumberField("sinceMillis", left.timeMillis());
-            json.writeEndObject();
+            MessageJson.write(json, left.row());
         }
         json.writeEndArray();
         json.writeEndObject();
@@ -170,6 +183,10 @@ final class BrokerList {
                 .filter(broker -> broker.getId() == 0 && !broker.getFenced())
                 .map(BrokerRow::getName)
                 .collect(Collectors.toSet());
+        Set<String> groupsWithoutMaster = GroupHealth.of(table.getGroupsList(), table).stream()
+                .filter(GroupHealth::lacksMaster)
+                .map(health -> health.group().getName())
+                .collect(Collectors.toSet());
         List<GroupReplica> replicas = GroupReplica.of(table);
         Map<BrokerRow, GroupReplica> registered = new HashMap<>();
         replicas.forEach(replica -> replica.registration().ifPresent(broker -> registered.put(broker, replica)));
@@ -180,15 +197,21 @@ final class BrokerList {
                     Optional.of(broker),
                     Optional.ofNullable(registered.get(broker)),
                     Optional.ofNullable(masks.get(broker.getName())),
-                    !broker.getFenced() && !withMaster.contains(broker.getName())));
+                    groupsWithoutMaster.contains(broker.getName())
+                            || (!broker.getFenced() && !withMaster.contains(broker.getName()))));
         }
         rows.forEach(row -> masks.remove(row.name()));
         masks.forEach(
                 (name, mask) -> rows.add(new Row(name, Optional.empty(), Optional.empty(), Optional.of(mask), false)));
         for (GroupReplica replica : replicas) {
             if (replica.registration().isEmpty()) {
+                String name = replica.group().getName();
                 rows.add(new Row(
-                        replica.group().getName(), Optional.empty(), Optional.of(replica), Optional.empty(), false));
+                        name,
+                        Optional.empty(),
+                        Optional.of(replica),
+                        Optional.empty(),
+                        groupsWithoutMaster.contains(name)));
             }
         }
         // The sort is stable, so the brokers of a name stay in the order of their ids.
@@ -210,7 +233,8 @@ final class BrokerList {
                                 each.group().getCluster(),
                                 each.replica().getAddress())))
                 .orElseGet(() -> Stream.of(row.name()));
-        return !Collections.disjoint(row.states(), wanted) && isSought(row.name(), texts);
+        return (exactly ? row.states().equals(wanted) : !Collections.disjoint(row.states(), wanted))
+                && isSought(row.name(), texts);
     }
 
     private boolean isSought(String name, Stream<String> texts) {

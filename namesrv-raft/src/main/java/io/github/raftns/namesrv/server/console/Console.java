@@ -25,6 +25,7 @@ import io.github.raftns.rpc.model.BrokerIdentity;
 import io.github.raftns.rpc.model.BrokerName;
 import io.github.raftns.rpc.model.ClusterName;
 import io.github.raftns.rpc.model.Names;
+import io.github.raftns.rpc.model.TopicName;
 import io.github.raftns.rpc.time.Futures;
 import io.github.raftns.rpc.time.MonotonicClock;
 import io.github.raftns.rpc.time.WallClock;
@@ -159,6 +160,7 @@ public final class Console {
                 name(request, "search"),
                 name(request, "name"),
                 BrokerList.parseStates(request.text("state")),
+                request.flag("exactly"),
                 limit(request));
         Serving runtime = runtime();
         String only = name(request, "cluster");
@@ -236,11 +238,13 @@ public final class Console {
         try (EventHistory history = runtime.events().get()) {
             UnroutedTopics unrouted =
                     new UnroutedTopics(view, history, node.wallClock().millis());
+            List<TopicName> closed = unrouted.findClosed();
             return Response.json(json -> {
                 json.writeNumberField("withoutRoute", unrouted.countWithoutRoute());
                 json.writeNumberField("withoutMaster", unrouted.countWithoutMaster());
                 json.writeNumberField("unnamed", unrouted.countUnnamed());
-                search.write(json, view, unrouted.names()::forEach);
+                json.writeNumberField("closed", closed.size());
+                search.write(json, view, Stream.concat(unrouted.names(), closed.stream())::forEach);
             });
         }
     }
@@ -275,11 +279,12 @@ public final class Console {
                 ClusterClients.brokerLists(runtime.members(), request.executor()),
                 (table, clients) -> {
                     RouteView view = runtime.view().get();
+                    List<LostBrokers.Departure> lost = runtime.lostBrokers().of(view);
                     ProblemList problems = new ProblemList(
                             view,
                             GroupHealth.of(table.getGroupsList(), table),
                             withStates ? BrokerList.troubles(table) : List.of(),
-                            runtime.lostBrokers().of(view),
+                            withStates ? BrokerList.withoutRows(table, lost) : lost,
                             AvoidedBrokers.findings(clients),
                             node.wallClock().millis());
                     return Response.json(json -> problems.write(json, limit));

@@ -68,13 +68,7 @@ final class ProblemList {
                 .filter(FailoverGroup::isHeld)
                 .map(group -> new Problem(
                         "held", group.name().value(), "", group.status().sinceMillis())));
-        Set<List<String>> down = troubles.stream()
-                .filter(trouble -> trouble.state() == BrokerState.DOWN)
-                .map(trouble -> List.of(trouble.name(), trouble.address()))
-                .collect(Collectors.toSet());
         add(lost.stream()
-                .filter(left -> !down.contains(
-                        List.of(left.name().value(), left.replica().address().value())))
                 .map(left -> new Problem(
                         "lost", left.name().value(), left.replica().address().value(), left.timeMillis())));
         addStates(troubles, BrokerState.DOWN, BrokerState.FENCED);

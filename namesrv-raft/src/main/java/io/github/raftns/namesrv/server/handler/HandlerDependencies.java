@@ -17,6 +17,7 @@ import io.github.raftns.namesrv.request.health.EventLoopLagMonitor;
 import io.github.raftns.namesrv.request.health.IsolationMonitor;
 import io.github.raftns.namesrv.request.health.PauseDetector;
 import io.github.raftns.namesrv.server.watch.WatchManager;
+import io.github.raftns.namesrv.state.inspect.LostBrokers;
 import io.github.raftns.namesrv.state.inspect.RefusedReports;
 import io.github.raftns.namesrv.state.inspect.RivalBrokers;
 import io.github.raftns.namesrv.state.row.EventHistory;
@@ -53,6 +54,7 @@ public record HandlerDependencies(
         Supplier<EventHistory> events,
         RefusedReports refusedReports,
         Supplier<List<RivalBrokers>> rivals,
+        LostBrokers lostBrokers,
         WatchManager watches,
         DeletionGrace deletions,
         RegistrationBodyDecoder decoder,

@@ -186,7 +186,8 @@ public final class HandlerWiring {
                 node.events(),
                 node.controllerAddress().map(HostPort::port).orElse(0),
                 node.failover()::groups,
-                node.rivals());
+                node.rivals(),
+                node.lostBrokers());
         return new NativeHandler(
                 node.administration().cluster(),
                 node.leadership(),

@@ -110,14 +110,19 @@ final class NativeHandler {
         }
     }
 
-    /** Takes no permit: an overloaded node must still report its status. */
+    /** Takes no permit: an overloaded node must still report its status. Only the losses need a worker, since they are read from the store. */
     private void status(RequestContext context, NativeRequest request) {
         try {
-            boolean withGroups =
-                    StatusRequest.parseFrom(request.body().buffer()).getWithGroups();
-            context.reply(Response.ok(EncodedBody.owning(
-                    replies.status(context.view(), context.access().mayOperate(), withGroups)
-                            .toByteArray())));
+            StatusRequest asked = StatusRequest.parseFrom(request.body().buffer());
+            if (asked.getOnlyLosses()) {
+                admission
+                        .nativeRequest()
+                        .ifPresentOrElse(
+                                permit -> onWorker(context, permit, () -> replies.losses(context.view())),
+                                () -> context.reply(OutcomeReply.overloaded()));
+            } else {
+                context.reply(ok(replies.status(context.view(), context.access().mayOperate(), asked.getWithGroups())));
+            }
         } catch (InvalidProtocolBufferException unreadable) {
             context.reply(unreadable(request, unreadable));
         }

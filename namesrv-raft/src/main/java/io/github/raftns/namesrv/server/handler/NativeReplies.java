@@ -16,6 +16,7 @@ import io.github.raftns.namesrv.state.cluster.MemberRole;
 import io.github.raftns.namesrv.state.cluster.Membership;
 import io.github.raftns.namesrv.state.inspect.FenceReasons;
 import io.github.raftns.namesrv.state.inspect.GroupReport;
+import io.github.raftns.namesrv.state.inspect.LostBrokers;
 import io.github.raftns.namesrv.state.inspect.OuterAddressReport;
 import io.github.raftns.namesrv.state.inspect.RivalBrokers;
 import io.github.raftns.namesrv.state.row.ClusterSetting;
@@ -58,6 +59,7 @@ final class NativeReplies {
     private final int controllerPort;
     private final Supplier<List<FailoverStatus>> failoverGroups;
     private final Supplier<List<RivalBrokers>> rivals;
+    private final LostBrokers lostBrokers;
 
     /** @param controllerPort 0 if failover is off at this node */
     NativeReplies(
@@ -71,7 +73,8 @@ final class NativeReplies {
             Supplier<EventHistory> events,
             int controllerPort,
             Supplier<List<FailoverStatus>> failoverGroups,
-            Supplier<List<RivalBrokers>> rivals) {
+            Supplier<List<RivalBrokers>> rivals,
+            LostBrokers lostBrokers) {
         this.nodeInfo = nodeInfo;
         this.leadership = leadership;
         this.leaderAge = leaderAge;
@@ -83,6 +86,7 @@ final class NativeReplies {
         this.controllerPort = controllerPort;
         this.failoverGroups = failoverGroups;
         this.rivals = rivals;
+        this.lostBrokers = lostBrokers;
     }
 
     NodeStatus status(RouteView view, boolean forOperator, boolean withGroups) {
@@ -147,6 +151,10 @@ final class NativeReplies {
                     .setNonVoter(!votes));
         }
         return status.build();
+    }
+
+    NodeStatus losses(RouteView view) {
+        return NodeStatus.newBuilder().setLosses(lostBrokers.losses(view)).build();
     }
 
     private static int fencedBrokers(RouteView view) {

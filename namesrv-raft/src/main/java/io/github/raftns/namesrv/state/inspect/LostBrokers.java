@@ -8,9 +8,13 @@ import io.github.raftns.namesrv.state.view.RouteView;
 import io.github.raftns.rpc.model.BrokerKey;
 import io.github.raftns.rpc.model.BrokerName;
 import io.github.raftns.rpc.model.LogIndex;
+import io.github.raftns.rpc.model.TopicName;
+import io.github.raftns.rpc.wire.Losses;
+import io.github.raftns.rpc.wire.LostBroker;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.Deque;
 import java.util.List;
 import java.util.Map;
@@ -29,6 +33,8 @@ public final class LostBrokers {
     /** Nothing tells a broker that was killed for good from one that should return, so both are reported for this long. */
     static final Duration REPORTED_FOR = Duration.ofHours(24);
 
+    private static final int TOPICS_NAMED_MAX = 10;
+
     private final Supplier<EventHistory> events;
     private final LongSupplier wallMillis;
 
@@ -39,7 +45,16 @@ public final class LostBrokers {
     private long lastSequence;
 
     /** Describes a broker that has left. */
-    public record Departure(BrokerName name, Event.Replica replica, long timeMillis, boolean unregistered) {}
+    public record Departure(BrokerName name, Event.Replica replica, long timeMillis, boolean unregistered) {
+        public LostBroker row() {
+            return LostBroker.newBuilder()
+                    .setName(name.value())
+                    .setId(replica.id().value())
+                    .setAddress(replica.address().value())
+                    .setSinceMillis(timeMillis)
+                    .build();
+        }
+    }
 
     public LostBrokers(Supplier<EventHistory> events, LongSupplier wallMillis) {
         this.events = events;
@@ -58,6 +73,24 @@ public final class LostBrokers {
                 .flatMap(List::stream)
                 .filter(left -> !left.unregistered() && !isDrained(view.group(left.name())))
                 .toList();
+    }
+
+    /** Returns the lost brokers and the topics without a route, of which those of applications are named first. */
+    public Losses losses(RouteView view) {
+        try (EventHistory history = events.get()) {
+            UnroutedTopics unrouted = new UnroutedTopics(view, history, wallMillis.getAsLong());
+            return Losses.newBuilder()
+                    .addAllBrokers(of(view).stream().map(Departure::row).toList())
+                    .addAllTopics(unrouted.names()
+                            .filter(topic -> !view.hasRoute(topic))
+                            .sorted(Comparator.comparing(MissingTopics.systemTopicsOf(view)::contains)
+                                    .thenComparing(TopicName::value))
+                            .limit(TOPICS_NAMED_MAX)
+                            .map(TopicName::value)
+                            .toList())
+                    .setTopicCount(unrouted.countWithoutRoute())
+                    .build();
+        }
     }
 
     static boolean isDrained(GroupView group) {

@@ -44,17 +44,26 @@ public record OrderConfiguration(String text, SortedMap<String, Integer> queues)
         return new OrderConfiguration(text, queues);
     }
 
-    /** Returns the topics whose producers send to this broker name even while it is drained, sorted. */
-    public static List<String> topicsSentTo(BrokerName broker, RouteView view) {
+    /** Returns the one that the topic's route has, without building that route. */
+    static Optional<OrderConfiguration> of(TopicName topic, RouteView view) {
         Configuration cluster = view.configuration();
         SortedMap<String, KvValue> items = cluster.items(KvNamespace.ORDER_TOPIC_CONFIG);
         if (items == null || !cluster.settings().isOn(ClusterSetting.ORDER_MESSAGE_ENABLE)) {
-            return List.of();
+            return Optional.empty();
         }
+        return Optional.ofNullable(items.get(topic.value()))
+                .map(KvValue::text)
+                .filter(text -> !text.isEmpty())
+                .map(OrderConfiguration::parse);
+    }
+
+    /** Returns the topics whose producers send to this broker name even while it is drained, sorted. */
+    public static List<String> topicsSentTo(BrokerName broker, RouteView view) {
         return view.topicsOf(broker).names().stream()
+                .filter(topic -> of(topic, view)
+                        .filter(order -> order.names(broker.value()))
+                        .isPresent())
                 .map(TopicName::value)
-                .filter(topic -> items.containsKey(topic)
-                        && parse(items.get(topic).text()).names(broker.value()))
                 .sorted()
                 .toList();
     }

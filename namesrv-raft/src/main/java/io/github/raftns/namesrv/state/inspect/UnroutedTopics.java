@@ -7,7 +7,9 @@ import io.github.raftns.namesrv.state.row.TopicHashes;
 import io.github.raftns.namesrv.state.view.Configuration;
 import io.github.raftns.namesrv.state.view.GroupView;
 import io.github.raftns.namesrv.state.view.RouteView;
+import io.github.raftns.rpc.inspect.SystemTopics;
 import io.github.raftns.rpc.model.BrokerName;
+import io.github.raftns.rpc.model.TopicConfig;
 import io.github.raftns.rpc.model.TopicName;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -24,7 +26,7 @@ import java.util.stream.Stream;
  * {@link LostBrokers} would report that broker. An event names a few of them, and the others are counted by their
  * hashes. The two topics that are named after a broker do not count, because any failure takes them.
  *
- * <p>It reads the events of that time once. While every broker name has a live master, it decodes no topic of the view.
+ * <p>It reads the events of that time once. While every broker name has a live master, the constructor decodes no topic of the view.
  */
 public final class UnroutedTopics {
     private final RouteView view;
@@ -62,6 +64,34 @@ public final class UnroutedTopics {
     /** Returns the topics of both kinds, in no particular order. */
     public Stream<TopicName> names() {
         return Stream.concat(withoutRoute.stream(), withoutMaster.stream());
+    }
+
+    /**
+     * Returns the topics that have a live master, but none that producers send to, as after a drain. System topics do
+     * not count, because brokers write to most of them themselves. It walks over all topics.
+     */
+    public List<TopicName> findClosed() {
+        SystemTopics system = MissingTopics.systemTopicsOf(view);
+        List<TopicName> closed = new ArrayList<>();
+        view.forEachTopic(topic -> {
+            List<GroupView> masters = view.brokersOf(topic).stream()
+                    .map(view::group)
+                    .filter(group -> group.routedMaster() != null)
+                    .toList();
+            if (!masters.isEmpty()
+                    && masters.stream().noneMatch(group -> getsSends(group, topic))
+                    && !system.contains(topic)) {
+                closed.add(topic);
+            }
+        });
+        return closed;
+    }
+
+    private boolean getsSends(GroupView group, TopicName topic) {
+        TopicConfig reported = group.topics().get(topic).config();
+        return OrderConfiguration.of(topic, view)
+                .map(order -> order.names(group.name().value()))
+                .orElse(!group.isMasked() && reported.permission().isWritable() && reported.writeQueues() > 0);
     }
 
     private void findRegistered() {

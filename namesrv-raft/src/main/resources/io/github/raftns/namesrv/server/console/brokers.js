@@ -30,48 +30,63 @@ export const STATES = {
   live: "In the routes, and not suspected",
   suspect: "Still in the routes, but the leader doubts that it is alive",
   fenced: "Registered, but sends go to other brokers where the topic allows it",
-  "no-master": "A slave whose master is fenced or gone",
+  "no-master": "Its broker name has no live master",
   drained: "Not writable until it is undrained",
   wiped: "Not writable until the permission is restored or the master restarts",
   absent: "The name is drained or wiped, and has no registered broker",
   down: "A replica of a failover group that is not registered and sends no heartbeats",
   starting: "A replica of a failover group that runs, but is not registered",
 };
-const STATE_NAMES = /** @type {BrokerState[]} */ (Object.keys(STATES));
 
-/** @type {BrokerState[]} The most urgent comes first. */
-const ATTENTION_STATES = ["down", "fenced", "no-master", "starting", "suspect", "wiped", "drained", "absent"];
+/** The most urgent comes first. */
+const URGENCY = ["lost", "down", "fenced", "no-master", "starting", "suspect", "wiped", "drained", "absent", "live"];
 
 /** The lease of a broker that asks for none. */
 const DEFAULT_LEASE_MILLIS = 120_000;
 
+/**
+ * Groups the brokers by all their states together, so that each counts once, in the tabs as in the overview.
+ *
+ * @param {BrokersReply} reply
+ */
+function byStates({ combinations, lost }) {
+  return Object.entries({ ...combinations, lost: lost.total })
+    .filter(([, count]) => count > 0)
+    .map(([key, count]) => {
+      const codes = URGENCY.filter((code) => key.split(",").includes(code));
+      return { key, count, worst: codes[0], text: verbatim(codes.map(label).join(" + ")) };
+    })
+    .sort((one, other) => URGENCY.indexOf(one.worst) - URGENCY.indexOf(other.worst));
+}
+
 /** @param {BrokersReply} reply */
-export function brokerTile({ total, running, counts, lost }) {
-  const all = total - counts.absent + lost.matches;
-  const others = [
-    { code: "lost", count: lost.matches },
-    ...ATTENTION_STATES.map((code) => ({ code, count: counts[code] })),
-  ].filter(({ count }) => count > 0);
+export function brokerTile(reply) {
+  const { total, running, counts, lost } = reply;
+  const all = total - counts.absent + lost.total;
+  const others = byStates(reply).filter(({ key }) => key !== "live");
   return tile(
     t("Running brokers"),
     t("{0} of {1}", running, all),
-    others.length > 0 ? toneOf(others[0].code) : "plain",
-    listed(others.map(({ code, count }) => t("{0} {1}", count, label(code)))) ||
+    others.length > 0 ? toneOf(others[0].worst) : "plain",
+    listed(others.map(({ text, count }) => t("{0} {1}", count, text))) ||
       (all > 0 ? t("All are in the routes") : t("None is registered")),
   );
 }
 
 /** @param {BrokersReply} reply */
 export function brokerList(reply) {
-  const lost = current().choices.state ? { matches: 0, rows: [] } : reply.lost;
-  const shown = reply.rows.length + lost.rows.length;
-  const matches = reply.matches + lost.matches;
+  const { state } = current().choices;
+  const none = { matches: 0, rows: [] };
+  const present = state === "lost" ? none : reply;
+  const lost = state && state !== "lost" ? none : reply.lost;
+  const shown = present.rows.length + lost.rows.length;
+  const matches = present.matches + lost.matches;
   return [
     stateFilters(reply),
     unlessFromLeader(reply, t("which knows no leases")),
     shown > 0
       ? [
-          brokerTable(reply.rows, lost.rows),
+          brokerTable(present.rows, lost.rows),
           listFooter(t("{0} of {1} {1:broker|brokers}", shown, matches), shown, matches > shown),
         ]
       : noBrokers(reply, t("No broker matches.")),
@@ -129,22 +144,22 @@ function noBrokers(reply, otherwise) {
 }
 
 /** @param {BrokersReply} reply */
-function stateFilters({ total, counts, lost }) {
-  const chosen = (current().choices.state ?? "").split(",");
-  /** @type {(state: string, count: number, title: Localized) => Element} */
-  const filter = (state, count, title) =>
+function stateFilters(reply) {
+  const chosen = current().choices.state ?? "";
+  /** @type {(state: string, count: number, text: Localized) => Element} */
+  const filter = (state, count, text) =>
     html(
       "a",
-      { href: linkWith({ state, limit: "" }), title, "aria-current": chosen.includes(state) && "true" },
-      state ? label(state) : t("All"),
+      { href: linkWith({ state, limit: "" }), "aria-current": state === chosen && "true" },
+      text,
       " ",
       html("span.count", {}, number(count)),
     );
   return html(
     "nav.tabs",
     { "aria-label": t("States") },
-    filter("", total + lost.total, t("Every state")),
-    STATE_NAMES.map((state) => filter(state, counts[state], t(STATES[state]))),
+    filter("", reply.total + reply.lost.total, t("All")),
+    byStates(reply).map(({ key, count, text }) => filter(key, count, text)),
   );
 }
 

@@ -69,7 +69,7 @@ export const TEXTS = {
   "Still in the routes, but the leader doubts that it is alive": "仍在路由中，但 Leader 怀疑它已发生故障",
   "Registered, but sends go to other brokers where the topic allows it":
     "仍处于注册状态，但只要 Topic 允许，消息就会发往其他 Broker",
-  "A slave whose master is fenced or gone": "该 Slave 的 Master 已被隔离或已离开",
+  "Its broker name has no live master": "该 Broker 组没有存活的 Master",
   "Not writable until it is undrained": "取消禁写之前不可写",
   "Not writable until the permission is restored or the master restarts": "恢复写权限或 Master 重启之前不可写",
   "The name is drained or wiped, and has no registered broker":
@@ -111,7 +111,6 @@ export const TEXTS = {
   "No broker is registered. Set a broker's namesrvAddr to all members.":
     "尚无 Broker 注册。请在 Broker 的 namesrvAddr 中列出所有节点。",
   States: "状态",
-  "Every state": "所有状态",
 
   // clients.js
   "At {0} {0:node|nodes}, {1} unused": "分布在 {0} 个节点，{1} 个未使用",
@@ -214,10 +213,10 @@ export const TEXTS = {
   "Applications avoid it.": "应用正在避开它。",
 
   // topics.js
-  "Topics without a live master": "没有存活 Master 的 Topic",
+  "Topics that nobody can send to": "无法发送消息的 Topic",
   "Topics without a route": "没有路由的 Topic",
-  "No topic lacks a live master": "没有 Topic 缺少存活的 Master",
-  "{0} {0:has|have} a route but no live master": "{0} 个有路由但没有存活的 Master",
+  "No topic is closed to producers": "没有无法发送消息的 Topic",
+  "{0} {0:has|have} a route that nobody can send to": "{0} 个有路由但无法发送消息",
   "See which, and why": "查看列表及原因",
   "Kinds of topic": "Topic 类别",
   Application: "业务",

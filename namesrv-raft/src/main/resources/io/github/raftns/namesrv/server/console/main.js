@@ -90,7 +90,8 @@ const VIEWS = {
     feeds.latestEvents.load("api/events?limit=5");
   },
   brokers({ search, cluster, state, limit }) {
-    feeds.brokers.load(withQuery("api/brokers", { search, cluster, state, limit }));
+    const states = state && state !== "lost" ? { state, exactly: "true" } : {};
+    feeds.brokers.load(withQuery("api/brokers", { search, cluster, limit, ...states }));
   },
   broker({ name: broker = "", hideSystem = "true", limit }) {
     update(byId("broker-name"), name(broker));

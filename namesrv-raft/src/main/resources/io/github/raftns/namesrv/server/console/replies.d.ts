@@ -92,6 +92,7 @@ export interface BrokersReply extends Source {
   total: number;
   running: number;
   counts: Record<BrokerState, number>;
+  combinations: Record<string, number>;
   matches: number;
   rows: BrokerRow[];
   lost: { total: number; matches: number; rows: LostBroker[] };
@@ -137,6 +138,7 @@ export interface TopicsReply {
 export interface UnroutedReply extends TopicsReply {
   withoutRoute: number;
   withoutMaster: number;
+  closed: number;
 }
 
 export interface ItemsReply {

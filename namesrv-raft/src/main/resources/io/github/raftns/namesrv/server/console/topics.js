@@ -34,18 +34,19 @@ const TABS = {
 };
 
 /** @param {UnroutedReply} reply */
-export function routeTile({ withoutRoute, withoutMaster }) {
+export function routeTile({ withoutRoute, withoutMaster, closed }) {
+  const unwritable = withoutMaster + closed;
   const title = t("Topics without a route");
-  if (withoutRoute + withoutMaster === 0) {
-    return tile(title, number(0), "plain", t("No topic lacks a live master"));
+  if (withoutRoute + unwritable === 0) {
+    return tile(title, number(0), "plain", t("No topic is closed to producers"));
   }
   /** @type {(text: Localized) => Element} */
   const link = (text) => html("a", { href: withQuery("#topics", TABS.unrouted) }, text);
   if (withoutRoute === 0) {
-    return tile(t("Topics without a live master"), number(withoutMaster), "warn", link(t("See which, and why")));
+    return tile(t("Topics that nobody can send to"), number(unwritable), "warn", link(t("See which, and why")));
   }
-  const others = t("{0} {0:has|have} a route but no live master", withoutMaster);
-  return tile(title, number(withoutRoute), "bad", link(withoutMaster > 0 ? others : t("See which, and why")));
+  const others = t("{0} {0:has|have} a route that nobody can send to", unwritable);
+  return tile(title, number(withoutRoute), "bad", link(unwritable > 0 ? others : t("See which, and why")));
 }
 
 /** @param {TopicsReply} reply */
@@ -100,7 +101,7 @@ function topicLink(topic) {
 function topicLinks({ matches, rows }) {
   const { topic, unrouted } = current().choices;
   const routed = (/** @type {number} */ brokerNames) =>
-    unrouted ? codeBadge("no-master") : html("span.detail", {}, t("{0} {0:broker|brokers}", brokerNames));
+    unrouted ? badge("warn", t("not writable")) : html("span.detail", {}, t("{0} {0:broker|brokers}", brokerNames));
   const links = rows.map((row) =>
     html(
       "a",

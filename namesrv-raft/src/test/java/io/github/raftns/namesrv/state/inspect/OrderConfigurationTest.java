@@ -5,10 +5,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.github.raftns.namesrv.state.command.ChangeSettings;
 import io.github.raftns.namesrv.state.command.PutKv;
 import io.github.raftns.namesrv.state.row.ClusterSetting;
+import io.github.raftns.namesrv.state.row.EventHistory;
 import io.github.raftns.namesrv.testing.Brokers;
 import io.github.raftns.rpc.model.KvKey;
 import io.github.raftns.rpc.model.KvNamespace;
 import io.github.raftns.rpc.model.KvValue;
+import io.github.raftns.rpc.model.TopicName;
 import io.github.raftns.rpc.wire.Finding;
 import io.github.raftns.rpc.wire.TopicExplanation;
 import java.util.List;
@@ -56,6 +58,18 @@ class OrderConfigurationTest {
         assertThat(explanation.getWritable()).isEqualTo(writable);
         assertThat(explanation.getFindingsList().stream().map(Finding::getCause).collect(Collectors.joining(" ")))
                 .isEqualTo(causes);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"a:8, true, Plain", "x:8, false, Orders"})
+    void anOrderConfigurationDecidesWhetherItsTopicIsClosed(String text, boolean drained, String closed) {
+        configure(true, text);
+        cluster.drain("a", drained);
+
+        try (EventHistory history = cluster.node.log.events()) {
+            assertThat(new UnroutedTopics(cluster.node.log.views().view(), history, 0).findClosed())
+                    .containsExactly(new TopicName(closed));
+        }
     }
 
     private void configure(boolean enabled, String text) {

@@ -6,6 +6,9 @@ import io.github.raftns.namesrv.state.row.Event;
 import io.github.raftns.namesrv.state.row.EventHistory;
 import io.github.raftns.namesrv.testing.Brokers;
 import io.github.raftns.rpc.model.TopicName;
+import io.github.raftns.rpc.wire.Losses;
+import io.github.raftns.rpc.wire.LostBroker;
+import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
@@ -122,6 +125,36 @@ class UnroutedTopicsTest {
         assertWithoutRoute("audit");
         nowMillis++;
         assertWithoutRoute();
+    }
+
+    @Test
+    void aTopicIsClosedWhileNoneOfItsLiveMastersTakesMessages() {
+        assertThat(unrouted().findClosed()).isEmpty();
+
+        cluster.drain("a", true);
+        assertThat(unrouted().findClosed()).map(TopicName::value).containsExactly("audit");
+
+        cluster.fence(B);
+        assertThat(unrouted().findClosed()).map(TopicName::value).containsExactlyInAnyOrder("audit", "orders");
+
+        cluster.drain("a", false);
+        cluster.register(Brokers.broker("c").with(List.of(Brokers.topic("without-queues", 0))));
+        assertThat(unrouted().findClosed()).map(TopicName::value).containsExactly("without-queues");
+    }
+
+    @Test
+    void theLossesNameLostBrokersAndTheFirstTopicsWithoutARoute() {
+        Brokers large = Brokers.broker("large").with(InspectedNode.topics(100));
+        cluster.register(large);
+        cluster.expire(large);
+        cluster.fence(A);
+
+        Losses losses = new LostBrokers(cluster.node.log::events, () -> nowMillis)
+                .losses(cluster.node.log.views().view());
+
+        assertThat(losses.getBrokersList()).map(LostBroker::getName).containsExactly("large");
+        assertThat(losses.getTopicCount()).isEqualTo(100);
+        assertThat(losses.getTopicsList()).hasSize(10).allMatch(topic -> topic.startsWith("Orders"));
     }
 
     private void assertWithoutRoute(String... topics) {

@@ -1,0 +1,51 @@
+package io.github.raftns.cli.command;
+
+import io.github.raftns.cli.node.NodeConnection;
+import io.github.raftns.rpc.wire.Losses;
+import java.util.List;
+
+/** Reads the lost brokers and routes, and warns of them, for {@code ns status} and {@code ns brokers}. */
+public final class LossReport {
+    private static final int BROKERS_NAMED_MAX = 10;
+
+    private LossReport() {}
+
+    /** Asks the leader, or else another node. A failure is only noted, so that it changes no exit code. */
+    public static Losses read(NsContext ns, Nodes nodes, Survey survey) throws CliFailure {
+        if (survey.present().isEmpty()) {
+            return Losses.getDefaultInstance();
+        }
+        Answer<Losses> answer = nodes.ask(survey.leaderFirst().get(0), NodeConnection::losses);
+        if (!answer.given()) {
+            ns.note("warning: lost brokers are not shown: " + NodeFailure.of(answer));
+            return Losses.getDefaultInstance();
+        }
+        return answer.value();
+    }
+
+    public static void warnOfBrokers(NsContext ns, Losses losses) {
+        List<String> named = losses.getBrokersList().stream()
+                .limit(BROKERS_NAMED_MAX)
+                .map(broker -> broker.getName() + " at " + broker.getAddress())
+                .toList();
+        warn(ns, losses.getBrokersCount(), "broker is lost", "brokers are lost", named, "to see when, run: ns brokers");
+    }
+
+    public static void warnOfTopics(NsContext ns, Losses losses) {
+        warn(
+                ns,
+                losses.getTopicCount(),
+                "topic has lost its route",
+                "topics have lost their route",
+                losses.getTopicsList(),
+                "to see why, run: ns explain TOPIC");
+    }
+
+    private static void warn(NsContext ns, int count, String ofOne, String ofMany, List<String> named, String advice) {
+        if (count > 0) {
+            String names =
+                    named.isEmpty() ? "" : (named.size() < count ? ", among them " : ": ") + String.join(", ", named);
+            ns.note("warning: " + count + " " + (count == 1 ? ofOne : ofMany) + names + "; " + advice);
+        }
+    }
+}
