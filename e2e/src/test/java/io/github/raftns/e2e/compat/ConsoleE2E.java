@@ -161,7 +161,7 @@ final class ConsoleE2E {
         browser.awaitText("#broker-list", "broker-a master live", "broker-c master drained", "broker-d master wiped");
         browser.awaitTrue("document.querySelector('#broker-list progress').value > 0");
         checkBothLanguages("brokers");
-        browser.awaitText("#broker-list .tabs", "All 5 fenced 1 wiped 1 drained 1 live 2");
+        browser.awaitText("#broker-list .tabs", "All 5 Fenced 1 Wiped 1 Drained 1 Live 2");
         browser.click(".tabs a[href$=fenced]");
         browser.awaitText("#broker-list", "billing-0", "Version 4.9.7", "1 of 1 broker");
     }
@@ -336,7 +336,7 @@ final class ConsoleE2E {
         browser.click("#to-overview");
         browser.awaitText("#route-tile .warn", "Topics that nobody can send to 2");
         browser.click("#to-brokers");
-        browser.awaitText("#broker-list .tabs", "All 3 lost 1 no master 1 drained 1");
+        browser.awaitText("#broker-list .tabs", "All 3 Lost 1 No master 1 Drained 1");
         browser.click(".tabs a[href$=lost]");
         browser.awaitText("#broker-list", "billing-0 master lost", "1 of 1 broker");
         checkBothLanguages("brokers-lost");
