@@ -1,4 +1,5 @@
-# A master and its slave, which register their pods' addresses. The ConfigMap "nodes" has the lists of the chart's notes.
+# A master and its slave, which register their pods' addresses. The ConfigMap "nodes" has the lists of the chart's notes,
+# and the Secret "key" has the secret of the policy's key "brokers".
 apiVersion: apps/v1
 kind: StatefulSet
 metadata: {name: broker}
@@ -18,6 +19,7 @@ spec:
           image: apache/rocketmq:5.5.0
           envFrom:
             - configMapRef: {name: nodes}
+            - secretRef: {name: key}
           env:
             - name: POD_ADDRESS
               valueFrom: {fieldRef: {fieldPath: status.podIP}}
@@ -38,7 +40,7 @@ spec:
               timerWheelEnable=false
               storePathRootDir=/store
               mappedFileSizeCommitLog=67108864
-              innerClientAuthenticationCredentials={"accessKey":"broker","secretKey":"secret-of-the-brokers"}
+              innerClientAuthenticationCredentials={"accessKey":"brokers","secretKey":"$SECRET"}
               authenticationMetadataProvider=org.apache.rocketmq.auth.authentication.provider.LocalAuthenticationMetadataProvider
               END
               exec sh mqbroker -c /tmp/broker.conf

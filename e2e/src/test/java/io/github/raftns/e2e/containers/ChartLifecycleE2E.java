@@ -88,16 +88,14 @@ final class ChartLifecycleE2E {
     @Test
     void runningPodsRefuseAnonymousWritesOnceTheirSecretGoesFromAuditToEnforce() throws Exception {
         SecretFiles.write(shell, "audit");
-        nodes.follow("Secure it", 1);
+        nodes.follow("Secure it", 2);
         nodes.install();
         String anonymousWrite =
                 "kubectl -n mq exec raftns-0 -- env -u NS_CREDENTIALS -u NS_TOKEN_FILE ns --timeout 30s kv put test $1 value";
         shell.run(anonymousWrite, "audited");
 
-        shell.run("""
-        sed -i s/mode=audit/mode=enforce/ policy/access.properties
-        kubectl -n mq create secret generic raftns-policy --from-file=policy --dry-run=client -o yaml | kubectl replace -f -
-        """);
+        shell.run("sed -i s/mode=audit/mode=enforce/ policy/access.properties");
+        nodes.follow("Secure it", 3);
         // A change of a pod makes the kubelet update its files at once.
         nodes.kubectl("annotate pod --all policy=enforce");
 

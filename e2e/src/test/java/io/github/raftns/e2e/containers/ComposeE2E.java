@@ -5,6 +5,7 @@ import static io.github.raftns.e2e.it.AgentScenario.awaitNothingLost;
 import static io.github.raftns.e2e.it.AgentScenario.awaitSendsTo;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.github.raftns.e2e.Page;
 import io.github.raftns.e2e.agent.SpringExample;
 import io.github.raftns.lab.rocketmq.ApplicationSpec;
 import io.github.raftns.lab.rocketmq.ConsumeMode;

@@ -3,6 +3,7 @@ package io.github.raftns.e2e.containers;
 import static io.github.raftns.e2e.containers.Shell.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.github.raftns.e2e.Page;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;

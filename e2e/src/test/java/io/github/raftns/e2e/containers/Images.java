@@ -1,5 +1,6 @@
 package io.github.raftns.e2e.containers;
 
+import io.github.raftns.e2e.Page;
 import io.github.raftns.lab.process.JavaProgram;
 import io.github.raftns.lab.rocketmq.ApplicationBuild;
 import io.github.raftns.lab.rocketmq.ApplicationSpec;

@@ -54,7 +54,7 @@ final class KubernetesPageE2E {
         nodes = new Installation(shell);
         nodes.prepare();
         SecretFiles.write(shell, "enforce");
-        nodes.follow("Secure it", 1);
+        nodes.follow("Secure it", 2);
         nodes.addValues("failover: true");
         nodes.install();
         prometheus = new Prometheus(nodes);
@@ -103,6 +103,8 @@ final class KubernetesPageE2E {
         }
         assertThat(prometheus.query("max_over_time(ALERTS{severity='critical', alertstate='firing'}[1h])"))
                 .isEmpty();
+        nodes.ns("upgrade finalize");
+        nodes.ns("config set raft.strictBrokerNames false");
         nodes.assertHealthy(3);
     }
 

@@ -5,6 +5,7 @@ import static io.github.raftns.e2e.it.AgentScenario.awaitNothingLost;
 import static io.github.raftns.e2e.it.AgentScenario.awaitSendsTo;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.github.raftns.e2e.Page;
 import io.github.raftns.e2e.kubernetes.YamlNode;
 import io.github.raftns.lab.comparison.Traffic;
 import io.github.raftns.lab.rocketmq.ApplicationSpec;
@@ -26,6 +27,7 @@ import org.slf4j.LoggerFactory;
 @NeedsContainers
 final class OuterAddressRecipeE2E {
     private static final Logger LOG = LoggerFactory.getLogger(OuterAddressRecipeE2E.class);
+    private static final String RECIPE = "Brokers whose pods change their address";
     private static final String MASTER = "broker-a-0";
     private static final String SLAVE = "broker-a-1";
     private static final String TOPIC = "orders";
@@ -43,8 +45,9 @@ final class OuterAddressRecipeE2E {
         outside = new OutsideNetwork(shell);
         nodes.prepare();
         SecretFiles.write(shell, "enforce");
-        SecretFiles.addKeysOfBrokerPods(shell);
-        nodes.follow("Secure it", 1);
+        nodes.follow("Secure it", 2);
+        nodes.follow(RECIPE, 1);
+        nodes.follow("Secure it", 3);
         nodes.addValues("outer: {enabled: true}");
 
         startBrokersWhileRaftnsIsDown();
@@ -72,9 +75,7 @@ final class OuterAddressRecipeE2E {
     }
 
     private void startBrokersWhileRaftnsIsDown() throws Exception {
-        shell.run(
-                "OUTER_HOST=$1\n" + Page.KUBERNETES.block("Brokers whose pods change their address", 1),
-                outside.nodeAddress());
+        shell.run("OUTER_HOST=$1\n" + Page.KUBERNETES.block(RECIPE, 2), outside.nodeAddress());
         restartAddressWriter(SLAVE);
     }
 

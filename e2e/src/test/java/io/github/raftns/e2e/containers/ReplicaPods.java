@@ -43,6 +43,8 @@ final class ReplicaPods {
         namespace.kubectl("create namespace " + NAMESPACE);
         namespace.kubectl("create configmap nodes --from-literal='NAMESRV_ADDR=%s' --from-literal='CONTROLLER_ADDR=%s'"
                 .formatted(nameServers, controllers));
+        namespace.kubectl("create secret generic key"
+                + " --from-literal=SECRET=\"$(sed -n 's/^key.brokers.secret=//p' policy/access.properties)\"");
         eventually("the namespace's service account").untilAsserted(() -> namespace.kubectl("apply -f brokers.yaml"));
         awaitInSync();
         for (String pod : PODS) { // a slave would copy the topic only after a while

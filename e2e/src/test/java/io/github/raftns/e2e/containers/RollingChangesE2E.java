@@ -2,6 +2,7 @@ package io.github.raftns.e2e.containers;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.github.raftns.e2e.Page;
 import io.github.raftns.lab.process.ChildProcess;
 import io.github.raftns.lab.process.FormerRelease;
 import java.nio.file.Path;
@@ -56,7 +57,7 @@ final class RollingChangesE2E {
     void twoUpgradesSecureARunningCluster() throws Exception {
         nodes.install();
         SecretFiles.write(shell, "audit");
-        nodes.follow("Secure it", 1);
+        nodes.follow("Secure it", 2);
 
         for (String mode : List.of("permissive", "enforcing")) {
             nodes.changeValue("raft.tls.mode", mode);
