@@ -3,6 +3,7 @@ package io.github.raftns.namesrv.node;
 import io.github.raftns.namesrv.node.config.NodeConfig;
 import io.github.raftns.namesrv.replication.disk.DataDirectory;
 import io.github.raftns.namesrv.replication.disk.DirectoryRefused;
+import io.github.raftns.namesrv.replication.lifecycle.CannotRun;
 import io.github.raftns.rpc.log.NonBlockingAppender;
 import io.github.raftns.rpc.model.Printable;
 import java.security.Security;
@@ -25,6 +26,12 @@ final class NodeProcess {
      * with -1 then, which a shell also shows as 255.
      */
     static final int EXIT_REFUSED = 255;
+
+    /**
+     * The systemd unit sets this variable to the exit code of a removed node, so that it can retry all other refusals. The
+     * name does not start with {@code RAFTNS_}, because a former release under the same unit would warn of it.
+     */
+    private static final String REMOVED_EXIT_CODE = "REMOVED_NODE_EXIT_CODE";
 
     /** The exit code after a fault that only a restart can mend, such as a failure of the state machine. */
     private static final int EXIT_FAULT = 70;
@@ -170,7 +177,9 @@ final class NodeProcess {
     private static void endWithFault(String reason, Throwable cause) {
         if (cause instanceof StartRefused) {
             ProcessOutput.print(System.err, "mqnamesrv: " + reason);
-            System.exit(EXIT_REFUSED);
+            String chosen = System.getenv().getOrDefault(REMOVED_EXIT_CODE, "");
+            boolean usesChosen = cause.getCause() instanceof CannotRun.Removed && chosen.matches("1?[0-9]{1,2}");
+            System.exit(usesChosen ? Integer.parseInt(chosen) : EXIT_REFUSED);
         }
         LOG.error("event=fault reason={}", Printable.quoted(reason), cause);
         ProcessOutput.print(System.err, "mqnamesrv: this node cannot go on: " + reason);

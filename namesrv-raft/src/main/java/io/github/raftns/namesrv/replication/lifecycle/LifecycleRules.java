@@ -87,8 +87,10 @@ final class LifecycleRules {
         Peer peer = self.peer().orElseThrow();
         Optional<ClusterMember> row = leader.membership().member(self.id());
         if (row.isEmpty()) {
-            return new Step.Refuse("node " + self.id() + " has been removed from the cluster. To bring it back, run \""
-                    + addCommand(self) + "\" and start it again");
+            return new Step.Refuse(
+                    "node " + self.id() + " has been removed from the cluster. To bring it back, run \""
+                            + addCommand(self) + "\" and start it again",
+                    true);
         }
         if (leader.membership().admits(peer)) {
             return row.get().awaitsPromotion() ? new Step.RenewIncarnation() : new Step.Run();

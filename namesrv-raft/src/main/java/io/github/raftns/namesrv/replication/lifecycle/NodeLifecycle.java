@@ -333,7 +333,7 @@ public final class NodeLifecycle implements PeerCallHandler, AutoCloseable {
             if (survey.self().is(DiskState.Condition.INTACT)) {
                 ports.storage().forgetLeaderContact();
             }
-            throw new CannotRun(refuse.why());
+            throw refuse.wasRemoved() ? new CannotRun.Removed(refuse.why()) : new CannotRun(refuse.why());
         }
     }
 

@@ -25,5 +25,9 @@ sealed interface Step {
     record MarkDamaged(String why) implements Step {}
 
     /** Ends the node, which must not serve its state again. */
-    record Refuse(String why) implements Step {}
+    record Refuse(String why, boolean wasRemoved) implements Step {
+        Refuse(String why) {
+            this(why, false);
+        }
+    }
 }
