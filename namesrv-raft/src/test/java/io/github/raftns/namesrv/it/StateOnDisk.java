@@ -1,5 +1,7 @@
 package io.github.raftns.namesrv.it;
 
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+
 import com.google.protobuf.InvalidProtocolBufferException;
 import io.github.raftns.namesrv.state.machine.StateRows;
 import io.github.raftns.namesrv.state.row.StateDigest;
@@ -20,10 +22,10 @@ import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Predicate;
 
 /** Alters the state of a stopped node in a way that no checksum of RocksDB detects. */
-final class StateOnDisk {
+public final class StateOnDisk {
     private final Path directory;
 
-    StateOnDisk(Path dataDirectory) {
+    public StateOnDisk(Path dataDirectory) {
         directory = dataDirectory.resolve("state");
     }
 
@@ -42,13 +44,23 @@ final class StateOnDisk {
         }
     }
 
+    /** Replaces a text in the value of a row with another of the same length. */
+    public void replaceText(String row, String text, String replacement) {
+        try (StateDirectory state = StateDirectory.open(directory, RocksStore.opener(RocksSettings.defaults()))) {
+            KeyValueStore store = state.current();
+            byte[] key = find(store, candidate -> StateRows.keyText(candidate).equals(row));
+            String value = new String(store.get(key), ISO_8859_1).replace(text, replacement);
+            store.write(new WriteBatch().put(key, value.getBytes(ISO_8859_1)));
+        }
+    }
+
     /** Returns the key, as text, of the row that holds a broker's topic. */
     static String rowOf(String broker, String topic) {
         return "topics/" + broker + "/" + TopicChunk.bucketOf(new TopicName(topic));
     }
 
     /** Stores the digest of the rows as they are now, so that only a comparison with other nodes shows a change. */
-    void recountDigest() throws InvalidProtocolBufferException {
+    public void recountDigest() throws InvalidProtocolBufferException {
         try (StateDirectory state = StateDirectory.open(directory, RocksStore.opener(RocksSettings.defaults()))) {
             KeyValueStore store = state.current();
             byte[] key = find(store, StateRows::isAppliedKey);
