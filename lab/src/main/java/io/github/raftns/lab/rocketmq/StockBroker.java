@@ -227,7 +227,19 @@ public final class StockBroker {
 
     /** Writes its configuration file as specified but for this key, which holds from its next start on. */
     public void configure(String key, String value) {
-        PropertiesFile.write(home.resolve(CONFIG), properties(spec.with(key, value), address, home));
+        configure(Map.of(key, value));
+    }
+
+    /** Does the same for several keys. */
+    public void configure(Map<String, String> changes) {
+        Map<String, String> properties = properties(spec, address, home);
+        properties.putAll(changes);
+        PropertiesFile.write(home.resolve(CONFIG), properties);
+    }
+
+    /** Returns its {@code storePathRootDir}. */
+    public Path storeDirectory() {
+        return home.resolve("store");
     }
 
     /** Gives the stopped broker another address, at which it next starts with the same files. */
@@ -247,8 +259,7 @@ public final class StockBroker {
     }
 
     private void wipe(Predicate<Path> deleted) throws IOException {
-        Path store = home.resolve("store");
-        try (Stream<Path> all = Files.walk(store)) {
+        try (Stream<Path> all = Files.walk(storeDirectory())) {
             for (Path path : all.skip(1).sorted(Comparator.reverseOrder()).toList()) {
                 if (deleted.test(path)) {
                     Files.delete(path);
