@@ -1,11 +1,14 @@
 package io.github.raftns.e2e.compat;
 
+import static io.github.raftns.e2e.it.AgentScenario.awaitNothingLost;
+import static io.github.raftns.e2e.it.AgentScenario.awaitSendsTo;
 import static io.github.raftns.e2e.it.BrokerScenario.SENDS_PER_SECOND;
 import static io.github.raftns.e2e.it.BrokerScenario.client;
 import static io.github.raftns.e2e.it.BrokerScenario.startProducer;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.github.raftns.e2e.Page;
 import io.github.raftns.lab.node.Ns;
 import io.github.raftns.lab.node.RaftnsCluster;
 import io.github.raftns.lab.node.RaftnsNode;
@@ -13,6 +16,7 @@ import io.github.raftns.lab.node.ReadyzLeaderLookup;
 import io.github.raftns.lab.process.ChildExit;
 import io.github.raftns.lab.process.Lab;
 import io.github.raftns.lab.rocketmq.BrokerSpec;
+import io.github.raftns.lab.rocketmq.ConsumeMode;
 import io.github.raftns.lab.rocketmq.MqAdmin;
 import io.github.raftns.lab.rocketmq.OtherRelease;
 import io.github.raftns.lab.rocketmq.RocketmqVersion;
@@ -92,6 +96,52 @@ final class MigrationE2E {
         }
     }
 
+    /** The slave keeps the broker name, and so the wiped permission, in the stock server while the master restarts. */
+    @Test
+    void theWipeOfStepThreeTakesTheSendsOffAMasterUntilItHasRestarted() throws Exception {
+        try (Lab opened = Lab.open("migration-wipe")) {
+            lab = opened;
+            stock = StockNameServer.start(lab, RocketmqVersion.V5_5_0);
+            cluster = RaftnsCluster.start(lab, 1, new ReadyzLeaderLookup());
+            stock.awaitReady();
+            olderBroker = startBroker(OtherRelease.V4_7_1, "broker-a");
+            StockBroker slave = StockBroker.start(lab, olderBroker.spec().asSlave(1));
+            for (StockBroker broker : List.of(olderBroker, slave, startBroker(RocketmqVersion.V4_9_7, "broker-b"))) {
+                broker.awaitRegistered(List.of(stock.address()));
+            }
+            admin = new MqAdmin(lab, RocketmqVersion.V5_5_0);
+            cluster.awaitReady(READY_TIMEOUT);
+            StockApplication application = startProducer(
+                    lab,
+                    client(RocketmqVersion.V5_5_0, stock.address().toString())
+                            .consuming(ConsumeMode.PUSH, TOPIC, "steady"),
+                    TOPIC);
+            awaitSendsTo(application, TOPIC, "broker-a", "broker-b");
+            awaitNothingLost(application, application);
+            String both = stock.address() + ";" + cluster.nameServers();
+
+            restartWith(slave, both);
+            wipeAtStock(olderBroker);
+            awaitSendsTo(application, TOPIC, "broker-b");
+            restartWith(olderBroker, both);
+
+            awaitRouteEverywhere(olderBroker);
+            awaitSendsTo(application, TOPIC, "broker-a", "broker-b");
+            assertThat(application.failedSends()).isEmpty();
+            awaitNothingLost(application, application);
+        }
+    }
+
+    private void wipeAtStock(StockBroker master) throws IOException, InterruptedException {
+        String command = Page.MIGRATION.indentedLines("Step 3: add the nodes to the brokers' list").stream()
+                .filter(line -> line.startsWith("mqadmin wipeWritePerm "))
+                .findFirst()
+                .orElseThrow()
+                .replace("\"$STOCK\"", stock.address().toString())
+                .replace("broker-a", master.spec().name());
+        succeeds(admin.run(command.substring("mqadmin ".length()).split(" ")), "OK, ");
+    }
+
     private void aStockClusterAtWork() throws InterruptedException {
         stock = StockNameServer.start(lab, RocketmqVersion.V5_5_0);
         stock.awaitReady();
@@ -129,12 +179,14 @@ final class MigrationE2E {
         assertThat(different.output()).contains("broker-a", "broker-b", TOPIC).doesNotContain(" kv ");
     }
 
-    private void addTheNodesToTheBrokersList(StockApplication producer) throws InterruptedException {
+    private void addTheNodesToTheBrokersList(StockApplication producer) throws IOException, InterruptedException {
         step("3: add the nodes to the brokers' list");
         String both = stock.address() + ";" + cluster.nameServers();
         for (StockBroker broker : brokers) {
             updateList(broker, stock.address().toString(), both); // the older one reports success too
         }
+        wipeAtStock(olderBroker);
+        awaitSendsTo(producer, TOPIC, "broker-a", "broker-b");
         restartWith(olderBroker, both);
         for (StockBroker broker : brokers) {
             awaitRoute(stock.address(), broker);

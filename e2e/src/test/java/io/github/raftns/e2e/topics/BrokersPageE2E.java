@@ -7,13 +7,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.github.raftns.e2e.Figures;
+import io.github.raftns.e2e.Page;
+import io.github.raftns.e2e.it.AgentScenario;
 import io.github.raftns.lab.comparison.Counts;
 import io.github.raftns.lab.comparison.Traffic;
 import io.github.raftns.lab.network.TcpRelay;
 import io.github.raftns.lab.node.RaftnsNode;
 import io.github.raftns.lab.process.ChildProcess;
 import io.github.raftns.lab.process.Lab;
-import io.github.raftns.lab.process.TestJvm;
 import io.github.raftns.lab.rocketmq.ApplicationSpec;
 import io.github.raftns.lab.rocketmq.BrokerSpec;
 import io.github.raftns.lab.rocketmq.ConsumeMode;
@@ -21,6 +22,7 @@ import io.github.raftns.lab.rocketmq.ControlledGroup;
 import io.github.raftns.lab.rocketmq.MqAdmin;
 import io.github.raftns.lab.rocketmq.OtherRelease;
 import io.github.raftns.lab.rocketmq.RocketmqVersion;
+import io.github.raftns.lab.rocketmq.Send;
 import io.github.raftns.lab.rocketmq.SendMode;
 import io.github.raftns.lab.rocketmq.StockApplication;
 import io.github.raftns.lab.rocketmq.StockBroker;
@@ -28,7 +30,6 @@ import io.github.raftns.lab.rocketmq.StockRelease;
 import io.github.raftns.lab.traffic.RawClient;
 import io.github.raftns.testkit.Group;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -36,10 +37,12 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Queue;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -52,6 +55,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 @Timeout(1_800)
 final class BrokersPageE2E {
     private static final Figures FIGURES = new Figures("brokers-page");
+    private static final SetUp FIXED_ROLES = new SetUp(OtherRelease.V5_5_1, false, false);
 
     @AutoClose
     private final Lab lab = Lab.open("brokers-page", Duration.ofMinutes(30));
@@ -67,7 +71,7 @@ final class BrokersPageE2E {
     static Stream<SetUp> setUps() {
         return Stream.of(
                 new SetUp(RocketmqVersion.V4_9_7, false, true),
-                new SetUp(OtherRelease.V5_5_1, false, false),
+                FIXED_ROLES,
                 new SetUp(OtherRelease.V5_5_1, true, true));
     }
 
@@ -81,15 +85,7 @@ final class BrokersPageE2E {
     @ParameterizedTest
     @MethodSource("setUps")
     void eachRecipeWorksWordForWordAndLosesNoMessage(SetUp chosen) throws Exception {
-        setUp = chosen;
-        Files.readAllLines(TestJvm.projectDirectory().resolve("docs/operations/brokers.md")).stream()
-                .map(String::strip)
-                .filter(line -> line.startsWith("$ "))
-                .forEach(line -> commands.add(line.substring(2)));
-        Map<String, String> settings = new HashMap<>(RaftnsNode.WITH_OUTER_PORT);
-        settings.putAll(setUp.failover() ? RaftnsNode.WITH_CONTROLLER : Map.of());
-        node = SpreadLab.startNode(lab, settings);
-        servers = new SpreadLab(lab, node.address());
+        begin(chosen, "Add a broker", "All disks are lost", "Retire a broker");
         List<StockBroker> a = startPair("broker-a", List.of("orders", "payments"));
         map("ns address set broker-a REGISTERED OUTER", a);
         BrokerAdmin source = new BrokerAdmin(a.get(0));
@@ -111,6 +107,125 @@ final class BrokersPageE2E {
         retire(a, producer, consumer);
 
         assertThat(commands).isEmpty();
+    }
+
+    @Test
+    void aPromotedSlaveThatLackedMessagesMakesNoConsumerSkipNewOnes() throws Exception {
+        String heading = "Promote a slave with a fixed role";
+        begin(FIXED_ROLES, heading);
+        List<StockBroker> pair = startPair("broker-b", List.of("orders"));
+        StockBroker master = pair.get(0);
+        StockBroker slave = pair.get(1);
+        for (StockBroker broker : pair) {
+            new BrokerAdmin(broker).putGroup("shipping", "");
+        }
+        slave.process().terminate(SpreadLab.TIMEOUT);
+        StockApplication consumer = startReady(lab, client().consuming(ConsumeMode.PUSH, "orders", "shipping"));
+        await().atMost(SpreadLab.TIMEOUT)
+                .until(() -> consumer.assignedBrokers("shipping").contains("broker-b"));
+        StockApplication producer = startReady(lab, client().sending(SendMode.SYNC, "orders", 20));
+        producer.awaitMoreSends(100);
+        awaitNothingLost(producer, consumer);
+        master.process().kill();
+        master.wipeStore();
+        long lostMillis = System.currentTimeMillis();
+        slave.process().restart();
+        servers.awaitRegistered(slave);
+
+        run(0);
+        slave.process().terminate(SpreadLab.TIMEOUT);
+        slave.configure(Page.BROKERS.indentedLines(heading).stream()
+                .filter(line -> !line.startsWith("$ "))
+                .map(line -> line.split("=", 2))
+                .collect(Collectors.toMap(setting -> setting[0], setting -> setting[1])));
+        slave.process().restart();
+        servers.awaitRegistered(slave);
+        // The slave had no offsets, so this stands for the page's minute.
+        await("the consumer to find the new master")
+                .atMost(AgentScenario.TIMEOUT)
+                .until(() ->
+                        new BrokerAdmin(slave).offsets("orders", "shipping").size() == 4);
+        awaitProgress(commands.remove(), "orders", "\\d+ +\\d+ +\\d+ .*");
+        run(0);
+        awaitSendsTo(producer, "orders", "broker-b");
+        master.configure(Map.of("brokerId", "1", "brokerRole", "SLAVE"));
+        master.process().restart();
+        servers.awaitRegistered(master);
+
+        List<Send> later =
+                Traffic.of(producer).begunBetween(lostMillis, Long.MAX_VALUE).acknowledged();
+        await("the messages that the new master has acknowledged")
+                .atMost(AgentScenario.TIMEOUT)
+                .untilAsserted(() -> assertThat(Traffic.of(producer, consumer)
+                                .where(later::contains)
+                                .lost())
+                        .isEmpty());
+        assertThat(commands).isEmpty();
+    }
+
+    /** The topic's producer and consumer are stopped in step 1, and so keep neither their route nor their offsets. */
+    @Test
+    void aTopicThatOnlyTheLostBrokerHadLosesNoNewMessage() throws Exception {
+        begin(FIXED_ROLES, "Topics that only the lost broker had");
+        assertThat(Page.BROKERS.section("All disks are lost"))
+                .contains("Stop the producers and consumers of the topics that only broker-b had");
+        BrokerSpec spec = servers.master(setUp.release(), "broker-b").with("autoCreateTopicEnable", "true");
+        StockBroker broker = StockBroker.startWithTopics(lab, spec, List.of("audit"));
+        servers.awaitRegistered(broker);
+        new BrokerAdmin(broker).putGroup("auditors", "");
+        ApplicationSpec consuming = client().consuming(ConsumeMode.PUSH, "audit", "auditors");
+        ApplicationSpec sending = client().sending(SendMode.SYNC, "audit", 20);
+        StockApplication formerConsumer = startReady(lab, consuming);
+        StockApplication formerProducer = startReady(lab, sending);
+        await().atMost(SpreadLab.TIMEOUT).until(() -> formerConsumer.receipts().size() > 50);
+
+        broker.process().kill();
+        broker.wipeStore();
+        formerProducer.child().kill();
+        formerConsumer.child().kill();
+        broker.process().restart();
+        servers.awaitRegistered(broker);
+        for (int i = 0; i < 2; i++) {
+            assertThat(mqadmin(commands.remove().replace("BROKER:10911", broker.registeredAddress())))
+                    .contains("success");
+        }
+        StockApplication consumer = startReady(lab, consuming);
+        awaitProgress(commands.remove(), "audit", "0 +0 +(?!N/A|null)\\S+ .*");
+        StockApplication producer = startReady(lab, sending);
+
+        awaitSendsTo(producer, "audit", "broker-b");
+        count("recreate", 0, producer, consumer);
+        assertThat(commands).isEmpty();
+    }
+
+    /** Starts the node, and takes the commands below these headings. */
+    private void begin(SetUp chosen, String... headings) throws IOException, InterruptedException {
+        setUp = chosen;
+        for (String heading : headings) {
+            Page.BROKERS.indentedLines(heading).stream()
+                    .filter(line -> line.startsWith("$ "))
+                    .forEach(line -> commands.add(line.substring(2)));
+        }
+        Map<String, String> settings = new HashMap<>(RaftnsNode.WITH_OUTER_PORT);
+        settings.putAll(setUp.failover() ? RaftnsNode.WITH_CONTROLLER : Map.of());
+        node = SpreadLab.startNode(lab, settings);
+        servers = new SpreadLab(lab, node.address());
+    }
+
+    /** Repeats {@code mqadmin consumerProgress} until the columns from "Broker Offset" on match for all four queues. */
+    private void awaitProgress(String command, String topic, String columns) {
+        await(command)
+                .atMost(AgentScenario.TIMEOUT)
+                .pollInSameThread()
+                .untilAsserted(() -> assertThat(mqadmin(command).lines())
+                        .filteredOn(line -> line.matches(topic + " +broker-b +\\d +" + columns))
+                        .hasSize(4));
+    }
+
+    private String mqadmin(String command) throws InterruptedException {
+        assertThat(command).startsWith("mqadmin ");
+        String words = command.substring("mqadmin ".length()) + " -n " + node.address();
+        return new MqAdmin(lab, setUp.release()).run(words.split(" ")).output();
     }
 
     private List<StockBroker> add(StockApplication consumer) throws Exception {
