@@ -32,6 +32,7 @@ final class StorageWatch {
     private final RaftReplication replication;
     private final RestartDelay restart;
     private volatile StorageState state = new StorageState.Writable();
+    private volatile boolean haltRequested;
     private boolean failureLogged; // disk thread
 
     StorageWatch(NodeContext node, DiskState disk, RaftReplication replication, RestartDelay restart) {
@@ -73,15 +74,13 @@ final class StorageWatch {
         }
     }
 
-    /** The state changes before Raft halts, because JRaft reports the halt as a fault. */
     private void checkFiles() {
         if (state instanceof StorageState.Lost) {
             return;
         }
         Optional<String> lost = directory.whyLost().or(this::whyStateLost);
         if (lost.isPresent()) {
-            change(new StorageState.Lost(lost.get()));
-            replication.halt(lost.get());
+            haltAndChange(lost.get(), new StorageState.Lost(lost.get()));
         } else {
             directory.pathWithNewInode().ifPresent(this::checkNewInode);
         }
@@ -98,19 +97,32 @@ final class StorageWatch {
     private void checkNewInode(Path path) {
         if (state instanceof StorageState.Writable) {
             String why = path + " has another inode number, so this node opens and verifies its files again";
-            change(new StorageState.Unwritable(why));
-            replication.halt(why);
+            haltAndChange(why, new StorageState.Unwritable(why));
         } else if (replication.directoryLacksWrites()) {
             change(new StorageState.Lost(path + " was exchanged for an earlier copy while the node ran"));
         }
     }
 
+    /**
+     * Raft halts first, so that a node which reports the new state takes no more entries. JRaft reports the halt as a
+     * fault, possibly before the state has changed, and that fault must not end the process.
+     */
+    private void haltAndChange(String reason, StorageState next) {
+        haltRequested = true;
+        replication.halt(reason);
+        change(next);
+    }
+
+    private boolean expectsNoFault() {
+        return !haltRequested && state instanceof StorageState.Writable;
+    }
+
     /** Takes the first fault of replication, on a thread that may end the process. A disk that hangs explains nothing. */
     void failed(String reason, Throwable cause) {
-        if (state instanceof StorageState.Writable) {
+        if (expectsNoFault()) {
             DaemonThreads.runAndWait("raftns-disk-fault", INTERVAL, () -> explain(reason, cause));
         }
-        if (state instanceof StorageState.Writable) {
+        if (expectsNoFault()) {
             node.fatal().fault(reason, cause);
         } else {
             replication.halt(reason);
@@ -119,7 +131,7 @@ final class StorageWatch {
 
     private void explain(String reason, Throwable cause) {
         checkFiles();
-        if (!(state instanceof StorageState.Writable)) {
+        if (!expectsNoFault()) {
             return;
         }
         Optional<String> unwritable = probe.explain(reason + ": " + cause);

@@ -158,12 +158,7 @@ class UntrustedDirectoryIT {
                 LAST_SYNCED,
                 Files.readAllBytes(cluster.dataDirectory(node).resolve(LAST_SYNCED)));
 
-        // The reason shows before Raft has halted. An entry that arrived in between would be missing from the copy.
-        Cluster.await(Cluster.PATIENCE)
-                .until(
-                        () -> cluster.readiness(node),
-                        state -> state.why().contains("another inode number")
-                                && state.leader().isEmpty());
+        awaitReason(node, "another inode number");
         items.put(cluster.leader(), "afterwards");
         items.healAndVerify();
         assertThat(cluster.disk(node).setAside()).isEmpty();
