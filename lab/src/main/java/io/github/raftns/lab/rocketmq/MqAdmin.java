@@ -11,7 +11,8 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.regex.Pattern;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Predicate;
 
 /**
  * Runs the unmodified {@code mqadmin} of one RocketMQ release. Its exit code is 0 even when the command failed, so look
@@ -19,9 +20,6 @@ import java.util.regex.Pattern;
  */
 public final class MqAdmin {
     private static final Duration TIMEOUT = Duration.ofSeconds(60);
-
-    /** A command fails to send if a lookup of its client times out beside it, because that closes their connection. */
-    private static final Pattern TIMED_OUT = Pattern.compile("RemotingTimeoutException|RemotingSendRequestException");
 
     private final Lab lab;
     private final StockRelease version;
@@ -77,13 +75,21 @@ public final class MqAdmin {
     public String outputOnceAnswered(Duration timeout, String... words) {
         ChildExit exit = await(words[0] + " to get an answer")
                 .atMost(timeout)
-                .until(
-                        () -> run(words),
-                        ended -> !TIMED_OUT.matcher(ended.output()).find());
+                .until(() -> run(words), isLastAttempt());
         if (exit.code() != 0) {
             throw new AssertionError("mqadmin " + words[0] + " exited with " + exit.code() + ": " + exit.output());
         }
         return exit.output();
+    }
+
+    /**
+     * A command fails to send if a lookup of its client times out beside it, because that closes their connection. A
+     * node that closes connections wrongly causes the same failure, so it is excused only once.
+     */
+    static Predicate<ChildExit> isLastAttempt() {
+        AtomicInteger failedSends = new AtomicInteger();
+        return exit -> !exit.output().contains("RemotingTimeoutException")
+                && (!exit.output().contains("RemotingSendRequestException") || failedSends.incrementAndGet() > 1);
     }
 
     /** Starts a command, so that several can run side by side. */
