@@ -1,5 +1,6 @@
 package io.github.raftns.e2e.compat;
 
+import io.github.raftns.namesrv.state.cluster.Membership;
 import static io.github.raftns.e2e.Lifecycle.PATIENCE;
 import static io.github.raftns.e2e.it.AgentScenario.awaitNothingLost;
 import static io.github.raftns.e2e.it.AgentScenario.awaitSendsTo;
@@ -156,7 +157,7 @@ final class FenceUpgradeE2E {
         registerFifoTopicUnder(first);
         registerFifoTopicUnder(last);
         assertThat(queues(last, UNMARKED)).containsExactly("broker-a=6");
-        assertThat(Ns.run(lab, cluster, "upgrade", "finalize").output()).contains("the feature level stays at 3");
+        assertThat(Ns.run(lab, cluster, "upgrade", "finalize").output()).contains("the feature level stays at " + FORMER.featureLevel());
         upgrade(last);
     }
 
@@ -211,7 +212,7 @@ final class FenceUpgradeE2E {
                     }
                 });
         assertThat(epochsAndDataVersions()).isEqualTo(registrations);
-        assertThat(Lifecycle.awaitVoters(cluster).getFeatureLevel()).isEqualTo(5);
+        assertThat(Lifecycle.awaitVoters(cluster).getFeatureLevel()).isEqualTo(Membership.NEWEST_FEATURE_LEVEL);
         assertThat(Lifecycle.ns(lab, cluster, "route", UNMARKED)).doesNotContain("FIFO", "ORDER_TOPIC_CONFIG");
     }
 

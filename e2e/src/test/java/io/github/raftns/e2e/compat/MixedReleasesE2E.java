@@ -45,6 +45,7 @@ import org.junit.jupiter.api.Timeout;
 @Tag(Group.COMPAT)
 @Timeout(1_200)
 final class MixedReleasesE2E {
+    private static final FormerRelease FORMER = FormerRelease.V0_5_0;
     private static final String UNMARKED = "Unmarked";
     private static final Map<String, String> ATTRIBUTES = Map.of(
             UNMARKED,
@@ -75,7 +76,7 @@ final class MixedReleasesE2E {
         fenceDrainAndFailOverUnder(nodes.get(0));
         upgrade(nodes.get(1));
         fenceDrainAndFailOverUnder(nodes.get(2));
-        assertThat(Ns.run(lab, cluster, "upgrade", "finalize").output()).contains("the feature level stays at 4");
+        assertThat(Ns.run(lab, cluster, "upgrade", "finalize").output()).contains("the feature level stays at " + FORMER.featureLevel());
         upgrade(nodes.get(2));
         assertFenceClosesOnly(UNMARKED, "LITE", "COMPACTION");
 
@@ -97,7 +98,7 @@ final class MixedReleasesE2E {
         servers = NameServerSpec.raftns()
                 .count(3)
                 .withControllers(true)
-                .from(FormerRelease.V0_5_0.nodeClassPath())
+                .from(FORMER.nodeClassPath())
                 .start(lab);
         cluster = servers.cluster().orElseThrow();
         Lifecycle.awaitVoters(cluster);

@@ -29,7 +29,7 @@ import org.junit.jupiter.api.Timeout;
 
 /**
  * Lets 300 brokers with 1,000 topics each register, change a topic and unregister, each time all at once. Nodes of this
- * code refuse no unregistration, and store the same bytes as a node of 0.6.0.
+ * code refuse no unregistration, and store the same bytes as a node of the former release.
  */
 @Tag(Group.SCALE)
 @Timeout(600)
@@ -57,7 +57,7 @@ final class MixedShutdownE2E {
     }
 
     private static void assertSameBytesUnderLeader(int leader) throws InterruptedException, IOException {
-        String formerClasses = FormerRelease.V0_6_0.nodeClassPath();
+        String formerClasses = FormerRelease.latest().nodeClassPath();
         try (Lab lab = Lab.open("mixed-shutdown")) {
             RaftnsCluster cluster = start(lab);
             RaftnsNode former = cluster.nodes().get(0);

@@ -123,7 +123,7 @@ final class ThinLinksE2E {
 
     @Test
     void followersOfTheFormerReleaseTakeHeartbeatsAheadOfEntries() throws Exception {
-        String former = FormerRelease.V0_6_0.nodeClassPath();
+        String former = FormerRelease.latest().nodeClassPath();
         start(LINK.withMegabitsPerSecond(10));
         RaftnsNode current = cluster.nodes().get(0);
         for (RaftnsNode node : cluster.without(current).nodes()) {
@@ -134,7 +134,7 @@ final class ThinLinksE2E {
         }
         cluster.makeLeader(current, PATIENCE);
 
-        assertFloodKeepsTheLeader("10 Mbit/s, followers of 0.6.0", BROKERS, TOPICS);
+        assertFloodKeepsTheLeader("10 Mbit/s, followers of the former release", BROKERS, TOPICS);
 
         cluster.transferLeadership(cluster.nodes().get(1), PATIENCE);
         await().atMost(PATIENCE).until(() -> writes(current));
