@@ -262,9 +262,9 @@ final class ToleratedDifferences {
         all.add(new ToleratedDifference(
                 "deletions-hold",
                 BOTH,
-                "For 10 s a deleted topic returns only with a newer data version or a new master process, and then "
-                        + "with any report. In stock 5.x a registration in flight brings it back; 4.9 waits for "
-                        + "another version.",
+                "For 10 s after a deletion, a registration restores the topic only if it has a newer data version or "
+                        + "comes from a restarted master. After that, any registration with the topic does. In stock "
+                        + "5.x a registration in flight restores it, and 4.9 waits for another data version.",
                 (exchange, replies) -> {
                     Pair rest = withoutTopics(exchange, replies, GroupHistory::isReportedDespiteDeletion, Side.STOCK);
                     return withoutTopics(exchange, rest, GroupHistory::isReportedDespiteDeletion, Side.OURS);
