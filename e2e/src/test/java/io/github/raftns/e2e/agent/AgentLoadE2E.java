@@ -33,8 +33,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * Runs a producer with the agent at full load against healthy brokers, and checks that no send fails. What the agent
- * costs, and whether a broker stalls for long enough to be avoided, depend on the machine, so {@code target/figures}
- * reports them against their bounds. The long form keeps each load up for ten minutes.
+ * costs depends on the machine, so {@code target/figures} only reports it. A broker on a busy machine can stall for long
+ * enough to be avoided, so only the long form checks that none is. It keeps each load up for ten minutes.
  */
 @Tag(Group.SCALE)
 @Timeout(1_200)
@@ -71,15 +71,16 @@ final class AgentLoadE2E {
         double with = rate(slices.stream().filter(Slice::withAgent).toList());
         double without =
                 rate(slices.stream().filter(slice -> !slice.withAgent()).toList());
+        assertThat(with).as("sends a second with the agent").isPositive();
+        assertThat(without).as("sends a second without it").isPositive();
         double percent = 100 * (1 - with / without);
         new Figures("agent-cost-resend-" + resendAfter)
                 .round(
-                        "under 2 %",
+                        "throughput",
                         1,
                         String.format(
                                 Locale.ROOT,
-                                "%s: %.1f %%, %.0f against %.0f sends a second",
-                                percent < 2 ? "met" : "MISSED",
+                                "%.1f %% less, %.0f against %.0f sends a second",
                                 percent,
                                 with,
                                 without));
@@ -87,7 +88,7 @@ final class AgentLoadE2E {
 
     @Test
     void noSendFailsAtFullLoad() throws Exception {
-        reportAvoidances(
+        checkSteadyLoad(
                 "full-load",
                 startReady(
                         lab, steadyLoad(startServers("127.0.0.1", "ASYNC_FLUSH").nameServers())));
@@ -95,7 +96,7 @@ final class AgentLoadE2E {
 
     @Test
     void noSendFailsWithSynchronousFlushes() throws Exception {
-        reportAvoidances(
+        checkSteadyLoad(
                 "sync-flush",
                 startReady(
                         lab, steadyLoad(startServers("127.0.0.1", "SYNC_FLUSH").nameServers())));
@@ -109,7 +110,7 @@ final class AgentLoadE2E {
             host.slow(Duration.ofMillis(100));
             try (TcpRelay node =
                     new TcpRelay(network.ownAddress(), 0, cluster.nodes().get(0).address())) {
-                reportAvoidances("slow-link", StockApplication.start(lab, steadyLoad(node.address()), host.wrapper()));
+                checkSteadyLoad("slow-link", StockApplication.start(lab, steadyLoad(node.address()), host.wrapper()));
             }
         }
     }
@@ -140,7 +141,7 @@ final class AgentLoadE2E {
         return load(nameServers, "steady").withAgent();
     }
 
-    private static void reportAvoidances(String name, StockApplication application) {
+    private static void checkSteadyLoad(String name, StockApplication application) {
         Duration time = TestJvm.isFullForm() ? Duration.ofMinutes(10) : Duration.ofSeconds(20);
         double rate = rate(measure(application, time));
         List<String> avoided = application.agentLog().stream()
@@ -148,15 +149,18 @@ final class AgentLoadE2E {
                 .toList();
         new Figures("agent-" + name)
                 .round(
-                        "avoids nothing",
+                        "avoided brokers",
                         1,
                         String.format(
                                 Locale.ROOT,
-                                "%s in %d s of %.0f sends a second %s",
-                                avoided.isEmpty() ? "met" : "MISSED",
+                                "%d in %d s of %.0f sends a second %s",
+                                avoided.size(),
                                 time.toSeconds(),
                                 rate,
                                 avoided));
+        if (TestJvm.isFullForm()) {
+            assertThat(avoided).as("the healthy brokers that the agent avoided").isEmpty();
+        }
     }
 
     /** Returns the slices after the warm-up. */

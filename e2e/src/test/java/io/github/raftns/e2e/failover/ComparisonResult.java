@@ -52,7 +52,18 @@ record ComparisonResult(Schedule schedule, Outcome stock, Outcome raftns, List<O
         for (int step = 1; step < raftns.counts().size(); step++) {
             excesses.addAll(otherExcessesIn(step));
         }
+        int failed = failedInAllSteps(raftns);
+        int underStock = mostUnderStock(this::failedInAllSteps);
+        if (failed > underStock + KnownDifference.failedSendsInAll(schedule)) {
+            excesses.add(new Excess(schedule.steps().size(), "failed in all steps", failed, underStock));
+        }
         return excesses;
+    }
+
+    private int failedInAllSteps(Outcome run) {
+        return IntStream.rangeClosed(1, schedule.steps().size())
+                .map(step -> run.count(Kind.FAILED, step))
+                .sum();
     }
 
     private List<Excess> otherExcessesIn(int step) {

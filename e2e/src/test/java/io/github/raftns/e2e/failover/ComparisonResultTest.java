@@ -1,5 +1,7 @@
 package io.github.raftns.e2e.failover;
 
+import java.util.stream.IntStream;
+import java.util.ArrayList;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.github.raftns.e2e.failover.ComparisonResult.Status;
@@ -76,6 +78,19 @@ final class ComparisonResultTest {
     }
 
     @Test
+    void thePhaseOfABrokerExcusesFailedSendsOnlyOnceInARun() {
+        Step restart = new Step.Restart(List.of(Step.Part.SERVERS, Step.Part.MASTER), false);
+        List<Step> steps = List.of(Step.Fault.MASTER_KILLED, Step.Fault.MASTER_KILLED, restart);
+        Schedule schedule = new Schedule(OtherRelease.V5_5_1, 1, Set.of(), steps);
+        Outcome stock = counting(Kind.FAILED, 3, 3, 3);
+
+        assertThat(new ComparisonResult(schedule, stock, counting(Kind.FAILED, 53, 53, 253), List.of()).excesses())
+                .isEmpty();
+        assertThat(new ComparisonResult(schedule, stock, counting(Kind.FAILED, 53, 54, 253), List.of()).excesses())
+                .containsExactly(new ComparisonResult.Excess(3, "failed in all steps", 360, 9));
+    }
+
+    @Test
     void aLossOfStockByAnotherCauseExcusesNothing() {
         assertThat(result(losing(1, true), losing(2, true), losing(2, false)).status())
                 .isEqualTo(Status.FAILED);
@@ -124,8 +139,9 @@ final class ComparisonResultTest {
         assertThat(results.finished(Schedule.of(OtherRelease.V5_3_3, 1))).isEmpty();
     }
 
-    private static Outcome counting(Kind kind, int count) {
-        List<Counts> steps = List.of(new Counts(50, Map.of()), new Counts(450, Map.of(kind, count)));
+    private static Outcome counting(Kind kind, int... byStep) {
+        List<Counts> steps = new ArrayList<>(List.of(new Counts(50, Map.of())));
+        IntStream.of(byStep).forEach(count -> steps.add(new Counts(450, Map.of(kind, count))));
         return new Outcome(500, 500, Map.of(), IN_TIME, List.of(), List.of(), steps);
     }
 

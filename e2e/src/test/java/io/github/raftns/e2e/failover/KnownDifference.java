@@ -1,5 +1,6 @@
 package io.github.raftns.e2e.failover;
 
+import java.util.stream.IntStream;
 import io.github.raftns.lab.comparison.Counts.Kind;
 import java.util.function.BiPredicate;
 import java.util.stream.Stream;
@@ -46,6 +47,16 @@ enum KnownDifference {
         this.kind = kind;
         this.size = size;
         this.applies = applies;
+    }
+
+    /** Returns how many more sends may fail under raftns in all steps together. A broker's phase counts only once. */
+    static int failedSendsInAll(Schedule schedule) {
+        int[] sizes = IntStream.rangeClosed(1, schedule.steps().size())
+                .map(step -> sizeOf(Kind.FAILED, schedule, step))
+                .toArray();
+        int phase = PHASE_OF_A_BROKER.size;
+        return IntStream.of(sizes).filter(size -> size > phase).sum()
+                + (IntStream.of(sizes).anyMatch(size -> size == phase) ? phase : 0);
     }
 
     /** Returns by how much raftns may exceed stock in this step, which counts from 1. The start allows nothing. */

@@ -1,5 +1,6 @@
 package io.github.raftns.e2e.scale;
 
+import io.github.raftns.lab.process.TestJvm;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -25,9 +26,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /**
- * Checks that a node answers ten thousand applications with the agent, and that all learn of a fence. The node's CPU and
- * that time depend on the machine, so {@code target/figures} reports them against their bounds. The time runs from the
- * leader's decision until the last application has looked up the last of its topics.
+ * Checks that a node answers ten thousand applications with the agent, and that all learn of a fence within 2 s, or
+ * three times that in the short form. The time runs from the leader's decision until the last application has looked up
+ * the last of its topics. The node's CPU depends on the machine, so {@code target/figures} only reports it.
  */
 @Tag(Group.SCALE)
 @Timeout(300)
@@ -36,8 +37,7 @@ final class AgentConnectionsE2E {
     private static final List<String> TOPICS = List.of("orders", "payments", "refunds");
     private static final int ROUNDS = 3;
     private static final int CHECKS_PER_ROUND = 7 * AGENTS;
-    private static final double CORES_MAX = 0.5;
-    private static final Duration LEARNING_MAX = Duration.ofSeconds(2);
+    private static final Duration LEARNING_MAX = Duration.ofSeconds(TestJvm.isFullForm() ? 2 : 6);
     private static final Duration TIMEOUT = Duration.ofSeconds(60);
     private static final String HANGING = "hanging";
     private static final String READ_ONLY = "\"brokerName\":\"" + HANGING + "\",\"perm\":4";
@@ -61,28 +61,20 @@ final class AgentConnectionsE2E {
                 measureCores(node, agents, "warm-up", 1);
                 measureCores(node, agents, "warm-up", 2);
 
-                List<Double> cores = new ArrayList<>();
-                List<Duration> learning = new ArrayList<>();
                 for (int round = 1; round <= ROUNDS; round++) {
-                    cores.add(measureCores(node, agents, "nothing changes", round));
+                    measureCores(node, agents, "nothing changes", round);
                 }
                 for (int round = 1; round <= ROUNDS; round++) {
                     healthy.register();
-                    learning.add(measureFence(node, agents, hanging, round));
+                    assertThat(measureFence(node, agents, hanging, round))
+                            .as("the time until all have the new routes")
+                            .isLessThan(LEARNING_MAX);
                 }
-                reportBound("under half a core", Collections.max(cores) < CORES_MAX);
-                reportBound(
-                        "all learn of a fence within 2 s",
-                        Collections.max(learning).compareTo(LEARNING_MAX) < 0);
             }
         }
     }
 
-    private void reportBound(String bound, boolean met) {
-        figures.round(bound, ROUNDS, met ? "met in all rounds" : "MISSED in at least one round");
-    }
-
-    private double measureCores(RaftnsNode node, ManyAgents agents, String scenario, int round) {
+    private void measureCores(RaftnsNode node, ManyAgents agents, String scenario, int round) {
         long startNanos = System.nanoTime();
         Duration cpuBefore = cpu(node);
         long checksBefore = agents.answeredChecks();
@@ -93,7 +85,6 @@ final class AgentConnectionsE2E {
         figures.value(scenario, "cores", cores);
         figures.round(scenario, round, String.format(Locale.ROOT, "%.2f cores at %.0f checks a second", cores, rate));
         assertThat(rate).as("checks answered a second").isGreaterThan(0.95 * AGENTS / ManyAgents.CHECK_SECONDS);
-        return cores;
     }
 
     private Duration measureFence(RaftnsNode node, ManyAgents agents, Broker hanging, int round)

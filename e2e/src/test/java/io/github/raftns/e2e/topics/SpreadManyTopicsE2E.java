@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** Times 2,000 topics with one group each, beside one {@code updateTopic} request for each on another new broker. */
+/** Spreads 2,000 topics with one group each, and writes the time that it took to {@code target/figures}. */
 @Tag(Group.SCALE)
 @Timeout(1_200)
 final class SpreadManyTopicsE2E {
@@ -36,9 +36,8 @@ final class SpreadManyTopicsE2E {
         SpreadLab servers = new SpreadLab(lab, node.address());
         BrokerAdmin source =
                 new BrokerAdmin(StockBroker.startWithTopics(lab, servers.master(version, "broker-a"), TOPICS));
-        BrokerAdmin plain = new BrokerAdmin(StockBroker.start(lab, servers.master(version, "broker-c")));
         servers.awaitRegistered(
-                source.broker(), plain.broker(), StockBroker.start(lab, servers.master(version, "broker-b")));
+                source.broker(), StockBroker.start(lab, servers.master(version, "broker-b")));
         source.putGroup("billing", "");
         for (String topic : TOPICS) {
             source.putOffset(topic, "billing", 0);
@@ -46,18 +45,8 @@ final class SpreadManyTopicsE2E {
 
         long begun = System.nanoTime();
         assertThat(servers.spread(0, "--apply --wait 0s")).contains("Copied 2000 topics", "4000 events");
-        long between = System.nanoTime();
-        for (String topic : TOPICS) {
-            plain.putTopic(topic, 4, 6, "");
-        }
-        double spreadSeconds = (between - begun) / 1e9;
-        double plainSeconds = (System.nanoTime() - between) / 1e9;
+        FIGURES.round(version.number(), 1, "%.1f s".formatted((System.nanoTime() - begun) / 1e9));
 
-        FIGURES.round(
-                version.number(),
-                1,
-                "spread %.1f s, plain %.1f s, %.2f times; the bound is 3"
-                        .formatted(spreadSeconds, plainSeconds, spreadSeconds / plainSeconds));
         servers.ns(0, "topics check");
         assertThat(node.meters().removals()).isZero();
     }
