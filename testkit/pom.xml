@@ -8,7 +8,7 @@
   </parent>
   <artifactId>raftns-testkit</artifactId>
   <name>raftns testkit</name>
-  <description>Free ports, processes, a remoting peer and captured logs, shared by the tests of every module and by the lab</description>
+  <description>Free ports, processes, a remoting peer, captured logs and reference pages, shared by the tests of every module and by the lab</description>
 
   <!-- Only CapturedLog and FixedSeed need these, and the modules whose tests use those have them. -->
   <dependencies>

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.github.raftns.cli.command.BrokerSecurityOptions;
 import io.github.raftns.cli.command.manage.AdminOptions;
-import io.github.raftns.client.testing.ReferencePage;
+import io.github.raftns.testkit.ReferencePage;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -45,7 +45,7 @@ class CliReferenceTest {
 
     @Test
     void thePageShowsThePositionalParametersOfEachCommand() throws IOException {
-        Map<String, List<String>> sections = ReferencePage.sections("cli.md");
+        Map<String, List<String>> sections = ReferencePage.read("cli.md").sections();
         for (CommandSpec spec : commands(ns)) {
             if (!spec.positionalParameters().isEmpty()) {
                 String labels = spec.positionalParameters().stream()
@@ -59,7 +59,7 @@ class CliReferenceTest {
 
     private static List<String> documented() throws IOException {
         List<String> entries = new ArrayList<>();
-        ReferencePage.sections("cli.md").forEach((heading, lines) -> {
+        ReferencePage.read("cli.md").sections().forEach((heading, lines) -> {
             Matcher command = HEADING.matcher(heading);
             String owner = command.matches() ? command.group(1) : heading;
             if (command.matches()) {

@@ -3,7 +3,7 @@ package io.github.raftns.client.observe;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.github.raftns.client.api.ClientStatistics;
-import io.github.raftns.client.testing.ReferencePage;
+import io.github.raftns.testkit.ReferencePage;
 import io.micrometer.core.instrument.Meter;
 import io.micrometer.core.instrument.TimeGauge;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
@@ -27,7 +27,7 @@ class ClientMetersReferenceTest {
                 .map(meter -> meter.getId().getName() + ": " + type(meter))
                 .toList();
 
-        List<String> documented = ReferencePage.sections("metrics.md").get("Client meters").stream()
+        List<String> documented = ReferencePage.read("metrics.md").sections().get("Client meters").stream()
                 .map(ROW::matcher)
                 .filter(Matcher::matches)
                 .map(row -> row.group(1) + ": " + row.group(2))

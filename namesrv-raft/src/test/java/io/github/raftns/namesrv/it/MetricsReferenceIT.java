@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.github.raftns.namesrv.testing.MonitoringFiles;
 import io.github.raftns.namesrv.testing.MonitoringFiles.Query;
-import io.github.raftns.namesrv.testing.ReferencePage;
+import io.github.raftns.testkit.ReferencePage;
 import io.github.raftns.rpc.message.HeaderForm;
 import java.io.IOException;
 import java.nio.file.Path;

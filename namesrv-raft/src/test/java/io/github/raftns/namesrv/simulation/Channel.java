@@ -1,5 +1,6 @@
 package io.github.raftns.namesrv.simulation;
 
+import io.github.raftns.namesrv.testing.TestPeer;
 import io.github.raftns.rpc.auth.SignedRequest;
 import io.github.raftns.rpc.message.Extensions;
 import io.github.raftns.rpc.message.HeaderForm;
@@ -27,7 +28,7 @@ import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
 
 /** Simulates one connection from a broker to a node. Its two ends do not always agree on whether it is open. */
-public final class Channel implements Peer {
+public final class Channel extends TestPeer {
     private static final int VERSION = 479;
 
     /** The broker at one end. */
@@ -44,14 +45,12 @@ public final class Channel implements Peer {
         default void answersOnChannel() {}
     }
 
-    private final long id;
     private final Client broker;
     private final SimulatedNode node;
     private final RequestHandler port;
     private final NodeTime process;
     private final SimulatedNetwork.Stream toNode;
     private final SimulatedNetwork.Stream toBroker;
-    private Object attachment;
     private boolean openAtNode = true;
     private boolean openAtBroker = true;
     private boolean closing;
@@ -60,7 +59,7 @@ public final class Channel implements Peer {
     private final List<CompletableFuture<PeerAnswer>> questions = new ArrayList<>();
 
     public Channel(long id, SimulatedNetwork links, Client broker, SimulatedNode node, RequestHandler port) {
-        this.id = id;
+        super(id);
         this.port = port;
         this.broker = broker;
         this.node = node;
@@ -191,7 +190,7 @@ public final class Channel implements Peer {
     /** Not its identity, so that sets of channels have the same order in every run. */
     @Override
     public int hashCode() {
-        return Long.hashCode(id);
+        return Long.hashCode(connectionId());
     }
 
     @Override
@@ -200,43 +199,8 @@ public final class Channel implements Peer {
     }
 
     @Override
-    public long connectionId() {
-        return id;
-    }
-
-    @Override
-    public String host() {
-        return "127.0.0.1";
-    }
-
-    @Override
-    public boolean isTls() {
-        return false;
-    }
-
-    @Override
-    public List<String> certificateNames() {
-        return List.of();
-    }
-
-    @Override
-    public boolean isLoopback() {
-        return false;
-    }
-
-    @Override
     public String remoteAddress() {
-        return "10.1.0." + broker.place() + ":" + id;
-    }
-
-    @Override
-    public Object attachment() {
-        return attachment;
-    }
-
-    @Override
-    public void attach(Object value) {
-        attachment = value;
+        return "10.1.0." + broker.place() + ":" + connectionId();
     }
 
     @Override
@@ -259,16 +223,11 @@ public final class Channel implements Peer {
             if (openAtBroker) {
                 asked.run(() -> {
                     broker.answersOnChannel();
-                    toNode.send(() -> process.run(() -> reply.complete(node.answer(id))));
+                    toNode.send(() -> process.run(() -> reply.complete(node.answer(connectionId()))));
                 });
             }
         });
         return reply;
-    }
-
-    @Override
-    public void sendOneway(OutgoingRequest request) {
-        throw new AssertionError("nobody watches here");
     }
 
     @Override

@@ -8,8 +8,8 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 
-/** Fakes a connection whose event loop is the test's thread. */
-public final class TestPeer implements Peer {
+/** Fakes a plain connection whose event loop is the test's thread. A subclass models the other end. */
+public class TestPeer implements Peer {
     private final long id;
     private final String host;
     private Object attachment;

@@ -3,7 +3,7 @@ package io.github.raftns.namesrv.broker.liveness;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.github.raftns.namesrv.state.row.FenceCause;
-import io.github.raftns.namesrv.testing.ReferencePage;
+import io.github.raftns.testkit.ReferencePage;
 import io.github.raftns.rpc.model.Epoch;
 import java.io.IOException;
 import java.time.Duration;

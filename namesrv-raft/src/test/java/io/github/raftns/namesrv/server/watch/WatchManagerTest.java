@@ -160,8 +160,8 @@ class WatchManagerTest {
 
         watcher.stay(PeerAnswer.SILENT);
         node.settle();
-        assertThat(watcher.disconnects()).isEqualTo(1);
-        assertThat(other.disconnects()).isZero();
+        assertThat(watcher.closings()).isEqualTo(1);
+        assertThat(other.closings()).isZero();
     }
 
     @Test

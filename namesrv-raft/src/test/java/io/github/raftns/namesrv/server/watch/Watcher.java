@@ -1,5 +1,6 @@
 package io.github.raftns.namesrv.server.watch;
 
+import io.github.raftns.namesrv.testing.TestPeer;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.InvalidProtocolBufferException;
@@ -7,7 +8,6 @@ import io.github.raftns.rpc.message.OutgoingRequest;
 import io.github.raftns.rpc.message.RequestCode;
 import io.github.raftns.rpc.message.Response;
 import io.github.raftns.rpc.model.TopicName;
-import io.github.raftns.rpc.server.Peer;
 import io.github.raftns.rpc.server.PeerAnswer;
 import io.github.raftns.rpc.wire.RoutesChanged;
 import io.github.raftns.rpc.wire.TopicChange;
@@ -24,12 +24,11 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 
 /** Fakes a watching client on the test's thread. It records its notifications, and the test decides when it answers. */
-final class Watcher implements Peer {
+final class Watcher extends TestPeer {
     static final long NUMBER = 1;
 
     private record Question(RoutesChanged message, OutgoingRequest request, CompletableFuture<PeerAnswer> answer) {}
 
-    private final long id;
     private final Deque<Question> questions = new ArrayDeque<>();
     private final List<RoutesChanged> told = new ArrayList<>();
     private final List<OutgoingRequest> requests = new ArrayList<>();
@@ -38,12 +37,11 @@ final class Watcher implements Peer {
     private final List<Response> replies = new ArrayList<>();
     private boolean prompt = true;
     private boolean deaf;
-    private int disconnects;
     private boolean snapshotInProgress;
     private long index;
 
     Watcher(long id) {
-        this.id = id;
+        super(id);
     }
 
     // --- actions
@@ -188,10 +186,6 @@ final class Watcher implements Peer {
         return requests.get(requests.size() - 1);
     }
 
-    int disconnects() {
-        return disconnects;
-    }
-
     // --- the peer
 
     @Override
@@ -226,52 +220,7 @@ final class Watcher implements Peer {
     }
 
     @Override
-    public long connectionId() {
-        return id;
-    }
-
-    @Override
-    public String host() {
-        return "127.0.0.1";
-    }
-
-    @Override
-    public boolean isTls() {
-        return false;
-    }
-
-    @Override
-    public List<String> certificateNames() {
-        return List.of();
-    }
-
-    @Override
-    public boolean isLoopback() {
-        return false;
-    }
-
-    @Override
-    public String remoteAddress() {
-        return "watcher-" + id;
-    }
-
-    @Override
-    public Object attachment() {
-        return null;
-    }
-
-    @Override
     public void attach(Object attachment) {
         throw new AssertionError("nothing is attached");
-    }
-
-    @Override
-    public void execute(Runnable task) {
-        task.run();
-    }
-
-    @Override
-    public void closeAfterReplies() {
-        disconnects++;
     }
 }

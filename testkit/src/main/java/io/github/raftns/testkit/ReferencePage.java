@@ -1,7 +1,9 @@
-package io.github.raftns.namesrv.testing;
+package io.github.raftns.testkit;
 
-import static org.assertj.core.api.Assertions.assertThat;
-
+import java.util.Map;
+import java.util.LinkedHashMap;
+import java.util.Collections;
+import java.util.ArrayList;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -20,11 +22,27 @@ public record ReferencePage(List<String> lines) {
 
     /** Returns the lines between this heading, given with its hash signs, and the next heading of any level. */
     public ReferencePage section(String heading) {
-        assertThat(lines).containsOnlyOnce(heading);
+        if (Collections.frequency(lines, heading) != 1) {
+            throw new AssertionError("the page must have this heading exactly once: " + heading);
+        }
         return new ReferencePage(lines.stream()
                 .skip(lines.indexOf(heading) + 1L)
                 .takeWhile(line -> !line.startsWith("#"))
                 .toList());
+    }
+
+    /** Returns the lines from each heading to the next one of any level, by the heading's text. */
+    public Map<String, List<String>> sections() {
+        Map<String, List<String>> sections = new LinkedHashMap<>();
+        List<String> current = new ArrayList<>();
+        for (String line : lines) {
+            if (line.startsWith("#")) {
+                current = sections.computeIfAbsent(line.replaceFirst("#+ *", ""), heading -> new ArrayList<>());
+            } else {
+                current.add(line);
+            }
+        }
+        return sections;
     }
 
     /** Returns the trimmed cells of every table row that starts with a name in backticks. */
