@@ -1,13 +1,13 @@
 package io.github.raftns.testkit;
 
-import java.util.Map;
-import java.util.LinkedHashMap;
-import java.util.Collections;
-import java.util.ArrayList;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 

@@ -2,9 +2,9 @@ package io.github.raftns.cli.topics;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.github.raftns.testkit.ReferencePage;
 import io.github.raftns.rpc.model.BrokerName;
 import io.github.raftns.rpc.model.ClusterName;
+import io.github.raftns.testkit.ReferencePage;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
@@ -60,7 +60,8 @@ class DeliverySettingTest {
 
     @Test
     void theReferenceListsEachKey() throws IOException {
-        String section = String.join(" ", ReferencePage.read("cli.md").sections().get("Settings that decide delivery"));
+        String section =
+                String.join(" ", ReferencePage.read("cli.md").sections().get("Settings that decide delivery"));
 
         assertThat(DeliverySetting.values()).allMatch(setting -> section.contains("`" + setting + "`"));
     }

@@ -79,11 +79,7 @@ final class AgentLoadE2E {
                         "throughput",
                         1,
                         String.format(
-                                Locale.ROOT,
-                                "%.1f %% less, %.0f against %.0f sends a second",
-                                percent,
-                                with,
-                                without));
+                                Locale.ROOT, "%.1f %% less, %.0f against %.0f sends a second", percent, with, without));
     }
 
     @Test

@@ -1,6 +1,5 @@
 package io.github.raftns.e2e.compat;
 
-import io.github.raftns.namesrv.state.cluster.Membership;
 import static io.github.raftns.e2e.Lifecycle.PATIENCE;
 import static io.github.raftns.e2e.it.AgentScenario.awaitNothingLost;
 import static io.github.raftns.e2e.it.AgentScenario.awaitSendsTo;
@@ -30,6 +29,7 @@ import io.github.raftns.lab.rocketmq.Send;
 import io.github.raftns.lab.rocketmq.StockApplication;
 import io.github.raftns.lab.rocketmq.StockBroker;
 import io.github.raftns.lab.traffic.RawClient;
+import io.github.raftns.namesrv.state.cluster.Membership;
 import io.github.raftns.testkit.Group;
 import java.io.IOException;
 import java.time.Duration;
@@ -157,7 +157,8 @@ final class FenceUpgradeE2E {
         registerFifoTopicUnder(first);
         registerFifoTopicUnder(last);
         assertThat(queues(last, UNMARKED)).containsExactly("broker-a=6");
-        assertThat(Ns.run(lab, cluster, "upgrade", "finalize").output()).contains("the feature level stays at " + FORMER.featureLevel());
+        assertThat(Ns.run(lab, cluster, "upgrade", "finalize").output())
+                .contains("the feature level stays at " + FORMER.featureLevel());
         upgrade(last);
     }
 

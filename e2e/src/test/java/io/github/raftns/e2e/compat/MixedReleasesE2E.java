@@ -76,7 +76,8 @@ final class MixedReleasesE2E {
         fenceDrainAndFailOverUnder(nodes.get(0));
         upgrade(nodes.get(1));
         fenceDrainAndFailOverUnder(nodes.get(2));
-        assertThat(Ns.run(lab, cluster, "upgrade", "finalize").output()).contains("the feature level stays at " + FORMER.featureLevel());
+        assertThat(Ns.run(lab, cluster, "upgrade", "finalize").output())
+                .contains("the feature level stays at " + FORMER.featureLevel());
         upgrade(nodes.get(2));
         assertFenceClosesOnly(UNMARKED, "LITE", "COMPACTION");
 

@@ -1,7 +1,5 @@
 package io.github.raftns.e2e.failover;
 
-import java.util.stream.IntStream;
-import java.util.ArrayList;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.github.raftns.e2e.failover.ComparisonResult.Status;
@@ -13,10 +11,12 @@ import io.github.raftns.lab.rocketmq.OtherRelease;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;

@@ -1,8 +1,8 @@
 package io.github.raftns.e2e.failover;
 
-import java.util.stream.IntStream;
 import io.github.raftns.lab.comparison.Counts.Kind;
 import java.util.function.BiPredicate;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**

@@ -1,12 +1,12 @@
 package io.github.raftns.e2e.scale;
 
-import io.github.raftns.lab.process.TestJvm;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.github.raftns.e2e.Figures;
 import io.github.raftns.lab.node.RaftnsNode;
 import io.github.raftns.lab.process.Lab;
+import io.github.raftns.lab.process.TestJvm;
 import io.github.raftns.lab.traffic.ManyAgents;
 import io.github.raftns.lab.traffic.RawClient;
 import io.github.raftns.namesrv.testing.Brokers;
@@ -17,8 +17,6 @@ import io.github.raftns.testkit.Group;
 import java.io.IOException;
 import java.net.Socket;
 import java.time.Duration;
-import java.util.ArrayList;
-import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
 import org.junit.jupiter.api.Tag;

@@ -36,8 +36,7 @@ final class SpreadManyTopicsE2E {
         SpreadLab servers = new SpreadLab(lab, node.address());
         BrokerAdmin source =
                 new BrokerAdmin(StockBroker.startWithTopics(lab, servers.master(version, "broker-a"), TOPICS));
-        servers.awaitRegistered(
-                source.broker(), StockBroker.start(lab, servers.master(version, "broker-b")));
+        servers.awaitRegistered(source.broker(), StockBroker.start(lab, servers.master(version, "broker-b")));
         source.putGroup("billing", "");
         for (String topic : TOPICS) {
             source.putOffset(topic, "billing", 0);

@@ -73,9 +73,7 @@ public final class MqAdmin {
      * then exits with 0.
      */
     public String outputOnceAnswered(Duration timeout, String... words) {
-        ChildExit exit = await(words[0] + " to get an answer")
-                .atMost(timeout)
-                .until(() -> run(words), isLastAttempt());
+        ChildExit exit = await(words[0] + " to get an answer").atMost(timeout).until(() -> run(words), isLastAttempt());
         if (exit.code() != 0) {
             throw new AssertionError("mqadmin " + words[0] + " exited with " + exit.code() + ": " + exit.output());
         }

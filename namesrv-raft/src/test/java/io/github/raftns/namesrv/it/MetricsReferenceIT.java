@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.github.raftns.namesrv.testing.MonitoringFiles;
 import io.github.raftns.namesrv.testing.MonitoringFiles.Query;
-import io.github.raftns.testkit.ReferencePage;
 import io.github.raftns.rpc.message.HeaderForm;
+import io.github.raftns.testkit.ReferencePage;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;

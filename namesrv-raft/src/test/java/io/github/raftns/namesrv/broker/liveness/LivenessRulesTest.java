@@ -3,8 +3,8 @@ package io.github.raftns.namesrv.broker.liveness;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.github.raftns.namesrv.state.row.FenceCause;
-import io.github.raftns.testkit.ReferencePage;
 import io.github.raftns.rpc.model.Epoch;
+import io.github.raftns.testkit.ReferencePage;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.HashSet;

@@ -1,9 +1,9 @@
 package io.github.raftns.namesrv.server.watch;
 
-import io.github.raftns.namesrv.testing.TestPeer;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.InvalidProtocolBufferException;
+import io.github.raftns.namesrv.testing.TestPeer;
 import io.github.raftns.rpc.message.OutgoingRequest;
 import io.github.raftns.rpc.message.RequestCode;
 import io.github.raftns.rpc.message.Response;
