@@ -43,7 +43,7 @@ final class AdoptionRules {
     }
 
     /** Returns the adoption of a held group that is due without an operator. */
-    static Optional<GroupChange> due(GroupFacts facts) {
+    static Optional<FailoverChange> due(GroupFacts facts) {
         // Without known roles there may be replicas that no node has heard, and one of them may be the real master.
         boolean allAgree = !facts.row().roles().inSync().isEmpty()
                 && withHeard(facts).replicas().keySet().stream().allMatch(id -> runsInNewestEpoch(facts, id));
@@ -86,7 +86,7 @@ final class AdoptionRules {
         int epoch = aboveAnyEarlier(facts, Math.max(row.roles().masterEpoch(), facts.epochShown()));
         return changed(
                 facts,
-                new GroupChange(
+                new FailoverChange(
                         EventKind.MASTER_ELECTED,
                         adopted(facts, chosen, epoch, "an operator chose it for the held group")));
     }
@@ -133,7 +133,7 @@ final class AdoptionRules {
                 ? RequestResult.unchanged(facts).withCode(ResponseCode.SUCCESS, row.name() + " is imported already")
                 : changed(
                         facts,
-                        new GroupChange(
+                        new FailoverChange(
                                 EventKind.GROUP_HELD,
                                 next.held("it was imported from another controller", facts.nowMillis())));
     }
@@ -170,8 +170,8 @@ final class AdoptionRules {
                         .isPresent();
     }
 
-    private static GroupChange adoptRunning(GroupFacts facts, long master, String why) {
-        return new GroupChange(EventKind.GROUP_ADOPTED, adopted(facts, master, facts.epochShown(), why));
+    private static FailoverChange adoptRunning(GroupFacts facts, long master, String why) {
+        return new FailoverChange(EventKind.GROUP_ADOPTED, adopted(facts, master, facts.epochShown(), why));
     }
 
     /**

@@ -41,7 +41,7 @@ final class ElectionRules {
      * Returns the election that is due without a request. A starting replica is elected only in the reply to its own
      * request, since it could not tell a notice for this process from one for its former process.
      */
-    static Optional<GroupChange> due(GroupFacts facts, MasterFailure.Probe probe) {
+    static Optional<FailoverChange> due(GroupFacts facts, MasterFailure.Probe probe) {
         return facts.row().isHeld() || facts.row().roles().inSync().isEmpty()
                 ? Optional.empty()
                 : election(facts, probe, NOBODY).filter(change -> !facts.isStarting(winner(change)));
@@ -74,7 +74,7 @@ final class ElectionRules {
      * Returns the election after a failure of the master, once no replica in the SyncStateSet is awaited. Without a
      * successor there is none, so a master that only paused just goes on.
      */
-    private static Optional<GroupChange> election(GroupFacts facts, MasterFailure.Probe probe, long asking) {
+    private static Optional<FailoverChange> election(GroupFacts facts, MasterFailure.Probe probe, long asking) {
         List<Long> candidates = candidates(facts);
         long witnessMillis =
                 candidates.stream().mapToLong(facts::presentMillis).max().orElse(0);
@@ -176,7 +176,7 @@ final class ElectionRules {
                         .build());
     }
 
-    private static long winner(GroupChange election) {
+    private static long winner(FailoverChange election) {
         return election.next().roles().master();
     }
 
@@ -228,12 +228,12 @@ final class ElectionRules {
     }
 
     /** Brokers ignore an epoch that is not above their own, so the new one is above all that they show. */
-    static GroupChange elect(GroupFacts facts, long winner, String why) {
+    static FailoverChange elect(GroupFacts facts, long winner, String why) {
         FailoverGroup row = facts.row();
         Roles roles = row.roles();
         boolean unclean = !roles.inSync().isEmpty() && !roles.inSync().contains(winner);
         int epoch = Math.max(roles.masterEpoch(), facts.epochShown()) + 1;
-        return new GroupChange(
+        return new FailoverChange(
                 EventKind.MASTER_ELECTED,
                 row.with(Roles.alone(winner, epoch, roles.inSyncEpoch() + 1))
                         .with(new FailoverGroup.Status(

@@ -121,7 +121,7 @@ final class FailoverLeader {
         if (result.change().isEmpty()) {
             return CompletableFuture.completedStage(result.reply());
         }
-        GroupChange change = result.change().get();
+        FailoverChange change = result.change().get();
         if (change.next().replicas().size() > facts.row().replicas().size()
                 && ports.views().view().weightBytes() > tableBytesMax) {
             return CompletableFuture.completedStage(
@@ -144,7 +144,7 @@ final class FailoverLeader {
 
     /** @param notified which ids get a notice. A replica without a role must not, since it would accept any epoch */
     CompletionStage<Outcome> commit(
-            GroupFacts facts, GroupChange change, String requester, Term term, Predicate<Long> notified) {
+            GroupFacts facts, FailoverChange change, String requester, Term term, Predicate<Long> notified) {
         Command command = new ChangeFailoverGroup(change.next().nextRevision(), change.event(), term);
         if (change.event() == EventKind.MASTER_ELECTED) {
             repeatable.proposed(change.next(), term);

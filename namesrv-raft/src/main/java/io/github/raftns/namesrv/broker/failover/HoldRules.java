@@ -23,9 +23,9 @@ final class HoldRules {
     }
 
     /** Holds a group whose master another controller has elected. */
-    static Optional<GroupChange> hold(GroupFacts facts) {
+    static Optional<FailoverChange> hold(GroupFacts facts) {
         return epochOfOtherMaster(facts)
-                .map(epoch -> new GroupChange(
+                .map(epoch -> new FailoverChange(
                         EventKind.GROUP_HELD,
                         facts.row()
                                 .held(
@@ -47,7 +47,7 @@ final class HoldRules {
     }
 
     /** Undoes {@link #hold} if all replicas are alive and no log has a later epoch, so no other master has run. */
-    static Optional<GroupChange> release(GroupFacts facts) {
+    static Optional<FailoverChange> release(GroupFacts facts) {
         FailoverGroup row = facts.row();
         int epoch = row.roles().masterEpoch();
         boolean needless = OTHER_EPOCH.matcher(row.status().reason()).matches()
@@ -62,25 +62,25 @@ final class HoldRules {
         return Optional.of(
                 facts.epochShown() > epoch && facts.isRunning(facts.master())
                         ? ElectionRules.elect(facts, facts.master(), "its brokers had the epoch of another group")
-                        : new GroupChange(EventKind.GROUP_ADOPTED, row.released("no other master has run")));
+                        : new FailoverChange(EventKind.GROUP_ADOPTED, row.released("no other master has run")));
     }
 
     /**
      * Lets routes show the election only while its winner sends heartbeats. The row changes only if the brokers have
      * registered something else, since the routes are otherwise the same.
      */
-    static Optional<GroupChange> routing(GroupFacts facts) {
+    static Optional<FailoverChange> routing(GroupFacts facts) {
         FailoverGroup row = facts.row();
         if (row.followsRegistrations()) {
             return facts.isRunning(facts.master())
                     ? Optional.of(
-                            new GroupChange(EventKind.REPLICAS_CHANGED, row.released("it sends heartbeats again")))
+                            new FailoverChange(EventKind.REPLICAS_CHANGED, row.released("it sends heartbeats again")))
                     : Optional.empty();
         }
         return row.routedMaster()
                 .filter(master ->
                         facts.isMasterMissing() && !routedAs(facts, master).equals(facts.registeredMaster()))
-                .map(master -> new GroupChange(EventKind.REPLICAS_CHANGED, row.followingRegistrations()));
+                .map(master -> new FailoverChange(EventKind.REPLICAS_CHANGED, row.followingRegistrations()));
     }
 
     private static Optional<ReplicaRecord> routedAs(GroupFacts facts, FailoverGroup.Master master) {

@@ -84,7 +84,7 @@ final class MasterWatch {
                                 facts.contact(id).filter(Contact::isCurrent).isEmpty());
     }
 
-    private static Optional<GroupChange> due(GroupFacts facts, Probe probe) {
+    private static Optional<FailoverChange> due(GroupFacts facts, Probe probe) {
         return facts.row().isHeld()
                 ? AdoptionRules.due(facts).or(() -> HoldRules.release(facts))
                 : HoldRules.hold(facts)
@@ -113,7 +113,7 @@ final class MasterWatch {
 
     private CompletionStage<Void> commitIfDue(FailoverGroup probed, Probe probe, Term term) {
         GroupFacts facts = observer.facts(probed.name());
-        Optional<GroupChange> change = due(facts, probe);
+        Optional<FailoverChange> change = due(facts, probe);
         if (change.isEmpty() || facts.row().revision() != probed.revision()) {
             return CompletableFuture.completedStage(null);
         }

@@ -23,16 +23,16 @@ final class ReplicaIdRules {
      *
      * @param next the row with that replica
      */
-    static Optional<GroupChange> store(GroupFacts facts, FailoverGroup next, String reason) {
+    static Optional<FailoverChange> store(GroupFacts facts, FailoverGroup next, String reason) {
         FailoverGroup row = facts.row();
         if (next.replicas().size() <= Math.max(IDS_MAX, row.replicas().size())) { // an imported row may have more
-            return Optional.of(new GroupChange(EventKind.REPLICAS_CHANGED, next, reason));
+            return Optional.of(new FailoverChange(EventKind.REPLICAS_CHANGED, next, reason));
         }
         return row.replicas().keySet().stream()
                 .filter(id ->
                         facts.listenedLongEnough() && !row.roles().inSync().contains(id) && !facts.isPresent(id))
                 .findFirst()
-                .map(id -> new GroupChange(
+                .map(id -> new FailoverChange(
                         EventKind.REPLICAS_CHANGED,
                         next.displacing(id),
                         reason + " and displaced the silent replica " + id));
@@ -50,7 +50,7 @@ final class ReplicaIdRules {
      * Returns the change that adds a replica which sends heartbeats although the row lacks its id. A broker registers
      * only when it starts, so one that was displaced while it was paused or cut off never asks to be added.
      */
-    static Optional<GroupChange> addHeard(GroupFacts facts) {
+    static Optional<FailoverChange> addHeard(GroupFacts facts) {
         FailoverGroup row = facts.row();
         if (!row.exists() || !row.status().adopted()) {
             return Optional.empty();

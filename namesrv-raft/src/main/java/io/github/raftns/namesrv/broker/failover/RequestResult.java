@@ -4,7 +4,7 @@ import io.github.raftns.rpc.wire.FailoverReply;
 import java.util.Optional;
 
 /** Holds what the rules make of a request: its reply, and the change that must be committed before that is sent. */
-record RequestResult(FailoverReply reply, Optional<GroupChange> change) {
+record RequestResult(FailoverReply reply, Optional<FailoverChange> change) {
     static RequestResult refused(int code, String why) {
         return new RequestResult(
                 FailoverReply.newBuilder().setCode(code).setRemark(why).build(), Optional.empty());
@@ -16,7 +16,7 @@ record RequestResult(FailoverReply reply, Optional<GroupChange> change) {
     }
 
     /** Changes nothing if the row is already as wanted. */
-    static RequestResult changed(GroupFacts facts, GroupChange change) {
+    static RequestResult changed(GroupFacts facts, FailoverChange change) {
         return new RequestResult(
                 FailoverReply.newBuilder()
                         .addGroups(facts.status(change.next()))

@@ -151,9 +151,9 @@ final class RequestRules {
         }
         FailoverGroup next =
                 row.in(new ClusterName(request.getCluster())).withAddress(id, new BrokerAddress(request.getAddress()));
-        Optional<GroupChange> change = row.exists()
+        Optional<FailoverChange> change = row.exists()
                 ? ReplicaIdRules.store(facts, next, "replica " + id + " registered at " + request.getAddress())
-                : Optional.of(new GroupChange(
+                : Optional.of(new FailoverChange(
                         EventKind.GROUP_HELD,
                         next.held("its brokers have ids that this cluster does not know", facts.nowMillis())));
         if (change.isEmpty()) {
@@ -196,7 +196,7 @@ final class RequestRules {
             return refused(ControllerCode.ALTER_SYNC_STATE_SET_FAILED, "the replicas in sync must include the master");
         }
         Roles next = new Roles(roles.master(), roles.masterEpoch(), wanted, roles.inSyncEpoch() + 1);
-        return changed(facts, new GroupChange(EventKind.IN_SYNC_CHANGED, row.with(next), ""));
+        return changed(facts, new FailoverChange(EventKind.IN_SYNC_CHANGED, row.with(next), ""));
     }
 
     private static RequestResult clean(GroupFacts facts, FailoverRequest request) {
@@ -227,10 +227,10 @@ final class RequestRules {
         } else if (next.roles().inSync().isEmpty() && !row.roles().inSync().isEmpty()) {
             return changed(
                     facts,
-                    new GroupChange(
+                    new FailoverChange(
                             EventKind.GROUP_HELD,
                             next.held("all replicas that were in sync have been cleaned", facts.nowMillis())));
         }
-        return changed(facts, new GroupChange(EventKind.REPLICAS_CHANGED, next, "others were cleaned"));
+        return changed(facts, new FailoverChange(EventKind.REPLICAS_CHANGED, next, "others were cleaned"));
     }
 }

@@ -100,7 +100,7 @@ public final class DataDirectory implements NodeStorage, AutoCloseable {
     public static boolean isFormatOne(Path path) {
         Path identity = new Layout(path).identity();
         try {
-            return Files.exists(identity) && Identity.read(identity).isFormatOne();
+            return Files.exists(identity) && DirectoryIdentity.read(identity).isFormatOne();
         } catch (Damage | DirectoryRefused ofNoKnownFormat) {
             return false;
         }
@@ -191,13 +191,13 @@ public final class DataDirectory implements NodeStorage, AutoCloseable {
 
     @Override
     public synchronized void join(UUID clusterId, History history) {
-        Identity identity = Identity.newIncarnation(clusterId, options.node(), history);
+        DirectoryIdentity identity = DirectoryIdentity.newIncarnation(clusterId, options.node(), history);
         replace(staged -> NewContent.ofJoiner(staged, identity, stores), "replaced");
     }
 
     @Override
     public synchronized void found(Founding founding) {
-        Identity identity = Identity.newIncarnation(founding.clusterId(), options.node(), founding.history());
+        DirectoryIdentity identity = DirectoryIdentity.newIncarnation(founding.clusterId(), options.node(), founding.history());
         NewContent.Source source =
                 switch (founding.source()) {
                     case NOTHING -> this::fillFromNothing;
@@ -217,7 +217,7 @@ public final class DataDirectory implements NodeStorage, AutoCloseable {
             throw new IllegalStateException(
                     "data directory " + layout.root() + " is " + before.condition() + ", so its log cannot be kept");
         }
-        Identity identity = Identity.newIncarnation(
+        DirectoryIdentity identity = DirectoryIdentity.newIncarnation(
                 before.clusterId().orElseThrow(),
                 options.node(),
                 before.history().orElseThrow());
@@ -255,7 +255,7 @@ public final class DataDirectory implements NodeStorage, AutoCloseable {
             writeDamageFile(damage);
         }
         if (Files.notExists(layout.identity())) { // a recovery after a restart needs the history
-            new Identity(
+            new DirectoryIdentity(
                             before.clusterId().orElseThrow(),
                             options.node(),
                             before.incarnation(),

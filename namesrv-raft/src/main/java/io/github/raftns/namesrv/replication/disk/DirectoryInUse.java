@@ -54,7 +54,7 @@ public final class DirectoryInUse {
         try {
             return Files.notExists(layout.identity())
                     || (Files.exists(layout.identity())
-                            && !Identity.read(layout.identity()).incarnation().equals(Optional.of(incarnation)));
+                            && !DirectoryIdentity.read(layout.identity()).incarnation().equals(Optional.of(incarnation)));
         } catch (Damage | DirectoryRefused changed) {
             return true;
         } catch (StoreFault provesNothing) {

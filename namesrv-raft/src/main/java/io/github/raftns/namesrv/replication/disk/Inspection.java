@@ -26,7 +26,7 @@ import java.util.stream.Stream;
 final class Inspection implements AutoCloseable {
     private final Layout layout;
     private final List<Damage> damages = new ArrayList<>();
-    private final Optional<Identity> identity;
+    private final Optional<DirectoryIdentity> identity;
     private final Optional<StoredSnapshot> snapshot;
     private final Optional<StoredLog> log;
     private Optional<StoredState> state;
@@ -89,9 +89,9 @@ final class Inspection implements AutoCloseable {
             Condition condition, LogPosition last, Optional<StoredState> rows, Optional<Promise> promise) {
         return new DiskState(
                 condition,
-                identity.map(Identity::clusterId),
-                identity.map(Identity::history),
-                identity.flatMap(Identity::incarnation),
+                identity.map(DirectoryIdentity::clusterId),
+                identity.map(DirectoryIdentity::history),
+                identity.flatMap(DirectoryIdentity::incarnation),
                 last,
                 rows.map(StoredState::membership).orElse(Membership.NONE),
                 isFormatOne() ? voters() : 0,
@@ -105,7 +105,7 @@ final class Inspection implements AutoCloseable {
                 : "";
     }
 
-    Optional<Identity> identity() {
+    Optional<DirectoryIdentity> identity() {
         return identity;
     }
 
@@ -179,9 +179,9 @@ final class Inspection implements AutoCloseable {
         return new Damage(layout.damageFile(), "says: " + oneLine(reason));
     }
 
-    private Identity readIdentity() throws Damage {
+    private DirectoryIdentity readIdentity() throws Damage {
         try {
-            return Identity.read(layout.identity());
+            return DirectoryIdentity.read(layout.identity());
         } catch (DirectoryRefused newerFormat) {
             throw new StoreFault(newerFormat.getMessage(), newerFormat);
         }
@@ -281,7 +281,7 @@ final class Inspection implements AutoCloseable {
     }
 
     private boolean isFormatOne() {
-        return identity.filter(Identity::isFormatOne).isPresent();
+        return identity.filter(DirectoryIdentity::isFormatOne).isPresent();
     }
 
     private boolean isFormatTwo() {

@@ -37,7 +37,7 @@ final class NewContent {
     private NewContent() {}
 
     /** Writes an incarnation that has no state and no configuration, and waits for a leader's snapshot. */
-    static void ofJoiner(Layout layout, Identity identity, StoreOpener stores) {
+    static void ofJoiner(Layout layout, DirectoryIdentity identity, StoreOpener stores) {
         writeRaftFiles(layout, LogPosition.NONE);
         StateDirectory.open(layout.state(), stores).close();
         identity.write(layout.identity());
@@ -47,7 +47,7 @@ final class NewContent {
      * Writes an incarnation whose snapshot makes it the only voter. Its log starts after that snapshot, so it has to
      * send the snapshot to every joiner.
      */
-    static void ofFounder(Layout layout, Identity identity, StoreOpener stores, Membership membership, Source source) {
+    static void ofFounder(Layout layout, DirectoryIdentity identity, StoreOpener stores, Membership membership, Source source) {
         RocksLibrary.load();
         try (StateDirectory state = StateDirectory.open(layout.state(), stores)) {
             FirstState first = new FirstState(state.current());

@@ -259,8 +259,8 @@ final class OfflineReader implements OfflineDirectory {
                         .toList());
     }
 
-    private static DirectorySummary.Identity describe(Identity identity) {
-        return new DirectorySummary.Identity(
+    private static DirectorySummary.DirectoryIdentity describe(DirectoryIdentity identity) {
+        return new DirectorySummary.DirectoryIdentity(
                 identity.isFormatOne() ? 1 : 2,
                 identity.node().value(),
                 identity.incarnation(),

@@ -40,7 +40,7 @@ record OfflineState(
         Coverage coverage,
         boolean verified,
         boolean inDoubt,
-        Optional<Identity> identity,
+        Optional<DirectoryIdentity> identity,
         Consumer<String> problems)
         implements OfflineDirectory.State {
     /** Replaces the cluster id and history id if the identity file is lost. A restore needs neither. */
@@ -94,7 +94,7 @@ record OfflineState(
                     file,
                     rows,
                     point,
-                    identity.map(Identity::clusterId).orElse(UNKNOWN_ID),
+                    identity.map(DirectoryIdentity::clusterId).orElse(UNKNOWN_ID),
                     identity.map(known -> known.history().id()).orElse(UNKNOWN_ID),
                     time);
             BackupHeader header = BackupFile.verify(file);

@@ -33,7 +33,7 @@ final class Ownership {
             refuseForeignContent(layout);
             return;
         }
-        Optional<Identity> identity = readable(file);
+        Optional<DirectoryIdentity> identity = readable(file);
         if (identity.isEmpty()) {
             return;
         }
@@ -56,9 +56,9 @@ final class Ownership {
         }
     }
 
-    private static Optional<Identity> readable(Path file) throws DirectoryRefused {
+    private static Optional<DirectoryIdentity> readable(Path file) throws DirectoryRefused {
         try {
-            return Optional.of(Identity.read(file));
+            return Optional.of(DirectoryIdentity.read(file));
         } catch (Damage reportedByTheInspection) {
             return Optional.empty();
         } catch (StoreFault unreadable) {

@@ -24,7 +24,7 @@ import org.pcollections.PSortedMap;
  */
 final class ViewEdit implements RouteChange.Visitor {
     private final RouteView before;
-    private final Map<BrokerName, GroupEdit> groups = new HashMap<>();
+    private final Map<BrokerName, GroupViewEdit> groups = new HashMap<>();
     private final TopicIndex.Edit topics;
     private final ConfigurationEdit configuration;
     private PSortedMap<SessionId, SessionRecord> sessions;
@@ -66,7 +66,7 @@ final class ViewEdit implements RouteChange.Visitor {
 
     @Override
     public void on(RouteChange.TopicsReplaced change) {
-        GroupEdit group = group(change.broker());
+        GroupViewEdit group = group(change.broker());
         int bucket = change.bucket();
         TopicChunk former = group.chunk(bucket);
         TopicChunk chunk = topics.replace(group.name(), bucket, former, change.chunk());
@@ -178,7 +178,7 @@ final class ViewEdit implements RouteChange.Visitor {
                 - before.configuration().weightBytes();
         boolean summariesChanged = false;
         boolean presenceChanged = topicNamesChanged;
-        for (GroupEdit edit : groups.values()) {
+        for (GroupViewEdit edit : groups.values()) {
             GroupView old = edit.before();
             GroupView fresh = edit.freeze(Objects.requireNonNullElseGet(
                     failoverGroups.get(edit.name()), () -> FailoverGroup.absent(edit.name())));
@@ -214,10 +214,10 @@ final class ViewEdit implements RouteChange.Visitor {
                 nextConfiguration);
     }
 
-    private GroupEdit group(BrokerName name) {
-        GroupEdit edit = groups.get(name);
+    private GroupViewEdit group(BrokerName name) {
+        GroupViewEdit edit = groups.get(name);
         if (edit == null) {
-            edit = new GroupEdit(name, before.group(name));
+            edit = new GroupViewEdit(name, before.group(name));
             groups.put(edit.name(), edit);
         }
         return edit;

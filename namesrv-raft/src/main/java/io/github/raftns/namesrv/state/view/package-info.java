@@ -2,7 +2,7 @@
  * Holds the immutable in-memory copy of the replicated state from which lookups are answered.
  *
  * <p>After each batch of log entries the apply thread passes the changed rows to {@code RouteViewHolder.publish}. A
- * {@code ViewEdit} applies them to the current {@code RouteView}, through one {@code GroupEdit} for each broker name,
+ * {@code ViewEdit} applies them to the current {@code RouteView}, through one {@code GroupViewEdit} for each broker name,
  * and builds the next view, which shares all that did not change. The holder then swaps its one volatile reference, and
  * from that moment a registration is visible.
  *

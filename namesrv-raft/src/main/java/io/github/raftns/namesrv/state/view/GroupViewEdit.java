@@ -24,7 +24,7 @@ import org.pcollections.TreePMap;
  * Applies a batch's changes to one broker name, in whatever order the rows come, and builds its next {@link GroupView}.
  * Owned by its {@link ViewEdit}.
  */
-final class GroupEdit {
+final class GroupViewEdit {
     private final BrokerName name;
     private final GroupView before;
     private final TreeMap<BrokerId, ReplicaRecord> replicas = new TreeMap<>();
@@ -36,7 +36,7 @@ final class GroupEdit {
     private boolean oldestTombstoneRemoved;
 
     /** @param before null when the view has no such group */
-    GroupEdit(BrokerName name, GroupView before) {
+    GroupViewEdit(BrokerName name, GroupView before) {
         this.name = before == null ? name : before.name();
         this.before = before;
         this.topicsBefore = before == null ? TopicSet.EMPTY : before.topics();

@@ -17,12 +17,12 @@ import java.util.stream.Collectors;
  *
  * @param incarnation empty in format 1
  */
-record Identity(UUID clusterId, NodeId node, Optional<UUID> incarnation, History history) {
+record DirectoryIdentity(UUID clusterId, NodeId node, Optional<UUID> incarnation, History history) {
     private static final String FORMAT = "2";
     private static final String FORMAT_ONE = "1";
 
-    static Identity newIncarnation(UUID clusterId, NodeId node, History history) {
-        return new Identity(clusterId, node, Optional.of(UUID.randomUUID()), history);
+    static DirectoryIdentity newIncarnation(UUID clusterId, NodeId node, History history) {
+        return new DirectoryIdentity(clusterId, node, Optional.of(UUID.randomUUID()), history);
     }
 
     boolean isFormatOne() {
@@ -46,7 +46,7 @@ record Identity(UUID clusterId, NodeId node, Optional<UUID> incarnation, History
     }
 
     /** @throws DirectoryRefused when it has a format that this release does not know */
-    static Identity read(Path file) throws Damage, DirectoryRefused {
+    static DirectoryIdentity read(Path file) throws Damage, DirectoryRefused {
         Map<String, String> values = ChecksummedFile.readUnverified(file);
         String format = values.getOrDefault("format", "");
         if (format.matches("[0-9]+") && !format.equals(FORMAT) && !format.equals(FORMAT_ONE)) {
@@ -57,18 +57,18 @@ record Identity(UUID clusterId, NodeId node, Optional<UUID> incarnation, History
             // Without a checksum, only the last line shows that the others are complete.
             value(file, values, "directoryId", UUID::fromString);
             UUID clusterId = value(file, values, "clusterId", UUID::fromString);
-            return new Identity(
+            return new DirectoryIdentity(
                     clusterId, value(file, values, "nodeId", NodeId::new), Optional.empty(), History.first(clusterId));
         }
         values = ChecksummedFile.read(file);
-        return new Identity(
+        return new DirectoryIdentity(
                 value(file, values, "clusterId", UUID::fromString),
                 value(file, values, "nodeId", NodeId::new),
                 Optional.of(value(file, values, "incarnation", UUID::fromString)),
                 new History(
                         value(file, values, "historyId", UUID::fromString),
-                        value(file, values, "ancestors", Identity::ids),
-                        value(file, values, "replaced", Identity::ids)));
+                        value(file, values, "ancestors", DirectoryIdentity::ids),
+                        value(file, values, "replaced", DirectoryIdentity::ids)));
     }
 
     private static <T> T value(Path file, Map<String, String> values, String key, Function<String, T> parser)

@@ -8,9 +8,9 @@ import io.github.raftns.namesrv.state.row.FailoverGroup;
  *
  * @param reason the part of a sentence after "because"; may be empty
  */
-record GroupChange(EventKind event, FailoverGroup next, String reason) {
+record FailoverChange(EventKind event, FailoverGroup next, String reason) {
     /** For a change whose reason the row itself keeps. */
-    GroupChange(EventKind event, FailoverGroup next) {
+    FailoverChange(EventKind event, FailoverGroup next) {
         this(event, next, next.status().reason());
     }
 }
