@@ -2,8 +2,6 @@ package io.github.raftns.cli.command;
 
 import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonGenerator;
-import com.fasterxml.jackson.core.JsonLocation;
-import com.fasterxml.jackson.core.JsonProcessingException;
 import com.google.protobuf.Message;
 import io.github.raftns.rpc.codec.MessageJson;
 import io.github.raftns.rpc.model.EncodedBody;
@@ -14,14 +12,10 @@ import java.io.UncheckedIOException;
 import java.io.Writer;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
-import java.util.regex.Pattern;
 
 /** Writes one JSON document as one line, or one that came as it came. No character in it steers a terminal. */
 public final class Json {
     private static final JsonFactory FACTORY = new JsonFactory();
-
-    /** A place in a document as Jackson says it, with details of its source that mean nothing to a reader. */
-    private static final Pattern JACKSONS_PLACE = Pattern.compile("\\[Source: [^;]*; ([^\\]]*)\\]");
 
     private Json() {}
 
@@ -92,16 +86,6 @@ public final class Json {
             MessageJson.write(json, message);
         }
         json.writeEndArray();
-    }
-
-    /** Returns a parse error with its line and column, or the message of any other exception. */
-    public static String problem(IOException unreadable) {
-        if (unreadable instanceof JsonProcessingException wrong && wrong.getLocation() != null) {
-            JsonLocation place = wrong.getLocation();
-            return JACKSONS_PLACE.matcher(wrong.getOriginalMessage()).replaceAll("$1") + ", at line "
-                    + place.getLineNr() + ", column " + place.getColumnNr();
-        }
-        return unreadable.getMessage();
     }
 
     public static String text(EncodedBody document) {

@@ -2,7 +2,7 @@ package io.github.raftns.namesrv.it;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.github.raftns.namesrv.state.row.ClusterSetting;
+import io.github.raftns.rpc.model.ClusterSetting;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;

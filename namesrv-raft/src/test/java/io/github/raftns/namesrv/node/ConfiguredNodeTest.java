@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.github.raftns.namesrv.node.config.ConfigFile;
 import io.github.raftns.namesrv.server.handler.ConfigRefused;
-import io.github.raftns.namesrv.state.row.ClusterSetting;
 import io.github.raftns.namesrv.state.row.ClusterSettings;
+import io.github.raftns.rpc.model.ClusterSetting;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;

@@ -2,8 +2,8 @@ package io.github.raftns.namesrv.testing;
 
 import io.github.raftns.namesrv.server.handler.ConfigRefused;
 import io.github.raftns.namesrv.server.handler.NodeConfiguration;
-import io.github.raftns.namesrv.state.row.ClusterSetting;
 import io.github.raftns.namesrv.state.row.ClusterSettings;
+import io.github.raftns.rpc.model.ClusterSetting;
 import java.util.SortedMap;
 import java.util.TreeMap;
 

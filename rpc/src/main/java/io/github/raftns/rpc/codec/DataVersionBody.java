@@ -90,7 +90,7 @@ public final class DataVersionBody {
         } catch (IOException notJson) {
             throw new BodyException(
                     BodyException.Kind.MALFORMED,
-                    "data version: not readable JSON: " + LenientJson.problem(notJson),
+                    "data version: not readable JSON: " + JsonProblem.of(notJson),
                     notJson);
         }
     }

@@ -35,9 +35,7 @@ final class JsonBody {
             throw known;
         } catch (IOException notJson) {
             throw new BodyException(
-                    BodyException.Kind.MALFORMED,
-                    what + ": not readable JSON: " + LenientJson.problem(notJson),
-                    notJson);
+                    BodyException.Kind.MALFORMED, what + ": not readable JSON: " + JsonProblem.of(notJson), notJson);
         } catch (IllegalArgumentException refused) {
             throw new BodyException(BodyException.Kind.MALFORMED, what + ": " + refused.getMessage(), refused);
         }

@@ -37,7 +37,7 @@ final class JsonHeader {
             }
             return decoded;
         } catch (IOException notJson) {
-            throw new FrameException("header is not readable JSON: " + LenientJson.problem(notJson));
+            throw new FrameException("header is not readable JSON: " + JsonProblem.of(notJson));
         }
     }
 

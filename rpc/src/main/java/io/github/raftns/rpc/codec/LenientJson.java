@@ -2,12 +2,9 @@ package io.github.raftns.rpc.codec;
 
 import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonFactoryBuilder;
-import com.fasterxml.jackson.core.JsonLocation;
 import com.fasterxml.jackson.core.JsonParser;
-import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.core.StreamReadConstraints;
 import com.fasterxml.jackson.core.json.JsonReadFeature;
-import io.github.raftns.rpc.model.Printable;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -16,7 +13,6 @@ import java.io.Reader;
 import java.nio.charset.CharsetDecoder;
 import java.nio.charset.CodingErrorAction;
 import java.nio.charset.StandardCharsets;
-import java.util.regex.Pattern;
 
 /**
  * Creates JSON parsers that accept the non-standard JSON of RocketMQ peers. Peers use lenient parsers and writers, so
@@ -47,26 +43,7 @@ final class LenientJson {
                 .streamReadConstraints(CONSTRAINTS);
     }
 
-    /** A place in a document as Jackson says it, with words about its source that mean nothing to a reader. */
-    private static final Pattern JACKSONS_PLACE = Pattern.compile("\\[Source: [^;]*; ([^\\]]*)\\]");
-
     private LenientJson() {}
-
-    /**
-     * What is wrong with a document and where in it, in one line; of other faults, what they say. Jackson's own message
-     * tells of itself and of Java too.
-     */
-    static String problem(Exception unreadable) {
-        if (unreadable instanceof JsonProcessingException wrong) {
-            JsonLocation place = wrong.getLocation();
-            String message = JACKSONS_PLACE
-                    .matcher(String.valueOf(wrong.getOriginalMessage()))
-                    .replaceAll("$1");
-            return Printable.excerpt(message)
-                    + (place == null ? "" : ", at line " + place.getLineNr() + ", column " + place.getColumnNr());
-        }
-        return Printable.excerpt(String.valueOf(unreadable.getMessage()));
-    }
 
     /** A parser of a header, with the same encoding as a {@link #body}. */
     static JsonParser header(byte[] text, int from, int length) throws IOException {

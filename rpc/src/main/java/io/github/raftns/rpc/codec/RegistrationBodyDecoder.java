@@ -90,7 +90,7 @@ public final class RegistrationBodyDecoder {
             throw known;
         } catch (IOException | IllegalArgumentException unreadable) { // the value types refuse what is not valid
             throw new BodyException(
-                    BodyException.Kind.MALFORMED, "registration body: " + LenientJson.problem(unreadable), unreadable);
+                    BodyException.Kind.MALFORMED, "registration body: " + JsonProblem.of(unreadable), unreadable);
         }
         return table.collected();
     }

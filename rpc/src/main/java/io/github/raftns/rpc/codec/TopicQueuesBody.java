@@ -52,7 +52,7 @@ public final class TopicQueuesBody {
         } catch (IOException notJson) {
             throw new BodyException(
                     BodyException.Kind.MALFORMED,
-                    "topic route: not readable JSON: " + LenientJson.problem(notJson),
+                    "topic route: not readable JSON: " + JsonProblem.of(notJson),
                     notJson);
         }
         return new ArrayList<>(queues.values());

@@ -1,10 +1,10 @@
 package io.github.raftns.cli.command.address;
 
 import io.github.raftns.cli.command.CliFailure;
-import io.github.raftns.cli.command.Json;
 import io.github.raftns.cli.command.TextFile;
 import io.github.raftns.cli.command.address.InputPlace.Problem;
 import io.github.raftns.cli.json.JsonObject;
+import io.github.raftns.rpc.codec.JsonProblem;
 import io.github.raftns.rpc.model.FileText;
 import io.github.raftns.rpc.model.OuterAddressMapping;
 import java.io.IOException;
@@ -117,7 +117,7 @@ final class AddressFile {
             brokers = JsonObject.parse(text.text().getBytes(StandardCharsets.UTF_8))
                     .list("brokers");
         } catch (IOException malformed) {
-            throw new CliFailure(name + " is not the JSON of 'ns address list': " + Json.problem(malformed));
+            throw new CliFailure(name + " is not the JSON of 'ns address list': " + JsonProblem.of(malformed));
         }
         for (int number = 1; number <= brokers.size(); number++) {
             JsonObject broker = brokers.get(number - 1);

@@ -9,8 +9,8 @@ import io.github.raftns.cli.command.ListConverter;
 import io.github.raftns.cli.command.Nodes;
 import io.github.raftns.cli.command.NsContext;
 import io.github.raftns.cli.command.Table;
-import io.github.raftns.cli.command.config.ClusterSwitch;
 import io.github.raftns.cli.node.NodeConnection;
+import io.github.raftns.rpc.model.ClusterSetting;
 import io.github.raftns.rpc.model.EncodedBody;
 import io.github.raftns.rpc.model.HostPort;
 import io.github.raftns.rpc.model.KvNamespace;
@@ -151,7 +151,7 @@ public final class CompareCommand implements Callable<Integer> {
     private static String summary(HostPort here, int brokers, int topics, List<KvNamespace> tables) {
         return brokers + " broker names, " + topics + " topics, key-value namespaces "
                 + tables.stream().map(KvNamespace::value).collect(Collectors.joining(", ")) + " and "
-                + ClusterSwitch.ofStock().size() + " switches, compared with " + here;
+                + ClusterSetting.ofStock().size() + " switches, compared with " + here;
     }
 
     private void print(List<Difference> differences) {
@@ -198,7 +198,7 @@ public final class CompareCommand implements Callable<Integer> {
         }
         json.writeEndArray();
         json.writeArrayFieldStart("switches");
-        for (ClusterSwitch each : ClusterSwitch.ofStock()) {
+        for (ClusterSetting each : ClusterSetting.ofStock()) {
             json.writeString(each.key());
         }
         json.writeEndArray();

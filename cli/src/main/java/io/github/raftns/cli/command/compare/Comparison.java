@@ -2,10 +2,10 @@ package io.github.raftns.cli.command.compare;
 
 import io.github.raftns.cli.command.Answer;
 import io.github.raftns.cli.command.InFlight;
-import io.github.raftns.cli.command.Json;
 import io.github.raftns.cli.command.Masks;
 import io.github.raftns.cli.command.Nodes;
 import io.github.raftns.cli.node.NodeConnection;
+import io.github.raftns.rpc.codec.JsonProblem;
 import io.github.raftns.rpc.model.EncodedBody;
 import io.github.raftns.rpc.model.HostPort;
 import io.github.raftns.rpc.model.KvNamespace;
@@ -229,7 +229,7 @@ final class Comparison {
             walk.failures.put(
                     from + " " + unit,
                     "cannot compare " + (unit.part() + " " + unit.name()).strip() + ": the answer of " + from
-                            + " cannot be read: " + Json.problem(unreadable));
+                            + " cannot be read: " + JsonProblem.of(unreadable));
             return Optional.empty();
         }
     }

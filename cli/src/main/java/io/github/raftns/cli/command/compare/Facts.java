@@ -1,7 +1,7 @@
 package io.github.raftns.cli.command.compare;
 
-import io.github.raftns.cli.command.config.ClusterSwitch;
 import io.github.raftns.cli.json.LenientJson;
+import io.github.raftns.rpc.model.ClusterSetting;
 import io.github.raftns.rpc.model.EncodedBody;
 import java.io.IOException;
 import java.io.StringReader;
@@ -130,8 +130,8 @@ public record Facts(SortedMap<String, SortedMap<String, String>> things, List<St
             throw new IOException(malformed.getMessage(), malformed);
         }
         Facts facts = none();
-        for (ClusterSwitch each : ClusterSwitch.ofStock()) {
-            facts.of(each.key()).put(VALUE, properties.getProperty(each.key(), each.defaultValue()));
+        for (ClusterSetting each : ClusterSetting.ofStock()) {
+            facts.of(each.key()).put(VALUE, properties.getProperty(each.key(), Boolean.toString(each.defaultValue())));
         }
         return facts;
     }

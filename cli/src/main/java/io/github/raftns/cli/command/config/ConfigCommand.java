@@ -14,6 +14,7 @@ import io.github.raftns.cli.command.Table;
 import io.github.raftns.cli.node.NodeConnection;
 import io.github.raftns.rpc.codec.BodyException;
 import io.github.raftns.rpc.codec.PropertiesBody;
+import io.github.raftns.rpc.model.ClusterSetting;
 import io.github.raftns.rpc.model.EncodedBody;
 import java.io.IOException;
 import java.util.EnumMap;
@@ -40,12 +41,12 @@ public final class ConfigCommand implements Callable<Integer> {
     ConfigCommand() {}
 
     /** Reads the key of a cluster setting. */
-    static final class Key implements CommandLine.ITypeConverter<ClusterSwitch> {
+    static final class Key implements CommandLine.ITypeConverter<ClusterSetting> {
         @Override
-        public ClusterSwitch convert(String text) {
+        public ClusterSetting convert(String text) {
             List<String> keys =
-                    Stream.of(ClusterSwitch.values()).map(ClusterSwitch::key).toList();
-            return Stream.of(ClusterSwitch.values())
+                    Stream.of(ClusterSetting.values()).map(ClusterSetting::key).toList();
+            return Stream.of(ClusterSetting.values())
                     .filter(setting -> setting.key().equals(text))
                     .findFirst()
                     .orElseThrow(() -> new CommandLine.TypeConversionException("'" + text
@@ -71,7 +72,7 @@ public final class ConfigCommand implements Callable<Integer> {
         private ConfigCommand parent;
 
         @Parameters(paramLabel = "KEY", converter = Key.class, description = "The setting's key.")
-        private ClusterSwitch setting;
+        private ClusterSetting setting;
 
         @Override
         public Integer call() throws CliFailure {
@@ -93,7 +94,7 @@ public final class ConfigCommand implements Callable<Integer> {
         private ConfigCommand parent;
 
         @Parameters(index = "0", paramLabel = "KEY", converter = Key.class, description = "The setting's key.")
-        private ClusterSwitch setting;
+        private ClusterSetting setting;
 
         @Parameters(
                 index = "1",
@@ -120,33 +121,33 @@ public final class ConfigCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws CliFailure {
-        Map<ClusterSwitch, String> values = read();
+        Map<ClusterSetting, String> values = read();
         if (ns.json()) {
             Json.print(ns.out(), json -> {
                 json.writeStartArray();
-                for (Map.Entry<ClusterSwitch, String> value : values.entrySet()) {
+                for (Map.Entry<ClusterSetting, String> value : values.entrySet()) {
                     write(json, value.getKey(), value.getValue());
                 }
                 json.writeEndArray();
             });
         } else {
             Table table = new Table("KEY", "VALUE", "DEFAULT", "MEANING WHEN TRUE");
-            values.forEach(
-                    (setting, value) -> table.row(setting.key(), value, setting.defaultValue(), setting.meaning()));
+            values.forEach((setting, value) ->
+                    table.row(setting.key(), value, Boolean.toString(setting.initialValue()), setting.meaning()));
             table.printTo(ns.out());
         }
         return 0;
     }
 
     /** Leaves out the settings that nodes of an older release lack. */
-    private Map<ClusterSwitch, String> read() throws CliFailure {
+    private Map<ClusterSetting, String> read() throws CliFailure {
         try (Nodes nodes = ns.connect()) {
             Survey survey = Survey.take(nodes, ns.addresses());
             Answer<EncodedBody> answer = FirstAnswer.of(ns, nodes, survey.leaderFirst(), NodeConnection::configuration);
             FirstAnswer.warnUnlessFromLeader(ns, survey, answer, "the values may be out of date");
             Map<String, String> all = PropertiesBody.decode(answer.value().buffer());
-            Map<ClusterSwitch, String> values = new EnumMap<>(ClusterSwitch.class);
-            Stream.of(ClusterSwitch.values())
+            Map<ClusterSetting, String> values = new EnumMap<>(ClusterSetting.class);
+            Stream.of(ClusterSetting.values())
                     .filter(setting -> all.containsKey(setting.key()))
                     .forEach(setting -> values.put(setting, all.get(setting.key())));
             return values;
@@ -155,7 +156,7 @@ public final class ConfigCommand implements Callable<Integer> {
         }
     }
 
-    private void print(ClusterSwitch setting, String value, String line) {
+    private void print(ClusterSetting setting, String value, String line) {
         if (ns.json()) {
             Json.print(ns.out(), json -> write(json, setting, value));
         } else {
@@ -163,11 +164,11 @@ public final class ConfigCommand implements Callable<Integer> {
         }
     }
 
-    private static void write(JsonGenerator json, ClusterSwitch setting, String value) throws IOException {
+    private static void write(JsonGenerator json, ClusterSetting setting, String value) throws IOException {
         json.writeStartObject();
         json.writeStringField("key", setting.key());
         json.writeBooleanField("value", Boolean.parseBoolean(value));
-        json.writeBooleanField("default", Boolean.parseBoolean(setting.defaultValue()));
+        json.writeBooleanField("default", setting.initialValue());
         json.writeStringField("meaning", setting.meaning());
         json.writeEndObject();
     }

@@ -6,9 +6,9 @@ import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.core.JsonToken;
 import com.fasterxml.jackson.core.io.JsonEOFException;
 import io.github.raftns.cli.command.CliFailure;
-import io.github.raftns.cli.command.Json;
 import io.github.raftns.cli.command.TextFile;
 import io.github.raftns.cli.json.LenientJson;
+import io.github.raftns.rpc.codec.JsonProblem;
 import io.github.raftns.rpc.model.FileText;
 import io.github.raftns.rpc.model.KvKey;
 import io.github.raftns.rpc.model.KvNamespace;
@@ -50,7 +50,7 @@ record KvFile(SortedMap<KvKey, KvValue> items, List<String> nulls) {
             throw new CliFailure(file + ": it ends in the middle, at " + place(end.getLocation())
                     + "; was it cut off? Expected: " + FORM + olderCopy(file));
         } catch (JsonProcessingException wrong) {
-            throw new CliFailure(file + ": " + Json.problem(wrong) + "; expected: " + FORM + olderCopy(file));
+            throw new CliFailure(file + ": " + JsonProblem.of(wrong) + "; expected: " + FORM + olderCopy(file));
         } catch (IOException unreadable) {
             throw new CliFailure(file + ": cannot be read: " + unreadable.getMessage());
         }

@@ -3,10 +3,10 @@ package io.github.raftns.cli.command.kv;
 import io.github.raftns.cli.command.Answer;
 import io.github.raftns.cli.command.CliFailure;
 import io.github.raftns.cli.command.InFlight;
-import io.github.raftns.cli.command.Json;
 import io.github.raftns.cli.command.Nodes;
 import io.github.raftns.cli.command.compare.Facts;
 import io.github.raftns.cli.node.NodeConnection;
+import io.github.raftns.rpc.codec.JsonProblem;
 import io.github.raftns.rpc.model.EncodedBody;
 import io.github.raftns.rpc.model.HostPort;
 import io.github.raftns.rpc.model.KvKey;
@@ -134,7 +134,7 @@ final class KvImport {
             return Facts.ofKvTable(answer.value().get());
         } catch (IOException unreadable) {
             throw new CliFailure(address + ": its answer about namespace '" + namespace + "' cannot be read: "
-                    + Json.problem(unreadable));
+                    + JsonProblem.of(unreadable));
         }
     }
 }

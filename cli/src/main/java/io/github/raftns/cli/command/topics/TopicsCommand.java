@@ -16,6 +16,7 @@ import io.github.raftns.cli.node.NodeConnection;
 import io.github.raftns.cli.topics.DeliverySetting;
 import io.github.raftns.cli.topics.NameServers;
 import io.github.raftns.cli.topics.TopicSelection;
+import io.github.raftns.rpc.codec.JsonProblem;
 import io.github.raftns.rpc.model.EncodedBody;
 import io.github.raftns.rpc.model.HostPort;
 import io.github.raftns.rpc.model.TopicName;
@@ -143,7 +144,7 @@ public final class TopicsCommand implements Callable<Integer> {
         try {
             read(answer.value()).forEach(ns::print);
         } catch (IOException unreadable) {
-            throw new CliFailure(answer.address() + ": its answer is not a topic list: " + Json.problem(unreadable));
+            throw new CliFailure(answer.address() + ": its answer is not a topic list: " + JsonProblem.of(unreadable));
         }
         return 0;
     }

@@ -1,6 +1,5 @@
 package io.github.raftns.namesrv.broker.notify;
 
-import io.github.raftns.namesrv.state.row.ClusterSetting;
 import io.github.raftns.namesrv.state.row.ReplicaRecord;
 import io.github.raftns.namesrv.state.row.RouteChange;
 import io.github.raftns.namesrv.state.view.GroupView;
@@ -9,6 +8,7 @@ import io.github.raftns.rpc.model.ActingMaster;
 import io.github.raftns.rpc.model.BrokerAddress;
 import io.github.raftns.rpc.model.BrokerId;
 import io.github.raftns.rpc.model.BrokerName;
+import io.github.raftns.rpc.model.ClusterSetting;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.LinkedHashMap;

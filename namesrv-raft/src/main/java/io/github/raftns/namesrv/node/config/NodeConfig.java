@@ -2,7 +2,7 @@ package io.github.raftns.namesrv.node.config;
 
 import io.github.raftns.namesrv.replication.disk.DirectoryOwner;
 import io.github.raftns.namesrv.state.cluster.Member;
-import io.github.raftns.namesrv.state.row.ClusterSetting;
+import io.github.raftns.rpc.model.ClusterSetting;
 import io.github.raftns.rpc.tls.TlsSettings;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;

@@ -1,6 +1,6 @@
 package io.github.raftns.namesrv.node.config;
 
-import io.github.raftns.namesrv.state.row.ClusterSetting;
+import io.github.raftns.rpc.model.ClusterSetting;
 import io.github.raftns.rpc.model.Printable;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;

@@ -3,7 +3,7 @@ package io.github.raftns.namesrv.node.config;
 import io.github.raftns.namesrv.state.cluster.Bootstrap;
 import io.github.raftns.namesrv.state.cluster.Member;
 import io.github.raftns.namesrv.state.cluster.NodeId;
-import io.github.raftns.namesrv.state.row.ClusterSetting;
+import io.github.raftns.rpc.model.ClusterSetting;
 import io.github.raftns.rpc.model.ListText;
 import io.github.raftns.rpc.tls.TlsMode;
 import java.nio.file.Path;

@@ -16,7 +16,7 @@ import io.github.raftns.namesrv.state.cluster.Peer;
 import io.github.raftns.namesrv.state.machine.FirstState;
 import io.github.raftns.namesrv.state.machine.StateRows;
 import io.github.raftns.namesrv.state.row.AppliedPoint;
-import io.github.raftns.namesrv.state.row.ClusterSetting;
+import io.github.raftns.rpc.model.ClusterSetting;
 import io.github.raftns.rpc.time.WallClock;
 import io.github.raftns.store.Disk;
 import io.github.raftns.store.Reads;
@@ -197,7 +197,8 @@ public final class DataDirectory implements NodeStorage, AutoCloseable {
 
     @Override
     public synchronized void found(Founding founding) {
-        DirectoryIdentity identity = DirectoryIdentity.newIncarnation(founding.clusterId(), options.node(), founding.history());
+        DirectoryIdentity identity =
+                DirectoryIdentity.newIncarnation(founding.clusterId(), options.node(), founding.history());
         NewContent.Source source =
                 switch (founding.source()) {
                     case NOTHING -> this::fillFromNothing;

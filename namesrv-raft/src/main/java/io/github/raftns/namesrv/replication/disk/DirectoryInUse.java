@@ -54,7 +54,9 @@ public final class DirectoryInUse {
         try {
             return Files.notExists(layout.identity())
                     || (Files.exists(layout.identity())
-                            && !DirectoryIdentity.read(layout.identity()).incarnation().equals(Optional.of(incarnation)));
+                            && !DirectoryIdentity.read(layout.identity())
+                                    .incarnation()
+                                    .equals(Optional.of(incarnation)));
         } catch (Damage | DirectoryRefused changed) {
             return true;
         } catch (StoreFault provesNothing) {

@@ -47,7 +47,8 @@ final class NewContent {
      * Writes an incarnation whose snapshot makes it the only voter. Its log starts after that snapshot, so it has to
      * send the snapshot to every joiner.
      */
-    static void ofFounder(Layout layout, DirectoryIdentity identity, StoreOpener stores, Membership membership, Source source) {
+    static void ofFounder(
+            Layout layout, DirectoryIdentity identity, StoreOpener stores, Membership membership, Source source) {
         RocksLibrary.load();
         try (StateDirectory state = StateDirectory.open(layout.state(), stores)) {
             FirstState first = new FirstState(state.current());

@@ -259,8 +259,8 @@ final class OfflineReader implements OfflineDirectory {
                         .toList());
     }
 
-    private static DirectorySummary.DirectoryIdentity describe(DirectoryIdentity identity) {
-        return new DirectorySummary.DirectoryIdentity(
+    private static DirectorySummary.Identity describe(DirectoryIdentity identity) {
+        return new DirectorySummary.Identity(
                 identity.isFormatOne() ? 1 : 2,
                 identity.node().value(),
                 identity.incarnation(),

@@ -2,11 +2,11 @@ package io.github.raftns.namesrv.server.handler;
 
 import io.github.raftns.namesrv.request.RequestContext;
 import io.github.raftns.namesrv.state.command.ChangeSettings;
-import io.github.raftns.namesrv.state.row.ClusterSetting;
 import io.github.raftns.rpc.codec.PropertiesBody;
 import io.github.raftns.rpc.message.Response;
 import io.github.raftns.rpc.message.ResponseCode;
 import io.github.raftns.rpc.message.UpdateConfigRequest;
+import io.github.raftns.rpc.model.ClusterSetting;
 import io.github.raftns.rpc.model.Printable;
 import java.util.SortedMap;
 import org.slf4j.Logger;

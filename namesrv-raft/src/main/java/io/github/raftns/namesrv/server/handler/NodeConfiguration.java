@@ -1,7 +1,7 @@
 package io.github.raftns.namesrv.server.handler;
 
-import io.github.raftns.namesrv.state.row.ClusterSetting;
 import io.github.raftns.namesrv.state.row.ClusterSettings;
+import io.github.raftns.rpc.model.ClusterSetting;
 import java.util.SortedMap;
 
 /** Gives {@link ConfigHandler} access to this node's configuration. Implementations are thread-safe and never block. */

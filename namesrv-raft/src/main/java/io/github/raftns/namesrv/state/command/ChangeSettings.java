@@ -1,7 +1,7 @@
 package io.github.raftns.namesrv.state.command;
 
 import io.github.raftns.namesrv.state.cluster.Membership;
-import io.github.raftns.namesrv.state.row.ClusterSetting;
+import io.github.raftns.rpc.model.ClusterSetting;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.Objects;

@@ -1,9 +1,9 @@
 package io.github.raftns.namesrv.state.command;
 
 import io.github.raftns.namesrv.state.cluster.Membership;
-import io.github.raftns.namesrv.state.row.ClusterSetting;
 import io.github.raftns.namesrv.state.row.GroupRecord;
 import io.github.raftns.rpc.model.BrokerKey;
+import io.github.raftns.rpc.model.ClusterSetting;
 import io.github.raftns.rpc.model.TopicName;
 import java.util.ArrayList;
 import java.util.Collections;

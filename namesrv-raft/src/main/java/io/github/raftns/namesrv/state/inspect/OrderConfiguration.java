@@ -1,10 +1,10 @@
 package io.github.raftns.namesrv.state.inspect;
 
-import io.github.raftns.namesrv.state.row.ClusterSetting;
 import io.github.raftns.namesrv.state.view.Configuration;
 import io.github.raftns.namesrv.state.view.RouteView;
 import io.github.raftns.rpc.message.TopicRoute;
 import io.github.raftns.rpc.model.BrokerName;
+import io.github.raftns.rpc.model.ClusterSetting;
 import io.github.raftns.rpc.model.KvNamespace;
 import io.github.raftns.rpc.model.KvValue;
 import io.github.raftns.rpc.model.TopicName;

@@ -2,8 +2,8 @@ package io.github.raftns.namesrv.state.machine;
 
 import io.github.raftns.namesrv.state.cluster.Membership;
 import io.github.raftns.namesrv.state.row.AppliedPoint;
-import io.github.raftns.namesrv.state.row.ClusterSetting;
 import io.github.raftns.rpc.model.BrokerName;
+import io.github.raftns.rpc.model.ClusterSetting;
 import io.github.raftns.rpc.model.LogIndex;
 import io.github.raftns.rpc.model.Term;
 import io.github.raftns.rpc.model.TopicChunk;

@@ -1,10 +1,10 @@
 package io.github.raftns.namesrv.state.machine;
 
-import io.github.raftns.namesrv.state.row.ClusterSetting;
 import io.github.raftns.namesrv.state.row.UnregisterRecord;
 import io.github.raftns.rpc.model.BrokerId;
 import io.github.raftns.rpc.model.BrokerKey;
 import io.github.raftns.rpc.model.BrokerName;
+import io.github.raftns.rpc.model.ClusterSetting;
 import io.github.raftns.rpc.model.KvKey;
 import io.github.raftns.rpc.model.KvNamespace;
 import io.github.raftns.rpc.model.SessionId;

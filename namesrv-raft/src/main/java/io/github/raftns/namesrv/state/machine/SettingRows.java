@@ -2,8 +2,8 @@ package io.github.raftns.namesrv.state.machine;
 
 import io.github.raftns.namesrv.state.command.ChangeSettings;
 import io.github.raftns.namesrv.state.outcome.Outcome;
-import io.github.raftns.namesrv.state.row.ClusterSetting;
 import io.github.raftns.namesrv.state.row.RouteChange;
+import io.github.raftns.rpc.model.ClusterSetting;
 import io.github.raftns.store.Reads;
 
 /**

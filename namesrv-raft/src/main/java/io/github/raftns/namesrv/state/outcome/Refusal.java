@@ -1,6 +1,6 @@
 package io.github.raftns.namesrv.state.outcome;
 
-import io.github.raftns.namesrv.state.row.ClusterSetting;
+import io.github.raftns.rpc.model.ClusterSetting;
 
 /** Lists the reasons why a command can be refused. The number is part of the wire and log formats and never reused. */
 public enum Refusal {

@@ -1,5 +1,6 @@
 package io.github.raftns.namesrv.state.row;
 
+import io.github.raftns.rpc.model.ClusterSetting;
 import java.util.Collections;
 import java.util.SortedMap;
 import java.util.TreeMap;

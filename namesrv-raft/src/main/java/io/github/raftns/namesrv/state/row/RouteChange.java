@@ -3,6 +3,7 @@ package io.github.raftns.namesrv.state.row;
 import io.github.raftns.namesrv.state.cluster.Membership;
 import io.github.raftns.rpc.model.BrokerKey;
 import io.github.raftns.rpc.model.BrokerName;
+import io.github.raftns.rpc.model.ClusterSetting;
 import io.github.raftns.rpc.model.KvKey;
 import io.github.raftns.rpc.model.KvNamespace;
 import io.github.raftns.rpc.model.KvValue;

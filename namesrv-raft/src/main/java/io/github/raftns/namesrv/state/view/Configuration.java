@@ -1,10 +1,10 @@
 package io.github.raftns.namesrv.state.view;
 
 import io.github.raftns.namesrv.state.cluster.Membership;
-import io.github.raftns.namesrv.state.row.ClusterSetting;
 import io.github.raftns.namesrv.state.row.ClusterSettings;
 import io.github.raftns.namesrv.state.row.RouteChange;
 import io.github.raftns.rpc.message.OuterAddresses;
+import io.github.raftns.rpc.model.ClusterSetting;
 import io.github.raftns.rpc.model.EncodedBody;
 import io.github.raftns.rpc.model.KvKey;
 import io.github.raftns.rpc.model.KvNamespace;

@@ -1,8 +1,8 @@
 package io.github.raftns.namesrv.state.view;
 
 import io.github.raftns.namesrv.state.cluster.Membership;
-import io.github.raftns.namesrv.state.row.ClusterSetting;
 import io.github.raftns.namesrv.state.row.ClusterSettings;
+import io.github.raftns.rpc.model.ClusterSetting;
 import io.github.raftns.rpc.model.KvKey;
 import io.github.raftns.rpc.model.KvNamespace;
 import io.github.raftns.rpc.model.KvValue;

@@ -1,6 +1,5 @@
 package io.github.raftns.namesrv.state.view;
 
-import io.github.raftns.namesrv.state.row.ClusterSetting;
 import io.github.raftns.namesrv.state.row.FailoverGroup;
 import io.github.raftns.namesrv.state.row.GroupRecord;
 import io.github.raftns.namesrv.state.row.ReplicaRecord;
@@ -8,6 +7,7 @@ import io.github.raftns.namesrv.state.row.RouteChange;
 import io.github.raftns.rpc.message.OuterAddresses;
 import io.github.raftns.rpc.model.BrokerKey;
 import io.github.raftns.rpc.model.BrokerName;
+import io.github.raftns.rpc.model.ClusterSetting;
 import io.github.raftns.rpc.model.KvKey;
 import io.github.raftns.rpc.model.KvNamespace;
 import io.github.raftns.rpc.model.OuterAddressMapping;

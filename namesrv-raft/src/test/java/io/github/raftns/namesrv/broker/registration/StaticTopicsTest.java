@@ -4,13 +4,13 @@ import static io.github.raftns.namesrv.testing.Brokers.broker;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.github.raftns.namesrv.state.command.ChangeSettings;
-import io.github.raftns.namesrv.state.row.ClusterSetting;
 import io.github.raftns.namesrv.testing.Brokers;
 import io.github.raftns.namesrv.testing.TestNode;
 import io.github.raftns.rpc.message.DeleteTopicRequest;
 import io.github.raftns.rpc.message.RegisterTopicRequest;
 import io.github.raftns.rpc.message.RouteQueues;
 import io.github.raftns.rpc.model.BrokerName;
+import io.github.raftns.rpc.model.ClusterSetting;
 import io.github.raftns.rpc.model.Permission;
 import io.github.raftns.rpc.model.TopicName;
 import java.nio.charset.StandardCharsets;

@@ -4,7 +4,6 @@ import static io.github.raftns.namesrv.testing.Brokers.broker;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.github.raftns.namesrv.state.command.ChangeSettings;
-import io.github.raftns.namesrv.state.row.ClusterSetting;
 import io.github.raftns.namesrv.testing.Nodes;
 import io.github.raftns.namesrv.testing.RecordedCall;
 import io.github.raftns.namesrv.testing.TestNode;
@@ -12,6 +11,7 @@ import io.github.raftns.rpc.message.LookupRouteRequest;
 import io.github.raftns.rpc.message.PutKvRequest;
 import io.github.raftns.rpc.message.Response;
 import io.github.raftns.rpc.message.ResponseCode;
+import io.github.raftns.rpc.model.ClusterSetting;
 import io.github.raftns.rpc.model.KvKey;
 import io.github.raftns.rpc.model.KvNamespace;
 import io.github.raftns.rpc.model.KvValue;

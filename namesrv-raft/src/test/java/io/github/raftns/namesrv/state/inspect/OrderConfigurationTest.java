@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.github.raftns.namesrv.state.command.ChangeSettings;
 import io.github.raftns.namesrv.state.command.PutKv;
-import io.github.raftns.namesrv.state.row.ClusterSetting;
 import io.github.raftns.namesrv.state.row.EventHistory;
 import io.github.raftns.namesrv.testing.Brokers;
+import io.github.raftns.rpc.model.ClusterSetting;
 import io.github.raftns.rpc.model.KvKey;
 import io.github.raftns.rpc.model.KvNamespace;
 import io.github.raftns.rpc.model.KvValue;

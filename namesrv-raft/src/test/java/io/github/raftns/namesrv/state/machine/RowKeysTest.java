@@ -4,10 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.github.raftns.namesrv.state.codec.Vocabulary;
-import io.github.raftns.namesrv.state.row.ClusterSetting;
 import io.github.raftns.rpc.model.BrokerId;
 import io.github.raftns.rpc.model.BrokerKey;
 import io.github.raftns.rpc.model.BrokerName;
+import io.github.raftns.rpc.model.ClusterSetting;
 import io.github.raftns.rpc.model.KvKey;
 import io.github.raftns.rpc.model.KvNamespace;
 import io.github.raftns.rpc.model.TopicChunk;

@@ -2,11 +2,11 @@ package io.github.raftns.namesrv.state.view;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.github.raftns.namesrv.state.row.ClusterSetting;
 import io.github.raftns.namesrv.state.row.ReplicaRecord;
 import io.github.raftns.namesrv.state.row.RouteChange;
 import io.github.raftns.rpc.model.BrokerAddress;
 import io.github.raftns.rpc.model.BrokerIdentity;
+import io.github.raftns.rpc.model.ClusterSetting;
 import io.github.raftns.rpc.model.EncodedBody;
 import io.github.raftns.rpc.model.KvKey;
 import io.github.raftns.rpc.model.KvValue;

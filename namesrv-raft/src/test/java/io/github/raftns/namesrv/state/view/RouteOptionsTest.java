@@ -9,12 +9,12 @@ import static io.github.raftns.namesrv.state.view.Rows.setting;
 import static io.github.raftns.namesrv.state.view.Rows.topic;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.github.raftns.namesrv.state.row.ClusterSetting;
 import io.github.raftns.namesrv.state.row.RouteChange;
 import io.github.raftns.rpc.codec.MemberGroupBody;
 import io.github.raftns.rpc.model.ActingMaster;
 import io.github.raftns.rpc.model.BrokerName;
 import io.github.raftns.rpc.model.ClusterName;
+import io.github.raftns.rpc.model.ClusterSetting;
 import io.github.raftns.rpc.model.EncodedBody;
 import io.github.raftns.rpc.model.KvKey;
 import io.github.raftns.rpc.model.KvNamespace;

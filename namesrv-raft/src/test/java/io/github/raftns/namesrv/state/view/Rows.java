@@ -1,7 +1,6 @@
 package io.github.raftns.namesrv.state.view;
 
 import io.github.raftns.namesrv.state.row.AppliedPoint;
-import io.github.raftns.namesrv.state.row.ClusterSetting;
 import io.github.raftns.namesrv.state.row.GroupRecord;
 import io.github.raftns.namesrv.state.row.ReplicaRecord;
 import io.github.raftns.namesrv.state.row.RouteChange;
@@ -13,6 +12,7 @@ import io.github.raftns.rpc.model.BrokerId;
 import io.github.raftns.rpc.model.BrokerKey;
 import io.github.raftns.rpc.model.BrokerName;
 import io.github.raftns.rpc.model.ClusterName;
+import io.github.raftns.rpc.model.ClusterSetting;
 import io.github.raftns.rpc.model.DataVersion;
 import io.github.raftns.rpc.model.Epoch;
 import io.github.raftns.rpc.model.FilterServers;

@@ -2,7 +2,6 @@ package io.github.raftns.namesrv.state.view;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.github.raftns.namesrv.state.row.ClusterSetting;
 import io.github.raftns.namesrv.state.row.FailoverGroup;
 import io.github.raftns.namesrv.state.row.FenceCause;
 import io.github.raftns.namesrv.state.row.ReplicaRecord;
@@ -15,6 +14,7 @@ import io.github.raftns.rpc.model.BrokerAddress;
 import io.github.raftns.rpc.model.BrokerId;
 import io.github.raftns.rpc.model.BrokerName;
 import io.github.raftns.rpc.model.ClusterName;
+import io.github.raftns.rpc.model.ClusterSetting;
 import io.github.raftns.rpc.model.DataVersion;
 import io.github.raftns.rpc.model.EncodedBody;
 import io.github.raftns.rpc.model.LogIndex;
