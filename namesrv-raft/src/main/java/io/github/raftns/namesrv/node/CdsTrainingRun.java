@@ -45,7 +45,7 @@ final class CdsTrainingRun {
     /** Long enough for a start, an election and any request on a busy machine. */
     private static final Duration TIMEOUT = Duration.ofSeconds(40);
 
-    /** Has enough topics that its registration arrives in several reads. */
+    /** The broker has enough topics that its registration arrives in several reads. */
     private static final SyntheticBroker BROKER = new SyntheticBroker(3_000);
 
     private static final int REPEATS = 3;
@@ -81,7 +81,7 @@ final class CdsTrainingRun {
     }
 
     /**
-     * Leaves nothing running.
+     * Runs the training, and stops every node that it has started.
      *
      * @param configurations the file of each node
      * @throws Exception when a node cannot start or go on, or a request is not answered with success

@@ -70,7 +70,7 @@ final class ConfiguredLimits {
         if (low == 0) {
             low = Math.min(high, defaults.writeBufferLowBytes());
         }
-        // direct memory is as large as the heap by default, and buffers are up to twice what they hold
+        // By default, direct memory is as large as the heap, and a buffer may be twice as large as its content.
         long quarter = Runtime.getRuntime().maxMemory() / 4;
         return defaults.withIdleMax(config.idleClose())
                 .withBacklog(sockets.backlog())
@@ -80,7 +80,7 @@ final class ConfiguredLimits {
                 .withFrame(defaults.frame().withFrameBytesMax(config.frameBytesMax()));
     }
 
-    /** Outer clients get less direct memory, so that the main port can still have all of its own. */
+    /** The outer port gets less direct memory, so that it cannot use up the share of the main port. */
     static ServerLimits outerServer(NodeConfig config) {
         ServerLimits main = server(config);
         return main.withUnreadBytesMax(main.unreadBytesMax() / 4)

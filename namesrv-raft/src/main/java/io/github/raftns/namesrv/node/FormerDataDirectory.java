@@ -17,8 +17,8 @@ final class FormerDataDirectory {
     private FormerDataDirectory() {}
 
     /**
-     * Returns why the node must not start, if the former reading names another directory that holds data. If a variable
-     * or system property chooses the directory, only data of format 1 counts: newer data there is another node's.
+     * Returns why the node must not start, if raftns 0.1 would have used another directory and that one holds data. If
+     * a variable or system property chooses the directory, only data of format 1 counts: newer data is another node's.
      */
     static Optional<String> refusal(NodeConfig config) {
         FormerReading reading = config.formerReading();

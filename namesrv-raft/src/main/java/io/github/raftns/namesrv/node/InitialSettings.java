@@ -42,7 +42,7 @@ final class InitialSettings {
     private static final Duration CHECK_INTERVAL = Duration.ofSeconds(1);
 
     /**
-     * The components that it uses.
+     * Holds the components that this class uses.
      *
      * @param caughtUp whether the view has been up to date with the cluster at some time
      * @param warn takes one line for the operator
@@ -73,7 +73,7 @@ final class InitialSettings {
         }
         ports.leadership().onChange(leadership -> {
             if (leadership.isLeader()) {
-                ports.timers().after(Duration.ZERO, this::check); // off replication's thread
+                ports.timers().after(Duration.ZERO, this::check); // move from replication's thread to the timer's
             }
         });
         return ports.timers().every(CHECK_INTERVAL, this::check);

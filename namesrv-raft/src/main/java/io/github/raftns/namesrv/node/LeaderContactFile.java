@@ -21,7 +21,7 @@ final class LeaderContactFile {
         file = new UnsyncedFile(dataDirectory.resolve("leader-contact"));
     }
 
-    /** Milliseconds since 1970, or empty when there never was contact or the file cannot be read. */
+    /** Returns milliseconds since 1970, or empty if there never was contact or the file cannot be read. */
     OptionalLong read() {
         try {
             Optional<String> text = file.read();

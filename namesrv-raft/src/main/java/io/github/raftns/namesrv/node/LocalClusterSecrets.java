@@ -34,10 +34,10 @@ final class LocalClusterSecrets {
     /** All nodes have the same host, so they share one certificate. */
     private static final List<String> NODE_NAMES = List.of("127.0.0.1", "localhost");
 
-    /** Must not be the host of a node, or the Raft port would accept a broker as a member. */
+    /** This name must not be the host of a node, or the Raft port would accept a broker as a member. */
     private static final String BROKER_NAME = "broker";
 
-    /** A broker of 5.5.0 with a key does not start without this provider, even if it checks no caller itself. */
+    /** A RocketMQ 5.5.0 broker with an access key needs this provider to start, even if it checks no caller. */
     private static final String AUTHENTICATION_METADATA_PROVIDER =
             "org.apache.rocketmq.auth.authentication.provider.LocalAuthenticationMetadataProvider";
 
@@ -129,7 +129,7 @@ final class LocalClusterSecrets {
                         + policyLines(broker, "broker")
                         + policyLines(operator, "operator")
                         + policyLines(admin, "admin"));
-        // This is appended to a broker's file, whose last line may lack its end.
+        // This text is appended to a broker's file, whose last line may lack a line break.
         write(
                 "broker.conf",
                 "\ninnerClientAuthenticationCredentials={\"accessKey\":\"%s\",\"secretKey\":\"%s\"}\n%s=%s\n"

@@ -50,7 +50,7 @@ final class LogFiles {
         return file;
     }
 
-    /** The message of these exceptions is only a path. */
+    /** Says in words what failed, because the message of these exceptions is only a path. */
     private static String reason(IOException failed) {
         if (failed instanceof AccessDeniedException) {
             return "no permission for " + failed.getMessage();

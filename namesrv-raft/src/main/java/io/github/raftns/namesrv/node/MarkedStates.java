@@ -23,10 +23,9 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 
 /**
- * Keeps the state as of each mark entry in the log, so that {@code ns verify --deep} can recompute the digests of a
- * node's rows and view and compare them with other nodes' while the node keeps running. It keeps a store snapshot and a
- * view for at most four marks, each for one minute. The apply thread adds states, a timer drops them, and workers
- * recompute.
+ * Keeps the state as of each comparison entry, so that {@code ns verify --deep} can recompute the digests of a running
+ * node's rows and view and compare them with other nodes'. It keeps a store snapshot and a view for at most four such
+ * entries, each for one minute. The apply thread adds states, a timer drops them, and workers recompute.
  */
 final class MarkedStates implements StateAudit, AutoCloseable {
     private static final int KEPT_MAX = 4;
@@ -45,7 +44,7 @@ final class MarkedStates implements StateAudit, AutoCloseable {
     /** The view holds the whole route table, so nothing may reference this after it has been dropped. */
     private record Marked(AppliedPoint point, StoreSnapshot rows, RowSource view, HandleCount handles) {}
 
-    /** Keeps the state at a mark. It takes ownership of {@code rows}, and closes them when the state is dropped. */
+    /** Keeps the state at a comparison entry. It owns {@code rows}, and closes them when the state is dropped. */
     void keep(AppliedPoint point, StoreSnapshot rows, RouteView view) {
         Marked marked =
                 new Marked(point, rows, view.rows(), new HandleCount("the state at " + point.index(), rows::close));

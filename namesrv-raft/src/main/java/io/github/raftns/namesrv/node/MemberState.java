@@ -7,9 +7,9 @@ import java.util.concurrent.CompletionStage;
 import java.util.function.BooleanSupplier;
 
 /**
- * Tracks whether a running node is a caught-up member of its cluster. A node that can reach a leader is ready only
- * as one, so that a rolling restart waits for it. A node that can reach none stays ready and serves what it has.
- * Thread-safe.
+ * Tracks whether a running node is a caught-up member of its cluster. A node that can reach a leader is not ready until
+ * it has caught up, so that a rolling restart waits for it. A node that can reach no leader stays ready and serves the
+ * state that it has. Thread-safe.
  */
 final class MemberState {
     private final BooleanSupplier isolated;

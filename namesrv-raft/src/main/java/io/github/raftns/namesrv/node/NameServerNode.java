@@ -65,10 +65,10 @@ public final class NameServerNode implements AutoCloseable {
     private final NodeConfig config;
     private final FatalErrorHandler fatal;
     private final SystemTime lifecycleTime = new SystemTime("raftns-lifecycle");
-    /** Separate, so that the node reports its health while the lifecycle loads or copies a large state. */
+    /** Health reports have their own thread, so that they go on while the lifecycle loads or copies a large state. */
     private final SystemTime healthTime = new SystemTime("raftns-health");
 
-    /** Separate, so that a certificate or policy on a disk that hangs stops nothing else. */
+    /** Certificates and the policy are reloaded on their own thread, so that a hanging disk blocks nothing else. */
     private final SystemTime securityTime = new SystemTime("raftns-security");
 
     private final CompletableFuture<Void> serving = new CompletableFuture<>();
@@ -80,7 +80,7 @@ public final class NameServerNode implements AutoCloseable {
     private final NodeLifecycle lifecycle;
     private final RaftPort raftPort;
     private volatile Supplier<List<Member>> knownMembers = List::of; // empty until the lifecycle exists
-    private volatile NodeRuntime latest; // null before the first; it may have stopped
+    private volatile NodeRuntime latest; // null before the first runtime; it may have stopped
 
     /** Receives the errors after which a node must not continue. */
     public interface FatalErrorHandler {
@@ -378,7 +378,7 @@ public final class NameServerNode implements AutoCloseable {
         Closing.inReverseOrder(toClose);
     }
 
-    /** Reports on a thread of its own, because the handler closes the node and that waits for the lifecycle's thread. */
+    /** Reports a fatal error on a new thread, as the handler closes the node and waits for the lifecycle's thread. */
     static void end(FatalErrorHandler fatal, String reason, Throwable cause) {
         DaemonThreads.startOrRun("raftns-fault", () -> fatal.fault(reason, cause));
     }
@@ -399,7 +399,7 @@ public final class NameServerNode implements AutoCloseable {
             return start(disk, unwritable);
         }
 
-        /** The directory may have been lost and healed since the process started. */
+        /** Writes the owner and token files again, as the directory may have been lost and healed since the start. */
         private void restoreOwnFiles() throws CannotRun {
             try {
                 recordOwner();

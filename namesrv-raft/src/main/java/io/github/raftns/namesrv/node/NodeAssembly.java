@@ -75,14 +75,14 @@ final class NodeAssembly {
     private static final ClientLimits BROKER_CLIENT_LIMITS = ClientLimits.defaults()
             .withFrame(FrameLimits.defaults().withFrameBytesMax(256 << 10).withUnfinishedBytesMax(8 << 20));
 
-    /** The members include this node itself, which replies with whole routes during the warm-up. */
+    /** This limit on frames is higher, because the node also calls itself and gets whole routes during the warm-up. */
     private static final ClientLimits MEMBER_CLIENT_LIMITS =
             ClientLimits.defaults().withFrame(FrameLimits.defaults().withUnfinishedBytesMax(32 << 20));
 
-    /** More than admission control lets in at once: registrations, their reserve and a few hundred other requests. */
+    /** The queue holds more than admission control admits: registrations, their reserve and a few hundred others. */
     private static final int WORKER_QUEUE_CAPACITY = 2 * AdmissionLimits.DEFAULT.registrations();
 
-    /** The outer port has one event loop for this many of the main port, and at least one. */
+    /** The outer port has one event loop for this many loops of the main port, and at least one. */
     private static final int LOOPS_PER_OUTER_LOOP = 4;
 
     /** The ports that speak the remoting protocol. */
@@ -101,30 +101,30 @@ final class NodeAssembly {
 
     /** The timer thread for everything that has none of its own. */
     final SystemTime time;
-    /** Separate, so that no other task delays a heartbeat report or a lease check. */
+    /** Liveness has its own thread, so that no other task delays a heartbeat report or a lease check. */
     private final SystemTime livenessTime;
-    /** Separate, so that a hanging disk does not stop the timers that detect it. */
+    /** Disk access has its own thread, so that a hanging disk does not stop the timers that detect it. */
     final SystemTime diskTime;
-    /** Separate, so that the watchdog runs whatever else is stuck. */
+    /** The watchdog has its own thread, so that it runs whatever else is stuck. */
     final SystemTime watchdogTime;
-    /** Separate, so that thousands of watchers delay nothing else. */
+    /** Watches have their own thread, so that thousands of watchers delay nothing else. */
     final SystemTime watchTime;
 
-    /** Separate, so that no write waits for the workers to parse. On a follower it only runs retries. */
+    /** The proposal thread is no worker, so that no write waits for parsing. On a follower it only runs retries. */
     final SystemTime proposalTime;
 
-    /** Separate, because it parses tables and copies the state. It gets a thread only if it is used. */
+    /** Provisional routes parse tables and copy the state, so they have their own thread. It starts on first use. */
     final SystemTime provisionalTime = new SystemTime("raftns-provisional");
 
-    /** Separate, so that no election waits for registrations. */
+    /** Failover has its own thread, so that no election of a master waits for registrations. */
     final SystemTime failoverTime = new SystemTime("raftns-failover");
 
     final EventLoops loops;
 
-    /** Separate, so that outer clients delay no broker. Neither the watchdog nor the measure of lag looks at them. */
+    /** Outer clients have their own loops, so that they delay no broker. The watchdog and lag monitor ignore these. */
     final Optional<EventLoops> outerLoops;
 
-    /** Separate, so that no registration waits for the listings of outer clients. */
+    /** The outer port has its own worker, so that no registration waits for the listings of outer clients. */
     private final Optional<WorkerPool> outerWorker;
 
     /** The servers of the ports that {@link RemotingPort} has opened. */
@@ -350,7 +350,7 @@ final class NodeAssembly {
                         config.outer().connectionsMax());
     }
 
-    /** Each new connection asks this, so the groups are walked only once for each applied entry. */
+    /** Counts the replicas of all failover groups. Each new connection needs it, so it is cached for each view. */
     private int failoverReplicas() {
         RouteView view = views.view();
         ReplicaCount count = replicaCount.get();
@@ -411,7 +411,7 @@ final class NodeAssembly {
     /** Returns why clients should not be sent to this node although its remoting port is open. */
     Optional<String> whyNotReady() {
         if (storage.state() instanceof StorageState.Lost lost) {
-            // From the lifecycle's next round on, its status also tells the operator what to do.
+            // After the lifecycle's next round, its status also tells the operator what to do.
             LifecycleStatus status = memberState.status();
             return Optional.of(status.isActiveMember() ? lost.why() : status.waitingFor());
         }

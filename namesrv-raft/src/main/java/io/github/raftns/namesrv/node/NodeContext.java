@@ -7,7 +7,7 @@ import io.github.raftns.namesrv.server.admin.AdminGateway;
 import io.github.raftns.namesrv.server.admin.AdminToken;
 
 /**
- * Holds what a runtime takes from the node that outlasts it.
+ * Holds the parts of a node that each runtime uses, and that remain when the runtime is replaced.
  *
  * @param clusterChanged tells the lifecycle that the leader or the membership has changed; any thread
  */

@@ -149,7 +149,7 @@ public final class NodeCore {
             return real;
         }
 
-        /** Returns what takes this node's own writes while it leads. */
+        /** Returns the handler of the writes that this node submits while it is the leader. */
         default LeaderApi localLeader(LeaderApi real) {
             return real;
         }
@@ -320,7 +320,7 @@ public final class NodeCore {
         return () -> tasks.forEach(Timers.Timer::cancel);
     }
 
-    /** A leader without the controller port elects too, by the heartbeats that reach the other members. */
+    /** Starts failover. A leader without a controller port also elects masters, from other members' heartbeats. */
     public void portsOpened() {
         portsOpen = true;
         failover.start();

@@ -196,7 +196,7 @@ final class NodeGauges {
                         .failoverGroups()
                         .filter(FailoverGroup::isHeld)
                         .count());
-        // A follower may not hear every broker.
+        // Only the leader counts groups, because a follower may not get the heartbeats of every broker.
         Supplier<GroupReport> ofLeader = () -> new GroupReport(
                 parts.leadership.current().isLeader() ? parts.core.failover().groups() : List.of(), parts.views.view());
         metrics.gauge(

@@ -36,7 +36,7 @@ import picocli.CommandLine.Parameters;
             "~/namesrv."
         })
 public final class NodeMain implements Callable<Integer> {
-    /** As the stock command exits for a bad option. */
+    /** The stock command exits with the same code for a bad option. */
     private static final int EXIT_USAGE = 1;
 
     private static final String HOW_TO_SET = "write -DKEY=VALUE for a key, or -c FILE for a file";
@@ -168,7 +168,7 @@ public final class NodeMain implements Callable<Integer> {
         FormerDataDirectory.refusal(config).ifPresent(reason -> System.err.println("mqnamesrv: error: " + reason));
     }
 
-    /** Asks the kernel where it can, because the JDK fails for a host name that does not resolve. */
+    /** Reads the host name from the kernel if possible, because the JDK fails for a name that does not resolve. */
     private static String hostName() throws IOException {
         return Files.exists(KERNEL_HOST_NAME)
                 ? String.join("", Files.readAllLines(KERNEL_HOST_NAME))

@@ -39,7 +39,7 @@ final class NodeProcess {
     /** A clean stop that takes longer is cut off, because scripts and service managers wait for the process to end. */
     private static final Duration STOP_MAX = Duration.ofSeconds(20);
 
-    /** The start script sets this system property if it has found no class archive that is whole and fits. */
+    /** The start script sets this system property if it finds no complete class archive that matches this node. */
     private static final String LACKS_CLASS_ARCHIVE = "raftns.lacksClassArchive";
 
     private NodeProcess() {}
@@ -129,7 +129,7 @@ final class NodeProcess {
         }
     }
 
-    /** The JVM keeps an answer for 30 s and a failure for 10 s, which would hide a peer's new address for that long. */
+    /** Shortens the JVM's DNS cache. Its 30 s for an answer and 10 s for a failure would hide a peer's new address. */
     private static void cacheNamesBriefly() {
         if (Security.getProperty("networkaddress.cache.ttl") == null
                 && System.getProperty("sun.net.inetaddr.ttl") == null) {

@@ -34,7 +34,7 @@ final class NodeSecurity {
 
     private static final Duration EXPIRY_WARNING = Duration.ofDays(14);
 
-    /** Of the remoting port, and of the HTTP port if that has TLS. */
+    /** The remoting port uses this TLS configuration, and so does the HTTP port if it has TLS. */
     final ServerTls remoting;
 
     final ServerTls raft;
@@ -47,7 +47,7 @@ final class NodeSecurity {
     private final Optional<PolicyReloader> policyFile;
     private volatile String policyDigest = "";
 
-    /** @param knownMembers the members beside those of {@code raft.peers}; asked on any thread */
+    /** @param knownMembers supplies the members beyond those of {@code raft.peers}; called on any thread */
     NodeSecurity(NodeConfig node, Supplier<List<Member>> knownMembers, SystemTime time) throws StartRefused {
         this.time = time;
         config = node.security();
@@ -113,7 +113,7 @@ final class NodeSecurity {
         return new HttpSecurity(remoting, config.httpTls(), access);
     }
 
-    /** @param certificates learns the result of checking each certificate's files */
+    /** @param certificates receives the result of checking each certificate's files */
     synchronized void reload(Consumer<ServerTls.Look> certificates) {
         certificates.accept(remoting.lookAgain());
         certificates.accept(raft.lookAgain());

@@ -17,22 +17,22 @@ import java.util.regex.Pattern;
  * calls to brokers need.
  */
 record OpenFiles(long limit, int cores) {
-    /** For the jars, RocksDB's files, the connections with peers, and the brief ones for notices and elections. */
+    /** These are kept for the jars, RocksDB, peer connections, and the brief connections for notices and elections. */
     private static final int RESERVED = 256;
 
-    /** An event loop has three files, and there are some loops for each core. */
+    /** Each core adds a few event loops, and each loop keeps three files open. */
     private static final int RESERVED_FOR_EACH_CORE = 16;
 
-    /** This many further event loops, with the one that they add to an outer port, take the files of a core. */
+    /** This many event loops beyond the core count, with the outer loop that they add, count as one more core. */
     private static final int FURTHER_LOOPS_OF_A_CORE = 4;
 
-    /** A replica sends its heartbeats to the address that it was given, and its requests to the one that a node names. */
+    /** A replica sends heartbeats to its configured controller address, and requests to the one that a node names. */
     private static final int CONNECTIONS_OF_A_REPLICA = 2;
 
-    /** However low the limit is, a node tries to serve. */
+    /** The ports get at least this many files, so that a node tries to serve however low the limit is. */
     private static final int FOR_PORTS_MIN = 128;
 
-    /** The HTTP port gets one of this many parts, and so do the tools and new brokers at the controller port. */
+    /** The HTTP port gets 1/{@code PARTS} of the ports' files, as do tools and new brokers at the controller port. */
     private static final int PARTS = 80;
 
     private static final int PART_MIN = 16;
@@ -40,14 +40,14 @@ record OpenFiles(long limit, int cores) {
     private static final int CORES = Runtime.getRuntime().availableProcessors();
     private static final Pattern SOFT_LIMIT = Pattern.compile("Max open files +(\\d+)");
 
-    /** The file is read only once, since that needs one of the files that may be used up later. */
+    /** {@code /proc/self/limits} is read only once, because no file descriptor may be free later. */
     private static final long LIMIT_WITHOUT_BEAN =
             SystemBean.get().isPresent() ? -1 : limitIn(Path.of("/proc/self/limits"));
 
     /**
      * Reads the present limit, which {@code prlimit} can change while the node runs. That is one system call.
      *
-     * @param eventLoops of the main port, which {@code serverSelectorThreads} may raise above the number of cores
+     * @param eventLoops the main port's, which {@code serverSelectorThreads} may raise above the number of cores
      */
     static OpenFiles ofProcess(int eventLoops) {
         long limit = SystemBean.get().orElse(null) instanceof UnixOperatingSystemMXBean unix
@@ -57,7 +57,7 @@ record OpenFiles(long limit, int cores) {
         return new OpenFiles(limit > 0 ? limit : Integer.MAX_VALUE, cores);
     }
 
-    /** Returns -1 if there is no limit. */
+    /** Returns the soft limit on open files from a file like {@code /proc/self/limits}, or -1 if there is none. */
     static long limitIn(Path limits) {
         try {
             Matcher line = SOFT_LIMIT.matcher(Files.readString(limits));
@@ -71,7 +71,7 @@ record OpenFiles(long limit, int cores) {
         return (int) Math.min(HttpLimits.DEFAULT.connections(), part());
     }
 
-    /** @param replicas those of all failover groups. After a loss of all disks, brokers connect that are in none */
+    /** @param brokers the registered ones. They count too, since no failover group exists after all disks were lost */
     int controllerConnections(int brokers, int replicas) {
         long ofBrokers = Math.max(brokers, (long) replicas * CONNECTIONS_OF_A_REPLICA);
         return withinDefault(part() + Math.min(ofBrokers, forPorts() / 4));
@@ -81,10 +81,10 @@ record OpenFiles(long limit, int cores) {
     record ClientConnections(int main, int outer) {}
 
     /**
-     * Leaves one file for each broker, because a node keeps at most one connection to probe it.
+     * Divides the remaining files, after one is reserved for the connection that probes each broker.
      *
-     * @param replicas empty without a controller port
-     * @param outerMax the outer port gets no more than this, nor more than a third, since the brokers use the main port
+     * @param replicas the replicas of all failover groups; empty without a controller port
+     * @param outerMax limits the outer port, which also gets at most a third, since the brokers use the main port
      */
     ClientConnections clientConnections(int brokers, OptionalInt replicas, int outerMax) {
         long dials = Math.min(brokers, forPorts() / 3);

@@ -42,7 +42,7 @@ final class ReachableAddressFile implements ReachabilityStore {
 
     private List<ReachableAddress> latest = List.of(); // guarded by this
     private boolean waiting; // guarded by this
-    private boolean failing; // of the timer thread
+    private boolean failing; // used only on the disk timer thread
 
     ReachableAddressFile(Path dataDirectory, Timers disk) {
         this.file = new UnsyncedFile(dataDirectory.resolve("proven-paths"));
@@ -86,7 +86,7 @@ final class ReachableAddressFile implements ReachabilityStore {
             file.write(text(paths));
             failing = false;
         } catch (IOException failed) {
-            if (!failing) { // the next may fail for the same reason
+            if (!failing) { // log only the first of several failures in a row
                 LOG.warn("{} cannot be written: {}", file, failed.toString());
             }
             failing = true;
@@ -109,7 +109,7 @@ final class ReachableAddressFile implements ReachabilityStore {
         return text.append(END).append('\n').toString();
     }
 
-    /** @throws IllegalArgumentException when it is not exactly what is written here */
+    /** @throws IllegalArgumentException when the text does not have exactly the format that this class writes */
     private static List<ReachableAddress> parse(String text) {
         List<String> lines = List.of(text.split("\n", -1));
         int last = lines.size() - 1;

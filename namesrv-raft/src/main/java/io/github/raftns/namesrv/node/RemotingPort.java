@@ -131,7 +131,7 @@ final class RemotingPort {
      * Stops accepting, gives pending requests a few seconds to be answered, and closes all connections.
      *
      * <p>A port can take a second to close, so all close together. Otherwise, when a whole site shuts down, the node
-     * could go on hearing a slave whose unregistration it has missed, and would elect it as its master's successor.
+     * could miss a slave's unregistration but still get its heartbeats, and would elect it as the new master.
      */
     static void drainAndClose(List<RpcServer> servers) {
         try {

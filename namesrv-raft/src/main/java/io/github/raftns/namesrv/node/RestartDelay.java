@@ -8,17 +8,17 @@ import java.util.function.Supplier;
 
 /**
  * Decides when a runtime whose directory took no writes restarts, by counting the checks of {@link StorageWatch}. A
- * restart closes the remoting port until there is a leader. If all directories recover at once, the last voter waits
- * for the others, so that some node answers lookups at all times. Thread-safe.
+ * restart closes the remoting port until there is a leader. If all directories recover at once, the voter with the
+ * highest id waits for the others, so that some node answers lookups at all times. Thread-safe.
  */
 final class RestartDelay {
     /** The directory must have been writable for this many checks in a row. */
     private static final int CHECKS = 3;
 
-    /** If a write failed although trials succeed, the next attempt may fail too, and comes after a minute. */
+    /** If a real write failed although test writes succeed, a restart may fail too, so it waits for a minute. */
     private static final int CHECKS_IF_NO_TRIAL_FAILED = 30;
 
-    /** The last voter waits no longer than this for a leader, since the others may need its vote. */
+    /** The voter with the highest id waits at most this many checks for a leader, as the others may need its vote. */
     private static final int CHECKS_FOR_THE_OTHERS = 10;
 
     private final NodeId self;
@@ -33,7 +33,7 @@ final class RestartDelay {
         this.leaderAnswers = leaderAnswers;
     }
 
-    /** Notes that a write has failed although trials succeed. */
+    /** Delays the restart, because a real write has failed although test writes succeed. */
     synchronized void lengthen() {
         checksLeft = CHECKS_IF_NO_TRIAL_FAILED;
     }
@@ -46,7 +46,7 @@ final class RestartDelay {
         return checksLeft + (waitsForOthers ? CHECKS_FOR_THE_OTHERS : 0) <= 0;
     }
 
-    /** Of fewer than three voters, none can be spared. */
+    /** With fewer than three voters, a quorum needs all of them, so none waits. */
     private boolean isLastVoter() {
         List<NodeId> ids = voters.get();
         return ids.size() >= 3 && Collections.max(ids).equals(self);

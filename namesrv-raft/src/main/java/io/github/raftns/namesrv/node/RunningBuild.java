@@ -20,7 +20,7 @@ import java.util.zip.ZipFile;
  * JDK give equal jars.
  */
 final class RunningBuild {
-    /** The version and the build of classes that are not packed into jars. */
+    /** This is the version and the build id when the classes are not packed into jars. */
     private static final String UNPACKAGED = "development";
 
     private static final int ID_BYTES = 6;
@@ -49,7 +49,7 @@ final class RunningBuild {
         }
     }
 
-    /** The JVM has read the jar's directory already, and the entries themselves are not read. */
+    /** Reads only the jar's directory, which is cheap because the JVM has read it already. */
     private static byte[] checksumsOfEntries(Path jar) throws IOException {
         try (ZipFile zip = new ZipFile(jar.toFile())) {
             ByteBuffer checksums = ByteBuffer.allocate(zip.size() * Integer.BYTES);

@@ -12,7 +12,7 @@ import java.util.OptionalLong;
  * within {@code raft.serveStaleFor}. Polled on the timer thread.
  */
 final class StaleStart {
-    /** For a node that follows its brokers, or whose disk is full. */
+    /** This removes the age limit, for a node that serves provisional routes or cannot write to its disk. */
     static final Duration ANY_AGE = Duration.ofMillis(Long.MAX_VALUE);
 
     private final OptionalLong upToDateAtMillis;
@@ -22,10 +22,7 @@ final class StaleStart {
     private final WallClock wall;
     private long leaderKnownNanos;
 
-    /**
-     * @param upToDateAtMillis last contact with a leader before this start, on the wall clock; empty when there was
-     * none
-     */
+    /** @param upToDateAtMillis wall-clock time of the last leader contact before this start; empty if there was none */
     StaleStart(
             OptionalLong upToDateAtMillis,
             Duration maxStaleness,
@@ -40,7 +37,7 @@ final class StaleStart {
         this.leaderKnownNanos = clock.nanoTime();
     }
 
-    /** @param why why it may serve, or why it may not */
+    /** @param why the reason for the decision */
     record Decision(boolean serve, String why) {}
 
     /** Returns empty while a leader is known, or was known so recently that it may come back. */

@@ -1,9 +1,6 @@
 package io.github.raftns.namesrv.node;
 
-/**
- * Signals that the node cannot start as configured. Nothing was changed on disk. The message is one line for the
- * operator.
- */
+/** Signals that the node cannot run as configured. The message is one line for the operator. */
 public final class StartRefused extends Exception {
     private static final long serialVersionUID = 1L;
 

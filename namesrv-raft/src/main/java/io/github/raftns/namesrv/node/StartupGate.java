@@ -86,7 +86,7 @@ final class StartupGate {
         return staleCheck;
     }
 
-    /** A node that cannot write cannot catch up either, so waiting would not make its state newer. */
+    /** Lifts the age limit for a node with provisional routes, or one that cannot write and so cannot catch up. */
     private Duration oldestStateToServe() {
         Duration configured = parts.config.serveStaleFor();
         return parts.config.lifecycle().followsBrokers()

@@ -117,7 +117,7 @@ final class StorageWatch {
         return !haltRequested && state instanceof StorageState.Writable;
     }
 
-    /** Takes the first fault of replication, on a thread that may end the process. A disk that hangs explains nothing. */
+    /** Handles replication's first fault; may end the process. The fault is fatal if the check of the disk hangs. */
     void failed(String reason, Throwable cause) {
         if (expectsNoFault()) {
             DaemonThreads.runAndWait("raftns-disk-fault", INTERVAL, () -> explain(reason, cause));
@@ -158,7 +158,7 @@ final class StorageWatch {
         }
     }
 
-    /** Files that were lost stay lost, whatever another thread has found meanwhile. */
+    /** Changes the state, unless it is {@code Lost}: no other thread's finding may override that. */
     private synchronized void change(StorageState next) {
         if (!(state instanceof StorageState.Lost)) {
             state = next;

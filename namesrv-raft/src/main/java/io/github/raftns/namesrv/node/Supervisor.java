@@ -43,8 +43,8 @@ final class Supervisor implements AutoCloseable {
     }
 
     /**
-     * Ends the start of a node that can only wait, so that {@code systemctl start} returns on the first host of a cluster.
-     * While a leader is there to catch up with, it returns only when the node serves, which paces a rolling restart.
+     * Reports ready if the node can only wait for other nodes, so that {@code systemctl start} returns on a cluster's
+     * first host. A node that has a leader reports ready only once it serves, which paces a rolling restart.
      */
     private void endStartWhenOnlyWaiting(NameServerNode node, SystemdNotifier notifier) {
         clock.after(WAIT_FOR_OTHERS, () -> {
@@ -74,7 +74,6 @@ final class Supervisor implements AutoCloseable {
                 : "not ready: " + now.why();
     }
 
-    /** The process has begun to stop. */
     void stopping() {
         notice.ifPresent(SystemdNotifier::stopping);
     }

@@ -22,9 +22,9 @@ final class UnsyncedFile {
     }
 
     /**
-     * Empty when there is none.
+     * Returns the text, or empty if the file does not exist.
      *
-     * @throws IOException also for what is too large to be ours, or no UTF-8
+     * @throws IOException also if the file is larger than any that a node writes, or is not UTF-8
      */
     Optional<String> read() throws IOException {
         try {

@@ -51,7 +51,7 @@ final class WarmUp {
 
     /** How long the warm-up may compete with real requests. */
     static final Duration TIME_MAX = Duration.ofMillis(1500);
-    /** The shortest timeout. The warm-up ends when no more time than this is left. */
+    /** No request gets a shorter timeout than this. The warm-up ends when no more time than this is left. */
     private static final Duration SHORTEST = Duration.ofMillis(10);
 
     private final RpcClient client;
@@ -59,7 +59,7 @@ final class WarmUp {
     private final MonotonicClock clock;
     private final Duration timeMax;
 
-    /** @param client borrowed */
+    /** @param client stays open; the caller closes it */
     WarmUp(RpcClient client, HostPort node, MonotonicClock clock, Duration timeMax) {
         this.client = client;
         this.node = node;

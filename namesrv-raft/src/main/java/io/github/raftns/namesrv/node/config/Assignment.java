@@ -5,7 +5,7 @@ import java.util.Optional;
 /**
  * Holds a key with the text that one source gives it.
  *
- * @param unreadable the fault to report if the text is needed, when its encoding cannot be told
+ * @param unreadable the fault to report if the text is needed, when the file's encoding is unknown
  */
 record Assignment(String key, String text, ValueSource origin, Optional<ConfigFault> unreadable) {
     Assignment(String key, String text, ValueSource origin) {

@@ -23,13 +23,13 @@ public final class ChangeRules {
     private final Set<String> locked;
     private final EffectiveValues values;
 
-    /** @param locked keys that the operator has locked beside those that always are */
+    /** @param locked the keys that the operator has locked, in addition to {@link #ALWAYS_LOCKED} */
     ChangeRules(Set<String> locked, EffectiveValues values) {
         this.values = values;
         this.locked = Stream.concat(locked.stream(), ALWAYS_LOCKED.stream()).collect(Collectors.toUnmodifiableSet());
     }
 
-    /** The first of the keys that nobody may change, whatever else is asked for. */
+    /** Returns the first locked key in sorted order, if the given keys include one. */
     public Optional<String> lockedAmong(Set<String> keys) {
         return keys.stream().filter(locked::contains).sorted().findFirst();
     }

@@ -14,7 +14,7 @@ public final class ConfigFault extends Exception {
         super(message, cause);
     }
 
-    /** Returns this fault with the place of the value before its message. */
+    /** Returns a copy of this fault whose message starts with the origin of the value. */
     ConfigFault at(ValueSource origin) {
         return new ConfigFault(origin + ": " + getMessage(), this);
     }

@@ -30,7 +30,7 @@ import java.util.regex.Pattern;
 public final class ConfigReader {
     private static final Duration PROBING_LEAST = Duration.ofSeconds(2);
 
-    /** Raft and HTTP ports of a node that names neither: its remoting port and this much more. */
+    /** By default, the Raft and HTTP ports are the remoting port plus these offsets. */
     private static final int RAFT_PORT_OFFSET = 10_000;
 
     private static final int HTTP_PORT_OFFSET = 20_000;
@@ -43,7 +43,7 @@ public final class ConfigReader {
 
     private static final long TABLE_BYTES_LEAST = 8L << 20;
 
-    /** Of the remoting module of RocketMQ: {@code NettyDecoder} reads it, on both sides of a connection. */
+    /** RocketMQ's {@code NettyDecoder} reads this system property, on both sides of a connection. */
     private static final Setting<Integer> STOCK_FRAME_LIMIT = Setting.of(
             "com.rocketmq.remoting.frameMaxLength",
             "",
@@ -144,7 +144,7 @@ public final class ConfigReader {
                 values.errors());
     }
 
-    /** Adds the node's file to the sources, and returns what raftns 0.1 saw in it. */
+    /** Adds the node's file to the sources, and returns its properties as raftns 0.1 would have read them. */
     private Properties addFile(Path path) throws ConfigFault {
         PropertiesFile file = PropertiesFile.read(path, Settings.all());
         List<Assignment> lines = new ArrayList<>();
@@ -168,7 +168,7 @@ public final class ConfigReader {
         return file.formerReading();
     }
 
-    /** Parses every key, also those without effect. One line names those, so that they hide no other warning. */
+    /** Parses every key. The keys without effect share one warning, so that they do not drown out the others. */
     private void checkEveryKey() throws ConfigFault {
         List<Setting<?>> withoutEffect = new ArrayList<>();
         for (Setting<?> setting : Settings.all().values()) {
@@ -315,7 +315,7 @@ public final class ConfigReader {
         return values.origin(setting).kind() == ValueSource.Kind.OPTION;
     }
 
-    /** These keys have no effect, but scripts look for them in the output. */
+    /** Sets the defaults of two stock keys that have no effect, because scripts look for them in the output. */
     private void deriveStockPaths(Optional<Path> file) throws ConfigFault {
         if (values.optional(Settings.KV_CONFIG_PATH).isEmpty()) {
             values.derived(Settings.KV_CONFIG_PATH, stockHome.resolve("kvConfig.json"), "the home directory");
@@ -469,7 +469,7 @@ public final class ConfigReader {
     }
 
     private List<Member> alone(NodeId nodeId, String bindAddress, int listenPort) throws ConfigFault {
-        // An address one can listen on but not be reached at needs a name for the cluster of one.
+        // A wildcard address cannot be dialled, so a cluster of one announces the loopback address instead.
         String host =
                 switch (bindAddress) {
                     case "0.0.0.0" -> "127.0.0.1";

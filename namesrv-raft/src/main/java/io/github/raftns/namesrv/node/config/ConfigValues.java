@@ -56,7 +56,7 @@ final class ConfigValues {
         return property;
     }
 
-    /** Returns the text that was meant by the strongest source. A source with an empty value does not count. */
+    /** Returns the value from the strongest source, with quotes and references resolved. Empty values are skipped. */
     Optional<Assignment> explicit(Setting<?> setting) throws ConfigFault {
         for (Assignment given : assignments) {
             if (given.key().equals(setting.key())) {
@@ -110,7 +110,7 @@ final class ConfigValues {
         return effective.get(setting.key()).origin();
     }
 
-    /** Returns the message behind the places that set the given keys, all of which have been read. */
+    /** Prefixes the message with the origins of the given keys, all of which have been read. */
     String located(String message, Setting<?>... settings) {
         String places = Arrays.stream(settings)
                 .filter(setting -> effective.containsKey(setting.key()))
@@ -153,7 +153,6 @@ final class ConfigValues {
                 ignoredDemands);
     }
 
-    /** Returns all warnings. */
     List<String> warnings() {
         return Stream.concat(
                         unknown.stream().filter(name -> !name.isCritical()).map(UnknownName::message),

@@ -68,7 +68,7 @@ final class DefaultDataDirectory {
                 : self.listenPort() == STOCK_PORT;
     }
 
-    /** The first name is taken if its node has moved to another port. */
+    /** Appends the port to the name, and also a number if a node that has since changed its port owns that name. */
     private Path withPort() {
         String name = plain.getFileName() + "@" + self.listenPort();
         Path directory = plain.resolveSibling(name);

@@ -37,7 +37,7 @@ public final class EffectiveValues {
         return byKey.get(Settings.DATA_DIR.key()).origin().text();
     }
 
-    /** Returns the option, system property or variable that sets a key, so that a change of the file would not. */
+    /** Returns the option, system property or variable that sets a key and so overrides the node's file. */
     Optional<String> override(String key) {
         return Optional.ofNullable(byKey.get(key)).map(Assignment::origin).flatMap(ValueSource::overrideOfFile);
     }

@@ -6,9 +6,9 @@ import java.util.Locale;
 
 /** Selects the election timeout, which is how long a cluster waits before it replaces a silent leader. */
 enum ElectionProfile {
-    /** For machines that are shared, or collect garbage for long. */
+    /** Suits machines that are shared, or that have long garbage collection pauses. */
     STEADY(Duration.ofSeconds(1)),
-    /** For nodes that have a core and a disk of their own. */
+    /** Suits nodes that have a core and a disk of their own. */
     FAST(Duration.ofMillis(300));
 
     static final String FORM = "steady or fast";

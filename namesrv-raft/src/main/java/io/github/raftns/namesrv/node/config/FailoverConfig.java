@@ -5,10 +5,10 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Says whether this node serves RocketMQ's controller protocol. Stock's flag alone does not turn that on, because a
- * standalone controller may be running for the same brokers.
+ * Says whether this node serves RocketMQ's controller protocol. {@code enableControllerInNamesrv} alone does not turn
+ * that on, because a standalone controller may be running for the same brokers.
  *
- * @param port 0 if it does not
+ * @param port the controller port, or 0 if there is none
  * @param whyMissing what to tell the operator if the flag is set and the port is not
  */
 public record FailoverConfig(int port, Optional<String> whyMissing) {
@@ -78,7 +78,7 @@ public record FailoverConfig(int port, Optional<String> whyMissing) {
         return new FailoverConfig(port, Optional.empty());
     }
 
-    /** The port alone would make each of several NameServers a controller of its own. */
+    /** Names the keys to add. With only the port, each of several NameServers would be an independent controller. */
     private static String whatToAdd(ConfigValues values, StockControllers stock, boolean lacksPeers)
             throws ConfigFault {
         String port =

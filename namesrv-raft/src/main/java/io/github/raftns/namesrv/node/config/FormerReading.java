@@ -14,7 +14,7 @@ public final class FormerReading {
         this.currentSource = currentSource;
     }
 
-    /** Returns an absolute path. */
+    /** Returns the absolute path that raftns 0.1 would have used. */
     public Path dataDirectory() {
         return dataDirectory;
     }
@@ -25,8 +25,8 @@ public final class FormerReading {
     }
 
     /**
-     * Returns the line of a node's file that names the former directory. There is none for a path that has both a
-     * single quote and the opening of a reference.
+     * Returns the line for a node's file that names the former directory. It is empty if the path has both a single
+     * quote and a dollar sign before an opening brace, since such a path cannot be quoted.
      */
     public Optional<String> line() {
         String path = dataDirectory.toString();

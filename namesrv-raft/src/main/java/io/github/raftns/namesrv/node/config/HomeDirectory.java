@@ -9,14 +9,14 @@ import java.nio.file.Path;
  * containers use them, Java 17 takes {@code ?} for the home directory, and so a folder in the working directory.
  */
 final class HomeDirectory {
-    /** The name of a default data directory is this and the node id. */
+    /** The name of a default data directory is this prefix followed by the node id. */
     static final String DATA_PREFIX = "raftns-";
 
     private static final String NAME = "namesrv";
 
     private HomeDirectory() {}
 
-    /** The path is relative if a node's data is there already, or if {@code HOME} is of no use, as Docker's {@code /} is. */
+    /** Returns a relative path if the JVM's home is relative and holds data, or {@code HOME} is unusable too. */
     static Path ofNameServer(ProcessInputs inputs) {
         Path ofJvm = inputs.home().resolve(NAME);
         String variable = inputs.environment().getOrDefault("HOME", "");

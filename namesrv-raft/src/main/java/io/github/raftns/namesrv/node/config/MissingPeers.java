@@ -15,7 +15,7 @@ public record MissingPeers(String problem, String key, List<String> lines) {
         lines = List.copyOf(lines);
     }
 
-    /** Expects that the file enables the embedded controller. Stock ignores these keys otherwise. */
+    /** Call this only if the file enables the embedded controller, since stock ignores these keys otherwise. */
     static Optional<MissingPeers> find(ConfigValues values, StockControllers stock) throws ConfigFault {
         if (stock.count() < 2 || values.explicit(Settings.PEERS).isPresent()) {
             return Optional.empty();

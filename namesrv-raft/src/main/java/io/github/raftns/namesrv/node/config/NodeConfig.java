@@ -19,7 +19,7 @@ import java.util.UUID;
  *
  * @param clusterId empty for a cluster of one that has no id yet: its data directory gets one at the first start
  * @param self one of {@code members}
- * @param members the nodes of {@code raft.peers}: the founders of a new cluster, and later only where to look for it
+ * @param members the nodes of {@code raft.peers}: they found a new cluster, and later serve only to find it
  * @param bindAddress where the remoting and HTTP ports listen
  * @param directoryOwner what to record in the data directory, if that is a default one
  * @param formerReading what raftns 0.1 would have taken from the same configuration
@@ -77,7 +77,7 @@ public record NodeConfig(
         return values.withoutTls();
     }
 
-    /** If the configuration asks for a controller and names no port, returns what is lost and what to do. */
+    /** Returns the problem and its remedy, if the configuration asks for a controller but names no port for it. */
     public Optional<String> missingController() {
         return failover.whyMissing();
     }

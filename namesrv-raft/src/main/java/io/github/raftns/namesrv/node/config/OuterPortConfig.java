@@ -5,9 +5,9 @@ import java.util.List;
 /**
  * Says whether this node serves clients outside the brokers' network.
  *
- * @param bindAddress where the port listens
- * @param port 0 if it does not
- * @param connectionsMax 0 without that port
+ * @param bindAddress where the outer port listens
+ * @param port the outer port, or 0 if there is none
+ * @param connectionsMax 0 if there is no outer port
  */
 public record OuterPortConfig(String bindAddress, int port, int connectionsMax) {
     public boolean isOn() {

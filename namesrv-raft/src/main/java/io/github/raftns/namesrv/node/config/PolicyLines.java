@@ -19,7 +19,7 @@ final class PolicyLines {
 
     private final Map<String, Assignment> lines = new LinkedHashMap<>();
 
-    /** @param attribute the part of the line's key behind the prefix */
+    /** @param attribute the part of the line's key after the prefix */
     void add(String attribute, Assignment line) throws ConfigFault {
         Assignment earlier = lines.putIfAbsent(attribute, line);
         if (earlier != null && !ValueText.strip(earlier.text()).equals(ValueText.strip(line.text()))) {
@@ -71,7 +71,7 @@ final class PolicyLines {
         }
         Matcher brackets = IN_BRACKETS.matcher(String.join(",", names));
         List<String> inner = brackets.matches() ? ListText.items(brackets.group(1)) : List.of();
-        // Empty brackets stay a name that no broker has, because an empty list would lift the limit.
+        // Empty brackets are kept as a name that matches no broker, because an empty list would lift the limit.
         return (inner.isEmpty() ? names : inner).stream().distinct().sorted().toList();
     }
 

@@ -52,7 +52,7 @@ final class PropertiesFile {
         return of(path, bytes(path), known);
     }
 
-    /** Does the same with bytes that have been read from the file. */
+    /** Decodes bytes that have already been read from the file. */
     static PropertiesFile of(Path path, byte[] bytes, Map<String, Setting<?>> known) throws ConfigFault {
         return new PropertiesFile(path, known, bytes);
     }
@@ -95,7 +95,7 @@ final class PropertiesFile {
         return assignments;
     }
 
-    /** Returns what raftns 0.1 saw in this file: plain properties, read as UTF-8 if the bytes allow it. */
+    /** Returns the file as raftns 0.1 read it: as plain properties, in UTF-8 if the bytes are valid UTF-8. */
     Properties formerReading() {
         try {
             return load(FileText.strictly(bytes, StandardCharsets.UTF_8).orElse(content.text()));
@@ -114,7 +114,7 @@ final class PropertiesFile {
         return isList(line) ? ValueText.strip(kept) : kept; // a list goes on even if spaces follow the backslash
     }
 
-    /** In a list over several lines, a line may be commented out. */
+    /** Appends a continuation line. In a list, a line that is commented out is skipped. */
     private String joined(String line, String next) {
         if (isList(line) && next.startsWith("#")) {
             return ValueText.strip(next).endsWith("\\") ? line + "\\" : line;

@@ -2,14 +2,11 @@ package io.github.raftns.namesrv.node.config;
 
 /** Says where a configuration key takes effect. */
 enum Scope {
-    /** On the node that reads the file, until it stops. */
+    /** The key applies to the node that reads the file, until it stops. */
     NODE("node"),
-    /** On the whole cluster. The file sets the value of a new cluster; after that the replicated value applies. */
+    /** The key applies to all nodes. The file sets a new cluster's value; after that the replicated value applies. */
     CLUSTER("cluster"),
-    /**
-     * Nowhere: a key of the stock server without a counterpart here, accepted so that an existing file can be used as
-     * it is.
-     */
+    /** The key is a stock key that has no effect here. It is accepted so that an existing file works unchanged. */
     NONE("no effect");
 
     private final String text;

@@ -16,7 +16,6 @@ final class Secrets {
         return lower.contains("password") || lower.contains("secret") || WITH_CREDENTIALS.contains(key);
     }
 
-    /** The value as it may be shown. */
     static String masked(String key, String value) {
         return isSecret(key) ? MASK : value;
     }

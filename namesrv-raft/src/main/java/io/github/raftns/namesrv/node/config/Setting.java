@@ -64,9 +64,9 @@ record Setting<T>(
     }
 
     /**
-     * The value that a text stands for, wherever it comes from.
+     * Parses a value, whichever source it comes from.
      *
-     * @throws ConfigFault that names key, value and form, on one line
+     * @throws ConfigFault that names the key, the value and the expected form, on one line
      */
     T parse(String text) throws ConfigFault {
         try {

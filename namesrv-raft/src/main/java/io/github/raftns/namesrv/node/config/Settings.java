@@ -56,7 +56,7 @@ final class Settings {
                     Settings::keys)
             .with(Setting.Syntax.SEMICOLON_LIST));
 
-    // ---- ours
+    // ---- keys of raftns
     static final Setting<UUID> CLUSTER_ID = add(Setting.of(
             "raft.clusterId", "", "a UUID, the same on all nodes of one cluster and of no other", Values::uuid));
     static final Setting<NodeId> NODE_ID =
@@ -196,7 +196,7 @@ final class Settings {
 
     private Settings() {}
 
-    /** By key, sorted. */
+    /** Returns all settings, sorted by key. */
     static Map<String, Setting<?>> all() {
         return Collections.unmodifiableMap(ALL);
     }

@@ -85,7 +85,7 @@ final class StockControllers {
         return controllers;
     }
 
-    /** Returns the key that lists them. */
+    /** Returns the key that lists the controllers. */
     Setting<?> setting() {
         return Settings.all().get(key);
     }
@@ -131,8 +131,9 @@ final class StockControllers {
     }
 
     /**
-     * A stock file does not have the other NameServers' ports. They are taken to equal this one's, or on a shared host
-     * to differ as the controllers' ports do. A wrong one does no harm, since each member announces its own address.
+     * Builds {@code raft.peers}. A stock file lacks the other NameServers' ports, so they are assumed to equal this
+     * one's, or on a shared host to differ as the controllers' ports do. A wrong guess is harmless: members announce
+     * their ports.
      */
     private String peers(Controller self, int listenPort) {
         long hosts = controllers.stream()

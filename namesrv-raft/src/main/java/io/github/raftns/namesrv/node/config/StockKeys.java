@@ -2,7 +2,7 @@ package io.github.raftns.namesrv.node.config;
 
 import java.util.List;
 
-/** Lists the keys of two parts of the stock server that a node does not have. They take any text, and have no default. */
+/** Lists the stock server's keys for its outgoing connections and its metrics, which have no effect here. */
 final class StockKeys {
     /** Stock prints {@code isScanAvailableNameSrv}, but reads {@code scanAvailableNameSrv}. */
     static final List<String> OF_CLIENT = List.of(

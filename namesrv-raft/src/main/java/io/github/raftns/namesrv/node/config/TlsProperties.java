@@ -49,7 +49,7 @@ final class TlsProperties {
     private static final Setting<List<String>> PROTOCOLS = list("tls.protocols", "protocols, like TLSv1.3,TLSv1.2");
     private static final Setting<List<String>> CIPHERS = list("tls.ciphers", "cipher suites, separated by commas");
 
-    /** The values that keep callers out, by key. */
+    /** For each key, this is the value that restricts callers. Ignoring a line with that value is an error. */
     private static final Map<String, String> DEMANDS = Map.of(
             MODE.key(), "enforcing", CLIENTS.key(), "require", VERIFY_CLIENTS.key(), "true", TEST_MODE.key(), "false");
 
@@ -78,7 +78,7 @@ final class TlsProperties {
             throws ConfigFault {
         TlsProperties properties = new TlsProperties(values);
         Path named = values.value(CONFIG_FILE);
-        // An unreadable file may demand more than the defaults, so it must be known not to exist.
+        // An unreadable file may hold stricter settings than the defaults, so only a missing file is skipped.
         Optional<Path> file = values.explicit(CONFIG_FILE).isPresent()
                 ? Optional.of(named)
                 : defaultFile.filter(path -> !Files.notExists(path));
@@ -115,7 +115,7 @@ final class TlsProperties {
         values.addFile(lines, KNOWN);
     }
 
-    /** An ignored line is an error if it demands something that no other source does. */
+    /** Warns of an ignored line, or reports an error if it asks for a restriction that no other source sets. */
     private void reportIgnored(Assignment line, String why) throws ConfigFault {
         String message =
                 line.origin() + ": " + line.key() + " " + why + "; set it with -D or " + Overrides.variable(line.key());

@@ -15,7 +15,7 @@ import java.util.stream.Stream;
  * @param meant the key that it most likely stands for
  */
 record UnknownName(String message, Optional<String> meant) {
-    /** Without one of these, a node may be open to all, or found a cluster that it should not. */
+    /** If one of these keys is mistyped, a node may be open to all callers, or found a cluster that it should not. */
     private static final Set<String> CRITICAL_KEYS = Stream.concat(
                     Stream.of(
                             Settings.ACCESS_POLICY,
@@ -40,7 +40,7 @@ record UnknownName(String message, Optional<String> meant) {
     private static final Set<String> LETTERS_OF_CRITICAL_KEYS =
             CRITICAL_KEYS.stream().map(UnknownName::letters).collect(Collectors.toUnmodifiableSet());
 
-    /** @param keys those that its source may set */
+    /** @param keys the keys that the assignment's source may set */
     static UnknownName ofKey(Assignment assignment, Collection<String> keys) {
         String typed = assignment.key();
         Optional<String> meant =
@@ -52,7 +52,7 @@ record UnknownName(String message, Optional<String> meant) {
                 meant);
     }
 
-    /** Finds {@code tsl.server.mode} among the JVM's properties. An edit distance would also find {@code https.protocols}. */
+    /** Matches swapped letters, as in {@code tsl.server.mode}. An edit distance would match {@code https.protocols}. */
     static boolean hasLettersOfCriticalKey(String name) {
         return LETTERS_OF_CRITICAL_KEYS.contains(letters(name));
     }

@@ -10,9 +10,9 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * Turns a value as somebody wrote it into the text that was meant, whichever source it comes from. It removes quotes,
- * replaces {@code ${NAME}} and a path's {@code ~}, and gives a list its usual separator. As in a shell, nothing is
- * replaced between single quotes.
+ * Normalizes the text of a value before it is parsed, whichever source it comes from. It removes quotes, replaces
+ * {@code ${NAME}} and a path's {@code ~}, and gives a list its usual separator. As in a shell, nothing is replaced
+ * between single quotes.
  */
 final class ValueText {
     /** For a character class: white space, no-break and zero-width spaces, the byte-order mark and DOS's Ctrl-Z. */
@@ -37,7 +37,7 @@ final class ValueText {
     }
 
     /**
-     * Returns the text that was meant, which is empty if there is no value.
+     * Returns the normalized text, which is empty if there is no value.
      *
      * @throws ConfigFault that names the key, the value and the cause
      */

@@ -33,20 +33,17 @@ final class Values {
     static final String TEXT = "text of one line";
     static final String MEMBERS = "id=host:remotingPort:raftPort, separated by commas, an odd number of nodes";
 
-    /** A year: longer than anybody waits, short enough for every unit that a duration is counted in. */
+    /** A year is longer than any useful wait, and short enough not to overflow in any time unit that a node uses. */
     static final Duration DURATION_MAX = Duration.ofDays(365);
 
-    /**
-     * A frame begins with its length, and one of 352 MiB or a little more begins with the byte that a TLS handshake
-     * begins with.
-     */
+    /** A frame starts with its length, and at 352 MiB its first byte would be that of a TLS handshake. */
     static final int FRAME_BYTES_MAX = (22 << 24) - 1;
 
     private static final int SIZE_LEAST = 64 << 10;
 
     private Values() {}
 
-    /** The text as it is, unless it holds a character that cannot stand in one line. */
+    /** Returns the text unchanged, or throws if it has a control character other than a tab. */
     static String printable(String text) {
         for (int i = 0; i < text.length(); i++) {
             if (Character.isISOControl(text.charAt(i)) && text.charAt(i) != '\t') {
@@ -126,8 +123,8 @@ final class Values {
     }
 
     /**
-     * Must be long enough for a member to dial a broker during a liveness query, and short enough for an expired lease
-     * to be noticed within two seconds.
+     * The interval must be long enough for a member to dial a broker during a liveness query, and short enough for an
+     * expired lease to be noticed within two seconds.
      */
     static Duration reportInterval(String text) {
         return within(Duration.ofMillis(400), Duration.ofMillis(600), text);
@@ -138,7 +135,7 @@ final class Values {
         return within(Duration.ofMillis(50), Duration.ofMinutes(1), text);
     }
 
-    /** JRaft counts it in whole seconds, and in milliseconds that fit an {@code int}. */
+    /** JRaft counts the interval in whole seconds, and converts it to milliseconds that must fit an {@code int}. */
     static Duration snapshotInterval(String text) {
         return within(Duration.ofSeconds(1), Duration.ofHours(24), text);
     }
@@ -201,7 +198,7 @@ final class Values {
         return uuid;
     }
 
-    /** Logback would take these characters for a part of its patterns. */
+    /** Refuses a path with a percent sign, dollar sign or backslash, which Logback would read as pattern syntax. */
     static Path logDirectory(String text) {
         Path directory = Path.of(text).toAbsolutePath().normalize();
         if (directory.toString().matches(".*[%$\\\\].*")) {
