@@ -18,7 +18,7 @@ import org.slf4j.LoggerFactory;
 /**
  * Lists the members that clients should use. Every member, this one included, is asked for its status each second. A
  * status is valid for {@link #FRESH}, so a member that hangs, is partitioned or has closed its client port is off the
- * list within that time. One that only accepts no new connections goes {@link StatusProbe#REDIAL} later.
+ * list within that time. One that only refuses new connections stays up to {@link StatusProbe#REDIAL} longer.
  *
  * <p>Most clusters have no client that reads the list. Until one does, a healthy member is asked only when its status is
  * about to expire, which is every other second.
@@ -44,7 +44,7 @@ public final class AddressList {
 
     private static final Duration TIMEOUT = Duration.ofSeconds(1);
 
-    /** A poll is skipped only if the next one has this long for its response before the status expires. */
+    /** A poll is skipped only if the next one would have this long for its response before the status expires. */
     private static final Duration RESPONSE_MARGIN = Duration.ofMillis(400);
 
     /** The list counts as in use for this long after it was read. Stock clients read it every two minutes. */
@@ -55,7 +55,7 @@ public final class AddressList {
     private final MonotonicClock clock;
     private final Map<NodeId, Sample> samples = new ConcurrentHashMap<>();
     private volatile long inUseUntilNanos;
-    private String announced; // of the timer thread
+    private String announced; // used only on the timer thread
 
     /** @param askedNanos read before the request was sent, so the status is at least that new */
     private record Sample(MemberStatus status, long askedNanos) {
@@ -77,7 +77,7 @@ public final class AddressList {
         }
     }
 
-    /** @param members of the cluster as it is now, this node too */
+    /** @param members supplies the current members, this node included */
     public AddressList(Supplier<List<Member>> members, MemberProbe probe, MonotonicClock clock) {
         this.members = members;
         this.probe = probe;
@@ -90,13 +90,12 @@ public final class AddressList {
         return timers.every(INTERVAL, this::poll);
     }
 
-    /** The list as stock clients read it, {@code host:port;host:port}, in configuration order; never empty. */
+    /** Returns the list for stock clients, {@code host:port;host:port}, in configuration order. It is never empty. */
     public String text() {
         inUseUntilNanos = clock.nanoTime() + IN_USE.toNanos();
         return text(listed());
     }
 
-    /** How many members are on the list. */
     public int size() {
         return listed().size();
     }

@@ -9,10 +9,10 @@ import java.util.concurrent.CompletionStage;
 @FunctionalInterface
 public interface MemberProbe {
     /**
-     * Asks once.
+     * Sends one status request.
      *
      * @param timeout for connecting and answering together
-     * @return empty when it could not be asked or said nothing in time. Never completes exceptionally
+     * @return empty if the member cannot be reached or does not reply in time. Never completes exceptionally
      */
     CompletionStage<Optional<MemberStatus>> ask(Member member, Duration timeout);
 }

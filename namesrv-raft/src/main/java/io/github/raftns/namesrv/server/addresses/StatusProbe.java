@@ -21,8 +21,7 @@ import java.util.concurrent.CompletionStage;
  */
 public final class StatusProbe implements MemberProbe {
     /**
-     * Connections are reused for this long, because connecting to all members holds up their event loops for
-     * milliseconds.
+     * A connection is reused this long, since connecting to all members holds up their event loops for milliseconds.
      */
     static final Duration REDIAL = Duration.ofSeconds(10);
 
@@ -32,7 +31,7 @@ public final class StatusProbe implements MemberProbe {
     private final ConnectionCache connections;
     private final MonotonicClock clock;
 
-    /** @param client borrowed; whoever closes it ends the connections */
+    /** @param client belongs to the caller; closing it also closes the connections of this probe */
     public StatusProbe(RpcClient client, MonotonicClock clock) {
         this.connections = new ConnectionCache(client, clock);
         this.clock = clock;
@@ -50,14 +49,14 @@ public final class StatusProbe implements MemberProbe {
                 .handle((status, noStatus) -> Optional.ofNullable(status));
     }
 
-    /** Fails without a status, so that the connection is not used again. */
+    /** Fails if the reply has no status, so that the connection is not used again. */
     private CompletionStage<MemberStatus> askOver(RpcConnection connection, Member member, long deadline) {
         return connection
                 .send(REQUEST, Duration.ofNanos(deadline - clock.nanoTime()))
                 .thenApply(answer -> parse(member, answer).orElseThrow());
     }
 
-    /** Empty also if another node, or another program, answers at that address. */
+    /** Returns empty for an error, and also if another node or another program answers at that address. */
     private static Optional<MemberStatus> parse(Member member, IncomingResponse answer) {
         if (!answer.isSuccess()) {
             return Optional.empty();

@@ -86,8 +86,8 @@ public final class AdminGateway implements ClusterAdministration {
     }
 
     /**
-     * A backup or a recovery makes no event, so this is its only record. A command that is repeated while it is pending
-     * gets one line.
+     * Logs a command, because a backup or a recovery creates no event and has no other record. A command that is
+     * repeated while it is pending is logged once.
      */
     private void log(AdminRequest command, String allowedBy) {
         if (!command.hasListMembers() && !command.hasReadBackup() && !command.equals(lastPending.get())) {

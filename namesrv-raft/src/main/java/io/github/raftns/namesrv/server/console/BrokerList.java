@@ -150,7 +150,7 @@ final class BrokerList {
                 new BrokerAddress(broker.getAddress()));
     }
 
-    /** Leaves out the brokers of failover groups, whose dead replicas have rows until they are cleaned. */
+    /** Returns the lost brokers outside failover groups. A dead replica in such a group keeps a row until cleaned. */
     static List<Departure> withoutRows(BrokerTable table, List<Departure> lost) {
         return lost.stream()
                 .filter(left -> !BrokerTables.isUnderFailover(table, left.name().value()))

@@ -24,7 +24,7 @@ import java.util.concurrent.Executor;
 
 /** Answers {@code /api/clients} with the clients of all members, and names the members that give no list. */
 final class ClusterClients {
-    /** A member that hangs must not hold up the pages that explain an outage. */
+    /** The wait is short, because a member that hangs must not hold up the pages that explain an outage. */
     private static final Duration BROKER_LISTS_WAIT = Duration.ofMillis(300);
 
     private ClusterClients() {}
@@ -46,7 +46,7 @@ final class ClusterClients {
         return Response.json(json -> MessageJson.writeFields(json, ClientLists.merge(lists, missing, limit)));
     }
 
-    /** @param missing gets the members that give no list */
+    /** @param missing receives the members that return no list */
     private static Map<String, ClientList> lists(
             Map<Member, CompletableFuture<Answer>> answers, List<MissingNode> missing) {
         Map<String, ClientList> lists = new LinkedHashMap<>();

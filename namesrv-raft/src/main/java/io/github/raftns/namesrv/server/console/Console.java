@@ -55,14 +55,14 @@ public final class Console {
     private static final String WORKER = "console";
     private static final int ROWS_DEFAULT = 100;
 
-    /** All lists have the limit that the node sets for events. */
+    /** Every list has the same row limit as a page of events. */
     private static final int ROWS_MAX = EventPages.SIZE_MAX;
 
     private final Node node;
     private final ClusterReport cluster;
 
     /**
-     * What the console reads of its node for as long as the process runs.
+     * Holds the parts of the node that the console reads, which last as long as the process.
      *
      * @param listMembers answers as {@code ns member list} is answered, also while the node waits to join
      * @param runtime empty while the node serves no clients
@@ -77,7 +77,7 @@ public final class Console {
             MonotonicClock clock) {}
 
     /**
-     * What the console reads of a runtime that serves.
+     * Holds the parts of a serving runtime that the console reads.
      *
      * @param lookups counts the route lookups since the runtime started
      * @param registrations counts the registration requests since then
@@ -167,7 +167,7 @@ public final class Console {
         return fromBrokerTable(request, (json, table) -> {
             list.write(json, table, runtime.brokerVersions().get());
             RouteView view = runtime.view().get();
-            // The cluster of a name that has gone is unknown, and a filter must not hide a lost broker.
+            // A broker name that has left the view has no known cluster, so the filter keeps its lost brokers.
             list.writeLost(
                     json,
                     table,

@@ -25,7 +25,7 @@ import java.util.function.Supplier;
  * to each, until a request on it fails or the member closes it as idle. Any thread.
  */
 public final class MemberRequests {
-    /** For connecting, and again for the reply. A page waits this long for a leader that hangs. */
+    /** The timeout applies to connecting, and again to the reply. A page waits this long for a leader that hangs. */
     private static final Duration TIMEOUT = Duration.ofSeconds(2);
 
     private final ConnectionCache connections;
@@ -59,7 +59,7 @@ public final class MemberRequests {
         return whenAll(askEach(code, body));
     }
 
-    /** Asks every member, and gives those that have answered or failed within the time. */
+    /** Asks every member, and returns only those that have answered or failed within the given time. */
     CompletionStage<Map<Member, CompletableFuture<Answer>>> askAll(int code, byte[] body, Duration time) {
         Map<Member, CompletableFuture<Answer>> asked = askEach(code, body);
         return whenAll(asked)
@@ -93,7 +93,7 @@ public final class MemberRequests {
                         asked.stream().flatMap(status -> status.join().stream()).toList());
     }
 
-    /** Empty also if another node answers at that address. */
+    /** Returns empty if the member does not answer, or if another node answers at its address. */
     private CompletableFuture<Optional<NodeStatus>> status(Member member) {
         EncodedBody withGroups = EncodedBody.owning(
                 StatusRequest.newBuilder().setWithGroups(true).build().toByteArray());

@@ -32,7 +32,7 @@ import java.util.stream.Stream;
 final class ProblemList {
     private final List<Problem> problems = new ArrayList<>();
 
-    /** The sentences about some of the problems. */
+    /** Holds the detail and advice of those problems that have them. */
     private final Map<Subject, Text> texts = new HashMap<>();
 
     private record Problem(String kind, String name, String address, long sinceMillis, String reason) {

@@ -27,7 +27,6 @@ final class TopicSearch {
 
     private record Match(TopicName topic, boolean isPrefix) {}
 
-    /** Supplies the topics to search. */
     interface Topics {
         void forEach(Consumer<TopicName> action);
     }

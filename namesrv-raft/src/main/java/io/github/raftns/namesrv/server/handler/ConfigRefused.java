@@ -11,12 +11,12 @@ public final class ConfigRefused extends Exception {
         this.locked = locked;
     }
 
-    /** The key may never be changed remotely. */
+    /** Refuses a key that may never be changed remotely. */
     public static ConfigRefused locked(String key) {
         return new ConfigRefused(true, key + " is locked", null);
     }
 
-    /** The key or its value is invalid. */
+    /** Refuses an invalid key or value. */
     public static ConfigRefused invalid(Exception problem) {
         return new ConfigRefused(false, problem.getMessage(), problem);
     }

@@ -38,7 +38,7 @@ public final class ConnectedClients {
         }
     }
 
-    /** Keeps the report of an agent, or who registers. Call it only for a request that is allowed. */
+    /** Records an agent's report, or the broker that registers. Call it only for a request that is allowed. */
     void requestAllowed(Peer peer, RequestHeader request, Request content) {
         if (content instanceof RegisterBrokerRequest registration && profiles.containsKey(peer)) {
             brokers.put(peer, registration.broker());

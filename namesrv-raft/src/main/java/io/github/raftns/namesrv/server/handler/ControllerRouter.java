@@ -43,7 +43,7 @@ final class ControllerRouter implements RequestHandler {
     private final ConfigHandler config;
     private final Set<Long> brokerConnections = ConcurrentHashMap.newKeySet();
 
-    /** @param address of this port, as brokers are to dial it */
+    /** @param address the address at which brokers dial this port */
     ControllerRouter(
             Member self,
             HostPort address,
@@ -88,7 +88,7 @@ final class ControllerRouter implements RequestHandler {
         }
     }
 
-    /** Says where a request for a NameServer belongs. Any other gets stock's reply. */
+    /** Returns stock's refusal. For a NameServer request, it adds the port to which that should be sent. */
     private Response notSupported(Call call) {
         Response refusal = UnsupportedHandler.notSupported(call.header().code());
         return call.request() instanceof UnsupportedRequest

@@ -33,7 +33,7 @@ final class DrainHandler {
     void handle(RequestContext context, NativeRequest request) throws InvalidProtocolBufferException {
         DrainRequest asked = DrainRequest.parseFrom(request.body().buffer());
         BrokerName name = NativeFields.read(asked.getBroker(), BrokerName::new);
-        // The leader replaces the 0 with the leader's time.
+        // The time is 0 here; the leader fills in its own.
         writes.submit(
                 context,
                 new ChangePermission(name, !asked.getDrain(), 0, asked.getDrain()),

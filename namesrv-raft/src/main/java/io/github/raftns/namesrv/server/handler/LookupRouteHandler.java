@@ -91,12 +91,12 @@ final class LookupRouteHandler {
                 }
                 isolation.closeWhenIdle(context.peer());
             }
-            // The leader contact may have added the topic.
+            // Read the view again: the latest contact with the leader may have added the topic.
             route = route(context.refreshView(), request, context.addresses());
         }
         if (route.isPresent()) {
             metrics.lookup(LookupResult.FOUND);
-            // Outer clients copy from no master, and must not use up the checks that slaves need.
+            // Outer clients are not slaves, so they must not use up the address checks that slaves need.
             if (Configuration.isMemberGroupTopic(request.topic()) && context.addresses() == AddressView.REGISTERED) {
                 memberGroups.handle(context, request);
             } else {

@@ -3,11 +3,11 @@ package io.github.raftns.namesrv.server.handler;
 import com.google.protobuf.InvalidProtocolBufferException;
 import java.util.function.Function;
 
-/** Turns the fields of native requests into values, and reports one that no such value can hold as unreadable. */
+/** Converts the fields of native requests into values, and reports an invalid field as an unreadable request. */
 final class NativeFields {
     private NativeFields() {}
 
-    /** @param constructor throws {@link IllegalArgumentException} for an impossible field */
+    /** @param constructor throws {@link IllegalArgumentException} for an invalid field */
     static <F, V> V read(F field, Function<F, V> constructor) throws InvalidProtocolBufferException {
         try {
             return constructor.apply(field);

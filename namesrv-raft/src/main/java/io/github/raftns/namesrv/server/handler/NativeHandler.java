@@ -110,7 +110,10 @@ final class NativeHandler {
         }
     }
 
-    /** Takes no permit: an overloaded node must still report its status. Only the losses need a worker, since they are read from the store. */
+    /**
+     * Answers without a permit, because an overloaded node must still report its status. Only a request for the lost
+     * brokers takes a permit and a worker, since those are read from the store.
+     */
     private void status(RequestContext context, NativeRequest request) {
         try {
             StatusRequest asked = StatusRequest.parseFrom(request.body().buffer());
@@ -195,7 +198,7 @@ final class NativeHandler {
         }
     }
 
-    /** Access control has seen only the code, so the kind in the body must need the same role. */
+    /** Access control has checked only the request code, so this refuses a body whose kind needs another privilege. */
     private void failover(RequestContext context, Permit permit, NativeRequest request)
             throws InvalidProtocolBufferException {
         FailoverRequest asked = FailoverRequest.parseFrom(request.body().buffer());

@@ -124,7 +124,7 @@ final class NativeReplies {
                 .setOuterPort(nodeInfo.outerPort())
                 .setOuterWithoutVipChannel(
                         view.configuration().settings().isOn(ClusterSetting.OUTER_WITHOUT_VIP_CHANNEL));
-        if (withGroups && raft.isLeader()) { // a follower may not hear every broker
+        if (withGroups && raft.isLeader()) { // a follower may not get every broker's heartbeats
             GroupReport groups = new GroupReport(failoverGroups.get(), view);
             status.addAllGroupProblems(groups.problems()).addAllGroupWarnings(groups.warnings());
             status.addAllAddressWarnings(new OuterAddressReport(view).warnings());

@@ -25,11 +25,11 @@ import java.util.TreeMap;
 
 /**
  * Handles {@code REPLACE_OUTER_ADDRESS}, which moves an outer address to another registered address of its broker name.
- * Nodes ignore both mappings of a clash, so the node checks for one, and does not trust the caller to. Two writes
- * of one address at the same moment can still clash, and the later one then reports that. Called on event loops.
+ * Nodes ignore both of two mappings that clash, so this handler checks for a clash itself. Two concurrent writes of one
+ * address can still clash, and the reply to the later one reports that. Called on event loops.
  */
 final class OuterAddressHandler {
-    /** Far more than a broker name has replicas. It keeps an address-writer from filling the key-value items. */
+    /** The limit is far above any number of replicas. It keeps an address-writer from filling the key-value items. */
     private static final int MAPPINGS_OF_NAME_MAX = 32;
 
     private final AdminWrites writes;
@@ -91,7 +91,7 @@ final class OuterAddressHandler {
                 .count();
     }
 
-    /** Another write may have taken the address since the check. */
+    /** Returns why the new mapping is ignored, or "". Another write may have taken the address since the check. */
     private static String whyIgnored(RouteView view, OuterAddressMapping mapping) {
         String reason =
                 view.configuration().addresses(AddressView.OUTER).ignored().get(mapping.key());

@@ -25,7 +25,7 @@ final class PermissionHandler {
 
     void handle(RequestContext context, ChangePermissionRequest request) {
         String field = request.writable() ? "addTopicCount" : "wipeTopicCount";
-        // The leader replaces the 0 with the leader's time.
+        // The time is 0 here; the leader fills in its own.
         writes.write(context, new ChangePermission(request.broker(), request.writable(), 0), (view, outcome) -> {
             TreeMap<String, String> fields = new TreeMap<>();
             fields.put(field, Long.toString(count(view, outcome, request.broker())));

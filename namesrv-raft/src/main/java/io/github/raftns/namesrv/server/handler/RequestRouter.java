@@ -80,7 +80,6 @@ import org.slf4j.LoggerFactory;
 public final class RequestRouter implements RequestHandler {
     private static final Logger LOG = LoggerFactory.getLogger(RequestRouter.class);
 
-    /** The handlers that requests are dispatched to. */
     record Handlers(
             RegisterBrokerHandler registerBroker,
             UnregisterBrokerHandler unregisterBroker,
@@ -173,7 +172,7 @@ public final class RequestRouter implements RequestHandler {
         return provisional.isEmpty() ? contexts : provisional.get().contextsFor(call, contexts);
     }
 
-    /** A refused request is no heartbeat, and takes no permit. */
+    /** Refuses a request, which then takes no permit and does not count as a heartbeat. */
     private void refuse(Call call, Decision decision) {
         RequestContext context = contexts.create(call, decision);
         if (call.header().code() == RequestCode.LOOKUP_ROUTE && !call.header().extended()) {

@@ -27,7 +27,7 @@ final class SessionShares {
         this.percent = percent;
     }
 
-    /** Returns the refusal of one more session, if the host has its share. */
+    /** Returns a refusal if the host already has its share of the sessions. */
     synchronized Optional<Outcome> refusal(String host) {
         if (percent == HostShares.WHOLE_PERCENT) {
             return Optional.empty();

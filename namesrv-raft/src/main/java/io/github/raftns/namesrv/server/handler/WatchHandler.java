@@ -44,7 +44,7 @@ final class WatchHandler {
             context.reply(Response.error(ResponseCode.SYSTEM_ERROR, noTopic.getMessage()));
             return;
         }
-        // The watch thread takes requests in order, so only a few of the outer port may be ahead of the main port's.
+        // The watch thread takes requests in order, so this permit limits how many outer ones can delay the main port.
         Optional<Permit> permit =
                 context.addresses() == AddressView.OUTER ? admission.waitingRead(0) : Optional.of(() -> {});
         if (permit.isEmpty()) {

@@ -19,7 +19,7 @@
  *
  * <p>{@code HandlerWiring} builds all of them from {@code HandlerDependencies}.
  *
- * <p>Handlers run on the Netty event loop of the connection, never block, and keep no mutable state. Long replies are
- * encoded on the {@code WorkerPool}.
+ * <p>Handlers run on the Netty event loop of the connection and never block, and any state that they share is
+ * thread-safe. Long replies are encoded on the {@code WorkerPool}.
  */
 package io.github.raftns.namesrv.server.handler;

@@ -46,7 +46,7 @@ final class HttpConnection extends ChannelInboundHandlerAdapter {
     private final ByteArrayOutputStream body = new ByteArrayOutputStream(0);
 
     private State state = State.READING;
-    private HttpRequest head; // of the latest request
+    private HttpRequest head; // the request line and headers of the latest request
     private Future<?> deadline; // null unless the connection waits for its client
 
     private enum State {

@@ -29,7 +29,7 @@ import java.util.concurrent.TimeUnit;
 public final class HttpEndpoint implements AutoCloseable {
     private static final long CLOSE_SECONDS_MAX = 5;
 
-    /** Small, because all requests that arrive in one read are decoded at once. */
+    /** Reads are small, because all requests that arrive in one read are decoded at once. */
     private static final int READ_BYTES = 2 << 10;
 
     private final EventLoopGroup loop = new NioEventLoopGroup(1, DaemonThreads.named("raftns-http"));

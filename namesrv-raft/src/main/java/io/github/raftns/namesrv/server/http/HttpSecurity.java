@@ -23,7 +23,7 @@ import java.util.Optional;
  * as Basic credentials. Routes that need no privilege are also served without TLS in every mode, since probes and stock
  * clients cannot be given a certificate.
  *
- * @param tls that of the remoting port
+ * @param tls the TLS configuration of the remoting port
  */
 public record HttpSecurity(ServerTls tls, TlsMode mode, AccessControl access) {
     private static final String BASIC = "Basic ";
@@ -54,7 +54,7 @@ public record HttpSecurity(ServerTls tls, TlsMode mode, AccessControl access) {
         if (mode == TlsMode.ENFORCING && !client.encrypted()) {
             throw RequestFailed.forbidden(route.path() + " is served only over TLS; use https");
         }
-        // A password that others can read is neither asked for nor accepted.
+        // Basic credentials are asked for and accepted only over TLS or loopback, where the network cannot read them.
         boolean confidential = client.encrypted() || client.address().isLoopbackAddress();
         Proof proof = new Proof(
                 client.certificateNames(), confidential ? keyOf(headers) : Optional.empty(), client.encrypted());

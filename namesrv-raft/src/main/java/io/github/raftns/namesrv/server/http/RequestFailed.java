@@ -28,7 +28,7 @@ public final class RequestFailed extends RuntimeException {
         return new RequestFailed(404, message);
     }
 
-    /** The same request may succeed later. */
+    /** Returns status 503, for a request that may succeed later. */
     public static RequestFailed unavailable(String message) {
         return new RequestFailed(503, message);
     }

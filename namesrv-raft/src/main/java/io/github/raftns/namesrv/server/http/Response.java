@@ -22,7 +22,6 @@ public final class Response {
     private final Map<String, String> headers;
     private final byte[] body;
 
-    /** Writes the fields of a JSON object. */
     @FunctionalInterface
     public interface Fields {
         void write(JsonGenerator json) throws IOException;

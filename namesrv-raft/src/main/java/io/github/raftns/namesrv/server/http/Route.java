@@ -35,7 +35,7 @@ public record Route(
                 request -> CompletableFuture.completedFuture(answer.apply(request)));
     }
 
-    /** Returns a route for {@code GET} and {@code HEAD} that may take its time. */
+    /** Returns a route for {@code GET} and {@code HEAD} whose handler runs on a worker, and so may be slow. */
     public static Route get(String path, String worker, Handler handler) {
         return new Route(READ_METHODS, path, Optional.of(worker), Optional.of(Privilege.READ), handler);
     }

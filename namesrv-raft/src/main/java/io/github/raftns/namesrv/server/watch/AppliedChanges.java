@@ -14,11 +14,11 @@ final class AppliedChanges {
     private List<List<RouteChange>> batches = new ArrayList<>();
     private int rows;
     private RouteView before;
-    private RouteView after; // null when there is nothing
+    private RouteView after; // null when no change is waiting
     private boolean lost;
 
     /**
-     * One or more batches.
+     * Holds the changes of one or more applied batches, with the views before and after them.
      *
      * @param before null when it is not known what has changed
      */
@@ -45,7 +45,7 @@ final class AppliedChanges {
         }
     }
 
-    /** A chunk counts as one row for each of its topics. */
+    /** A change that replaces topics counts as one row for each of them. */
     private static int rows(RouteChange change) {
         return change instanceof RouteChange.TopicsReplaced topics
                 ? Math.max(1, topics.chunk().size())
@@ -64,7 +64,7 @@ final class AppliedChanges {
         batches = new ArrayList<>();
     }
 
-    /** All that waits; null when nothing does. */
+    /** Removes and returns all waiting changes, or null if there are none. */
     synchronized Applied take() {
         if (after == null) {
             return null;

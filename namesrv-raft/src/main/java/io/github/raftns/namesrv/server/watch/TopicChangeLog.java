@@ -22,22 +22,22 @@ import java.util.Map;
  * <p>The log is suspended while there are no readers and then takes no memory. Owned by one thread.
  */
 final class TopicChangeLog {
-    /** Before everything. */
+    /** The position before the first touch, from which a reader gets a full snapshot. */
     static final long BEGINNING = 0;
 
-    /** What no position is. */
+    /** Returned in place of a position when the changes since an index are no longer known. */
     static final long UNKNOWN = -1;
 
-    /** Replaced touches that are not worth clearing away. */
+    /** The list is compacted only when it holds more replaced touches than this, plus one for each topic. */
     private static final int REPLACED_MIN = 1_024;
 
     private final int goneMax;
     private final Map<TopicName, Touch> last = new HashMap<>();
-    private final Deque<Gone> gone = new ArrayDeque<>(); // may hold replaced ones
+    private final Deque<Gone> gone = new ArrayDeque<>(); // topics without a route; may hold replaced touches
     private List<Touch> touches = new ArrayList<>(); // by position, and so by index
     private long end = BEGINNING;
-    private long known = BEGINNING; // all that was touched after this position is here
-    private long knownIndex; // and all after this index
+    private long known = BEGINNING; // the log holds every touch after this position
+    private long knownIndex; // the log holds every touch after this log index
     private long index;
     private long indexNanos; // when the log advanced to the index
     private boolean suspended = true;
@@ -60,18 +60,18 @@ final class TopicChangeLog {
     }
 
     /**
-     * Some topics in their order, each once.
+     * Holds one page of topics, each once, in the order of their last change.
      *
-     * @param next where to read on
+     * @param next the position from which to read the next page
      */
     record Page(List<TopicName> topics, long next) {}
 
-    /** @param goneMax topics without a route that are remembered */
+    /** @param goneMax how many topics without a route are remembered */
     TopicChangeLog(int goneMax) {
         this.goneMax = goneMax;
     }
 
-    /** Drops everything and records no changes until the next {@link #restart}; for when there are no readers. */
+    /** Drops everything and records no changes until the next {@link #restart}. Call it when there are no readers. */
     void suspend() {
         if (!suspended) {
             clear();
@@ -79,7 +79,7 @@ final class TopicChangeLog {
         }
     }
 
-    /** Whether it needs a {@link #restart} before it is read. */
+    /** Returns whether the log needs a {@link #restart} before it is read. */
     boolean isSuspended() {
         return suspended;
     }
@@ -91,7 +91,7 @@ final class TopicChangeLog {
         clear();
         suspended = false;
         touches = new ArrayList<>(routed.size());
-        end++; // whoever had read everything has not read what is lost
+        end++; // invalidates the old end too, so that a reader that was up to date also starts over
         known = end;
         knownIndex = atIndex;
         index = atIndex;
@@ -104,7 +104,7 @@ final class TopicChangeLog {
         touches = new ArrayList<>();
     }
 
-    /** From now on topics are touched by entries after the last index, up to this one. */
+    /** Sets the log index and the time that the following touches are recorded with. */
     void advance(long toIndex, long nowNanos) {
         index = toIndex;
         indexNanos = nowNanos;
@@ -121,7 +121,7 @@ final class TopicChangeLog {
     void touch(TopicName topic, boolean routed) {
         end++;
         Touch before = last.get(topic);
-        // one instance of a name is enough
+        // Reuse the earlier instance of the name, to save memory.
         Touch touch = new Touch(end, index, before == null ? topic : before.topic, routed);
         touches.add(touch);
         last.put(touch.topic, touch);
@@ -148,22 +148,22 @@ final class TopicChangeLog {
         }
     }
 
-    /** Index of the last applied entry. */
+    /** Returns the index of the last applied entry. */
     long index() {
         return index;
     }
 
-    /** Where everything has been read. */
+    /** Returns the position of a reader that has read everything. */
     long end() {
         return end;
     }
 
-    /** Whether all that was touched after this position can be read. */
+    /** Returns whether the log still holds every touch after this position. */
     boolean knowsSince(long position) {
         return position >= known;
     }
 
-    /** Where to read all that changed after this index; {@link #UNKNOWN} when that is not known any more. */
+    /** Returns the position from which to read all changes after this index, or {@link #UNKNOWN} if some are lost. */
     long after(long someIndex) {
         if (someIndex < knownIndex) {
             return UNKNOWN;
@@ -181,14 +181,14 @@ final class TopicChangeLog {
         return low == touches.size() ? end : touches.get(low).position - 1;
     }
 
-    /** Where the topic was touched last; {@link #BEGINNING} when that is not known. */
+    /** Returns the position of the topic's last touch, or {@link #BEGINNING} if the log does not hold it. */
     long lastTouch(TopicName topic) {
         Touch touch = last.get(topic);
         return touch == null ? BEGINNING : touch.position;
     }
 
     /**
-     * What follows a position.
+     * Returns the next page of topics after a position.
      *
      * @param goneSince topics that had lost their route by this position are left out: the reader never received them
      */
@@ -222,12 +222,12 @@ final class TopicChangeLog {
         return low;
     }
 
-    /** Topics. */
+    /** Returns the number of topics. */
     int size() {
         return last.size();
     }
 
-    /** Touches in memory, replaced ones included. */
+    /** Returns the number of touches in memory, replaced ones included. */
     int held() {
         return touches.size() + gone.size();
     }

@@ -19,9 +19,9 @@ import java.util.List;
  */
 final class Watch {
     /**
-     * How many notifications in a row may go oneway after an answer: with ten thousand watchers, answers cost the node
-     * as much as the notifications. The next one needs an answer, as does a heartbeat, so no more than these pile up
-     * for a watcher that does not read.
+     * At most this many notifications in a row are sent oneway, which saves work: with ten thousand watchers, answers
+     * cost the node as much as notifications. The next one needs an answer, as does a heartbeat, so no more than this
+     * many pile up for a watcher that does not read.
      */
     private static final int ONEWAY_MAX = 8;
 
@@ -47,7 +47,7 @@ final class Watch {
     private long index; // the watcher knows every change up to it
     private Message inFlight; // null when the watcher has answered
     private long notifiedNanos;
-    private int oneways; // since the last answer
+    private int oneways; // oneway messages since the last answer
 
     /**
      * One notification.
@@ -135,8 +135,8 @@ final class Watch {
     /**
      * Records that one of the watched topics may have changed.
      *
-     * @param before the end of the change log before that change. A watch that had nothing due has been sent everything
-     *     up to there
+     * @param before the end of the change log before that change. A watch with nothing due or in flight has been sent
+     *     every change up to that position
      */
     void touched(long before) {
         if (!due && inFlight == null) {
@@ -145,12 +145,12 @@ final class Watch {
         due = true;
     }
 
-    /** Whether it has something to send and no message in flight. */
+    /** Returns whether the watch has something to send and no message in flight. */
     boolean isDue(TopicChangeLog log) {
         return inFlight == null && state != State.AHEAD && (due || (topics == null && position < log.end()));
     }
 
-    /** Whether its watcher has not answered the last message. */
+    /** Returns whether the watcher has yet to answer the last message. */
     boolean isWaiting() {
         return inFlight != null;
     }
@@ -159,7 +159,7 @@ final class Watch {
         return begunNanos;
     }
 
-    /** When the last message was sent, or the watch began. */
+    /** Returns when the last message was sent, or else when the watch began. */
     long notifiedNanos() {
         return notifiedNanos;
     }

@@ -10,8 +10,8 @@ import java.time.Duration;
  * @param bytesMax the heap that all watches of the node may take; beyond it the reply is {@code SYSTEM_BUSY}
  * @param topicsOfMessage topics in one message
  * @param goneMax topics without a route that are remembered, so that a watch can resume where it was
- * @param unseenMax changes that may wait for the watch thread, a chunk counted once for each of its topics; with more,
- *     every watch starts over
+ * @param unseenMax changes that may wait for the watch thread, counting each replaced topic; with more, every watch
+ *     starts over
  * @param messagesOfSecond messages sent per second at most; each further 2 KiB of a message counts as another. Changes
  *     that come meanwhile are sent together
  * @param heartbeat a watcher that got no message for this long is sent the node's applied index
@@ -32,7 +32,7 @@ public record WatchLimits(
         Duration answerMax,
         Duration unwatchedMax,
         Duration aheadMax) {
-    /** Enough for the largest watch that a request can name. */
+    /** The memory for watches is at least this, which holds the largest watch that a request can name. */
     static final long BYTES_MIN = 768 << 10;
 
     private static final int HEAP_SHARE = 16;

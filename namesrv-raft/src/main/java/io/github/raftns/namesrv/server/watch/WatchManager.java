@@ -52,7 +52,7 @@ public final class WatchManager {
 
     private final Ports ports;
     private final WatchLimits limits;
-    private final HostShares shares; // a host pays for its names even if others watch them too
+    private final HostShares shares; // a host is charged for its topic names even if others watch them too
     private final TaskQueue tasks;
     private final AppliedChanges applied;
     private final TopicChangeLog log;
@@ -99,13 +99,13 @@ public final class WatchManager {
         tasks.event(this::takeApplied);
     }
 
-    /** Apply thread: the whole state was replaced, so the changes are unknown. */
+    /** Records that the whole state was replaced, so that the changes are unknown. Call it on the apply thread. */
     public void reset(RouteView after) {
         applied.reset(after);
         tasks.event(this::takeApplied);
     }
 
-    /** Tells every watcher of all its routes, because stock lookups may have changed without a log entry. */
+    /** Notifies every watcher of all its routes, because provisional routes change without a log entry. */
     public void notifyOfAll() {
         tasks.event(() -> {
             takeApplied();
@@ -115,7 +115,7 @@ public final class WatchManager {
 
     /** Ends the watches of a closed connection. Call it on that connection's event loop, like {@link #watch}. */
     public void closed(Peer peer) {
-        // queued behind the peer's requests: a watch that began after this would never end
+        // Queue this behind the peer's requests, since a watch that began after the close would never end.
         tasks.request(() -> registry.ofConnection(peer.connectionId()).forEach(this::end));
     }
 
@@ -173,7 +173,7 @@ public final class WatchManager {
         return weight.get();
     }
 
-    // --- the one thread
+    // --- the watch thread
 
     private void takeApplied() {
         AppliedChanges.Applied taken = applied.take();
@@ -410,7 +410,7 @@ public final class WatchManager {
         }
     }
 
-    /** Returns between half the interval and all of it, so that the heartbeats of many watches spread out. */
+    /** Returns from half the interval to all of it, less one poll, to spread out the heartbeats of many watches. */
     private long heartbeatNanos(Watch watch) {
         long half = limits.heartbeat().toNanos() / 2;
         return half + half / 64 * (watch.peer().connectionId() % 64) - POLL_INTERVAL.toNanos();
@@ -419,7 +419,7 @@ public final class WatchManager {
     private void endAndNotify(Collection<Watch> watches) {
         for (Watch watch : watches) {
             end(watch);
-            // needed where the connection stays open because a broker uses it too
+            // The watcher must be told, because its connection stays open if a broker uses it too.
             watch.peer().ask(NotificationRound.ending(watch.number()), limits.answerMax());
         }
     }

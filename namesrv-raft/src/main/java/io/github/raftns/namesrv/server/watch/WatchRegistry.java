@@ -17,16 +17,16 @@ import java.util.function.Consumer;
  * memory once, however many watches name it. Owned by one thread.
  */
 final class WatchRegistry {
-    /** A {@link Watch}, its places in the maps and queues, and its message in flight. */
+    /** The heap of a {@link Watch}, its entries in the maps and queues, and its message in flight. */
     private static final long WATCH_BYTES = 512;
 
-    /** The list of topics in a message to a watch of all topics. */
+    /** The heap of the topic list in a message to a watch of all topics. */
     private static final long PAGE_BYTES = 768;
 
-    /** The {@link Listeners} of a name, and their place in the index. */
+    /** The heap of a name's {@link Listeners}, and of their entry in the index. */
     private static final long NAME_BYTES = 184;
 
-    /** The place of a watch among the listeners of a name, and that of the name in the watch and in its message. */
+    /** The heap for each name of a watch: its entries in the {@link Listeners}, in the watch and in its message. */
     private static final long LISTENER_BYTES = 72;
 
     private final Map<Long, Map<Long, Watch>> connections = new HashMap<>();
@@ -98,7 +98,7 @@ final class WatchRegistry {
         return connections.getOrDefault(connection, Map.of()).size();
     }
 
-    /** Null when there is none of that number. */
+    /** Returns null if the connection has no watch with that number. */
     Watch find(long connection, long number) {
         return connections.getOrDefault(connection, Map.of()).get(number);
     }
