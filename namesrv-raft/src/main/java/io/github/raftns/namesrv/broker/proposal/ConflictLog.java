@@ -28,13 +28,13 @@ import org.slf4j.LoggerFactory;
  * <p>The state is kept in the leader's memory only, so a new leader warns again. Thread-safe.
  */
 final class ConflictLog {
-    /** Ten times as long as the longest interval between two registrations of a broker, 60 s. */
+    /** This is ten times the longest interval between two registrations of a broker, which is 60 s. */
     static final Duration REMINDER = Duration.ofMinutes(10);
 
     /** Beyond this many conflicts the least recently seen is forgotten, and would be reported as new. */
     static final int REMEMBERED_MAX = 1_000;
 
-    /** The limit for all conflicts together. */
+    /** The limit on warnings applies to all conflicts together. */
     static final int LINES_A_MINUTE = 60;
 
     private static final long MINUTE_NANOS = Duration.ofMinutes(1).toNanos();
@@ -70,8 +70,8 @@ final class ConflictLog {
     }
 
     /**
-     * Returns the brokers that have recently claimed one id. Two that are both replicas of the name by now are left
-     * out, as a deposed master and its successor are.
+     * Returns the pairs of brokers that have recently claimed one id. A pair is left out if both are now replicas of
+     * the broker group, as a former master and its successor are.
      */
     synchronized List<RivalBrokers> rivals(RouteView view) {
         long now = clock.nanoTime();

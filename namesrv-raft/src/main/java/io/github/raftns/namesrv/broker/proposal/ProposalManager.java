@@ -143,7 +143,7 @@ public final class ProposalManager implements LeaderApi {
         return update((LeaderRequest.Update) request);
     }
 
-    /** The node that gave the broker its epoch may have applied that entry before the leader did. */
+    /** Waits for the entry that began the update's epoch, since the sending node may have applied it first. */
     private CompletionStage<Outcome> update(LeaderRequest.Update update) {
         if (!update.epoch().beganAfter(appliedIndex())) {
             return register(update, null, update.epoch(), update.arrival());
@@ -161,7 +161,7 @@ public final class ProposalManager implements LeaderApi {
     private CompletionStage<Outcome> register(LeaderRequest request, Base base, Epoch updated, Arrival arrival) {
         Registration registration = registrationIn(request);
         BrokerName name = registration.broker().name();
-        // A repeat is no newer than its original, so the same deletions apply to both.
+        // A repeat of a queued registration takes over that one's index, so that the same deletions apply to both.
         LogIndex enteredAt = queues.last(name, earlier -> registration.equals(registrationIn(earlier)))
                 .map(BrokerNameQueues.Entry::enteredAt)
                 .orElseGet(this::appliedIndex);
@@ -215,9 +215,9 @@ public final class ProposalManager implements LeaderApi {
     }
 
     /**
-     * Confirms an offered registration that the leader's own copy has stored at this index.
+     * Confirms an offered registration that the leader has also received itself, and has stored at this index.
      *
-     * @param waited whether that copy was acknowledged after the offer came, which has renewed the lease already
+     * @param waited whether the leader acknowledged its own copy after the offer came, which has renewed the lease
      */
     private CompletionStage<Outcome> answer(LeaderRequest.Offer offer, LogIndex storedAt, boolean waited) {
         ReplicaRecord replica = ports.views().view().replica(offer.broker());
@@ -233,7 +233,7 @@ public final class ProposalManager implements LeaderApi {
                 .thenApply(confirmed -> confirmed.isSuccess() ? new Outcome.Unchanged(storedAt) : confirmed);
     }
 
-    /** A confirmation waits for the broker's unregistration, so that the broker is not acknowledged and then lost. */
+    /** Waits for a queued unregistration of the broker first, so that it is not acknowledged and then removed. */
     private CompletionStage<Outcome> confirm(LeaderRequest.Confirm request) {
         ReplicaRecord replica = ports.views().view().replica(request.broker());
         if (replica == null) {
@@ -245,7 +245,7 @@ public final class ProposalManager implements LeaderApi {
                         : ports.liveness().confirm(request.broker(), request.epoch()));
     }
 
-    /** A new process must register, even if it has the data version of the former one. */
+    /** Refuses if the registered process has ended: a new process must register even with the same data version. */
     private CompletionStage<Outcome> confirmSameProcess(LeaderRequest.Confirm request, BrokerIdentity broker) {
         return ports.liveness()
                 .hasProcessEnded(broker, false)
@@ -270,14 +270,14 @@ public final class ProposalManager implements LeaderApi {
         return queueDurations;
     }
 
-    /** Describes the brokers that a full route table keeps out, one line each. Empty unless this node leads. */
+    /** Describes the brokers refused because the route table is full, one line each. Empty unless this node leads. */
     public List<String> troubles() {
         return ports.leadership().current().isLeader()
                 ? refusedBrokers.troubles(ports.views().view())
                 : List.of();
     }
 
-    /** Returns the brokers whose report of this topic a full route table keeps out. Empty unless this node leads. */
+    /** Returns the brokers whose report of this topic a full route table has refused. Empty unless this node leads. */
     public List<BrokerIdentity> refusedReportsOf(TopicName topic) {
         return ports.leadership().current().isLeader()
                 ? refusedBrokers.reporting(ports.views().view(), topic)

@@ -37,7 +37,7 @@ import org.slf4j.LoggerFactory;
 final class RegistrationEvaluator {
     private static final Logger LOG = LoggerFactory.getLogger(RegistrationEvaluator.class);
 
-    /** Says what has come of a decision. */
+    /** Holds the result of carrying out a decision: the final outcome, or the facts with which to decide again. */
     private sealed interface Result {}
 
     private record Done(Outcome outcome) implements Result {}
@@ -54,13 +54,13 @@ final class RegistrationEvaluator {
     private final RefusedBrokers refusedBrokers;
     private final ConflictLog conflicts;
 
-    /** When liveness was asked about each process that it has found to have ended. */
+    /** For each process that liveness has found to have ended, holds the time at which liveness was asked. */
     private final Map<ProcessQuery, Long> endedProcesses = new HashMap<>();
 
     /** The last table of each master that was older than the stored one. */
     private final Map<BrokerKey, OlderTable> olderTables = new HashMap<>();
 
-    /** When each repeat of an id that another broker holds was first refused. A new leader refuses it once more. */
+    /** Holds when a broker's repeated claim of another's id was first refused. A new leader refuses it once more. */
     private final Map<Repeat, Long> refusedRepeats = new HashMap<>();
 
     /** @param ports its proposer completes each outcome on the proposal thread */
@@ -96,7 +96,7 @@ final class RegistrationEvaluator {
                         : completedStage(((Done) result).outcome()));
     }
 
-    /** The stage completes on the proposal thread. */
+    /** Carries out a decision. The returned stage completes on the proposal thread. */
     private CompletionStage<Result> carryOut(RegistrationRules.Decision decision, RegistrationFacts facts) {
         if (decision instanceof RegistrationRules.Propose propose) {
             return propose(facts, propose.command());
@@ -125,7 +125,7 @@ final class RegistrationEvaluator {
         if (!command.process().isNew()) {
             rememberIfOlder(facts);
         }
-        recordHeartbeat(facts); // also before the write: a pending eviction would enter the log right behind it
+        recordHeartbeat(facts); // before the write too, or a pending eviction could follow the entry in the log
         Origin origin = new Origin(command.leaderTimeMillis(), facts.arrival().requesterFor(facts.broker()), "");
         return ports.proposer().propose(command, origin).thenApply(outcome -> {
             recordConflict(facts, outcome);
@@ -163,8 +163,8 @@ final class RegistrationEvaluator {
     }
 
     /**
-     * A former process that is silent takes a second to ask about, and nodes retry faster than that. So the answer also
-     * applies to the requests that were queued when it was asked for.
+     * Asks liveness whether the broker's former process has ended. That takes a second if the process is silent, and
+     * nodes retry faster, so the answer "ended" also applies to the requests that were queued when it was asked.
      */
     private CompletionStage<Result> askAboutFormerProcess(RegistrationFacts facts, boolean suspected) {
         Epoch epoch = facts.stored() == null ? Epoch.NONE : facts.stored().epoch();
@@ -211,7 +211,7 @@ final class RegistrationEvaluator {
         return new DecideAgain(facts.retries() + 1, facts.formerProcess());
     }
 
-    /** Returns zero unless both the reported and the stored version are those of the broker's last older table. */
+    /** Returns how long the broker has been sending this older data version, or zero if either version has changed. */
     private Duration olderFor(Request request, RouteView view) {
         BrokerKey broker = request.registration().broker().key();
         OlderTable last = olderTables.get(broker);

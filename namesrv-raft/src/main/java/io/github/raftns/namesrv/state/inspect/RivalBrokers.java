@@ -5,9 +5,9 @@ import io.github.raftns.rpc.model.StockTiming;
 import io.github.raftns.rpc.wire.Finding;
 import java.time.Duration;
 
-/** Describes two brokers that claim the same name and id, for {@code ns status}, {@code ns explain} and the drain. */
+/** Describes two brokers that claim the same name and id, for {@code ns status}, {@code ns explain} and drains. */
 public record RivalBrokers(BrokerIdentity one, BrokerIdentity other) {
-    /** The leader refuses a broker's first repeat of an id that it has lost, so a live one claims it again this soon. */
+    /** A conflict is shown for two registration periods, as the leader refuses the first repeat of a lost id. */
     public static final Duration CURRENT_FOR = StockTiming.LONGEST_GAP.multipliedBy(2);
 
     public Finding finding() {

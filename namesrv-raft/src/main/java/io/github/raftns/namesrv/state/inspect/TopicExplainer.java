@@ -66,7 +66,7 @@ public final class TopicExplainer {
         return explainer.explain();
     }
 
-    /** Explains a route of the provisional copy, whose changes have no events and no index of their own. */
+    /** Explains a provisional route. Such routes have no events or log index, so the committed index is reported. */
     public static TopicExplanation.Builder explainProvisional(TopicFacts facts, RouteView committed) {
         TopicExplainer explainer = new TopicExplainer(facts);
         explainer.findings.add(explainer.words.provisional());
@@ -165,7 +165,7 @@ public final class TopicExplainer {
                 && entry.getReadQueues() > 0;
     }
 
-    /** Finds all that restricts a broker name that has the topic, so that mending one cause reveals no other. */
+    /** Finds every restriction on a broker name that has the topic, so that fixing one does not reveal another. */
     private void examineHolder(GroupView group, boolean routed) {
         ReplicaRecord master = group.replicas().get(BrokerId.MASTER);
         if (fencedMasters.containsKey(group.name())) {
@@ -214,7 +214,7 @@ public final class TopicExplainer {
         }
     }
 
-    /** A deletion from many broker names is one finding. */
+    /** Explains the broker names that have lost the topic. A deletion from many names is one finding. */
     private void examineLosses() {
         Map<Long, List<BrokerName>> byEvent = new TreeMap<>(Comparator.reverseOrder());
         facts.losses.forEach((name, event) -> byEvent.computeIfAbsent(event.sequence(), sequence -> new ArrayList<>())
@@ -226,7 +226,7 @@ public final class TopicExplainer {
                 .ifPresent(problem -> findings.add(words.ofGroup(name, problem))));
     }
 
-    /** Leaves out those for which another finding has the cause. */
+    /** Reports the masters that lack the topic, except those that another finding already explains. */
     private void examineMastersWithoutTopic() {
         Set<String> explained = findings.stream().map(Finding::getBroker).collect(Collectors.toSet());
         List<BrokerName> names = facts.missing

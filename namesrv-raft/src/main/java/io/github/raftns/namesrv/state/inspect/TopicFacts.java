@@ -22,13 +22,13 @@ import java.util.function.Function;
 
 /** Gathers what a node knows about one topic from its view and, in one pass, from its history of events. */
 public final class TopicFacts {
-    /** The events that leave a fence, a write mask or a tombstone, which name their log entry but not its origin. */
+    /** These events leave a fence, write mask or tombstone in the state, which stores their index but no origin. */
     private static final Set<EventKind> KINDS_WITH_ORIGIN =
             Set.of(EventKind.BROKER_FENCED, EventKind.BROKER_DRAINED, EventKind.WRITE_WIPED, EventKind.TOPIC_DELETED);
 
     final RouteView view;
     final TopicName topic;
-    /** Null for a client without one. */
+    /** The client's zone, or null if it has none. */
     final String zone;
 
     final List<BrokerIdentity> refused;
@@ -48,7 +48,7 @@ public final class TopicFacts {
     /** Whether the history has dropped events. */
     final boolean historyIsPartial;
 
-    /** @param zone null for a client without one */
+    /** @param zone the client's zone, or null if it has none */
     public TopicFacts(
             RouteView view,
             EventHistory history,
@@ -94,7 +94,7 @@ public final class TopicFacts {
     /**
      * Returns the origin of the log entry that set a fence, a write mask or a tombstone.
      *
-     * @param timeMillis what the state knows of its time, in case the history has dropped it; 0 if nothing
+     * @param timeMillis the time that the state has stored, or 0; used if the history has dropped the event
      */
     Origin origin(LogIndex index, long timeMillis) {
         return origins.getOrDefault(index, new Origin(timeMillis, "", ""));
