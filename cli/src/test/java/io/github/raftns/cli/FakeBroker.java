@@ -49,6 +49,9 @@ final class FakeBroker implements AutoCloseable {
     final Map<String, Integer> ends = new ConcurrentHashMap<>();
     final Set<String> expired = ConcurrentHashMap.newKeySet();
 
+    /** By default the oldest message has no time, as just after a file of the commit log was deleted. */
+    volatile long oldestMillis = -1;
+
     volatile String zone = "";
     volatile Runnable afterEachCount = () -> {};
 
@@ -128,12 +131,15 @@ final class FakeBroker implements AutoCloseable {
                 .toList();
     }
 
-    /** The oldest message never has a time here, as just after a file of the commit log was deleted. */
     private List<String> spansOf(String topic) {
         return IntStream.range(0, 2)
-                .mapToObj(id -> "{messageQueue:{queueId:%d},minTimeStamp:-1,maxTimeStamp:%d}"
-                        .formatted(id, expired.contains(topic + "/" + id) ? -1 : 1_700_000_000_000L))
+                .mapToObj(id -> "{messageQueue:{queueId:%d},minTimeStamp:%d,maxTimeStamp:%d,delayTime:60000}"
+                        .formatted(id, oldestMillis, hasMessages(topic + "/" + id) ? 1_700_000_000_000L : -1))
                 .toList();
+    }
+
+    private boolean hasMessages(String queue) {
+        return ends.getOrDefault(queue, 0) > 0 && !expired.contains(queue);
     }
 
     private static String object(Map<String, String> fields, String valueFormat) {

@@ -87,7 +87,8 @@ class NsDrainWithBrokersIT {
 
         assertThat(countOnce())
                 .containsPattern("unread +3 +orders +billing")
-                .contains("10 no-offset (orders, group billing): the group's offset is beyond", "resetOffsetByTime");
+                .contains(
+                        "10 no-offset (orders, group billing): the group's offset is beyond", "resetOffsetByTime -s 0");
     }
 
     @Test
@@ -228,13 +229,46 @@ class NsDrainWithBrokersIT {
     @Test
     void itCannotTellWhileTwoBrokersClaimTheName() {
         FakeNode leader = cluster.node(1);
-        leader.namesItself = true;
         leader.status = leader.status.toBuilder()
-                .addNameConflicts(Finding.newBuilder().setBroker("a").setDetail("Two brokers claim the name a."))
+                .addNameConflicts(Finding.newBuilder()
+                        .setBroker("a")
+                        .setDetail("Two brokers claim the name a.")
+                        .setAdvice("If both run, stop one."))
                 .build();
 
         assertThat(run(4, "drain a --wait-max 1s"))
-                .contains("name-conflict: Two brokers claim the name a.", "cannot tell");
+                .contains("name-conflict: Two brokers claim the name a.", "cannot tell", "another brokerName")
+                .doesNotContain("stop one");
+    }
+
+    @Test
+    void aBrokerMayNotStopWhileNoLeaderSaysThatItsNameHasNoConflict() {
+        FakeNode leader = cluster.node(1);
+        a.afterEachCount = () ->
+                leader.status = leader.status.toBuilder().setRole("FOLLOWER").build();
+
+        assertThat(run(1, "drain a --quiet-time 0s --wait-max 1s")).contains("no leader answers");
+    }
+
+    @Test
+    void aConnectedGroupThatNamesNoSubscriptionIsNotAbsent() {
+        a.addReader("orders", "billing", "{0:10,1:7}");
+        a.connected.put("billing", "audit");
+        a.oldestMillis = 1_600_000_000_000L;
+        String drain = "drain a --quiet-time 0s --wait-max 1s --absent-for 1s";
+        assertThat(run(0, drain)).contains("a may stop");
+
+        a.connected.put("billing", "%RETRY%billing");
+        assertThat(run(1, drain)).contains("the group's consumers run").doesNotContain("no longer reads");
+    }
+
+    @Test
+    void aSystemTopicWithMessagesBelongsToAnApplicationUnlessMqadminSendsToIt() {
+        a.addTopic("ledger", 0, 1);
+        a.addTopic("a", 1, 1);
+        a.addTopic("BenchmarkTest");
+
+        assertThat(run(1, "drain a --dry-run --json")).startsWith("{\"lastWritableTopics\":[\"ledger\"]}");
     }
 
     @Test

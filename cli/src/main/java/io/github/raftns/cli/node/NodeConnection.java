@@ -16,7 +16,6 @@ import io.github.raftns.rpc.message.OutgoingRequest;
 import io.github.raftns.rpc.message.RequestCode;
 import io.github.raftns.rpc.message.RequestText;
 import io.github.raftns.rpc.message.ResponseCode;
-import io.github.raftns.rpc.model.BrokerName;
 import io.github.raftns.rpc.model.EncodedBody;
 import io.github.raftns.rpc.model.HostPort;
 import io.github.raftns.rpc.model.KvKey;
@@ -114,20 +113,6 @@ public final class NodeConnection implements AutoCloseable {
         StatusRequest request = StatusRequest.newBuilder().setOnlyLosses(true).build();
         return ask(RequestCode.NODE_STATUS, body(request), timeout, NodeStatus.parser())
                 .thenApply(NodeStatus::getLosses);
-    }
-
-    /**
-     * Returns the sentences about two brokers that claim this name, with advice. Only a leader knows of them, and none
-     * of release 0.6.0 or earlier says so. A stock NameServer gives none.
-     */
-    public CompletableFuture<Optional<String>> nameConflict(BrokerName broker) {
-        return isNode().thenCompose(isNode -> isNode
-                        ? statusWithGroups()
-                        : CompletableFuture.completedFuture(NodeStatus.getDefaultInstance()))
-                .thenApply(status -> status.getNameConflictsList().stream()
-                        .filter(conflict -> conflict.getBroker().equals(broker.value()))
-                        .map(conflict -> conflict.getDetail() + " " + conflict.getAdvice())
-                        .findFirst());
     }
 
     /** The digest of the state after the entry of this index, if the node keeps it. */

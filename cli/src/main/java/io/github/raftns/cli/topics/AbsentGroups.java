@@ -35,9 +35,6 @@ final class AbsentGroups {
         Set<Subscription> reading = offsets.keySet().stream()
                 .filter(each -> !offsets.get(each).equals(first.get(each)))
                 .collect(Collectors.toCollection(HashSet::new));
-        facts.connected().values().stream()
-                .flatMap(Broker.Members::subscriptions)
-                .forEach(reading::add);
         Set<String> running = reading.stream().map(Subscription::group).collect(Collectors.toCollection(HashSet::new));
         running.addAll(facts.connected().keySet());
 
@@ -48,7 +45,9 @@ final class AbsentGroups {
         for (Remainder each : ofGroups) {
             Subscription subscription = new Subscription(each.topic(), each.group());
             boolean isRunning = running.contains(each.group());
-            boolean isRead = reading.contains(subscription) || (isRunning && subscription.isOfRetries());
+            Broker.Members members = facts.connected().get(each.group());
+            boolean isRead = reading.contains(subscription)
+                    || (members == null ? isRunning && subscription.isOfRetries() : members.mayRead(subscription));
             if (each.messages() > 0
                     && !isRead
                     && !gone.contains(each.group())

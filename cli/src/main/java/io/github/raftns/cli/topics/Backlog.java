@@ -122,8 +122,8 @@ final class Backlog {
                 unread(each, isBeyondEnd),
                 each.topic(),
                 each.group(),
-                "the group's offset is beyond a queue's end, so it may skip these; before it starts, move it to a time"
-                        + " before them with mqadmin resetOffsetByTime"));
+                "the group's offset is beyond a queue's end, so it may skip these; before it starts, run mqadmin"
+                        + " resetOffsetByTime -s 0, after which it reads the topic again on all brokers"));
     }
 
     private String advice(Kind kind, Subscription each) {
@@ -144,9 +144,10 @@ final class Backlog {
         if (members == null || kind == Kind.DEAD_LETTERS) {
             return kind.advice;
         }
-        return members.topics().contains(each.topic()) || each.isOfRetries()
+        return members.mayRead(each)
                 ? "the group's consumers run; if the number does not fall, they may have filtered the rest out, or"
-                        + " commit no offsets; check that, and then leave the group out with --exclude-group"
+                        + " commit no offsets; check that, and once the group has no other row and no"
+                        + " delayed message is left, leave it out with --exclude-group"
                 : "the group runs, but no longer reads that topic; subscribe to it again, or leave it out with"
                         + " --absent-for";
     }

@@ -50,6 +50,13 @@ final class Broker {
         Stream<Subscription> subscriptions() {
             return topics.stream().map(topic -> new Subscription(topic, group));
         }
+
+        /** A pull consumer that assigns its queues itself names no subscription, and so may read any topic. */
+        boolean mayRead(Subscription subscription) {
+            return subscription.isOfRetries()
+                    || topics.contains(subscription.topic())
+                    || subscriptions().allMatch(Subscription::isOfRetries);
+        }
     }
 
     static Broker masterOf(BrokerConnector connector, RouteGroup group) {
@@ -68,12 +75,18 @@ final class Broker {
         return () -> BrokerSettings.parse(text(reply.get()));
     }
 
-    /** Returns what waits to learn whether an application's group has an offset or a subscription in the topic. */
-    Supplier<Boolean> askWhetherRead(TopicName topic) {
+    /**
+     * Returns what waits to learn whether an application's group has an offset or a subscription in the topic, or the
+     * topic has messages. Those in the topic of the broker's name do not count, because {@code mqadmin} tests with it.
+     */
+    Supplier<Boolean> askWhetherUsed(TopicName topic) {
         Supplier<IncomingResponse> reply =
                 channel.begin(BrokerRequest.QUERY_TOPIC_CONSUME_BY_WHO, Map.of("topic", topic));
-        return () -> channel.json(reply.get()).fields().get("groupList") instanceof List<?> groups
-                && !groups.stream().map(String::valueOf).allMatch(ConsumerState::isSystemGroup);
+        Supplier<Boolean> hasMessages =
+                topic.value().equals(name.value()) ? () -> false : store().askWhetherStored(topic.value());
+        return () -> hasMessages.get()
+                || (channel.json(reply.get()).fields().get("groupList") instanceof List<?> groups
+                        && !groups.stream().map(String::valueOf).allMatch(ConsumerState::isSystemGroup));
     }
 
     /** Returns its settings. Routes lag, so their address may lead to a former master or to another broker. */

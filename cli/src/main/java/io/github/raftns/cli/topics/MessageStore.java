@@ -8,6 +8,7 @@ import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Supplier;
 import java.util.stream.IntStream;
 
 /** Asks one broker which messages it stores. It reads none of them. */
@@ -64,7 +65,7 @@ final class MessageStore {
                 ranges.keySet().stream()
                         .filter(topic -> ranges.get(topic).stream().anyMatch(queue -> queue.countFrom(0) > 0))
                         .toList(),
-                topic -> Map.of("topic", topic, "group", "TOOLS_CONSUMER"),
+                MessageStore::spanQuery,
                 (topic, reply) -> {
                     List<QueueRange> queues = ranges.get(topic);
                     for (JsonObject span : spans(reply)) {
@@ -77,6 +78,16 @@ final class MessageStore {
                         }
                     }
                 });
+    }
+
+    /** Returns what waits to learn whether a write queue of the topic has a message that has not expired. */
+    Supplier<Boolean> askWhetherStored(String topic) {
+        Supplier<IncomingResponse> reply = channel.begin(BrokerRequest.QUERY_CONSUME_TIME_SPAN, spanQuery(topic));
+        return () -> spans(reply.get()).stream().anyMatch(span -> span.number("maxTimeStamp") > 0);
+    }
+
+    private static Map<String, Object> spanQuery(String topic) {
+        return Map.of("topic", topic, "group", "TOOLS_CONSUMER");
     }
 
     private List<JsonObject> spans(IncomingResponse reply) {

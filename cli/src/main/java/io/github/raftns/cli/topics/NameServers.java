@@ -20,6 +20,8 @@ import io.github.raftns.rpc.model.TopicName;
 import io.github.raftns.rpc.wire.Event;
 import io.github.raftns.rpc.wire.EventPage;
 import io.github.raftns.rpc.wire.EventQuery;
+import io.github.raftns.rpc.wire.Finding;
+import io.github.raftns.rpc.wire.NodeStatus;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
@@ -108,16 +110,26 @@ public final class NameServers {
                 : List.of());
     }
 
-    /** Returns the leader's sentences about two brokers that claim this name. Any server may have become the leader. */
+    /**
+     * Returns the leader's sentences about two brokers that claim this name. Any of the nodes may have become the leader.
+     *
+     * @throws TopicsFailure if no leader answers, because followers know of no conflict
+     */
     Optional<String> nameConflict(BrokerName broker) {
-        List<CompletableFuture<Optional<String>>> replies = addresses.stream()
+        List<CompletableFuture<NodeStatus>> replies = addresses.stream()
                 .map(server -> connector
-                        .call(server, node -> node.nameConflict(broker))
-                        .exceptionally(down -> Optional.empty()))
+                        .call(server, NodeConnection::statusWithGroups)
+                        .exceptionally(down -> NodeStatus.getDefaultInstance()))
                 .toList();
-        return replies.stream()
+        NodeStatus leader = replies.stream()
                 .map(CompletableFuture::join)
-                .flatMap(Optional::stream)
+                .filter(status -> status.getRole().equals("LEADER"))
+                .findFirst()
+                .orElseThrow(() -> new TopicsFailure("no leader answers, and only a leader knows whether two brokers"
+                        + " claim the name " + broker + "; run this again when ns status shows one"));
+        return leader.getNameConflictsList().stream()
+                .filter(conflict -> conflict.getBroker().equals(broker.value()))
+                .map(Finding::getDetail)
                 .findFirst();
     }
 

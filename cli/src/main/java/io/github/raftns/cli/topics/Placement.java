@@ -107,8 +107,8 @@ public final class Placement {
     }
 
     /**
-     * Returns a placement in which a system topic counts as an application topic if an application reads it, as one
-     * named like its cluster may. It asks all chosen masters at once.
+     * Returns a placement in which a system topic counts as an application topic if an application uses it, as it
+     * may use the one named like its cluster. It asks all chosen masters at once.
      *
      * @param failures gets the reason whenever a master does not answer
      */
@@ -124,17 +124,17 @@ public final class Placement {
             if (asked.test(group.name()) && group.hasMaster() && !own.isEmpty()) {
                 attempt(failures, () -> {
                     Broker master = Broker.masterOf(connector, group);
-                    own.forEach(topic -> replies.add(Map.entry(topic, master.askWhetherRead(topic))));
+                    own.forEach(topic -> replies.add(Map.entry(topic, master.askWhetherUsed(topic))));
                 });
             }
         }
-        Set<TopicName> read = new HashSet<>();
+        Set<TopicName> used = new HashSet<>();
         replies.forEach(reply -> attempt(failures, () -> {
             if (reply.getValue().get()) {
-                read.add(reply.getKey());
+                used.add(reply.getKey());
             }
         }));
-        return new Placement(brokers, routes, read);
+        return new Placement(brokers, routes, used);
     }
 
     private static void attempt(Consumer<String> failures, Runnable request) {

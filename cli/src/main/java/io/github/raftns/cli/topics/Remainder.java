@@ -23,7 +23,9 @@ public record Remainder(Kind kind, long messages, String topic, String group, St
 
     /** Lists the kinds. */
     public enum Kind {
-        UNREAD(Effect.COUNTED, "start the group's consumers, or leave it out with --exclude-group or --absent-for"),
+        UNREAD(
+                Effect.COUNTED,
+                "start the group's consumers if none runs behind a proxy, or leave it out with --exclude-group or --absent-for"),
         RETRIES(
                 Effect.COUNTED,
                 "start the group's consumers, which read these again, or leave it out with --exclude-group"),
@@ -55,7 +57,10 @@ public record Remainder(Kind kind, long messages, String topic, String group, St
         OTHER_GROUPS(
                 Effect.UNKNOWN,
                 "a group that only that broker knows may have unread messages here; run this again when it answers"),
-        NAME_CONFLICT(Effect.UNKNOWN, "Only one of them is counted, so run this again when the report has ended"),
+        NAME_CONFLICT(
+                Effect.UNKNOWN,
+                "Only one of them is counted. If both run, restart one with another brokerName and the same store, and"
+                        + " drain both names. Run this again when ns status no longer reports the conflict"),
         ORDER_CONFIGURATION(Effect.STAYS_OPEN, "remove the broker from that topic's item in ORDER_TOPIC_CONFIG"),
         STATIC_TOPIC(
                 Effect.STAYS_OPEN,

@@ -12,6 +12,7 @@ import io.github.raftns.lab.process.Lab;
 import io.github.raftns.lab.rocketmq.BrokerSpec;
 import io.github.raftns.lab.rocketmq.ConsumeMode;
 import io.github.raftns.lab.rocketmq.ControlledGroup;
+import io.github.raftns.lab.rocketmq.MqAdmin;
 import io.github.raftns.lab.rocketmq.OtherRelease;
 import io.github.raftns.lab.rocketmq.RocketmqVersion;
 import io.github.raftns.lab.rocketmq.SendMode;
@@ -107,29 +108,44 @@ final class DrainWaitE2E {
     @ParameterizedTest
     @MethodSource("oldReleasesAndTheNewest")
     void noNameOrOffsetOrShrinkingHidesAMessage(StockRelease release) throws Exception {
-        SpreadLab servers = SpreadLab.withNode(lab);
+        RaftnsNode node = SpreadLab.startNode(lab, Map.of());
+        SpreadLab servers = new SpreadLab(lab, node.address());
         BrokerAdmin a = new BrokerAdmin(StockBroker.startWithTopics(
                 lab,
                 servers.master(release, "broker-a").inCluster("ledger").with("autoCreateTopicEnable", "true"),
-                List.of("orders", "shrunk", "RMQ_SYS_AUDIT")));
+                List.of("orders", "shrunk", "RMQ_SYS_AUDIT", "BenchmarkTest")));
         servers.awaitRegistered(a.broker());
         a.putGroup("billing", "");
         for (String topic : List.of("orders", "ledger", "RMQ_SYS_AUDIT")) {
             a.send(topic, 2);
             a.putOffset(topic, "billing", topic.equals("orders") ? 15 : 0);
         }
+        a.send("BenchmarkTest", 1);
         a.sendTo("shrunk", 2, 1);
         a.sendTo("shrunk", 3, 1);
         a.putTopic("shrunk", 2, 6, "");
 
         assertThat(servers.ns(1, "drain broker-a --dry-run"))
-                .startsWith("RMQ_SYS_AUDIT\nTBW102\nledger\norders\nshrunk\n");
+                .startsWith("BenchmarkTest\nRMQ_SYS_AUDIT\nTBW102\nledger\norders\nshrunk\n");
         await().atMost(SpreadLab.TIMEOUT)
                 .untilAsserted(() -> assertThat(servers.ns(1, "drain broker-a --wait-max 0s"))
                         .containsPattern("unread +2 +RMQ_SYS_AUDIT +billing")
                         .containsPattern("unread +2 +ledger +billing")
                         .containsPattern("no-offset +2 +orders +billing")
                         .contains("2 no-offset (shrunk): some are in queues that the topic no longer offers"));
+
+        a.putTopic("shrunk", 4, 6, "");
+        a.putTopic("%RETRY%billing", 1, 6, "");
+        MqAdmin mqadmin = new MqAdmin(lab, release);
+        await("the advice to take effect")
+                .atMost(SpreadLab.TIMEOUT)
+                .pollInSameThread()
+                .untilAsserted(() -> {
+                    mqadmin.run(("resetOffsetByTime -s 0 -g billing -t orders -n " + node.address()).split(" "));
+                    assertThat(servers.ns(1, "drain broker-a --wait-max 0s"))
+                            .containsPattern("unread +2 +orders +billing")
+                            .doesNotContain("beyond a queue's end", "no longer offers");
+                });
     }
 
     /** The broker deletes the first file of its commit log, as it does after three days. */

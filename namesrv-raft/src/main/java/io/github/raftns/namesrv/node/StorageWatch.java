@@ -109,8 +109,11 @@ final class StorageWatch {
      */
     private void haltAndChange(String reason, StorageState next) {
         haltRequested = true;
-        replication.halt(reason);
-        change(next);
+        try {
+            replication.halt(reason);
+        } finally {
+            change(next);
+        }
     }
 
     private boolean expectsNoFault() {

@@ -88,6 +88,9 @@ public final class UnroutedTopics {
     }
 
     private boolean getsSends(GroupView group, TopicName topic) {
+        if (group.topics().get(topic).mapping() != null) {
+            return true; // the producers of a static topic ignore permissions
+        }
         TopicConfig reported = group.topics().get(topic).config();
         return OrderConfiguration.of(topic, view)
                 .map(order -> order.names(group.name().value()))

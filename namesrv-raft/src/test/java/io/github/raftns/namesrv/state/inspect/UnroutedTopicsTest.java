@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.github.raftns.namesrv.state.row.Event;
 import io.github.raftns.namesrv.state.row.EventHistory;
 import io.github.raftns.namesrv.testing.Brokers;
+import io.github.raftns.namesrv.testing.TestNode;
 import io.github.raftns.rpc.model.TopicName;
 import io.github.raftns.rpc.wire.Losses;
 import io.github.raftns.rpc.wire.LostBroker;
@@ -140,6 +141,20 @@ class UnroutedTopicsTest {
         cluster.drain("a", false);
         cluster.register(Brokers.broker("c").with(List.of(Brokers.topic("without-queues", 0))));
         assertThat(unrouted().findClosed()).map(TopicName::value).containsExactly("without-queues");
+    }
+
+    @Test
+    void aDrainDoesNotCloseAStaticTopic() {
+        Brokers c = Brokers.broker("c").with("static");
+        String mapping = "{\"static\":{\"topic\":\"static\",\"bname\":\"c\",\"currIdMap\":{0:0},\"totalQueues\":1}}";
+        String body = TestNode.body(c, 0).replace("MappingInfoMap\":{}", "MappingInfoMap\":" + mapping);
+        cluster.send(TestNode.request(c, body, 0));
+
+        cluster.drain("c", true);
+
+        assertThat(cluster.node.log.views().view().hasRoute(new TopicName("static")))
+                .isTrue();
+        assertThat(unrouted().findClosed()).isEmpty();
     }
 
     @Test
