@@ -99,12 +99,12 @@ public final class BrokerConnection {
         return isNative;
     }
 
-    /** Returns how the connection has closed, for a registration that is acknowledged after that. */
+    /** Returns how the connection closed, or null. A registration may be acknowledged after the close. */
     public CloseKind closeKind() {
         return closeKind;
     }
 
-    /** May be called from any thread. */
+    /** Returns whether the connection has closed. Any thread may call it. */
     public boolean isClosed() {
         return closeKind != null;
     }
@@ -153,7 +153,7 @@ public final class BrokerConnection {
         return type.cast(attachments.computeIfAbsent(broker, none -> first.get()));
     }
 
-    /** Returns a broker of that name whose registration was acknowledged here. */
+    /** Returns a broker of that name whose registration was acknowledged on this connection. */
     public Optional<BrokerSender> registeredAs(BrokerName name) {
         return acknowledged.keySet().stream()
                 .filter(broker -> broker.name().equals(name))
@@ -161,8 +161,8 @@ public final class BrokerConnection {
     }
 
     /**
-     * Returns a log index after which the peer has answered a probe, and so has sent what is read from now on. May be
-     * called from any thread.
+     * Returns the index that was applied before the last probe that the peer answered. Any request that is read from
+     * now on was sent after that index. Any thread may call it.
      */
     public LogIndex sentAfter() {
         return sentAfter;

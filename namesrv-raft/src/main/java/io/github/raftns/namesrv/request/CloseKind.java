@@ -2,10 +2,10 @@ package io.github.raftns.namesrv.request;
 
 /** Says what the end of a broker's connection shows about that broker. */
 public enum CloseKind {
-    /** This node closed it, or a broker with the raftns client has switched nodes. Neither shows anything. */
+    /** This node closed the connection, or a native broker switched nodes. Neither shows that the broker died. */
     IGNORED,
-    /** The broker closed it, and may have had a reason to give up on this node. */
+    /** The broker closed the connection, but may have had a reason to give up on this node. */
     UNCOUNTED,
-    /** The broker closed it without such a reason, which suggests that it has died. */
+    /** The broker closed the connection without such a reason, which suggests that it has died. */
     COUNTED
 }

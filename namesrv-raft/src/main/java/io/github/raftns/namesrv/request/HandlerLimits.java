@@ -12,7 +12,8 @@ import java.time.Duration;
  *     than the client's timeout of 3 s
  * @param renewalFreshness a node that is at most this far behind the leader may acknowledge an unchanged registration
  *     itself; any other node asks the leader
- * @param offeredBytesMin a follower offers a body of this size to the leader before it parses it
+ * @param offeredBytesMin for a body of at least this size, a follower sends an offer to the leader before it parses the
+ *     body
  * @param sessionIdle how long a session may stay unused before it can be evicted; reported to the client that opens one
  * @param hostSharePercent how many of the sessions one host may hold
  */

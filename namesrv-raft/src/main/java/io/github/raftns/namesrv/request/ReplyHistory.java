@@ -14,8 +14,8 @@ public final class ReplyHistory {
     public static final Duration LATE = Duration.ofSeconds(2);
 
     /**
-     * How long a late or busy reply is remembered. A 4.9 broker times out after 6 s on requests that it had sent by
-     * then and that this node has not even read. A later close has another cause.
+     * How long a late or busy reply is remembered. A 4.9 broker times out after 6 s, even on requests that this node
+     * has not read yet. A later close has another cause.
      */
     public static final Duration MEMORY = Duration.ofSeconds(6);
 

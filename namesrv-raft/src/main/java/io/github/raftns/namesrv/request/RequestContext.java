@@ -136,7 +136,7 @@ public final class RequestContext {
         return call.peer();
     }
 
-    /** Returns what access control has found out about the sender. */
+    /** Returns the decision of access control about this request. */
     public Decision access() {
         return access;
     }

@@ -5,6 +5,6 @@ public interface RequestTimer {
     /** Returns n if, on average, one in n requests with this code is to be timed. */
     int samplingInterval(int code);
 
-    /** Records the duration of a request that stands for this many. */
+    /** Records the duration of one sampled request, which represents the given number of requests. */
     void record(int code, long nanos, int requests);
 }

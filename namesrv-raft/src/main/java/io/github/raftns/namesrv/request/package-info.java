@@ -1,6 +1,6 @@
 /**
- * This layer says who asks, and whether this node can take the request. This package holds the state of a request and
- * of a broker's connection, which all handlers share. It knows no handler.
+ * This layer identifies the sender of a request and decides whether the node can accept it. This package holds the
+ * state of a request and of a broker's connection, which all handlers share. It knows no handler.
  *
  * <p>{@code RequestContextFactory} creates a {@code RequestContext} for each request. A handler reads the route view
  * and replies through that context. If the sender is a broker, the context leads to its {@code BrokerConnection}, which

@@ -33,7 +33,7 @@ public final class AccessControl {
 
     private final WallClock clock;
     private final RefusalLog refusals;
-    /** Known only to this process. Its name has a space, which that of a key in a policy cannot have. */
+    /** The key that only this process knows. Its name has a space, so it cannot collide with a key of a policy. */
     private final Credentials own;
 
     private volatile PolicyRules rules;
@@ -77,7 +77,7 @@ public final class AccessControl {
         return rules.policy();
     }
 
-    /** Applies to the next request of every connection. */
+    /** Replaces the policy, starting with the next request of every connection. */
     public void use(AccessPolicy policy) {
         rules = new PolicyRules(policy, own);
     }
@@ -104,7 +104,7 @@ public final class AccessControl {
                                 : RequestText.of(code));
     }
 
-    /** Decides on a request to the controller port, which names this cluster and broker, or else empty texts. */
+    /** Decides on a request to the controller port. The cluster and the broker are empty if it names none. */
     public Decision decideAtController(
             Call call, Privilege needed, String cluster, String broker, BrokerScope.Registered registered) {
         PolicyRules present = rules;
@@ -210,8 +210,8 @@ public final class AccessControl {
     }
 
     /**
-     * The only native requests with a stock signature are the agent's watches, which show no more than lookups do. On any
-     * other, such a signature can only have been taken from another request.
+     * Returns the key that a request claims. A stock signature is valid on no native request except the agent's
+     * watches, which show no more than lookups do. On any other, it must have been copied from another request.
      */
     private Proof.Key keyOf(SignedRequest signed, Request request) {
         boolean isWatch = signed.code() == RequestCode.WATCH || signed.code() == RequestCode.END_WATCH;

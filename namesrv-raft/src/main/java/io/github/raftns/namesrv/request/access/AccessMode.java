@@ -4,9 +4,9 @@ import java.util.Locale;
 
 /** Says what a node does with the requests that its policy does not allow. */
 public enum AccessMode {
-    /** It serves them, and does not find out who sends them. */
+    /** The node serves them without identifying the sender. */
     OFF,
-    /** It serves them, and reports them as it would report refusals. */
+    /** The node serves them, but logs and counts them like refusals. */
     AUDIT,
     ENFORCE;
 

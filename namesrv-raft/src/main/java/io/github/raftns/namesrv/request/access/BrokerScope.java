@@ -20,7 +20,7 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Limits the brokers for which an identity may speak. An empty list sets no limit, and all lists must be met.
+ * Limits the brokers that an identity may send requests about. An empty list sets no limit, and all lists must be met.
  *
  * @param prefixes a broker's name must begin with one of them
  * @param mappedNames the broker names whose outer addresses it may change
@@ -44,14 +44,14 @@ public record BrokerScope(List<String> clusters, List<String> prefixes, List<Str
         this(clusters, prefixes, List.of());
     }
 
-    /** The digest of a policy is made of this text, so without mapped names it is that of release 0.5.0. */
+    /** The policy's digest covers this text. Empty mapped names are omitted to keep the digest of release 0.5.0. */
     @Override
     public String toString() {
         return "BrokerScope[clusters=" + clusters + ", prefixes=" + prefixes
                 + (mappedNames.isEmpty() ? "" : ", mappedNames=" + mappedNames) + "]";
     }
 
-    /** Returns how a request goes beyond the scope, as the end of a sentence about its sender, if it does. */
+    /** Returns why the request is out of scope, or empty. The text continues a sentence that names the sender. */
     Optional<String> excess(Request request, Registered registered) {
         if (request instanceof SequencedRequest sequenced) {
             return excess(sequenced.write(), registered);

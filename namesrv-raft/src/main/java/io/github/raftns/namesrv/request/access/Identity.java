@@ -13,7 +13,7 @@ public record Identity(String name, Role role, BrokerScope scope, boolean requir
         secrets = List.copyOf(secrets);
     }
 
-    /** Leaves the secrets out, so the policy's digest can be made of it. */
+    /** Omits the secrets, because the policy's digest is computed from this text. */
     @Override
     public String toString() {
         return name + " " + role + " " + scope + " requiresTls=" + requiresTls + " secrets=" + secrets.size();

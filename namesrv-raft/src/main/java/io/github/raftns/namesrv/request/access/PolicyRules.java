@@ -35,7 +35,7 @@ final class PolicyRules {
         return policy;
     }
 
-    /** @param excess tells how the request goes beyond a scope */
+    /** @param excess returns why the request is outside a scope, or empty if it is inside */
     Decision decide(Proof proof, Privilege needed, Function<BrokerScope, Optional<String>> excess) {
         Decision byCertificate = null;
         for (String name : proof.certificateNames()) {

@@ -30,14 +30,14 @@ public enum Privilege {
         return roles.contains(role);
     }
 
-    /** Returns the least role that has it, for messages. */
+    /** Returns the names of the lowest roles that have this privilege, for messages. */
     String neededRole() {
         return neededRole;
     }
 
     /**
-     * Returns what a request needs. A code that is not listed here needs {@code admin}, so a new request is closed until
-     * it is. A test fails for every constant of {@link RequestCode} that has no place in its table of roles.
+     * Returns the privilege that a request needs. An unlisted code needs {@code admin}, so a new request is safe by
+     * default. A test fails for every constant of {@link RequestCode} that its table of roles lacks.
      */
     public static Privilege of(int code) {
         return switch (code) {

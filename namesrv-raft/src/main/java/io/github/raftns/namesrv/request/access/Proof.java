@@ -5,7 +5,7 @@ import java.util.Optional;
 import java.util.function.Predicate;
 
 /**
- * Holds what a caller has shown to prove who it is.
+ * Holds the certificate names and the key with which a caller authenticates.
  *
  * @param certificateNames of a certificate that TLS has verified
  * @param encrypted whether the request has travelled under TLS all the way

@@ -26,10 +26,9 @@ public final class RefusalLog {
     private static final Logger LOG = LoggerFactory.getLogger(RefusalLog.class);
     private static final int SHOWN_MAX = 5;
 
-    /** A reason can name a broker or a topic, so one caller could otherwise use up the lines of all. */
+    /** Limits the lines for each caller. A reason can name a broker or topic, so one caller could fill the log. */
     private static final int REASONS_MAX = 2;
 
-    /** Says what became of the request. */
     public enum Result {
         REFUSED,
         /** It was served, because the mode is {@code audit}. */

@@ -47,7 +47,7 @@ public final class AdmissionControl {
         reserved = new Budget(limits.reservedRegistrations(), registrationsShed);
         reservedBytes = new Budget(limits.reservedRegistrationBytes(), registrationsShed);
         controls = new Budget(limits.controls(), sheds.apply(OverloadSource.CONTROL));
-        controlBytes = new Budget(limits.retainedBytes(), () -> {}); // the budget of slots counts rejections
+        controlBytes = new Budget(limits.retainedBytes(), () -> {}); // controls counts the rejections
         listings = new Budget(limits.listings(), sheds.apply(OverloadSource.LISTING));
         EventCounter nativesShed = sheds.apply(OverloadSource.NATIVE);
         natives = new Budget(limits.natives(), nativesShed);

@@ -11,7 +11,7 @@ package io.github.raftns.namesrv.request.admission;
  * @param natives native requests
  * @param reads native reads that wait until this node is fresh enough for them, and at the outer port also
  *     watches that wait to begin
- * @param retainedBytes what waiting reads may hold. Admin writes may hold as many again
+ * @param retainedBytes the memory that waiting reads may hold. Admin writes have a separate budget of the same size
  */
 public record AdmissionLimits(
         int registrations,
@@ -38,13 +38,13 @@ public record AdmissionLimits(
     /** Waiting reads may hold an eighth of the bytes that registrations may, and so may admin writes. */
     private static final int RETAINED_SHARE = 8;
 
-    /** The lowest such limit, which is enough for a lookup of one thousand topics. */
+    /** The minimum of {@code retainedBytes}, which is enough for a lookup of one thousand topics. */
     private static final long RETAINED_BYTES_MIN = 2L << 20;
 
     /** The outer port gets an eighth of each limit that its requests can reach. */
     private static final int OUTER_SHARE = 8;
 
-    /** @param heapBytes what the heap may grow to */
+    /** @param heapBytes the maximum heap size */
     public static AdmissionLimits forHeap(long heapBytes) {
         return new AdmissionLimits(
                 DEFAULT.registrations,

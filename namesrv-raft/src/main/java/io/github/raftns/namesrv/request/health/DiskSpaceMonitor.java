@@ -18,24 +18,23 @@ import org.slf4j.LoggerFactory;
  * <p>{@link #check} runs on one timer thread, which a hung disk may block; the rest is for any thread.
  */
 public final class DiskSpaceMonitor {
-    /** Where a warning begins, as a multiple of the least. */
+    /** Space is reported as low below this multiple of {@code leastBytes}. */
     public static final int LOW_FACTOR = 4;
 
-    /** Between the first two attempts of this node to give its leadership up; then twice as long each time. */
+    /** The initial backoff between leadership transfers. It doubles after each attempt. */
     static final Duration TRANSFER_BACKOFF = Duration.ofSeconds(30);
 
-    /** The longest time between two. */
     private static final Duration TRANSFER_BACKOFF_MAX = Duration.ofHours(1);
 
     private static final Logger LOG = LoggerFactory.getLogger(DiskSpaceMonitor.class);
 
-    /** A better level needs an eighth more than its bound, or each small file would change the level. */
+    /** To leave a level, free space must exceed its bound by an eighth, so that small files cause no flapping. */
     private static final int MARGIN_SHARE = 8;
 
-    /** The disk below the data directory. */
+    /** Measures the file system of the data directory. */
     @FunctionalInterface
     public interface Disk {
-        /** @throws IOException when it does not say */
+        /** @throws IOException if the free space cannot be determined */
         long usableBytes() throws IOException;
     }
 
@@ -49,13 +48,13 @@ public final class DiskSpaceMonitor {
 
     private final Ports ports;
     private final long leastBytes;
-    private long backoffNanos; // timer thread, as are the next two; 0 = it has not given up since it had enough
+    private long backoffNanos; // timer thread only, like the next two; 0 = no transfer since space became short
     private long transferredAtNanos;
     private boolean failureLogged;
     private volatile SpaceLevel level = SpaceLevel.ENOUGH;
     private volatile long freeBytes = -1;
 
-    /** @param leastBytes with less the node is short of space; 0 = it never is */
+    /** @param leastBytes the node is short of space below this; 0 turns the check off */
     public DiskSpaceMonitor(Ports ports, long leastBytes) {
         this.ports = ports;
         this.leastBytes = leastBytes;
@@ -92,12 +91,12 @@ public final class DiskSpaceMonitor {
         return level;
     }
 
-    /** As measured last; -1 before. */
+    /** Returns the free space at the last check, or -1 before the first. */
     public long freeBytes() {
         return freeBytes;
     }
 
-    /** Why the node is not ready, if it is for want of space. */
+    /** Returns the reason if a lack of space makes the node not ready. */
     public Optional<String> whyNotReady() {
         return level == SpaceLevel.SHORT
                 ? Optional.of("the data directory has " + freeBytes + " bytes free, less than raft.minFreeBytes="

@@ -22,7 +22,7 @@ public final class DiskSyncMonitor {
 
     private static final Logger LOG = LoggerFactory.getLogger(DiskSyncMonitor.class);
 
-    /** With this, the syncs of an election take about as long as the default election timeout. */
+    /** At this sync time, the syncs of an election take about as long as the default election timeout. */
     private static final Duration SLOW = Duration.ofMillis(150);
 
     /** Only the fastest of this many probes counts, since every disk has a slow sync now and then. */

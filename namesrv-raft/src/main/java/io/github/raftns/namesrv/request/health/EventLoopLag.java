@@ -5,9 +5,9 @@ package io.github.raftns.namesrv.request.health;
  * there unread looks like silence. Times are readings of the monotonic clock. Any thread; never blocks.
  */
 public interface EventLoopLag {
-    /** For how long something may have been waiting unread now; zero on a node that keeps up. */
+    /** Returns how long a request may have been waiting unread, or zero if the event loops keep up. */
     long behindNanos();
 
-    /** Whether the lag, at that time or since, was long enough to make a probe time out by itself. */
+    /** Returns whether the lag, at that time or since, was long enough to make a probe time out. */
     boolean wasBehindSince(long nanos);
 }

@@ -17,20 +17,20 @@ import java.util.concurrent.RejectedExecutionException;
  * <p>{@link #sample} runs on one thread, the methods about "this thread" on the event loops, and the rest on any.
  */
 public final class EventLoopLagMonitor implements EventLoopLag {
-    /** How often {@link #sample} is to be called; each time wakes every loop. */
+    /** How often {@link #sample} must be called. Each call wakes every event loop. */
     public static final Duration INTERVAL = Duration.ofMillis(250);
 
-    /** A client that can ask another node has done so by then. */
+    /** After this much lag, a client that can ask another node has already done so. */
     public static final Duration LONG = Duration.ofMillis(500);
 
-    /** A probe takes three or four iterations of a loop, and a member has 0.8 s for it. */
+    /** More lag can make a probe time out: it takes three or four loop iterations, and a member allows it 0.8 s. */
     static final Duration BEHIND = Duration.ofMillis(200);
 
     private final MonotonicClock clock;
     private final List<Loop> loops;
     private final ConcurrentMap<Thread, Loop> byThread = new ConcurrentHashMap<>();
 
-    /** @param loops each with one thread of its own */
+    /** @param loops the event loops, each of which has one thread */
     public EventLoopLagMonitor(List<Executor> loops, MonotonicClock clock) {
         this.clock = clock;
         this.loops = loops.stream().map(Loop::new).toList();
@@ -40,13 +40,13 @@ public final class EventLoopLagMonitor implements EventLoopLag {
         loops.forEach(Loop::submit);
     }
 
-    /** Whether a request that this thread has just read is likely to be older than {@link #LONG}. */
+    /** Returns whether a request that this thread has just read is probably older than {@link #LONG}. */
     public boolean isLong() {
         Loop loop = byThread.get(Thread.currentThread());
         return loop != null && loop.delayNanos() > LONG.toNanos();
     }
 
-    /** Whether this thread has kept requests waiting for so long that their senders may be giving up. */
+    /** Returns whether this thread has recently delayed requests so long that their senders may time out. */
     public boolean wasLateRecently() {
         Loop loop = byThread.get(Thread.currentThread());
         return loop != null && loop.wasLateRecently();
@@ -64,18 +64,18 @@ public final class EventLoopLagMonitor implements EventLoopLag {
 
     @Override
     public boolean wasBehindSince(long nanos) {
-        // in this order: a loop that catches up says so before it stops being behind
+        // The order matters: a loop that catches up sets caughtUpNanos before its lag drops.
         return behindNanos() > BEHIND.toNanos() || loops.stream().anyMatch(loop -> loop.caughtUpNanos - nanos > 0);
     }
 
     private final class Loop {
         private final Executor executor;
-        private volatile boolean waiting; // for the loop to take the task
+        private volatile boolean waiting; // a task is submitted and has not run yet
         private volatile long submittedNanos;
-        private volatile long delayNanos; // of the last task
-        private volatile long readUntilNanos = clock.nanoTime(); // when that one was given
-        private volatile long caughtUpNanos = readUntilNanos; // after it was last behind
-        private long lateUntilNanos = readUntilNanos; // of the loop's thread
+        private volatile long delayNanos; // how long the last task waited
+        private volatile long readUntilNanos = clock.nanoTime(); // when the last finished task was submitted
+        private volatile long caughtUpNanos = readUntilNanos; // when the loop last stopped being behind
+        private long lateUntilNanos = readUntilNanos; // used only by the loop's thread
 
         Loop(Executor executor) {
             this.executor = executor;
@@ -117,7 +117,7 @@ public final class EventLoopLagMonitor implements EventLoopLag {
             return delayNanos() > ReplyHistory.LATE.toNanos() || lateUntilNanos - clock.nanoTime() > 0;
         }
 
-        /** One that is still waiting has waited so long already. */
+        /** Returns the delay of the last task, or the wait of the pending task if that is already longer. */
         long delayNanos() {
             return waiting ? Math.max(delayNanos, clock.nanoTime() - submittedNanos) : delayNanos;
         }

@@ -27,7 +27,7 @@ public interface HealthCheck {
     /**
      * Like {@link #echo(Executor)}, but the task may wait for as long as the thread finishes other work.
      *
-     * @param finished counts that work
+     * @param finished returns a count of that other work
      */
     static HealthCheck echo(Executor thread, LongSupplier finished) {
         return new ExecutorHealthCheck(thread, finished);

@@ -28,7 +28,7 @@ import org.slf4j.LoggerFactory;
  * <p>Connections of brokers are spared, since brokers talk to every node anyway. The second check keeps a node that
  * only paused from closing connections just before its leader reaches it again.
  *
- * <p>A node that follows the brokers skips this. Its routes stay current, and a client that it sent away could
+ * <p>A node with provisional routes closes no connection. Its routes stay current, and a client that it sent away could
  * spend a poll of 30 s on each lost node.
  *
  * <p>{@link #check} runs on one thread; the rest on any, unless it says otherwise.
@@ -51,7 +51,7 @@ public final class IsolationMonitor {
     private final NodeMetrics metrics;
     private final Set<Peer> open = ConcurrentHashMap.newKeySet();
     private final Map<Peer, PendingClose> pendingCloses = new ConcurrentHashMap<>();
-    private boolean silentAtLastCheck; // checking thread only
+    private boolean silentAtLastCheck; // used only by the checking thread
     private volatile Episode episode; // null while connected; written by the checking thread
 
     public IsolationMonitor(LeaderAge leaderAge, Duration maxStaleness, boolean followsBrokers, NodeMetrics metrics) {
@@ -81,7 +81,7 @@ public final class IsolationMonitor {
         }
     }
 
-    /** Call it on the connection's event loop. */
+    /** Records a lookup, which postpones a pending close. Call it on the connection's event loop. */
     public void lookupReceived(Peer peer) {
         Episode current = episode;
         if (current != null) {
@@ -92,7 +92,7 @@ public final class IsolationMonitor {
         }
     }
 
-    /** Whether the last contact with a leader is too long ago, as of now. */
+    /** Returns whether the last contact with a leader is older than the staleness limit, or there was none. */
     public boolean isLeaderSilent() {
         long age = leaderAge.millis();
         return age < 0 || age > maxStalenessMillis;
@@ -102,7 +102,7 @@ public final class IsolationMonitor {
         return episode != null;
     }
 
-    /** Only while connections are accepted. */
+    /** Updates the isolation state and closes due connections. Call it only while connections are accepted. */
     public void check() {
         boolean silent = isLeaderSilent();
         if (silent && silentAtLastCheck && episode == null) {
@@ -143,7 +143,7 @@ public final class IsolationMonitor {
         }
     }
 
-    /** On the peer's event loop. */
+    /** Runs on the peer's event loop. */
     private void closeUnlessSpared(Peer peer, Episode begun) {
         if (isSpared(peer)) {
             begun.spared.incrementAndGet();
@@ -164,14 +164,14 @@ public final class IsolationMonitor {
         episode = null;
     }
 
-    /** Counts the checks since a connection was to be closed, and since its last lookup. */
+    /** Counts the checks since a connection was marked for closing, and since its last lookup. */
     private record PendingClose(int checks, int idleChecks) {
         boolean isDue() {
             return idleChecks >= IDLE_CHECKS || checks >= OPEN_CHECKS_MAX;
         }
     }
 
-    /** Counted on event loops, and logged when the isolation ends. */
+    /** Counts the connections closed and spared during one isolation. Event loops update it. */
     private static final class Episode {
         private final Set<String> closedHosts = ConcurrentHashMap.newKeySet();
         private final AtomicInteger closed = new AtomicInteger();

@@ -31,17 +31,17 @@ public final class PauseDetector {
         return timers.every(BEAT, this::beat);
     }
 
-    /** The timer task; for one thread. */
+    /** Records a run of the timer task. Only one thread may call it. */
     public void beat() {
         timerThread.onRun(clock.nanoTime(), gapNanos -> {});
     }
 
-    /** Whether a pause ended within {@link ReplyHistory#MEMORY}, even if the timer task has not run since. */
+    /** Returns whether a pause ended within {@link ReplyHistory#MEMORY}, even before the timer task notices. */
     public boolean isRecent() {
         return timerThread.nanosSincePause(clock.nanoTime()) <= ReplyHistory.MEMORY.toNanos();
     }
 
-    /** While {@link #isRecent}: a time within the pause or at its end. What arrived later was read after the pause. */
+    /** Returns a time within the last pause or at its end. Valid only while {@link #isRecent} is true. */
     public long endedNanos() {
         return timerThread.pauseEndNanos(clock.nanoTime());
     }

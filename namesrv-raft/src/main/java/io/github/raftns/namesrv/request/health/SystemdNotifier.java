@@ -38,7 +38,7 @@ public final class SystemdNotifier {
     }
 
     /**
-     * Half of the manager's watchdog timeout, as sd_watchdog_enabled(3) recommends.
+     * Returns half of the service manager's watchdog timeout, as sd_watchdog_enabled(3) recommends.
      *
      * @param environment of the process
      * @param processId of this process, since the setting may be meant for another
@@ -54,18 +54,18 @@ public final class SystemdNotifier {
         return half == 0 ? Optional.empty() : Optional.of(Duration.ofNanos(half * 1_000));
     }
 
-    /** The start is over: the node serves, or can only wait for other nodes. */
+    /** Reports that startup is over: the node serves requests, or is only waiting for other nodes. */
     public void ready() {
         send.accept("READY=1");
     }
 
-    /** The node has begun to stop; only pings are sent after this. */
+    /** Reports that the node has begun to stop. Only pings are sent after this. */
     public void stopping() {
         stopping = true;
         send.accept("STOPPING=1\nSTATUS=stopping");
     }
 
-    /** Called after each round of the watchdog's checks. */
+    /** Sends a ping if one is due and the status if it has changed. The watchdog calls it after each round. */
     public void onCheck(Health health) {
         if (health.live()) {
             interval.ifPresent(this::ping);

@@ -46,7 +46,7 @@ public final class ThreadPauseDetector {
         lastRunNanos = nowNanos;
     }
 
-    /** The time since the last pause ended: zero while the thread is overdue, {@code Long.MAX_VALUE} without any. */
+    /** Returns the time since the last pause: 0 while the thread is overdue, {@code Long.MAX_VALUE} if none. */
     public long nanosSincePause(long nowNanos) {
         if (isOverdue(nowNanos)) {
             return 0;
@@ -54,7 +54,7 @@ public final class ThreadPauseDetector {
         return hasPaused ? nowNanos - resumedNanos : Long.MAX_VALUE;
     }
 
-    /** When the last pause ended or, while the thread is overdue, when it should have run. */
+    /** Returns when the last pause ended or, while the thread is overdue, when it should have run. */
     public long pauseEndNanos(long nowNanos) {
         return isOverdue(nowNanos) ? lastRunNanos + intervalNanos : resumedNanos;
     }

@@ -25,7 +25,7 @@ import org.slf4j.LoggerFactory;
  */
 public final class Watchdog {
     private static final Logger LOG = LoggerFactory.getLogger(Watchdog.class);
-    private static final int CHECKS = 10; // within the timeout
+    private static final int CHECKS = 10; // rounds of checks per timeout
 
     private final MonotonicClock clock;
     private final NodeMetrics metrics;
@@ -44,7 +44,6 @@ public final class Watchdog {
         this.tick = timeout.dividedBy(CHECKS);
     }
 
-    /** Adds a part to check. */
     public void watch(String part, HealthCheck healthCheck) {
         parts.add(new Watched(part, healthCheck));
     }
@@ -63,7 +62,7 @@ public final class Watchdog {
         return timers.every(tick, this::check);
     }
 
-    /** The result of the last round. */
+    /** Returns the result of the last round of checks. */
     public Health health() {
         return health;
     }
@@ -84,7 +83,7 @@ public final class Watchdog {
         for (Consumer<Health> listener : listeners) {
             listener.accept(health);
         }
-        changes.forEach(this::report); // last: if nobody reads the log, writing it may be what is stuck
+        changes.forEach(this::report); // comes last, because a blocked log may be what is stuck
     }
 
     private void report(Change change) {
@@ -96,10 +95,10 @@ public final class Watchdog {
                 TimeUnit.NANOSECONDS.toMillis(change.stalledNanos));
     }
 
-    /** A part got stuck, or goes on after that long. */
+    /** Records that a part became stuck or resumed, and for how long it had stalled. */
     private record Change(String part, Progress to, long stalledNanos) {}
 
-    /** One part and how long it has been stalled. Timer thread only. */
+    /** Tracks how long one part has been stalled. Only the timer thread uses it. */
     private static final class Watched {
         private final String name;
         private final HealthCheck healthCheck;

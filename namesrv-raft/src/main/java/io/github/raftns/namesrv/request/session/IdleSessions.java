@@ -26,18 +26,17 @@ import java.util.concurrent.atomic.AtomicInteger;
  *
  * <pre>
  * this node begins to lead, in whatever term    every session has been idle for no time
- * a session's last use is another than before   idle for no time
- * this node is paused                           nobody is idle meanwhile: it received no write either
+ * a session's last use has changed              idle for no time
+ * this node is paused                           the pause is not idle time, since no write could arrive
  * idle for the limit                            eviction proposed, for this term and this last use
  * </pre>
  *
  * <p>Everything but the count of evictions in flight belongs to the timer thread.
  */
 public final class IdleSessions {
-    /** One check proposes at most this many, and later checks propose none until these are decided. */
+    /** One check proposes at most this many evictions, and later checks propose none until these are decided. */
     static final int EVICTIONS_AT_ONCE = 256;
 
-    /** The collaborators that it needs. */
     public record Ports(
             RouteViewHolder views,
             LeadershipWatch leadership,
@@ -46,14 +45,14 @@ public final class IdleSessions {
             Timers timers,
             NodeMetrics meters) {}
 
-    /** @param sinceNanos when it was first seen so, in time that this node has run */
+    /** @param sinceNanos when this last use was first seen, on a clock that excludes the node's pauses */
     private record Seen(LogIndex used, long sinceNanos) {}
 
     private final Ports ports;
     private final SessionLimits limits;
     private final AtomicInteger inFlight = new AtomicInteger();
     private Map<SessionId, Seen> seen = new HashMap<>();
-    private Term term = Term.NONE; // in which this node leads
+    private Term term = Term.NONE; // the term in which this node leads, or NONE
     private long checkedNanos;
     private long ranNanos;
 
@@ -63,7 +62,7 @@ public final class IdleSessions {
         this.checkedNanos = ports.clock().nanoTime();
     }
 
-    /** The handle ends it. Called once. */
+    /** Starts the periodic check and returns the timer that cancels it. Call it once. */
     public Timers.Timer start() {
         return ports.timers().every(limits.checkInterval(), this::check);
     }
