@@ -49,7 +49,7 @@ final class BinaryHeader {
         return fields.collected();
     }
 
-    /** A text of no length is no text, as with stock. */
+    /** Reads a string. A length of zero gives null, as in stock. */
     private static String text(ByteBuf header, int bytes, String what) throws FrameException {
         if (bytes == 0) {
             return null;

@@ -3,8 +3,8 @@ package io.github.raftns.rpc.codec;
 /** Lists the two ways in which a NameServer writes a body. */
 public enum BodyDialect {
     /**
-     * What stock has always written: integer keys without quotation marks, text in UTF-8. Not JSON, but what old
-     * clients read.
+     * The format that stock has always written: integer keys without quotation marks, and text in UTF-8. It is not
+     * valid JSON, but old clients need it.
      */
     LEGACY,
     /**

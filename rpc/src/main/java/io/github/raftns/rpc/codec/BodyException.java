@@ -8,15 +8,14 @@ import java.util.Objects;
 public final class BodyException extends IOException {
     private static final long serialVersionUID = 1L;
 
-    /** Why it cannot. */
     public enum Kind {
         /** The checksum in the header is not that of the bytes. */
         CHECKSUM,
-        /** Not in any layout that is understood, or cut short. */
+        /** The body has no known layout, or is truncated. */
         MALFORMED,
-        /** Over a limit, by size or by count. */
+        /** The body exceeds a limit on size or count. */
         TOO_LARGE,
-        /** Its {@link BodyBudget} is used up for now. */
+        /** The {@link BodyBudget} has no memory at the moment. */
         NO_MEMORY
     }
 

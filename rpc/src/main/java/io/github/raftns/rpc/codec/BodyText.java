@@ -6,14 +6,14 @@ import java.util.Arrays;
 
 /**
  * Appends JSON text to a growing array of bytes, without blanks. It exists because the legacy dialect is not JSON and
- * no JSON library writes it. Commas and brackets are the caller's; what is written as text or key is always escaped.
- * Half of a surrogate pair, which UTF-8 cannot hold and strict parsers refuse, becomes a question mark.
+ * no JSON library writes it. The caller writes commas and brackets. Strings and keys are always escaped. Half of a
+ * surrogate pair, which UTF-8 cannot hold and strict parsers refuse, becomes a question mark.
  *
- * <p>Used by the body encoders of this package, one instance a body, by one thread.
+ * <p>The encoders of this package use one instance for each body, on one thread.
  */
 final class BodyText {
     private static final byte[] HEX = "0123456789ABCDEF".getBytes(StandardCharsets.US_ASCII);
-    /** Longest that one character becomes: backslash, u, four digits. */
+    /** The most bytes that one character needs: a backslash, u and four digits. */
     private static final int CHAR_BYTES_MAX = 6;
 
     private final BodyDialect dialect;
@@ -25,7 +25,7 @@ final class BodyText {
         this.bytes = new byte[Math.max(64, expectedBytes)];
     }
 
-    /** Brackets, commas, field names: text that is known here, in ASCII, and needs no escape. */
+    /** Appends brackets, commas or field names. The text must be ASCII and need no escaping. */
     BodyText structure(String ascii) {
         reserve(ascii.length());
         for (int i = 0; i < ascii.length(); i++) {
@@ -48,7 +48,7 @@ final class BodyText {
         return structure(value ? "true" : "false");
     }
 
-    /** The key of an integer-keyed map, with its colon: the one place where the dialects differ in structure. */
+    /** Appends an integer map key and its colon. Only here do the dialects differ in structure. */
     BodyText integerKey(long key) {
         return switch (dialect) {
             case LEGACY -> number(key).structure(":");
@@ -61,7 +61,7 @@ final class BodyText {
     }
 
     BodyText text(String text) {
-        // one growth for the usual case of short ASCII; the loop reserves again where a character takes more
+        // This is enough for plain ASCII. The loop reserves more when a character needs it.
         reserve(text.length() + 2);
         bytes[length++] = '"';
         for (int i = 0; i < text.length(); i++) {
@@ -134,7 +134,7 @@ final class BodyText {
         }
     }
 
-    /** In the legacy dialect: the controls, old and new, and the two line separators of Unicode. */
+    /** The legacy dialect escapes only the C0 and C1 controls, DEL, and Unicode's line and paragraph separators. */
     private boolean mustBeEscaped(char c) {
         return dialect == BodyDialect.STANDARD || c < 0x20 || (c >= 0x7F && c < 0xA0) || c == '\u2028' || c == '\u2029';
     }

@@ -48,7 +48,7 @@ public final class ClusterInfoBody {
         return json.structure("}}").toBody();
     }
 
-    /** @throws BodyException when it is no cluster info */
+    /** @throws BodyException if the body is not a valid {@code ClusterInfo} */
     public static ClusterInfo decode(EncodedBody body) throws BodyException {
         return JsonBody.read(body.buffer(), "cluster info", ClusterInfoBody::read);
     }

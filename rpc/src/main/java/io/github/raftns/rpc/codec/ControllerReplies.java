@@ -57,7 +57,7 @@ public final class ControllerReplies {
         return new Response(reply.getCode(), reply.getRemark().isEmpty() ? null : reply.getRemark(), fields, body);
     }
 
-    /** Answers {@code GET_METADATA_INFO} (code 1005) for a node that names either itself or nobody. */
+    /** Answers {@code GET_METADATA_INFO} (code 1005). The node names itself as leader if available, or no leader. */
     public static Response leader(String nodeId, HostPort address, boolean available) {
         SortedMap<String, String> fields = new TreeMap<>();
         fields.put("group", "raftns");

@@ -16,7 +16,7 @@ import java.util.stream.Stream;
 
 /** Decodes the requests of RocketMQ's controller protocol. Stateless. */
 public final class ControllerRequests {
-    /** The names of thousands of groups. Event loops read the body. */
+    /** The body limit. It fits the names of thousands of groups, and is low because event loops parse the body. */
     private static final int BODY_BYTES_MAX = 256 << 10;
 
     /** The heartbeat timeout of a broker that announces none. */
@@ -27,7 +27,7 @@ public final class ControllerRequests {
     /**
      * Returns empty if the code is not that of a request about groups.
      *
-     * @throws IllegalArgumentException with what is wrong in it
+     * @throws IllegalArgumentException if the request is malformed; the message says why
      */
     public static Optional<FailoverRequest> decode(IncomingRequest sent) {
         try {
@@ -39,7 +39,7 @@ public final class ControllerRequests {
         }
     }
 
-    /** @throws IllegalArgumentException with what is wrong in it */
+    /** @throws IllegalArgumentException if the request is malformed; the message says why */
     public static FailoverHeartbeat heartbeat(IncomingRequest sent) {
         FieldReader fields = new FieldReader(ExtFields.of(sent.extFields()));
         try {

@@ -11,10 +11,10 @@ import java.nio.ByteBuffer;
  * of its reply, and part of every registration.
  */
 public final class DataVersionBody {
-    /** Three numbers and their names. */
+    /** The size limit of the fast parser, which is enough for three numbers and their names. */
     private static final int PLAIN_MAX = 256;
 
-    /** With whatever a later release may add; event loops read it, which have others to serve. */
+    /** The body limit. It leaves room for future fields, and is low because event loops parse the body. */
     static final int BYTES_MAX = 4 << 10;
 
     private static final byte[] STATE_VERSION = PlainJson.ascii("stateVersion");
@@ -23,7 +23,7 @@ public final class DataVersionBody {
 
     private DataVersionBody() {}
 
-    /** In the form of 5.x, which 4.9 reads as well. */
+    /** Encodes the version in the format of 5.x, which 4.9 can also read. */
     public static EncodedBody encode(DataVersion version) {
         return EncodedBody.utf8(text(version));
     }
@@ -33,7 +33,7 @@ public final class DataVersionBody {
                 + version.timestamp() + "}";
     }
 
-    /** The version, or null when the body is absent or JSON null. */
+    /** Returns the version, or null if the body is absent or JSON null. */
     public static DataVersion decode(ByteBuffer body) throws BodyException {
         if (!body.hasRemaining()) {
             return null;
@@ -43,7 +43,7 @@ public final class DataVersionBody {
         return plain == null ? parsed(body) : plain;
     }
 
-    /** As every broker writes it; null when it is anything else, which says nothing of whether it is right. */
+    /** Parses the compact form that brokers write. Returns null for anything else, which may still be valid. */
     private static DataVersion plain(ByteBuffer body) {
         if (body.remaining() > PLAIN_MAX) {
             return null;

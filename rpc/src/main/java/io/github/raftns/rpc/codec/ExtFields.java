@@ -7,14 +7,13 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /**
- * Holds the ext-fields of one received header. An array and no map: a header has a handful of fields and each is asked
- * for at most once, so building a map would cost more than it saves. A name sent twice has its last value, as with
- * stock.
+ * Holds the ext-fields of one received header. It uses an array, because a header has few fields and a map would cost
+ * more to build than it saves. If a name is sent twice, the last value counts, as in stock.
  */
 public final class ExtFields {
     static final ExtFields NONE = new ExtFields(new String[0], 0);
 
-    private final String[] texts; // each name with its value behind it
+    private final String[] texts; // names and values, alternating
     private final int used;
 
     private ExtFields(String[] texts, int used) {
@@ -29,7 +28,7 @@ public final class ExtFields {
         return new ExtFields(texts, texts.length);
     }
 
-    /** The value, or null when the field was not sent. */
+    /** Returns the value, or null if the field was not sent. */
     public String get(String name) {
         for (int i = used - 2; i >= 0; i -= 2) {
             if (texts[i].equals(name)) {

@@ -8,10 +8,7 @@ import io.github.raftns.rpc.model.Epoch;
 import java.time.Duration;
 import java.util.Objects;
 
-/**
- * Reads the native ext-fields of a request from a raftns client. Strict, unlike stock's: nobody but our own client
- * sends them.
- */
+/** Reads the native ext-fields of a request. It is strict, because only raftns's own clients send them. */
 final class ExtensionDecoder {
     private ExtensionDecoder() {}
 

@@ -15,7 +15,7 @@ import io.github.raftns.rpc.model.TopicName;
 import io.github.raftns.rpc.model.WriteNumber;
 import java.util.function.Function;
 
-/** Reads the ext-fields of one request as what they mean; every refusal names the field and what was expected. */
+/** Reads the ext-fields of one request as typed values. Every error names the field and what was expected. */
 final class FieldReader {
     private final ExtFields fields;
 
@@ -56,7 +56,7 @@ final class FieldReader {
         return named("value", KvValue::new);
     }
 
-    /** Whether the request names a session, or any part of a place in one. */
+    /** Returns whether the request has any of the three session fields. */
     boolean saysSession() {
         return has(ExtensionFields.SESSION) || has(ExtensionFields.SEQUENCE) || has(ExtensionFields.LOWEST);
     }
@@ -72,12 +72,12 @@ final class FieldReader {
         }
     }
 
-    /** Null when it was not sent or is blank. */
+    /** Returns null if the cluster was not sent or is blank. */
     ClusterName clusterIfSaid() throws InvalidField {
         return text("clusterName") == null ? null : cluster();
     }
 
-    /** The text, or null when it was not sent or is blank. */
+    /** Returns the text, or null if it was not sent or is blank. */
     String text(String name) throws InvalidField {
         String value = fields.get(name);
         if (value == null || value.isBlank()) {
@@ -98,7 +98,7 @@ final class FieldReader {
         return isEncoded ? value : text(name);
     }
 
-    /** True only for {@code true} in any case: what peers do, so anything else is no error. */
+    /** Returns true for {@code true} in any case, and false for all else, as stock does. */
     boolean flag(String name) {
         return Boolean.parseBoolean(fields.get(name));
     }

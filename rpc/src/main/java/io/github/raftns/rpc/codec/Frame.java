@@ -4,8 +4,8 @@ import io.netty.buffer.ByteBuf;
 import io.netty.buffer.DefaultByteBufHolder;
 
 /**
- * Holds a received header, and its body as a reference-counted slice of the receive buffer. Whoever takes it releases
- * it.
+ * Holds a received header, and its body as a reference-counted slice of the receive buffer. The handler that receives
+ * the frame must release it.
  */
 public final class Frame extends DefaultByteBufHolder {
     private final FrameHeader header;
@@ -19,7 +19,7 @@ public final class Frame extends DefaultByteBufHolder {
         return header;
     }
 
-    /** No readable byte = no body. */
+    /** Returns the body, which is empty if none was sent. */
     public ByteBuf body() {
         return content();
     }

@@ -13,7 +13,7 @@ public final class FrameException extends Exception {
         this(problem, false);
     }
 
-    /** Without a stack trace: hostile bytes must be cheap, and the text says what was wrong. */
+    /** Omits the stack trace, so that bad input is cheap to refuse. The message says what was wrong. */
     private FrameException(String problem, boolean http) {
         super(problem, null, false, false);
         this.http = http;

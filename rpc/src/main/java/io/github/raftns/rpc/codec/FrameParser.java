@@ -8,13 +8,13 @@ import java.nio.charset.StandardCharsets;
 import java.util.Set;
 
 /**
- * Parses one frame's bytes into a {@link Frame}. Every length is checked before it is used, and the only thing that
- * leaves on bad input is {@link FrameException}. Called by the transport's splitter on event loops; stateless.
+ * Parses one frame's bytes into a {@link Frame}. Every length is checked before it is used, and bad input throws only
+ * {@link FrameException}. Called by the transport's splitter on event loops; stateless.
  *
  * <p>Layout: length (4), type (1), header length (3), header, body.
  */
 public final class FrameParser {
-    /** Read as a length, each of these is over 1 GiB. */
+    /** The first four bytes of HTTP messages. Read as a frame length, each is over 1 GiB. */
     private static final Set<String> HTTP_STARTS = Set.of("HTTP", "GET ", "HEAD", "POST", "PUT ", "DELE", "OPTI");
 
     private final FrameLimits limits;
@@ -27,7 +27,7 @@ public final class FrameParser {
         this.binary = new BinaryHeader(limits.extFieldsMax());
     }
 
-    /** Checks a length field as soon as its four bytes are there, so that no byte of a bad frame is waited for. */
+    /** Checks the length field. Call it as soon as that has arrived, so that a bad frame is refused early. */
     public void checkLength(int frameBytes) throws FrameException {
         if (frameBytes < FrameLimits.FRAME_BYTES_MIN || frameBytes > limits.frameBytesMax()) {
             throw badLength(frameBytes);
@@ -69,7 +69,7 @@ public final class FrameParser {
     /**
      * Parses a whole frame without its length field.
      *
-     * @param frame stays the caller's; the result holds a count of its own for the body
+     * @param frame the caller still releases it; the result retains its own reference to the body
      */
     public Frame parse(ByteBuf frame) throws FrameException {
         checkLength(frame.readableBytes());
@@ -79,9 +79,9 @@ public final class FrameParser {
     /**
      * Parses a whole frame and leaves what follows it.
      *
-     * @param in begins after the frame's length field; stays the caller's, and the result holds a count of its own where
-     *     there is a body
-     * @param frameBytes that length, checked
+     * @param in begins after the frame's length field. The caller still releases it; the result retains its own
+     *     reference to the body
+     * @param frameBytes the value of the length field, which {@link #checkLength} has accepted
      */
     public Frame parse(ByteBuf in, int frameBytes) throws FrameException {
         int typeAndLength = in.readInt();

@@ -11,8 +11,8 @@ import java.nio.charset.StandardCharsets;
 import java.util.Map;
 
 /**
- * Writes a header and a body as one frame, in one buffer that fits them exactly. The body goes from its own bytes
- * straight into that buffer: the one copy that a socket needs anyway.
+ * Writes a header and a body as one frame, in one buffer that fits them exactly. The body is copied only once, into
+ * that buffer, which a socket write needs anyway.
  */
 final class FrameWriter {
     /** Length field, type byte and 24-bit header length. */
@@ -35,14 +35,14 @@ final class FrameWriter {
         };
     }
 
-    /** How long the frame is that {@link #putOk} writes. */
+    /** Returns the length of the frame that {@link #putOk} writes. */
     static int okBytes(HeaderForm form, int opaque, EncodedBody body) {
         return PREFIX_BYTES + okHeaderBytes(form, opaque) + body.length();
     }
 
     /**
-     * What most replies are: success, no remark, no ext-fields. The same bytes as {@link #write}, without building
-     * text.
+     * Writes the most common reply, a success without a remark or ext-fields. It gives the same bytes as
+     * {@link #write}, but builds no string.
      */
     static void putOk(ByteBuffer out, HeaderForm form, int opaque, EncodedBody body) {
         int headerBytes = okHeaderBytes(form, opaque);

@@ -13,7 +13,7 @@ import java.util.TreeMap;
 
 /** Reads and writes {@code BrokerData} and its address map, which several bodies hold. */
 final class GroupJson {
-    /** Bytes for one address with its key; a guess that spares growing, not a limit. */
+    /** The estimated bytes of one address with its key. It only sets a buffer's initial size. */
     static final int ADDRESS_BYTES = 32;
 
     private GroupJson() {}
@@ -30,7 +30,7 @@ final class GroupJson {
         json.structure("}");
     }
 
-    /** Reads the object that the parser is about to enter. */
+    /** Reads the object whose start is the parser's current token. */
     static RouteGroup read(JsonParser parser, String where) throws IOException {
         if (!JsonValues.startsObject(parser, where)) {
             throw BodyException.malformed(where + ": an entry is null");

@@ -6,8 +6,8 @@ import java.util.zip.DataFormatException;
 import java.util.zip.Inflater;
 
 /**
- * Inflates one zlib stream piece by piece into the reader's own buffers, so that a bomb costs time up to the limit and
- * no memory. Refuses a stream that ends early, bytes after its end and more output than allowed. One thread; close it.
+ * Inflates one zlib stream into the reader's buffers, so that a decompression bomb costs bounded time and no memory. It
+ * refuses a truncated stream, trailing bytes and too much output. One thread uses it, and must close it.
  */
 final class InflatingInput extends InputStream {
     private final Inflater inflater = new Inflater();

@@ -11,7 +11,7 @@ import java.io.IOException;
 final class JsonHeader {
     private static final int USUAL_BYTES = 1 << 10;
 
-    /** Where an event loop puts one header after the other, since the text that is kept of them is copied anyway. */
+    /** A buffer for each event loop. It can be reused, because all strings are copied out of it. */
     private static final ThreadLocal<byte[]> USUAL = ThreadLocal.withInitial(() -> new byte[USUAL_BYTES]);
 
     private final int extFieldsMax;
@@ -20,7 +20,7 @@ final class JsonHeader {
         this.extFieldsMax = extFieldsMax;
     }
 
-    /** Reads so many bytes. */
+    /** Parses the next {@code length} bytes, with the fast parser if possible. */
     FrameHeader decode(ByteBuf in, int length) throws FrameException {
         byte[] text = length <= USUAL_BYTES ? USUAL.get() : new byte[length];
         in.readBytes(text, 0, length);
@@ -28,7 +28,7 @@ final class JsonHeader {
         return plain == null ? any(text, 0, length) : plain;
     }
 
-    /** Any header, plain or not. */
+    /** Parses a header with the full JSON parser. */
     FrameHeader any(byte[] text, int from, int length) throws FrameException {
         try (JsonParser parser = LenientJson.header(text, from, length)) {
             FrameHeader decoded = object(parser);
@@ -86,7 +86,7 @@ final class JsonHeader {
         return fields.collected();
     }
 
-    /** Any scalar as text; null for null, and for an object or array, which no field of ours is. */
+    /** Returns any scalar as text. Returns null for null, an object or an array, since known fields are scalars. */
     private static String text(JsonParser parser) throws IOException {
         if (parser.currentToken().isStructStart()) {
             parser.skipChildren();

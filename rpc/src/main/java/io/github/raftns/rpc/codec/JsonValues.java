@@ -8,12 +8,12 @@ import java.io.IOException;
 final class JsonValues {
     private JsonValues() {}
 
-    /** Whether an object starts here; false for null. Anything else is refused. */
+    /** Returns true at the start of an object and false for null. Any other token is refused. */
     static boolean startsObject(JsonParser parser, String where) throws IOException {
         return starts(parser, JsonToken.START_OBJECT, where, "an object");
     }
 
-    /** Whether an array starts here; false for null. Anything else is refused. */
+    /** Returns true at the start of an array and false for null. Any other token is refused. */
     static boolean startsArray(JsonParser parser, String where) throws IOException {
         return starts(parser, JsonToken.START_ARRAY, where, "an array");
     }
@@ -53,7 +53,7 @@ final class JsonValues {
         return (int) value;
     }
 
-    /** Any scalar as text; null when it is null. */
+    /** Returns any scalar as text, or null for JSON null. */
     static String text(JsonParser parser, String name) throws IOException {
         JsonToken token = parser.currentToken();
         if (token == null || !token.isScalarValue()) {

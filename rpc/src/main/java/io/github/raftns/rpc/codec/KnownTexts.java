@@ -6,16 +6,16 @@ import java.nio.charset.StandardCharsets;
 final class KnownTexts {
     private static final int PLACES = 128;
 
-    private final String[] known = new String[PLACES]; // at a place that length and first letter say
+    private final String[] known = new String[PLACES]; // indexed by a hash of length and first character
 
-    /** @param texts not empty; of two that have one place only the last is known */
+    /** @param texts must not be empty strings; of two with the same hash, only the last is shared */
     KnownTexts(String... texts) {
         for (String text : texts) {
             known[place(text.length(), text.charAt(0))] = text;
         }
     }
 
-    /** The text in these bytes, which are ASCII. */
+    /** Returns the string for these ASCII bytes, which is the shared one if it is known. */
     String text(byte[] bytes, int from, int length) {
         String candidate = length == 0 ? "" : known[place(length, bytes[from])];
         return candidate != null && isAt(candidate, bytes, from, length)

@@ -31,7 +31,7 @@ public final class KvTableBody {
         return json.structure("}}").toBody();
     }
 
-    /** @throws BodyException when it is no table */
+    /** @throws BodyException if the body is not a valid {@code KVTable} */
     public static SortedMap<String, String> decode(EncodedBody body) throws BodyException {
         return JsonBody.read(body.buffer(), "key-value table", KvTableBody::read);
     }

@@ -32,8 +32,8 @@ final class LenientJson {
     private static final JsonFactory BODY = factory().build();
 
     /**
-     * Names are not kept. In a registration they are topics, tens of thousands of them and all different; and the table that
-     * would keep them is one for all peers, whose hash makes names collide for whoever wants it.
+     * Turns off Jackson's cache of field names. In a registration they are tens of thousands of distinct topics, and
+     * all peers would share the cache, so one peer could fill it with names whose hashes collide.
      */
     private static JsonFactoryBuilder factory() {
         return new JsonFactoryBuilder()
@@ -45,17 +45,17 @@ final class LenientJson {
 
     private LenientJson() {}
 
-    /** A parser of a header, with the same encoding as a {@link #body}. */
+    /** Returns a parser for a header, which must be valid UTF-8 like a {@link #body}. */
     static JsonParser header(byte[] text, int from, int length) throws IOException {
         return HEADER.createParser(strict(new ByteArrayInputStream(text, from, length)));
     }
 
-    /** A parser of a body, which is UTF-8 and nothing else: no guessing of encodings, no replacing of broken bytes. */
+    /** Returns a parser for a body in UTF-8. It neither guesses the encoding nor replaces malformed bytes. */
     static JsonParser body(InputStream input) throws IOException {
         return BODY.createParser(strict(input));
     }
 
-    /** The same of what was decoded before: many short texts need no buffers of their own. */
+    /** Returns a parser for a body that is already decoded, which saves a buffer for each of many short texts. */
     static JsonParser body(String text) throws IOException {
         return BODY.createParser(text);
     }

@@ -11,7 +11,7 @@ import java.util.TreeMap;
 
 /** Reads and writes the static-topic mapping of one broker, for registrations and routes. */
 final class MappingJson {
-    /** Told of each queue before it is kept; refuses one too many. */
+    /** Counts each queue before it is stored, and throws if there are too many. */
     @FunctionalInterface
     interface QueueCount {
         void another() throws BodyException;
@@ -57,7 +57,7 @@ final class MappingJson {
     /**
      * Reads the object that the parser stands in.
      *
-     * @param topicWhenAbsent null when only the object can say it
+     * @param topicWhenAbsent the topic if the object names none; may be null
      */
     static Fields read(JsonParser parser, String topicWhenAbsent, QueueCount count) throws IOException {
         String topic = topicWhenAbsent;

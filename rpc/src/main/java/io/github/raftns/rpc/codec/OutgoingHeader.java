@@ -13,12 +13,11 @@ import java.util.SortedMap;
 record OutgoingHeader(
         HeaderForm form, int code, int opaque, int flags, String remark, SortedMap<String, String> extFields) {
     /**
-     * What we say our version is: the ordinal of V5_4_0. No peer decides anything on the version in a reply; in our own
-     * requests it asks for standard JSON.
+     * The version that raftns announces, the ordinal of V5_4_0. No peer acts on the version in a reply. In a request,
+     * this version asks for standard JSON.
      */
     static final int VERSION = 493;
 
-    /** What we say our language is. */
     static final String LANGUAGE = "JAVA";
 
     static final int LANGUAGE_CODE = 0;

@@ -8,7 +8,7 @@ import java.util.Arrays;
  * full parser. One thread.
  */
 final class PlainJson {
-    /** No number. */
+    /** The result when the input has no plain number. */
     static final long NONE = Long.MIN_VALUE;
 
     private static final int DIGITS_MAX = 18;
@@ -26,7 +26,7 @@ final class PlainJson {
         this.end = from + length;
     }
 
-    /** As names are compared. */
+    /** Returns the bytes of a field name, for {@link #isNamed}. */
     static byte[] ascii(String name) {
         return name.getBytes(StandardCharsets.US_ASCII);
     }
@@ -57,25 +57,25 @@ final class PlainJson {
         return Arrays.equals(text, nameFrom, nameEnd, name, 0, name.length);
     }
 
-    /** Null when there is none. */
+    /** Reads a string, or returns null if no plain string follows. */
     String string() {
         int from = at + 1;
         return skipString() ? new String(text, from, at - 1 - from, StandardCharsets.ISO_8859_1) : null;
     }
 
-    /** The same, where it is likely to be one of those. */
+    /** Reads a string like {@link #string()}, but returns the shared instance of a known text. */
     String string(KnownTexts known) {
         int from = at + 1;
         return skipString() ? known.text(text, from, at - 1 - from) : null;
     }
 
-    /** {@link #NONE} when there is no integer of 32 bits. */
+    /** Reads a 32-bit integer, or returns {@link #NONE}. */
     long integer() {
         long number = number();
         return number == (int) number ? number : NONE;
     }
 
-    /** {@link #NONE} when there is no integer of up to 18 digits as JSON writes it. */
+    /** Reads a JSON integer of up to 18 digits, or returns {@link #NONE}. */
     long number() {
         boolean negative = skip('-');
         int from = at;
@@ -89,7 +89,6 @@ final class PlainJson {
         return isPlain ? negative ? -number : number : NONE;
     }
 
-    /** Any value. */
     boolean skipValue() {
         return skipValue(0);
     }
@@ -164,7 +163,7 @@ final class PlainJson {
         return false;
     }
 
-    /** Skips the text that has stood at an earlier place, if it stands here too. */
+    /** Skips the next bytes if they equal the given earlier range of the text. */
     boolean skipRepeated(int from, int to) {
         int behind = at + to - from;
         if (behind <= end && Arrays.equals(text, from, to, text, at, behind)) {

@@ -4,8 +4,8 @@ import io.github.raftns.rpc.message.HeaderForm;
 import io.github.raftns.rpc.message.Language;
 
 /**
- * Reads the headers that nearly all peers send: {@link PlainJson} of fields that are known. Whatever else a header has,
- * or has wrong, is left to {@link JsonHeader}.
+ * Parses the headers that nearly all peers send, which are {@link PlainJson} with only known fields. Any other header,
+ * valid or not, is left to {@link JsonHeader}.
  *
  * <p>With Jackson alone, a lookup costs a node a seventh more CPU time, and a pipelined one twice as much.
  */
@@ -38,9 +38,9 @@ final class PlainJsonHeader {
     private PlainJsonHeader() {}
 
     /**
-     * The header, or null when it is not plain.
+     * Returns the header, or null if it is not plain.
      *
-     * @throws FrameException when there are more ext-fields than that
+     * @throws FrameException if it has more than {@code extFieldsMax} ext-fields
      */
     static FrameHeader read(byte[] text, int from, int length, int extFieldsMax) throws FrameException {
         return header(new PlainJson(text, from, length), extFieldsMax);
@@ -71,7 +71,7 @@ final class PlainJsonHeader {
                         case "remark" -> (remark = json.string(KNOWN)) != null;
                         case "extFields" -> (extFields = extFields(json, extFieldsMax)) != null;
                         case "language" -> (language = json.string(USUAL_LANGUAGES)) != null;
-                        case "serializeTypeCurrentRPC" -> json.skipString(); // it decides nothing here
+                        case "serializeTypeCurrentRPC" -> json.skipString(); // the value is not used
                         default -> false;
                     };
             if (!plain) {

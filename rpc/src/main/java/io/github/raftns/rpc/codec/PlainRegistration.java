@@ -11,8 +11,8 @@ import java.util.stream.Collectors;
 
 /**
  * Reads the JSON of registrations that nearly all brokers send, those without static topics. A table of ten thousand
- * topics is parsed whenever one of them changes, and that is most of what the change costs. Whatever is not plain is
- * left to {@link RegistrationJson}, whose twin this is: a test compares them. One thread, one body.
+ * topics is parsed whenever one of them changes, and that is most of what the change costs. Any other body is left to
+ * {@link RegistrationJson}, and a test compares the two parsers. An instance reads one body, on one thread.
  *
  * <p>A topic's JSON is compared with that of eight earlier ones, and parsed only if more than the name differs.
  * {@code bin/bench micro RegistrationBenchmark.parse} compares this parser with Jackson.
@@ -67,8 +67,8 @@ final class PlainRegistration {
     /**
      * Reads a whole body of 3.0.11 or later.
      *
-     * @return false when it is not plain; the collector is of no use then
-     * @throws BodyException when what it says is refused
+     * @return false if the body is not plain; the collector must then be discarded
+     * @throws BodyException if the content exceeds a limit or the memory budget
      */
     static boolean read(ByteBuffer body, TableCollector table) throws BodyException {
         int length = body.remaining();

@@ -16,12 +16,12 @@ import java.util.TreeMap;
  * reply body of {@code READ_CONFIG} (code 319). Any thread.
  */
 public final class PropertiesBody {
-    /** Of the body of an update; all keys of a node take about 3,000. */
+    /** The size limit of an update. All keys of a node take about 3,000 bytes. */
     static final int BYTES_MAX = 64 << 10;
 
     private PropertiesBody() {}
 
-    /** Empty without a body. */
+    /** Returns the properties, which are empty if there is no body. */
     public static SortedMap<String, String> decode(ByteBuffer body) throws BodyException {
         BodyException.checkSize("properties", body, BYTES_MAX);
         Properties properties = new Properties();
@@ -42,9 +42,7 @@ public final class PropertiesBody {
         return sorted;
     }
 
-    /**
-     * A line an item, in the map's order; escaped, so that {@link #decode} gives back what went in, line breaks too.
-     */
+    /** Writes one line for each item. Escaping lets {@link #decode} restore every character, even line breaks. */
     public static EncodedBody encode(SortedMap<String, String> properties) {
         StringBuilder text = new StringBuilder();
         for (Map.Entry<String, String> property : properties.entrySet()) {

@@ -16,18 +16,16 @@ import java.util.zip.CRC32;
  * {@link BodyException}. Any thread; a big body takes tens of milliseconds, so call it off the event loops.
  */
 public final class RegistrationBodyDecoder {
-    /** V3_0_11: before it the body is the topic wrapper itself. */
+    /** The ordinal of V3_0_11. Earlier brokers send the topic wrapper alone as the body. */
     private static final int WRAPPED_BODY_VERSION = 37;
-    /** V5_0_0: from it on a compressed body has a section of mappings. */
+    /** The ordinal of V5_0_0, from which on a compressed body has a section of mappings. */
     private static final int MAPPINGS_VERSION = 413;
-    /** First byte of a zlib stream as Java writes it, and of no JSON. */
+    /** The first byte of a zlib stream that Java writes. No JSON begins with it. */
     private static final int ZLIB = 0x78;
 
     static final int CRC_MASK = 0x7FFF_FFFF;
 
-    /**
-     * What stock makes of no body: its bean with an empty list of filter servers, which takes away those there were.
-     */
+    /** The table of a registration without a body. As in stock, its empty list removes all filter servers. */
     private static final TopicTable NOTHING =
             new TopicTable(DataVersion.INITIAL, List.of(), FilterServers.of(List.of()));
 
@@ -37,7 +35,7 @@ public final class RegistrationBodyDecoder {
         this.limits = limits;
     }
 
-    /** Decodes the request's own body view, so only while that is valid. */
+    /** Decodes the request's body. Call it only while the view of the receive buffer is valid. */
     public TopicTable decode(RegisterBrokerRequest request, int version) throws BodyException {
         return decode(request.body(), request.compressed(), version, request.bodyCrc32());
     }
@@ -55,10 +53,10 @@ public final class RegistrationBodyDecoder {
     }
 
     /**
-     * The same within a budget, and whole.
+     * Decodes within a memory budget, and also returns the stray mappings and the skipped topics.
      *
-     * @param budget asked for the memory of each topic before it is kept, so while a compressed body inflates; what it
-     *     gave is the caller's to give back, whatever comes of the body
+     * @param budget is charged for each topic before it is stored, also while a compressed body inflates. The caller
+     *     must release what was taken, even if decoding fails
      */
     public RegistrationBody decode(ByteBuffer body, boolean compressed, int version, int bodyCrc32, BodyBudget budget)
             throws BodyException {

@@ -9,7 +9,7 @@ import java.util.List;
 
 /**
  * Encodes the body of {@code REGISTER_BROKER} (code 103) as a 5.x broker sends it, plain JSON. Equal tables give equal
- * bytes, so the version of mappings, into which brokers write the time of day, is always 0; nobody reads it. Any
+ * bytes, so {@code mappingDataVersion}, where brokers write the time of day, is always 0. No NameServer reads it. Any
  * thread.
  */
 public final class RegistrationBodyEncoder {

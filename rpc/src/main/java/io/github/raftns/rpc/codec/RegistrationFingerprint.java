@@ -17,7 +17,7 @@ import java.util.zip.CRC32C;
  *
  * <ul>
  *   <li>the digits of the time of day that a 5.x broker stamps into {@code mappingDataVersion} at each repeat, and
- *   <li>the part that they have in {@code bodyCrc32}.
+ *   <li>the effect of those digits on {@code bodyCrc32}.
  * </ul>
  *
  * <p>Those digits are left out only inside the first object of exactly the shape
@@ -27,10 +27,10 @@ import java.util.zip.CRC32C;
  * before their topics, so it is looked for in the beginning alone. A compressed body has no such timestamp and is
  * covered whole.
  *
- * <p>The beginning, where brokers write the version of their table, gets two checksums of 32 bits. The rest counts
- * by its length and its CRC-32. So a broker that changes its table and says so is
- * always noticed; one that changes only what stands behind the beginning, and leaves length and version as they were,
- * is missed in one of 2^31 cases. A broker that sets out to deceive the checksums deceives its own registration alone.
+ * <p>The beginning, where brokers write the version of their table, gets two checksums of 32 bits. The rest counts by
+ * its length and its CRC-32. So a change with a new data version is noticed. A change after the beginning that keeps
+ * both the length and the version is missed in one of 2^31 cases. A broker that forges a collision affects only its own
+ * registration.
  *
  * <p>Only the beginning is copied, and the topic table is not parsed. Any thread.
  */
@@ -41,7 +41,7 @@ public record RegistrationFingerprint(long high, long low) {
     private static final Pattern TIMESTAMP = Pattern.compile("\"mappingDataVersion\":\\{(?=" + FIELD + "," + FIELD + ","
             + FIELD + "})(?=[^}]*\"counter\")(?=[^}]*\"stateVersion\")[^}]*\"timestamp\":(\\d+)");
 
-    /** How much of a body is read. A 5.x broker without filter servers has the timestamp in the first 200 bytes. */
+    /** The length of the beginning. A 5.x broker without filter servers has the timestamp in the first 200 bytes. */
     private static final int BEGINNING_BYTES = 16 << 10;
 
     /** @param version ordinal of the sender's RocketMQ version: it decides how the body is read */
@@ -61,7 +61,7 @@ public record RegistrationFingerprint(long high, long low) {
         return new RegistrationFingerprint(sum.getLong(), sum.getLong());
     }
 
-    /** What was added, its length included. */
+    /** Accumulates the checksums and the length of a body. */
     private static final class Checksums {
         private static final byte[] GAP = {0}; // no JSON has this byte
 
@@ -76,14 +76,14 @@ public record RegistrationFingerprint(long high, long low) {
             length += to - from;
         }
 
-        /** Stands for what is left out. */
+        /** Adds a marker in place of omitted bytes. */
         void addGap() {
             crc32.update(GAP);
             crc32c.update(GAP);
             length++;
         }
 
-        /** @param bodyCrc32 of the whole body as its sender says, or 0. A wrong one changes the fingerprint */
+        /** @param bodyCrc32 the sender's checksum of the whole body, or 0. A wrong one changes the fingerprint */
         void addRest(ByteBuffer body, ByteBuffer beginning, int bodyCrc32) {
             if (bodyCrc32 != 0 && bodyCrc32 != (crc32(body.duplicate()) & RegistrationBodyDecoder.CRC_MASK)) {
                 addGap();
@@ -124,13 +124,13 @@ public record RegistrationFingerprint(long high, long low) {
         field(text, request.zone());
         field(text, Boolean.toString(request.compressed()));
         field(text, Integer.toString(version));
-        // char by char: an encoder would make all broken surrogates the same
+        // The chars are copied as they are, because an encoder would make all unpaired surrogates equal.
         ByteBuffer bytes = ByteBuffer.allocate(Character.BYTES * text.length());
         bytes.asCharBuffer().put(text.toString());
         return bytes.array();
     }
 
-    /** Length first, so that no two sequences of fields read the same; absent is not empty. */
+    /** Appends a value with its length, so that different fields never give equal text. Null differs from empty. */
     private static void field(StringBuilder text, String value) {
         if (value == null) {
             text.append("-;");

@@ -136,7 +136,7 @@ final class RegistrationJson {
         }
     }
 
-    /** Attributes that are no mark are skipped, whatever their form. */
+    /** Returns the order mark after reading a topic's attributes. Other attributes of any form are skipped. */
     private OrderMark markAfterAttributes(OrderMark known) throws IOException {
         if (parser.currentToken() != JsonToken.START_OBJECT) {
             parser.skipChildren();

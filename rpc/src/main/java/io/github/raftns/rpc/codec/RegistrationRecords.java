@@ -54,7 +54,7 @@ final class RegistrationRecords {
         }
     }
 
-    /** {@code name readQueues writeQueues perm filterType[ attributes]}; system flags do not exist in this form. */
+    /** Parses {@code name readQueues writeQueues perm filterType[ attributes]}, which has no system flags. */
     private void topic(String record) throws BodyException {
         Matcher fields = AFTER_NAME.matcher(record);
         if (!fields.find()) {

@@ -19,7 +19,7 @@ public final class ReplyBatch {
     private final List<EncodedBody> bodies = new ArrayList<>();
     private int bytes;
 
-    /** Whether it is of the kind that can be added. */
+    /** Returns whether the response is of the kind that a batch accepts. */
     public static boolean takes(Response response) {
         return response.code() == ResponseCode.SUCCESS && response.remark() == null && response.extFields() == null;
     }
@@ -31,12 +31,12 @@ public final class ReplyBatch {
         bodies.add(body);
     }
 
-    /** Length of all frames together. */
+    /** Returns the total length of the frames. */
     public int bytes() {
         return bytes;
     }
 
-    /** The frames of all, in the order in which they were added. Whatever comes of it, none is left. */
+    /** Returns the frames in the order in which they were added. The batch is empty afterwards, even on failure. */
     public ByteBuf take(ByteBufAllocator allocator) {
         try {
             ByteBuf frames = allocator.ioBuffer(bytes);

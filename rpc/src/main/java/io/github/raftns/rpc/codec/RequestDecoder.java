@@ -51,7 +51,7 @@ import java.util.SortedMap;
  * field is optional.
  */
 public final class RequestDecoder {
-    /** V4_9_4, the first version that can only read standard JSON. */
+    /** The ordinal of V4_9_4, from which on clients get standard JSON. */
     private static final int STANDARD_JSON_VERSION = 401;
 
     private RequestDecoder() {}
@@ -94,7 +94,7 @@ public final class RequestDecoder {
                 EncodedBody.copyOf(frame.body().nioBuffer()));
     }
 
-    /** The request; one that carries a body view borrows it from the frame. */
+    /** Decodes the request. The body of a registration is a view of the frame's buffer. */
     public static Request request(Frame frame) {
         return request(frame, isExtended(frame.header().extFields()));
     }

@@ -57,7 +57,7 @@ public final class RouteBody {
     /**
      * Reads either dialect; fields that are not known are skipped.
      *
-     * @throws BodyException when it is no route
+     * @throws BodyException if the body is not a valid route
      */
     public static TopicRoute decode(EncodedBody body) throws BodyException {
         return JsonBody.read(body.buffer(), "topic route", RouteJsonReader::read);

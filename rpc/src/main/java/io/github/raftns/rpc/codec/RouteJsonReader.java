@@ -71,7 +71,7 @@ final class RouteJsonReader {
             for (String key = parser.nextFieldName(); key != null; key = parser.nextFieldName()) {
                 parser.nextToken();
                 if (JsonValues.startsObject(parser, where)) {
-                    // what a node sends is bounded by its frame
+                    // The queues are not counted, because the frame limit already bounds a node's reply.
                     mappings.put(
                             new BrokerName(key),
                             MappingJson.read(parser, null, () -> {}).toMapping());

@@ -11,8 +11,8 @@ public final class SystemTopicsBody {
     private SystemTopicsBody() {}
 
     /**
-     * @param names of clusters and broker names, in the order given
-     * @param broker whom the client shall ask for its own system topics; null when there is none
+     * @param names the cluster names and broker names, which are written in this order
+     * @param broker the broker that the client asks for further system topics; null if there is none
      */
     public static EncodedBody encode(Collection<String> names, BrokerAddress broker) {
         BodyText json = new BodyText(BodyDialect.LEGACY, 64 + names.size() * NAME_BYTES);

@@ -21,9 +21,9 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * Gathers what one registration body says, in any order, within the limits and as far as there is memory for it. A
- * topic said twice has what was said last. One that cannot be stored is skipped, so that it does not keep the broker's
- * other topics from being routed. One thread.
+ * Collects the contents of one registration body, in any order, within the limits and the memory budget. If a topic
+ * occurs twice, the last entry counts. A topic that cannot be stored is skipped, so that the broker's other topics are
+ * still routed. One thread uses it.
  */
 final class TableCollector {
     private final BodyLimits limits;
@@ -107,7 +107,7 @@ final class TableCollector {
         checkCount("topic mappings", count, limits.topicsMax());
     }
 
-    /** Called for each entry before it is kept. */
+    /** Counts one queue of a mapping against the limit. Call it before the queue is stored. */
     void countMappedQueue() throws BodyException {
         checkCount("mapped queues", ++mappedQueues, limits.mappedQueuesMax());
     }

@@ -6,7 +6,7 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Reads a JSON array of strings. */
+/** Reads and writes a JSON array of strings. */
 final class TextListJson {
     private TextListJson() {}
 
@@ -23,7 +23,7 @@ final class TextListJson {
         json.structure("]");
     }
 
-    /** Null in place of the list is an empty one; null in it is left out. */
+    /** Reads the array. JSON null gives an empty list, and null elements are dropped. */
     static List<String> read(JsonParser parser, String where) throws IOException {
         List<String> texts = new ArrayList<>();
         if (JsonValues.startsArray(parser, where)) {

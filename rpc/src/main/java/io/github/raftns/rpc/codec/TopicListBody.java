@@ -24,11 +24,7 @@ public final class TopicListBody {
         return json.structure("}").toBody();
     }
 
-    /**
-     * Sorted.
-     *
-     * @throws BodyException when it is no list of topics
-     */
+    /** @throws BodyException if the body is not a valid {@code TopicList} */
     public static SortedSet<TopicName> decode(EncodedBody body) throws BodyException {
         return JsonBody.read(body.buffer(), "topic list", TopicListBody::read);
     }

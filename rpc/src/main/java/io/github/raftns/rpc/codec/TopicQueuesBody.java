@@ -17,16 +17,16 @@ import java.util.TreeMap;
  * counts. Any thread.
  */
 public final class TopicQueuesBody {
-    /** Entries of one topic, one for each broker name; a cluster has some hundreds. */
+    /** The most entries for one topic. There is one for each broker name, and a cluster has some hundreds. */
     static final int ENTRIES_MAX = 10_000;
 
-    /** Thousands of broker names with their addresses; event loops read it, which have others to serve. */
+    /** The body limit. It fits thousands of broker names, and is low because event loops parse the body. */
     static final int BYTES_MAX = 512 << 10;
 
     private TopicQueuesBody() {}
 
     /**
-     * Sorted by broker name; of two entries for one name the last counts. Empty without a body.
+     * Returns the entries by broker name, or none without a body. Of two entries for one name, the last counts.
      *
      * @throws BodyException when it is not readable, an entry names no broker, or there are too many
      */

@@ -15,7 +15,7 @@ import java.util.stream.Collectors;
 
 /** Adds up which brokers the agents at all nodes avoid, and words that for {@code ns} and the console. */
 public final class AvoidedBrokers {
-    /** Asks a node for no more than this class needs. An older node returns one group. */
+    /** The smallest query that gives the sums. An older node ignores {@code withoutGroups} and returns one group. */
     public static final ClientQuery QUERY =
             ClientQuery.newBuilder().setWithoutGroups(true).setLimit(1).build();
 

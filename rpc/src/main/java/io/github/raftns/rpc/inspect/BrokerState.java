@@ -9,7 +9,7 @@ import java.util.Set;
 
 /** Names the states that the console and {@code ns} show. A broker may have two, such as fenced and drained. */
 public enum BrokerState {
-    /** In the routes, and none of the others applies. */
+    /** The broker is in the routes, and no other state applies. */
     LIVE,
     SUSPECT,
     FENCED,

@@ -24,7 +24,7 @@ public final class BrokerTables {
         return table.getGroupsList().stream().anyMatch(group -> group.getName().equals(name));
     }
 
-    /** Keeps the brokers and groups of the wanted clusters. The mask of a name without brokers names none, and stays. */
+    /** Keeps the wanted clusters. A write mask of a name without brokers has no cluster, so it is always kept. */
     public static BrokerTable ofCluster(BrokerTable table, Predicate<String> isWanted) {
         List<BrokerRow> brokers = table.getBrokersList().stream()
                 .filter(row -> isWanted.test(row.getCluster()))

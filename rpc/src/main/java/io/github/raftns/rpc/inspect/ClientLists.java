@@ -18,8 +18,8 @@ public final class ClientLists {
     public static final int GROUPS_MAX = 20_000;
 
     /**
-     * Compares all that tells groups apart. It ignores their sizes, so a group among the first of the cluster is also
-     * among the first of each node that has it, and lists that were cut still add up correctly.
+     * Orders groups by all fields that identify them. It ignores their sizes, so a group among the first of the cluster
+     * is also among the first of each node that has it, and lists that were cut still add up correctly.
      */
     public static final Comparator<ClientGroup> ORDER = Comparator.comparing(ClientGroup::getStaysOnHungNode)
             .reversed()
@@ -34,7 +34,7 @@ public final class ClientLists {
 
     private ClientLists() {}
 
-    /** Returns the first of the groups, which are in their {@link #ORDER}. Those that avoid a broker go before all. */
+    /** Returns up to {@code limit} of the groups, which come in {@link #ORDER}. Those that avoid a broker go first. */
     public static List<ClientGroup> first(Collection<ClientGroup.Builder> groups, int limit) {
         return groups.stream()
                 .sorted(Comparator.comparing(group -> group.getAvoidedBrokersCount() == 0))
@@ -63,7 +63,7 @@ public final class ClientLists {
                 .addAllAvoidedBrokers(avoided);
     }
 
-    /** An empty list is unknown, since an agent reports its parts only on the connection that it uses. */
+    /** Intersects two lists of parts. Empty means unknown: an agent reports only on the connection that it uses. */
     private static String commonParts(String some, String others) {
         if (some.isEmpty() || others.isEmpty()) {
             return some + others;

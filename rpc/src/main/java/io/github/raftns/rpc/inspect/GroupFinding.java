@@ -8,7 +8,6 @@ import java.util.Locale;
  * @param advice ends without a full stop if it ends with a command, so that the command can be copied
  */
 public record GroupFinding(Kind kind, String detail, String advice) {
-    /** Names what is wrong. */
     public enum Kind {
         NO_MASTER,
         HELD,

@@ -50,7 +50,7 @@ public record GroupHealth(FailoverStatus group, Map<Long, String> routed) {
         if (routed.containsKey(MASTER_IN_ROUTES)) {
             return replicaRoutedAsMaster().filter(Replica::getStarting).isPresent();
         }
-        // One that has a role and is not in the routes may yet register as the master.
+        // A live replica that has a role and is not in the routes may yet register as the master.
         return group.getReplicasList().stream()
                 .noneMatch(replica ->
                         replica.getAlive() && !replica.getStarting() && !routed.containsValue(replica.getAddress()));

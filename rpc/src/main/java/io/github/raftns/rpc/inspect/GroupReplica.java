@@ -33,7 +33,7 @@ public record GroupReplica(FailoverStatus group, FailoverStatus.Replica replica,
         return replicas;
     }
 
-    /** Returns the lasting id of each registered broker that is a replica. */
+    /** Returns the replica id, which a failover does not change, of each registered broker in a failover group. */
     public static Map<BrokerRow, Long> ids(BrokerTable table) {
         Map<BrokerRow, Long> ids = new HashMap<>();
         for (GroupReplica each : of(table)) {

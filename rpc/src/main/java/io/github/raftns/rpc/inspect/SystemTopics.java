@@ -11,7 +11,7 @@ import java.util.regex.Pattern;
 
 /** Recognises by their names the topics that RocketMQ creates for itself and for consumer groups. */
 public final class SystemTopics {
-    /** A producer gets the route of this topic for one that does not exist yet, and the broker then creates that. */
+    /** A producer uses this topic's route for a topic that does not exist yet, which the broker then creates. */
     public static final TopicName AUTO_CREATION = new TopicName("TBW102");
 
     public static final TopicName TRACES = new TopicName("RMQ_SYS_TRACE_TOPIC");

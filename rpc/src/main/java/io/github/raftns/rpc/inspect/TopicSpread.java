@@ -7,8 +7,9 @@ import io.github.raftns.rpc.model.ShellText;
 /** Holds what both the nodes and {@code ns} know of {@code ns topics spread}. */
 public final class TopicSpread {
     /**
-     * Marks a copy in its {@code topicSysFlag}, of which RocketMQ uses two low bits, until it is opened. After a failover
-     * such a copy may have messages, and nothing else tells it from a topic that an operator has made read-only.
+     * Marks a copied topic in its {@code topicSysFlag} until it is made writable. RocketMQ uses only two low bits.
+     * After a failover the copy may have messages, and only this flag tells it from a topic that an operator made
+     * read-only.
      */
     public static final int UNFINISHED_FLAG = 1 << 30;
 

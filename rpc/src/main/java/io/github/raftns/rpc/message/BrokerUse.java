@@ -26,7 +26,7 @@ public record BrokerUse(String used, String avoided) {
         avoided = cut(avoided);
     }
 
-    /** Includes the avoided ones, which a long list of the others may lack. */
+    /** Returns the used names, including the avoided ones, which a truncated {@code used} may lack. */
     public Set<String> usedNames() {
         return names(used + "," + avoided);
     }

@@ -7,7 +7,7 @@ import java.util.Objects;
 /**
  * Removes a topic from the route table: {@code DELETE_TOPIC} (code 216).
  *
- * @param cluster null = from all clusters
+ * @param cluster null removes the topic from all clusters
  */
 public record DeleteTopicRequest(TopicName topic, ClusterName cluster) implements WriteRequest {
     public DeleteTopicRequest {

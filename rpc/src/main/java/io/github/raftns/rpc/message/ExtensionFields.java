@@ -6,14 +6,14 @@ package io.github.raftns.rpc.message;
  */
 public final class ExtensionFields {
     /**
-     * In a request: any value asks for the fields below. An extended request may be answered with our own codes, a
-     * lookup too: code 17 says that there surely is no such topic, {@link ResponseCode#BEHIND} that the node cannot
-     * tell.
+     * In a request: any value makes the request native, which enables the fields below. The reply may then have a
+     * native code, even for a lookup: {@code TOPIC_NOT_EXIST} (code 17) says that the topic certainly does not exist,
+     * and {@link ResponseCode#BEHIND} that the node cannot tell.
      */
     public static final String REQUEST = "raftns";
 
     /**
-     * In a request: id of the cluster that it is for. A node of another one does nothing, and answers
+     * In a request: the id of the intended cluster. A node of another cluster does nothing and answers
      * {@link ResponseCode#OTHER_CLUSTER}.
      */
     public static final String CLUSTER = "raftnsCluster";
@@ -40,17 +40,17 @@ public final class ExtensionFields {
      */
     public static final String PATIENCE = "raftnsPatience";
     /**
-     * In a lookup: the tag of the route the asker has; when it is still right the reply is
-     * {@link ResponseCode#NOT_CHANGED}. In the reply to an extended lookup: the tag of the route, opaque, equal on all
-     * nodes for equal routes.
+     * In a lookup: the tag of the client's cached route. If it is current, the reply is
+     * {@link ResponseCode#NOT_CHANGED}. In the reply to a native lookup: the route's tag, which is opaque and equal on
+     * all nodes for equal routes.
      */
     public static final String TAG = "raftnsTag";
 
     /** In the reply with a route: what marks its topic as ordered, if anything does. The tag does not cover it. */
     public static final String ORDER_MARK = "raftnsOrderMark";
     /**
-     * In a lookup: any value asks for the JSON that releases before 4.9.4 read, whatever version the request says; for
-     * whoever passes on what such a client asks.
+     * In a lookup: any value asks for the JSON that releases before 4.9.4 read, whatever the request's version. A proxy
+     * sets it when it relays the lookup of such a client.
      */
     public static final String LEGACY_JSON = "raftnsLegacyJson";
     /** In a write: the session it belongs to, decimal. Comes with the next two or not at all. */
@@ -58,8 +58,8 @@ public final class ExtensionFields {
     /** In a write: its number in the session, decimal, from 1 on; the same at every retry. */
     public static final String SEQUENCE = "raftnsSequence";
     /**
-     * In a write: the lowest number whose outcome the writer still wants to know; results below are forgotten, and what
-     * arrives late below it is refused.
+     * In a write: the lowest sequence number whose outcome the writer still needs. Results below it are forgotten, and
+     * a late write below it is refused.
      */
     public static final String LOWEST = "raftnsLowest";
     /**
@@ -113,7 +113,7 @@ public final class ExtensionFields {
 
     private ExtensionFields() {}
 
-    /** Whether it is the name of one of these fields, of this version or another. */
+    /** Returns whether the name is that of a native field, in this or any other release. */
     public static boolean isOurs(String field) {
         return field.startsWith(REQUEST);
     }

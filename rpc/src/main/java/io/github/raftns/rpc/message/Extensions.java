@@ -4,13 +4,13 @@ import io.github.raftns.rpc.model.Epoch;
 import java.util.Objects;
 
 /**
- * Holds the values of the native ext-fields ({@link ExtensionFields}) of one request. Each means something to some
- * requests only; others pass over it.
+ * Holds the values of the native ext-fields ({@link ExtensionFields}) of one request. A request ignores the fields that
+ * do not apply to it.
  *
- * @param freshness of a read
- * @param tag of the route that the asker has; null when it has none
- * @param epoch the registration that the sender speaks for; null when it names none
- * @param cluster id of the one that the request is for; null when it names none
+ * @param freshness how fresh a read must be
+ * @param tag the tag of the client's cached route; null when it has none
+ * @param epoch the registration that the request refers to; null when it names none
+ * @param cluster the id of the intended cluster; null when it names none
  * @param topics how many topics the broker holds; null when it does not say
  * @param timestamp of the data version of the registration that the broker closes; null when it does not say
  * @param agent the version of the Java agent that sends the request; null for any other sender
@@ -29,7 +29,7 @@ public record Extensions(
         BrokerUse brokers,
         String proxy,
         String parts) {
-    /** The field {@code raftns} alone. */
+    /** The extensions of a request that has only the field {@code raftns}. */
     public static final Extensions PLAIN = new Extensions(ReadFreshness.LOCAL, null, null, null);
 
     public Extensions {

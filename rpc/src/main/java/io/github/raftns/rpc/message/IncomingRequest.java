@@ -7,8 +7,8 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * Holds a received request in untyped form: one that a server sent to our client, or one that is to be forwarded. As
- * generic as {@link OutgoingRequest}: whoever answers knows what a code means.
+ * Holds a received request in untyped form: one that a server sent to our client, or one that is to be forwarded. The
+ * code that answers it interprets its fields and body.
  *
  * @param extFields sorted, unmodifiable; empty when none were sent
  * @param body a copy, empty when none was sent

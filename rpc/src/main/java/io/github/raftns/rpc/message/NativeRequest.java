@@ -3,7 +3,7 @@ package io.github.raftns.rpc.message;
 import io.github.raftns.rpc.model.EncodedBody;
 
 /**
- * Carries a request with one of raftns's own codes, whose body is a protobuf message of {@code native.proto}.
+ * Carries a request with one of raftns's own codes, whose body is a protobuf message from {@code src/main/proto}.
  *
  * @param body a copy, owned by the request
  */

@@ -7,7 +7,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * Holds a request that this side sends. Deliberately generic: whoever asks knows which fields a code wants.
+ * Holds a request that this side sends. It is untyped, so the caller supplies the fields that its code needs.
  *
  * @param extFields sorted, unmodifiable, no null value; empty leaves {@code extFields} out of the header
  * @param body empty = no body

@@ -7,16 +7,16 @@ import java.util.SortedMap;
 /**
  * Says how fresh the answer to a read must be, and how long the node may wait for that.
  *
- * @param linearizable it must show all that was committed when the read came
- * @param index it must show this entry of the log; 0 = whatever the node has applied
- * @param timeout the node answers {@link ResponseCode#BEHIND} when it cannot do it within this time; nodes wait no
- *     longer than they see fit, whatever is said here
+ * @param linearizable whether the answer must include all that was committed when the read arrived
+ * @param index the log index that the node must have applied; 0 for any
+ * @param timeout the node answers {@link ResponseCode#BEHIND} if it is not fresh enough by then; a node may apply a
+ *     shorter limit of its own
  */
 public record ReadFreshness(boolean linearizable, long index, Duration timeout) {
     /** The timeout of a request that names none. */
     public static final Duration DEFAULT_TIMEOUT = Duration.ofSeconds(1);
 
-    /** Whatever the node has applied, at once. */
+    /** Reads the node's applied state without waiting. */
     public static final ReadFreshness LOCAL = new ReadFreshness(false, 0, DEFAULT_TIMEOUT);
 
     /** The value of {@link ExtensionFields#READ} for a local read. */
@@ -47,7 +47,7 @@ public record ReadFreshness(boolean linearizable, long index, Duration timeout) 
         return !linearizable && index == 0;
     }
 
-    /** Puts it into the ext-fields of a request. */
+    /** Adds this freshness to the ext-fields of a request. */
     public void addTo(SortedMap<String, String> fields) {
         if (!isLocal()) {
             fields.put(ExtensionFields.READ, linearizable ? LINEARIZABLE_VALUE : Long.toString(index));

@@ -39,7 +39,7 @@ public sealed interface Request
                 NativeRequest,
                 InvalidRequest,
                 UnsupportedRequest {
-    /** Hands the request to the handler's method for its kind. */
+    /** Calls the visitor's method for this kind of request. */
     <R> R accept(RequestVisitor<R> visitor);
 
     /** Returns about how many bytes of heap the request holds while it waits, not counting up to three names. */

@@ -4,7 +4,7 @@ package io.github.raftns.rpc.message;
  * Lists the request codes: RocketMQ's own and, from 29001 on, raftns's native ones. {@link Request} says how to add
  * one.
  *
- * <p>Docs and comments use RocketMQ's names, which differ for these constants:
+ * <p>RocketMQ has other names for these constants:
  *
  * <pre>
  * here                             in RocketMQ
@@ -70,11 +70,11 @@ public final class RequestCode {
     public static final int DIGEST_AT = 29002;
     /** Native: every broker with its epoch and lease, and whether its write permission is wiped. */
     public static final int BROKER_TABLE = 29003;
-    /** Native: put a verification mark into the log; every node keeps its state at that index for a recount. */
+    /** Native: append a comparison entry to the log; every node keeps its state at that index for a recount. */
     public static final int MARK_STATE = 29004;
-    /** Native: recount the digest at a mark from the rows and from the view, by bucket. */
+    /** Native: recompute the digest at a comparison entry from the rows and from the view, by bucket. */
     public static final int RECOUNT = 29005;
-    /** Native: the row digests of one bucket at a mark. */
+    /** Native: the row digests of one bucket at a comparison entry. */
     public static final int RECOUNT_BUCKET = 29006;
     /** Native: the namespaces of the key-value configuration, which no stock request lists. */
     public static final int KV_NAMESPACES = 29007;
@@ -87,7 +87,7 @@ public final class RequestCode {
     public static final int LOOKUP_TOPICS = 29020;
     /** Native: start sending route changes on this connection. */
     public static final int WATCH = 29030;
-    /** Native: stop sending them. */
+    /** Native: stop sending route changes. */
     public static final int END_WATCH = 29031;
     /** Native, sent to watchers, who answer it: which topics have changed. */
     public static final int ROUTES_CHANGED = 29032;
@@ -99,7 +99,7 @@ public final class RequestCode {
     public static final int EXPLAIN_TOPIC = 29050;
     /** Native: a page of the history of changes. */
     public static final int LIST_EVENTS = 29051;
-    /** Native: take the write permission of a broker name until it is given back, or give it back. */
+    /** Native: drain a broker name, or restore its write permission. */
     public static final int DRAIN_BROKER = 29052;
     /** Native: who is connected to this node. */
     public static final int LIST_CLIENTS = 29053;

@@ -10,7 +10,7 @@ import java.util.Objects;
  * @param opaque the sender's number for this request, echoed in its reply
  * @param oneway the sender wants no reply
  * @param form the form the request came in, and so the form of its reply
- * @param extensions what it says in our own ext-fields; null for the request of a stock peer, which has none
+ * @param extensions the values of the native ext-fields; null for a stock request
  */
 public record RequestHeader(
         int code, Language language, int version, int opaque, boolean oneway, HeaderForm form, Extensions extensions) {
@@ -24,7 +24,7 @@ public record RequestHeader(
         this(code, Language.JAVA, version, opaque, oneway, form, extensions);
     }
 
-    /** Whether it carries our ext-field ({@link ExtensionFields#REQUEST}): its reply may hold our codes and fields. */
+    /** Returns whether the request has {@link ExtensionFields#REQUEST}, and so accepts native codes and fields. */
     public boolean extended() {
         return extensions != null;
     }

@@ -10,8 +10,8 @@ import java.util.TreeMap;
  * Holds the reply to a request.
  *
  * @param remark error text, null on success
- * @param extFields null leaves {@code extFields} out of the header, an empty map writes {@code {}}: stock does the one
- *     or the other by code; sorted, unmodifiable
+ * @param extFields null leaves {@code extFields} out of the header, an empty map writes {@code {}}: which of the two
+ *     stock sends depends on the request code; sorted, unmodifiable
  * @param body empty = no body
  */
 public record Response(int code, String remark, SortedMap<String, String> extFields, EncodedBody body) {
@@ -40,7 +40,7 @@ public record Response(int code, String remark, SortedMap<String, String> extFie
         return new Response(code, Objects.requireNonNull(remark, "remark"), null, EncodedBody.EMPTY);
     }
 
-    /** The same answer with the stamp's fields beside its own. */
+    /** Returns this response with the stamp's fields added. */
     public Response stamped(NodeStamp stamp) {
         SortedMap<String, String> fields = extFields == null ? new TreeMap<>() : new TreeMap<>(extFields);
         fields.put(ExtensionFields.INDEX, stamp.index().toString());

@@ -26,13 +26,13 @@ public final class ResponseCode {
      */
     public static final int UNKNOWN_EPOCH = 29103;
     /**
-     * Native, to a write in a session: the session is not known (any more), or the sequence lies below its window. It was
-     * not applied now; whether it was before, nobody knows any more.
+     * Native, to a write in a session: the session is unknown, or the sequence number is below its window. This attempt
+     * was not applied, and the outcome of earlier attempts is no longer known.
      */
     public static final int SESSION_EXPIRED = 29104;
     /**
-     * Native, to a write: nobody knows yet whether it was or will be applied. In a session the same sequence, sent again
-     * to any node, tells and does no harm.
+     * Native, to a write: it is not yet known whether the write was or will be applied. In a session, a retry with the
+     * same sequence number at any node is safe and returns the outcome.
      */
     public static final int OUTCOME_UNKNOWN = 29105;
 

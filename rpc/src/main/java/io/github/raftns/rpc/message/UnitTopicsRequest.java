@@ -16,7 +16,6 @@ public record UnitTopicsRequest(Kind kind) implements Request {
         return visitor.on(this);
     }
 
-    /** Which topics are asked for. */
     public enum Kind {
         /** {@code UNIT_TOPICS} (code 311): unit topics. */
         UNIT_TOPICS,
@@ -27,7 +26,7 @@ public record UnitTopicsRequest(Kind kind) implements Request {
          */
         UNIT_SUBSCRIBED_NOT_UNIT;
 
-        /** Whether a topic with these system flags is one of them. */
+        /** Returns whether a topic with these system flags is of this kind. */
         public boolean matches(int systemFlags) {
             boolean unit = (systemFlags & UNIT) != 0;
             boolean subscribed = (systemFlags & UNIT_SUB) != 0;

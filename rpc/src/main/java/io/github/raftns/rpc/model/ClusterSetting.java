@@ -116,7 +116,7 @@ public enum ClusterSetting {
         throw new IllegalArgumentException("unknown cluster setting " + number);
     }
 
-    /** Empty when the key is none of these. */
+    /** Returns empty if the key is not that of a cluster setting. */
     public static Optional<ClusterSetting> ofKey(String key) {
         for (ClusterSetting setting : values()) {
             if (setting.key.equals(key)) {

@@ -5,16 +5,16 @@ package io.github.raftns.rpc.model;
  *
  * @param stateVersion 0 unless the broker runs under a controller (then its master epoch); absent in 4.9, read as 0
  * @param timestamp milliseconds since 1970 on the broker's clock
- * @param counter changes since that timestamp
+ * @param counter the number of changes to the table
  */
 public record DataVersion(long stateVersion, long timestamp, long counter) {
     /** The version of a registration without a body. */
     public static final DataVersion INITIAL = new DataVersion(0, 0, 0);
 
     /**
-     * Whether this version may have been stamped after the other: a later state version, or within one state version a
-     * later stamp or a higher count. A broker counts on when its clock is set back, and stamps on when its store is wiped;
-     * so of two versions between which one of these happened, each is newer than the other.
+     * Returns whether this version may be later than the other: it has a later state version or, with an equal one, a
+     * later timestamp or a higher counter. The counter still rises when the clock is set back, and the timestamp when
+     * the store is wiped. After either event, each of the two versions is newer than the other.
      */
     public boolean isNewerThan(DataVersion other) {
         if (stateVersion != other.stateVersion) {
@@ -24,7 +24,7 @@ public record DataVersion(long stateVersion, long timestamp, long counter) {
     }
 
     /**
-     * Whether this version was stamped before the other: it has a lower counter, and neither a later timestamp nor a
+     * Returns whether this version is before the other: it has a lower counter, and neither a later timestamp nor a
      * later state version. Chunks that share a version are not older than each other. Nor are two versions between
      * which the store was wiped or the clock set back, as their order is unknown.
      */

@@ -12,7 +12,7 @@ import java.util.List;
 public final class EncodedBody {
     public static final EncodedBody EMPTY = new EncodedBody(new byte[0]);
 
-    private final byte[] bytes; // null of one that is joined
+    private final byte[] bytes; // null if the body is joined from parts
     private final List<EncodedBody> parts;
     private final int length;
 
@@ -45,7 +45,7 @@ public final class EncodedBody {
     }
 
     /**
-     * One after the other, without a copy.
+     * Returns the concatenation of the parts, without copying them.
      *
      * @throws ArithmeticException when they are more than 2 GiB together
      */
@@ -65,12 +65,12 @@ public final class EncodedBody {
         return length == 0;
     }
 
-    /** A read-only view from the first byte; each caller gets its own position. */
+    /** Returns a read-only view of all bytes, with a position of its own. */
     public ByteBuffer buffer() {
         return ByteBuffer.wrap(inOnePiece()).asReadOnlyBuffer();
     }
 
-    /** Puts all bytes there; the one copy that a socket needs anyway. */
+    /** Copies all bytes into the target, without joining the parts first. */
     public void copyTo(ByteBuffer target) {
         if (bytes != null) {
             target.put(bytes);
@@ -101,7 +101,7 @@ public final class EncodedBody {
         return Arrays.hashCode(inOnePiece());
     }
 
-    /** As UTF-8 text when short, otherwise only the length: bodies can be megabytes. */
+    /** Returns a short body as UTF-8 text, and only the length of a long one, which can have megabytes. */
     @Override
     public String toString() {
         return length <= 512 ? new String(inOnePiece(), StandardCharsets.UTF_8) : length + " bytes";

@@ -12,7 +12,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Holds the text of a file whose encoding nobody has named. Nodes and {@code ns} read all files that users write with it.
+ * Holds the text of a file whose encoding is not declared. Nodes and {@code ns} read all files that users write with
+ * it.
  *
  * @param text may begin with a byte-order mark
  * @param unicode false if the file is in an encoding such as GBK or Latin-1. These cannot be told apart, so each byte

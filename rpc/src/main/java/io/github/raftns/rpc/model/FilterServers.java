@@ -7,8 +7,9 @@ import java.util.List;
 /**
  * Holds the filter servers that a registration reports.
  *
- * @param said false when the body has no such list: what is known stays; an empty list that was said removes them
- * @param addresses unmodifiable, in the broker's order; empty when nothing was said
+ * @param said false if the list is not reported, as with JSON null, which keeps the known servers. A reported empty
+ *     list removes them
+ * @param addresses unmodifiable, in the broker's order; empty if the list is not reported
  */
 public record FilterServers(boolean said, List<String> addresses) {
     public static final FilterServers UNSAID = new FilterServers(false, List.of());

@@ -8,7 +8,7 @@ import java.util.SortedMap;
  * count two bytes a character.
  */
 public final class HeapBytes {
-    /** A request that waits: its objects, and three names of the greatest length. */
+    /** The size of a waiting request: its objects, and three names of the maximum length. */
     public static final int REQUEST = 4 << 10;
 
     /** What {@link TopicSetBuilder} holds of a topic besides its name. */

@@ -3,12 +3,13 @@ package io.github.raftns.rpc.model;
 /** Holds the value of an item of the key-value configuration, which may be empty. */
 public record KvValue(String text) {
     /**
-     * Bytes of it in a JSON header, which has 64 KiB for this and the longest of keys; the order configuration of 1,000
-     * brokers takes about 20,000. Part of the log's format: a node that knew a smaller bound could not read what others wrote.
+     * The most bytes that a value may take in a JSON header, whose 64 KiB must also fit the longest key. The order
+     * configuration of 1,000 brokers takes about 20,000. This limit is part of the log format: a node with a smaller
+     * one could not read the entries of other nodes.
      */
     public static final int LENGTH_MAX = 59_000;
 
-    /** Of a character that is written as {@code \\u0000}. */
+    /** The length of a JSON escape such as {@code \\u0000}. */
     private static final int ESCAPED = 6;
 
     /** @throws IllegalArgumentException when the text is missing, too long, or holds half a surrogate pair */
@@ -24,7 +25,7 @@ public record KvValue(String text) {
         }
     }
 
-    /** At most so many, whoever writes it. */
+    /** Returns an upper estimate of the bytes that the character takes in a JSON header. */
     private static int bytesInJson(int character) {
         if (character < ' ') {
             return ESCAPED;

@@ -5,7 +5,7 @@ package io.github.raftns.rpc.model;
  * rules.
  */
 public final class Names {
-    /** Characters; far above what brokers use (topics: 127, retry topics: 262), low enough to bound a row. */
+    /** The limit in characters. It bounds a row, and is far above what brokers use (topics: 127, retry: 262). */
     public static final int LENGTH_MAX = 512;
 
     private Names() {}
@@ -18,11 +18,11 @@ public final class Names {
     }
 
     /**
-     * Text must be bounded, and survive UTF-8: half a surrogate pair would become a question mark in the log, and two
-     * different names one.
+     * Checks that the text is within the length limit and can be encoded as UTF-8. An unpaired surrogate would become a
+     * question mark in the Raft log, so two different names could become equal.
      *
      * @param value may be null
-     * @throws IllegalArgumentException naming what and why
+     * @throws IllegalArgumentException with {@code what} and the reason
      */
     public static void checkText(String what, String value) {
         checkText(what, value, LENGTH_MAX);

@@ -10,7 +10,7 @@ public final class NearNames {
     /** Names are compared up to this length, which is that of the longest topic that a stock broker accepts. */
     private static final int LENGTH_MAX = 255;
 
-    /** A name is near with one edit, and one more for each so many characters. */
+    /** A near name may differ by one edit, plus one more for every four characters. */
     private static final int CHARACTERS_PER_EDIT = 4;
 
     private record Candidate(String name, int edits) {}

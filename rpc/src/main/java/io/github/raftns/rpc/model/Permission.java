@@ -9,7 +9,7 @@ public record Permission(int bits) {
     private static final Permission[] KNOWN =
             IntStream.range(0, 16).mapToObj(Permission::new).toArray(Permission[]::new);
 
-    /** One instance for all topics that have the same, instead of hundreds of thousands. */
+    /** Returns a shared instance for the usual bits, so that hundreds of thousands of topics need none each. */
     public static Permission of(int bits) {
         return bits >= 0 && bits < KNOWN.length ? KNOWN[bits] : new Permission(bits);
     }

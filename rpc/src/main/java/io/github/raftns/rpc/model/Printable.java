@@ -3,15 +3,15 @@ package io.github.raftns.rpc.model;
 import java.util.List;
 
 /**
- * Makes text that somebody sent fit to be shown in one line, in a log or on a terminal: what would end the line, steer
- * the terminal or turn the direction of writing is shown as its escape. Not meant to be read back.
+ * Escapes untrusted text for one line of a log or a terminal. It escapes the characters that would end the line,
+ * control the terminal or change the direction of writing. The result is not meant to be parsed.
  */
 public final class Printable {
     private static final int EXCERPT_LENGTH_MAX = 200;
 
     private Printable() {}
 
-    /** The whole text, escaped. */
+    /** Returns the whole text, escaped. */
     public static String of(String text) {
         int clean = 0;
         while (clean < text.length() && !isSteering(text.charAt(clean))) {
@@ -32,10 +32,7 @@ public final class Printable {
         return line.toString();
     }
 
-    /**
-     * The same of the first 200 characters, and three dots in place of the others: megabytes do not get into a log by
-     * it.
-     */
+    /** Returns the first 200 characters, escaped, and "..." for the rest, so that a log line stays short. */
     public static String excerpt(String text) {
         return text.length() <= EXCERPT_LENGTH_MAX ? of(text) : of(text.substring(0, EXCERPT_LENGTH_MAX)) + "...";
     }
@@ -70,7 +67,7 @@ public final class Printable {
                         .noneMatch(c -> Character.isSpaceChar(c) || isSteering((char) c) || "=\"'\\".indexOf(c) >= 0);
     }
 
-    /** Whether the character does something instead of being shown. */
+    /** Returns whether the character controls the display and is not shown itself. */
     public static boolean isSteering(char c) {
         return Character.isISOControl(c)
                 || c == '\u2028' // line and paragraph separators
@@ -81,7 +78,7 @@ public final class Printable {
                 || (c >= '\u2066' && c <= '\u2069');
     }
 
-    /** As in Java and JSON: a backslash, u, and four digits. */
+    /** Returns the escape of Java and JSON: a backslash, u and four digits. */
     public static String escape(char c) {
         return String.format("\\u%04x", (int) c);
     }

@@ -33,7 +33,6 @@ public record Registration(
         }
     }
 
-    /** The same broker saying the same of itself, with another table. */
     public Registration withTable(TopicTable other) {
         return new Registration(broker, haServerAddress, heartbeatTimeoutMillis, actingMaster, zone, other);
     }

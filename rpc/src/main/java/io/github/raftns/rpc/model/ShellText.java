@@ -10,7 +10,7 @@ public final class ShellText {
     /** The characters that a terminal or a log does not show as they are. */
     private static final Pattern UNPRINTABLE = Pattern.compile("[\\p{Cc}\\p{Cf}\\p{Zl}\\p{Zp}]");
 
-    /** A syntax error in a shell, which would otherwise cut or alter the word, and so name something else. */
+    /** Replaces a word that a shell would cut or alter. It is a syntax error, so the command cannot run. */
     private static final String IMPOSSIBLE = "(no command line can hold this name)";
 
     private ShellText() {}

@@ -30,13 +30,13 @@ public final class StockTiming {
     /** The longest time between two registrations of a live broker on one connection. */
     public static final Duration LONGEST_GAP = LONGEST_PERIOD.plus(STEP);
 
-    /** By then a broker with the default period has registered on a new connection. */
+    /** The time within which a broker with the default period registers on a new connection. */
     public static final Duration DEFAULT_RECONNECT = reconnectTime(DEFAULT_PERIOD);
 
-    /** By then every live broker has registered on a new connection. */
+    /** The time within which every live broker registers on a new connection. */
     public static final Duration LONGEST_RECONNECT = reconnectTime(LONGEST_PERIOD);
 
-    /** By then the leader has also accepted or refused that registration. */
+    /** The time within which the leader has also accepted or refused that registration. */
     public static final Duration LONGEST_UNTIL_DECIDED = LONGEST_RECONNECT.plus(STEP);
 
     private StockTiming() {}

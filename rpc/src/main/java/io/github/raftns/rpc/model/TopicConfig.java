@@ -5,7 +5,7 @@ import java.util.Objects;
 /**
  * Holds the part of a broker's topic configuration that a NameServer uses.
  *
- * @param systemFlags bit 1: unit, bit 2: unit subscription
+ * @param systemFlags a bit set, in which 1 means unit and 2 means unit subscription
  */
 public record TopicConfig(TopicName topic, int readQueues, int writeQueues, Permission permission, int systemFlags) {
     public TopicConfig {

@@ -170,8 +170,8 @@ public final class TopicSet implements Iterable<ReportedTopic> {
     }
 
     /**
-     * Returns these topics, pinned as an operator's. The pin is one of a topic's values, so a broker's report of the
-     * topic is a {@linkplain #differenceFrom difference}, and ends it.
+     * Returns these topics pinned, which means that an operator has put them. The pin is one of a topic's values, so a
+     * broker's report of the topic is a {@linkplain #differenceFrom difference} and clears it.
      */
     public TopicSet pinned() {
         return map(TopicChunk::pinned);

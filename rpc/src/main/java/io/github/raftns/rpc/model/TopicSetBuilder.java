@@ -26,7 +26,7 @@ public final class TopicSetBuilder {
     /** Each topic's hash in the upper half and its number in the lower. */
     private long[] keys = new long[FIRST_CAPACITY];
 
-    private int[] starts = new int[FIRST_CAPACITY + 1]; // of each record by its number, and of the next one
+    private int[] starts = new int[FIRST_CAPACITY + 1]; // the offset of each record, and then the end of the last
     private int count;
 
     public void add(ReportedTopic topic) {
