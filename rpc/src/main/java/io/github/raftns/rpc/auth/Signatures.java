@@ -17,14 +17,14 @@ final class Signatures {
 
     private Signatures() {}
 
-    /** Covers the values of the fields, without names or separators, and the body. */
+    /** Signs the values of the fields, without names or separators, and the body. */
     static String stock(String secret, SortedMap<String, String> fields, ByteBuffer body) {
         Mac mac = mac("HmacSHA1", secret);
         fields.values().forEach(value -> mac.update(value.getBytes(StandardCharsets.UTF_8)));
         return finish(mac, body);
     }
 
-    /** Covers the code, the names and values of the fields, each behind its length, and the body. */
+    /** Signs the request code, the length-prefixed names and values of the fields, and the body. */
     static String withCode(String secret, int code, SortedMap<String, String> fields, ByteBuffer body) {
         Mac mac = mac("HmacSHA256", secret);
         add(mac, code);

@@ -64,7 +64,7 @@ public record SignedRequest(int code, SortedMap<String, String> fields, ByteBuff
         return false;
     }
 
-    /** Returns whether a native signature was made at about this time. A stock signature has no time, and always is. */
+    /** Returns whether a native signature's time is close to now. A stock signature has no time and passes. */
     public boolean isCurrent(long nowMillis) {
         if (!isNative()) {
             return true;

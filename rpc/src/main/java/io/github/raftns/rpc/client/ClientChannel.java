@@ -30,9 +30,9 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Sends the requests of one {@link RpcConnection} and matches the responses to them. Pending calls and the opaque
- * counter belong to the channel's event loop; what other threads ask for is carried there.
+ * counter belong to the channel's event loop; calls from other threads are passed to that loop.
  */
-@SuppressWarnings("FutureReturnValueIgnored") // a channel that fails says so by closing, which is watched
+@SuppressWarnings("FutureReturnValueIgnored") // a failed channel closes, and the close is handled
 final class ClientChannel extends SimpleChannelInboundHandler<Frame> {
     private static final Logger LOG = LoggerFactory.getLogger(ClientChannel.class);
 
@@ -92,7 +92,7 @@ final class ClientChannel extends SimpleChannelInboundHandler<Frame> {
             pending.put(opaque, new PendingCall(answer, deadline));
             write(request, opaque).addListener(written -> {
                 if (!written.isSuccess()) {
-                    // bytes may have left before the failure, so the call ends as every other on this channel
+                    // Some bytes may have been sent, so the call fails as CLOSED, like the others on this channel.
                     LOG.debug("write to {} failed", remote, written.cause());
                     channel.close();
                 }

@@ -8,12 +8,12 @@ import java.util.Objects;
 /**
  * Holds the limits of a client.
  *
- * @param frame how much of a frame is accepted
- * @param form the form of our requests' headers
- * @param pendingMax unanswered calls of one connection; one more fails at once
- * @param unsentBytesMax bytes of one connection that the socket has not taken; above it calls fail at once
- * @param idleMax a connection that neither sent nor got a byte for so long is closed
- * @param resolvingMax host names being looked up or waiting for it; one more fails at once
+ * @param frame the size limits of received frames
+ * @param form the header format of outgoing requests
+ * @param pendingMax the most unanswered calls on one connection; a further call fails at once
+ * @param unsentBytesMax the most unsent bytes on one connection; above it, calls fail at once
+ * @param idleMax a connection without any traffic for this long is closed
+ * @param resolvingMax the most host names that wait for a DNS lookup; a further one fails at once
  */
 public record ClientLimits(
         FrameLimits frame, HeaderForm form, int pendingMax, int unsentBytesMax, Duration idleMax, int resolvingMax) {

@@ -22,14 +22,14 @@ public record ClientSecurity(Tls tls, RequestSigner signer) {
         Optional<SslHandler> newHandler(ByteBufAllocator allocator, HostPort address);
     }
 
-    /** Returns what a client of the nodes needs. */
+    /** Returns the TLS and the signer for a client that connects to nodes. */
     public static ClientSecurity of(Optional<ClientTls> tls, Optional<Credentials> credentials, WallClock clock) {
         return new ClientSecurity(
                 (allocator, address) -> tls.map(loaded -> loaded.newHandler(allocator, address.host(), address.port())),
                 credentials.map(key -> RequestSigner.forNodes(key, clock)).orElse(RequestSigner.NONE));
     }
 
-    /** Returns the security of a server's own calls, which show its certificate if it has TLS, and verify nobody. */
+    /** Returns the security of a server's outgoing calls, which present its certificate if it has TLS. */
     public static ClientSecurity of(ServerTls own, RequestSigner signer) {
         return new ClientSecurity((allocator, address) -> own.newClientHandler(allocator), signer);
     }

@@ -10,17 +10,16 @@ import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 
 /**
- * Connects to one name by all its addresses: each gets a head start over the next, and the first connection wins. So an
- * address that swallows everything costs a moment and not the whole timeout. Any thread.
+ * Connects to a host by trying all its addresses with staggered starts, and keeps the first connection. An address that
+ * drops packets thus costs a short delay and not the whole timeout. Thread-safe.
  *
- * @param <C> a connection
+ * @param <C> the type of a connection
  */
-@SuppressWarnings("FutureReturnValueIgnored") // outcomes go to futures that others hold
+@SuppressWarnings("FutureReturnValueIgnored") // the results complete futures that callers hold
 final class ConnectRace<C> {
-    /** Between the starts of two addresses; a handshake within a region takes a tenth of it. */
+    /** The delay between attempts on two addresses. A TCP handshake within a region takes a tenth of it. */
     static final Duration HEAD_START = Duration.ofMillis(50);
 
-    /** Begins one connection. */
     @FunctionalInterface
     interface Start<C> {
         CompletableFuture<C> to(InetAddress address);
@@ -33,12 +32,12 @@ final class ConnectRace<C> {
     private final CompletableFuture<C> winner;
     private final AtomicInteger started = new AtomicInteger();
     private final AtomicInteger failed = new AtomicInteger();
-    /** The address that the platform puts first speaks for the name, unless it refused and another one did not. */
+    /** The failure to report: the first one that is not a refusal, or else the last refusal. */
     private final AtomicReference<Throwable> problem = new AtomicReference<>();
 
     /**
-     * @param close for connections that come too late
-     * @param winner completed by the first connection, or once all have failed; ends the race whoever completes it
+     * @param close closes the connections that succeed after the first
+     * @param winner gets the first connection, or fails once all have failed; completing it stops further attempts
      */
     ConnectRace(
             List<InetAddress> addresses,
@@ -78,7 +77,7 @@ final class ConnectRace<C> {
         }
     }
 
-    /** A host that refuses by one address may hang behind another: only when all refuse is nobody there. */
+    /** A host may refuse at one address and hang at another, so it counts as refusing only if all addresses do. */
     private static boolean isRefusal(Throwable fault) {
         return fault instanceof RpcException rpc && rpc.isRefusal();
     }

@@ -16,7 +16,7 @@ import java.util.function.Function;
  *
  * <p>Thread-safe. Futures complete on event loops or the timer thread, and never under the cache's lock.
  */
-@SuppressWarnings("FutureReturnValueIgnored") // outcomes go to futures that callers hold
+@SuppressWarnings("FutureReturnValueIgnored") // the results complete futures that callers hold
 public final class ConnectionCache {
     private final RpcClient client;
     private final MonotonicClock clock;
@@ -93,7 +93,7 @@ public final class ConnectionCache {
             this.address = address;
         }
 
-        /** Fails with an {@link RpcException} of kind {@code NOT_CONNECTED}. */
+        /** Returns the connection, which fails with an {@link RpcException} of kind {@code NOT_CONNECTED}. */
         public CompletionStage<RpcConnection> connection() {
             return connected.minimalCompletionStage();
         }

@@ -19,17 +19,17 @@ import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ThreadPoolExecutor;
 
 /**
- * Resolves host names to all their addresses, on threads of its own: the platform's look-up blocks, for seconds when
- * DNS is ill, and must not hold an event loop. Address text is taken as it is. What a name meant last is kept, and
- * holds while DNS fails or hangs. Any thread.
+ * Resolves host names to all their addresses. It has its own threads, because a lookup can block for seconds when DNS
+ * fails and must not hold up an event loop. IP literals need no lookup. The last successful answer for each name is
+ * cached, and used while DNS fails or hangs. Thread-safe.
  */
-@SuppressWarnings("FutureReturnValueIgnored") // outcomes go to futures that others hold
+@SuppressWarnings("FutureReturnValueIgnored") // the results complete futures that callers hold
 public final class HostResolver implements AutoCloseable {
     private static final int THREADS = 4;
-    /** Names whose last answer is kept; the one not asked for longest goes first. */
+    /** The most names whose last answer is cached. The least recently used is evicted first. */
     private static final int KEPT_MAX = 256;
 
-    /** Port: asks whoever knows host names, the platform as a rule. May block, fail in any way, and change its mind. */
+    /** Resolves a host name, normally through the JDK. It may block, throw anything, or change its answer. */
     @FunctionalInterface
     public interface LookUp {
         InetAddress[] all(String host) throws UnknownHostException;
@@ -38,7 +38,7 @@ public final class HostResolver implements AutoCloseable {
     private final Timers timers;
     private final LookUp lookUp;
     private final ThreadPoolExecutor threads;
-    /** Look-ups that have not ended: whoever asks for the same name meanwhile waits for the same one. */
+    /** The lookups in flight. Concurrent callers for one name share one lookup. */
     private final Map<String, CompletableFuture<List<InetAddress>>> inFlight = new ConcurrentHashMap<>();
     /** Guarded by itself. */
     private final Map<String, List<InetAddress>> lastGood = new LinkedHashMap<>(16, 0.75f, true) {
@@ -50,7 +50,7 @@ public final class HostResolver implements AutoCloseable {
         }
     };
 
-    /** @param waitingMax names waiting for a thread; one more fails at once */
+    /** @param waitingMax the most names that may wait for a thread; a further one fails at once */
     public HostResolver(Timers timers, int waitingMax) {
         this(timers, waitingMax, InetAddress::getAllByName);
     }
@@ -64,11 +64,11 @@ public final class HostResolver implements AutoCloseable {
     }
 
     /**
-     * Looks the name up anew (within what the platform caches); returns at once.
+     * Starts a new lookup of the name, which the JDK's cache may answer, and returns at once.
      *
-     * @param timeout after which the last good answer is taken instead, if there is one
-     * @return at least one address; fails with {@link UnknownHostException} or {@link RejectedExecutionException} where no
-     *     look-up of this name ever succeeded. May never complete when DNS hangs: the caller has a deadline
+     * @param timeout after this time the last successful answer is used, if there is one
+     * @return at least one address. If no earlier answer is cached, it may fail with {@link UnknownHostException} or
+     *     {@link RejectedExecutionException}, or never complete while DNS hangs, so the caller needs a deadline
      */
     public CompletableFuture<List<InetAddress>> resolve(String host, Duration timeout) {
         InetAddress literal = NetUtil.createInetAddressFromIpAddressString(host);
@@ -86,7 +86,7 @@ public final class HostResolver implements AutoCloseable {
         return either;
     }
 
-    /** Its taker may complete it, and hears of a fault as it was: a copy would wrap it. */
+    /** Returns a future that one caller may complete. Unlike {@code copy()}, it does not wrap a failure. */
     private static <T> CompletableFuture<T> sharedNoMore(CompletableFuture<T> shared) {
         CompletableFuture<T> own = new CompletableFuture<>();
         shared.whenComplete((value, fault) -> {
@@ -106,9 +106,9 @@ public final class HostResolver implements AutoCloseable {
             return already;
         }
         try {
-            // whatever is thrown there ends the look-up: one that never ended would be waited for ever after
+            // Any exception must complete the lookup, or all later callers for this name would wait for ever.
             CompletableFuture.supplyAsync(() -> ask(host), threads).whenComplete((addresses, fault) -> {
-                inFlight.remove(host, mine); // first: whoever asks again when this one ends gets another one
+                inFlight.remove(host, mine); // first, so that a retry from a callback starts a new lookup
                 if (fault == null) {
                     mine.complete(addresses);
                 } else {
@@ -143,7 +143,7 @@ public final class HostResolver implements AutoCloseable {
         }
     }
 
-    /** What is being looked up fails, and so does all that is asked for later. */
+    /** Fails the lookups in flight and rejects new ones. */
     @Override
     public void close() {
         threads.shutdownNow();

@@ -21,7 +21,7 @@ import org.slf4j.LoggerFactory;
  * Event loop of the channel only.
  */
 final class InboundRequests {
-    /** Whoever asks more without an answer is told that we are busy. */
+    /** With this many requests unanswered, further ones get {@code SYSTEM_BUSY}. */
     static final int UNANSWERED_MAX = 64;
 
     private static final Logger LOG = LoggerFactory.getLogger(InboundRequests.class);
@@ -42,7 +42,7 @@ final class InboundRequests {
         RequestHeader header = RequestDecoder.header(frame.header());
         RequestAnswerer answerer = answerers.get(header.code());
         if (answerer == null) {
-            // saying so is what stock brokers do, and it proves that we are alive
+            // Stock brokers give this reply too, and it proves to the server that this client is alive.
             write(header, FrameworkReplies.notSupported(header.code()));
         } else if (unanswered >= UNANSWERED_MAX) {
             write(header, FrameworkReplies.busy());
@@ -52,7 +52,7 @@ final class InboundRequests {
         }
     }
 
-    @SuppressWarnings("IllegalCatch") // the edge of the event loop: a fault in one answer is not the channel's end
+    @SuppressWarnings("IllegalCatch") // a failure in one answerer must not close the channel
     private static CompletionStage<Response> ask(RequestAnswerer answerer, Frame frame) {
         IncomingRequest request = RequestDecoder.asSent(frame);
         try {
@@ -83,9 +83,9 @@ final class InboundRequests {
         write(header, answer);
     }
 
-    @SuppressWarnings("FutureReturnValueIgnored") // a channel that fails says so by closing, which is watched
+    @SuppressWarnings("FutureReturnValueIgnored") // a failed channel closes, and the close is handled
     private void write(RequestHeader header, Response answer) {
-        // whoever asks without reading answers gets none: they would wait in memory
+        // A server that does not read gets no more replies, because they would pile up in memory.
         if (!header.oneway() && channel.isWritable()) {
             channel.writeAndFlush(ResponseEncoder.encode(channel.alloc(), header, answer));
         }

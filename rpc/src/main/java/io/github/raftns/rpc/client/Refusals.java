@@ -7,9 +7,8 @@ import java.net.ConnectException;
 import java.util.Optional;
 
 /**
- * Tells a refused connection from one that failed otherwise. Netty throws a {@link ConnectException} for both: its
- * timeout is one, and its native transport makes one of nearly every error, a lack of local ports among them. Any
- * thread.
+ * Distinguishes a refused connection from other connect failures. Netty also throws a {@link ConnectException} for a
+ * timeout and, with its native transport, for nearly every error, such as a lack of local ports. Thread-safe.
  */
 final class Refusals {
     /** The native transport's message for a refusal, in the language of this machine; empty without that transport. */

@@ -10,8 +10,8 @@ public interface RequestAnswerer {
     /**
      * Called on the connection's event loop, in the order of the requests; must not block.
      *
-     * @return the answer, given by any thread; a failure, here or later, is answered {@code SYSTEM_ERROR}. Of a oneway
-     *     request it is not sent
+     * @return the reply, which any thread may complete. An exception or a failed stage is answered with
+     *     {@code SYSTEM_ERROR}. The reply to a oneway request is dropped
      */
     CompletionStage<Response> answer(IncomingRequest request);
 }

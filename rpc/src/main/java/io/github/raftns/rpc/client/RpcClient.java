@@ -19,12 +19,12 @@ import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * Opens connections to servers that speak the RocketMQ remoting protocol. Owns those it made and the threads that look
- * host names up; borrows event loops and timers. Any thread.
+ * Opens connections to servers that speak the RocketMQ remoting protocol. It owns those connections and the DNS
+ * threads, and borrows the event loops and timers. Thread-safe.
  */
-@SuppressWarnings("FutureReturnValueIgnored") // closing cannot fail in a way that anything could be done about
+@SuppressWarnings("FutureReturnValueIgnored") // a failure to close cannot be handled
 public final class RpcClient implements AutoCloseable {
-    /** Requests that may wait for one flush. */
+    /** The most requests that one flush may combine. */
     private static final int FLUSH_AFTER = 256;
 
     private final TcpConnector connector;
@@ -33,14 +33,14 @@ public final class RpcClient implements AutoCloseable {
     private final ClientSecurity security;
     private final HostResolver resolver;
     private final ReceiveBudget budget;
-    /** Closes what is added after it was closed. */
+    /** The open connections. Once the group is closed, it also closes any channel that is added. */
     private final ChannelGroup channels = new DefaultChannelGroup(GlobalEventExecutor.INSTANCE, true);
 
     public RpcClient(EventLoops loops, Timers timers, ClientLimits limits) {
         this(loops, timers, limits, ClientSecurity.NONE);
     }
 
-    /** A connection counts as made before its TLS handshake ends. If that fails, so do its requests, with the reason. */
+    /** A connection is returned before its TLS handshake ends. If the handshake fails, so do its requests. */
     public RpcClient(EventLoops loops, Timers timers, ClientLimits limits, ClientSecurity security) {
         this.security = security;
         this.timers = timers;
@@ -50,7 +50,7 @@ public final class RpcClient implements AutoCloseable {
         this.connector = new TcpConnector(loops, timers, resolver);
     }
 
-    /** By which host names are looked up here; closed with this client. */
+    /** Returns the resolver of this client, which is closed with it. */
     public HostResolver resolver() {
         return resolver;
     }
@@ -58,8 +58,8 @@ public final class RpcClient implements AutoCloseable {
     /**
      * Connects, to whichever address of the host answers first; returns at once.
      *
-     * @param timeout for looking the name up and connecting together
-     * @return fails with {@link RpcException} of kind {@code NOT_CONNECTED}. Cancelling it closes what comes of it
+     * @param timeout covers both the DNS lookup and the connect
+     * @return fails with {@link RpcException} of kind {@code NOT_CONNECTED}. Cancelling it closes a late connection
      */
     public CompletableFuture<RpcConnection> connect(HostPort address, Duration timeout) {
         return connector.connect(address, timeout, bootstrap(address), this::connection, RpcConnection::close);
@@ -100,7 +100,7 @@ public final class RpcClient implements AutoCloseable {
         return new RpcConnection(channel.pipeline().get(ClientChannel.class), security.signer());
     }
 
-    /** Closes every connection it made; later ones are closed as they come. Returns at once. */
+    /** Closes all connections of this client, including those still being made. Returns at once. */
     @Override
     public void close() {
         resolver.close();

@@ -9,8 +9,8 @@ import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * Sends requests over one connection to one node. Never reconnects: whoever holds it makes a new one. Any thread;
- * results complete on the connection's event loop, so what depends on them must not block.
+ * Sends requests over one connection to one server. It never reconnects, so its owner must open a new one. Any thread
+ * may call it. Results complete on the connection's event loop, so callbacks must not block.
  */
 public final class RpcConnection {
     private final ClientChannel channel;
@@ -21,7 +21,7 @@ public final class RpcConnection {
         this.signer = signer;
     }
 
-    /** As it was asked for, not as it was resolved. */
+    /** Returns the address as it was passed to {@code connect}, unresolved. */
     public HostPort remote() {
         return channel.remote();
     }
@@ -36,11 +36,11 @@ public final class RpcConnection {
     }
 
     /**
-     * Sends a request and waits for its answer.
+     * Sends a request and returns the future of its response.
      *
-     * @param timeout from now to the answer
-     * @return any answer, error codes too; fails with {@link RpcException} when none came. Cancelling it only means
-     *     that nobody listens any more
+     * @param timeout the time from this call until the response
+     * @return the response, whatever its code; fails with {@link RpcException} if none arrives. Cancelling it does not
+     *     withdraw the request
      * @throws IllegalArgumentException for a oneway request
      */
     public CompletableFuture<IncomingResponse> send(OutgoingRequest request, Duration timeout) {
@@ -50,27 +50,25 @@ public final class RpcConnection {
         return channel.send(signer.sign(request), timeout);
     }
 
-    /**
-     * Sends a request that is not answered. Completes when the socket has taken it; fails with {@link RpcException}.
-     */
+    /** Sends a oneway request. The future completes when it is written, or fails with {@link RpcException}. */
     public CompletableFuture<Void> sendOneway(OutgoingRequest request) {
         return channel.sendOneway(signer.sign(request.oneway() ? request : request.asOneway()));
     }
 
     /**
-     * From now on, and for all that is asked after a request that this thread sends later, the other end's requests of
-     * this code are answered so; without it they are answered as not supported. The last one given counts.
+     * Sets or replaces the answerer for the server's requests with this code, which are otherwise answered "not
+     * supported". It takes effect before any request that this thread sends afterwards.
      */
     public void answerBy(int code, RequestAnswerer answerer) {
         channel.answerBy(code, Objects.requireNonNull(answerer, "answerer"));
     }
 
-    /** Completes once the connection has ended, whoever ended it. */
+    /** Returns a future that completes when either side has closed the connection. */
     public CompletableFuture<Void> onClose() {
         return channel.onClose();
     }
 
-    /** Ends the connection; what is pending fails as {@code CLOSED}. Returns at once. */
+    /** Closes the connection and returns at once. Pending calls fail as {@code CLOSED}. */
     public void close() {
         channel.close();
     }

@@ -7,7 +7,6 @@ import java.util.Objects;
 public final class RpcException extends IOException {
     private static final long serialVersionUID = 1L;
 
-    /** What went wrong. */
     public enum Kind {
         /** No connection could be made: unknown host, refused, or not in time. Nothing was sent. */
         NOT_CONNECTED(false),
@@ -45,14 +44,14 @@ public final class RpcException extends IOException {
     }
 
     /**
-     * Whether the host itself said that nobody listens at that address; false as well when that cannot be told. Names
-     * that cannot be resolved, hosts that cannot be reached and those that do not answer in time are no refusals.
+     * Returns whether the host refused the connection, which shows that no process listens there. It is false for an
+     * unknown name, an unreachable host, a timeout, and any unclear failure.
      */
     public boolean isRefusal() {
         return refusal;
     }
 
-    /** Whether the request may have been executed; false means it certainly was not. */
+    /** Returns whether the request may have been executed. If false, it certainly was not. */
     public boolean mayHaveBeenExecuted() {
         return kind.maybeDone;
     }

@@ -16,7 +16,7 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 
 /** Opens the TCP connections of both the remoting client and the HTTP client. Thread-safe. */
-@SuppressWarnings("FutureReturnValueIgnored") // outcomes go to futures that callers hold
+@SuppressWarnings("FutureReturnValueIgnored") // the results complete futures that callers hold
 final class TcpConnector {
     /** If DNS has not answered within a quarter of the timeout, the host's last known addresses are used. */
     private static final int RESOLVING_PART = 4;

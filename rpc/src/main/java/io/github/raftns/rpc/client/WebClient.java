@@ -42,7 +42,7 @@ import javax.net.ssl.SSLException;
  * Sends HTTP requests, each on a new connection. It uses no proxy, follows no redirect and repeats nothing. While DNS
  * fails, it connects to the host's last known addresses. Borrows event loops, timers and the resolver. Thread-safe.
  */
-@SuppressWarnings("FutureReturnValueIgnored") // a channel that fails says so by closing, which is watched
+@SuppressWarnings("FutureReturnValueIgnored") // a failed channel closes, and the close is handled
 public final class WebClient {
     private static final int PAGE_BYTES_MAX = 64 << 10;
     private static final int HTTP_PORT = 80;
@@ -75,7 +75,6 @@ public final class WebClient {
         }
     }
 
-    /** Holds a complete reply. */
     public record Reply(int status, EncodedBody body) {
         public boolean isOk() {
             return status == HttpResponseStatus.OK.code();
@@ -117,7 +116,7 @@ public final class WebClient {
         Bootstrap bootstrap = connector.bootstrap().handler(new ChannelInitializer<>() {
             @Override
             protected void initChannel(Channel channel) {
-                channel.config().setAutoRead(false); // of the channels to a host's addresses, only the first is used
+                channel.config().setAutoRead(false); // only the channel that connects first is read
             }
         });
         CompletableFuture<Channel> connected =

@@ -17,7 +17,7 @@ import org.slf4j.LoggerFactory;
 public final class NonBlockingAppender extends AsyncAppender {
     static final int LINES_MAX = 16_384;
 
-    /** Only errors may take the last places, so the reason for an exit is kept. */
+    /** The last slots of the queue are reserved for errors, so that the reason for an exit is not dropped. */
     static final int RESERVED_FOR_ERRORS = 256;
 
     private static final int FLUSH_MILLIS_MAX = 3_000;
@@ -50,7 +50,7 @@ public final class NonBlockingAppender extends AsyncAppender {
 
     @Override
     protected void append(ILoggingEvent line) {
-        preprocess(line); // outside the lock, since formatting calls the arguments
+        preprocess(line); // outside the lock, since formatting calls toString on the arguments
         enqueue(line);
     }
 

@@ -27,7 +27,7 @@ public interface OfflineDirectory extends AutoCloseable {
     /**
      * Opens a state, which stays readable until this directory is closed.
      *
-     * @param store empty for the one that gets furthest
+     * @param store empty for the store that reaches the highest index
      * @param applyLog whether to apply, in memory, the entries that follow the store, committed or not
      */
     State state(Optional<StoreKind> store, boolean applyLog) throws OfflineFailure;
@@ -38,7 +38,6 @@ public interface OfflineDirectory extends AutoCloseable {
     @Override
     void close();
 
-    /** Opens directories. */
     interface Opener {
         /** @throws OfflineFailure when it is no data directory, a node runs on it, or this user may not read it */
         OfflineDirectory open(Path directory) throws OfflineFailure;
@@ -72,6 +71,5 @@ public interface OfflineDirectory extends AutoCloseable {
     /** @param key such as {@code kv/namespace/key} */
     record Row(String key, Map<String, Object> fields) {}
 
-    /** Describes a backup that was written. */
     record Backup(long bytes, long rows, UUID historyId, String digest) {}
 }

@@ -11,7 +11,7 @@ import java.util.concurrent.atomic.AtomicInteger;
  * its own event loop, so a burst could otherwise use up the process's files before the first one is closed. It is the
  * handler of the listening channel.
  */
-@SuppressWarnings("FutureReturnValueIgnored") // a loop that ends takes its server along
+@SuppressWarnings("FutureReturnValueIgnored") // if the event loop has ended, so has its server
 final class AcceptLimiter extends ChannelInboundHandlerAdapter {
     private static final int SURPLUS_MAX = 16;
     private static final long PAUSE_MILLIS = 5;

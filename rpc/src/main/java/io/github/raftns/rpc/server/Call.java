@@ -14,23 +14,23 @@ public interface Call {
     Request request();
 
     /**
-     * The request as its sender put it, for whoever passes it on. Only until {@link RequestHandler#handle} returns.
+     * Returns the undecoded request, for a proxy to relay. Call it before {@link RequestHandler#handle} returns.
      *
-     * @throws IllegalStateException later
+     * @throws IllegalStateException if the handler has returned
      */
     IncomingRequest asSent();
 
     /** Returns the signature, if the request names an access key. Valid only until the handler returns. */
     Optional<SignedRequest> signed();
 
-    /** Returns whether a proxy relays the request for somebody else. Call it before the handler returns. */
+    /** Returns whether a proxy relays the request for a stock client. Call it before the handler returns. */
     boolean isRelayed();
 
     Peer peer();
 
     /**
-     * Answers. Any thread, at most once; a second answer is a fault of the caller and throws
-     * {@link IllegalStateException}. For a oneway request, and on a closed channel, the answer is dropped.
+     * Sends the response. Any thread may call it, but a second call throws {@link IllegalStateException}. For a oneway
+     * request, and on a closed channel, the response is dropped.
      */
     void reply(Response response);
 

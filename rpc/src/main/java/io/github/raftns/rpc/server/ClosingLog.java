@@ -44,7 +44,7 @@ final class ClosingLog {
         }
     }
 
-    private final Map<Kind, Long> suppressed = new EnumMap<>(Kind.class); // of the open windows; guarded by this
+    private final Map<Kind, Long> suppressed = new EnumMap<>(Kind.class); // per window; guarded by this
     private final String port;
 
     /** @param port names the server, such as "the outer port" */
@@ -53,9 +53,9 @@ final class ClosingLog {
     }
 
     /**
-     * Whether this close should be logged; if not, it is counted.
+     * Returns whether this close should be logged, and counts it otherwise.
      *
-     * @param loop runs the window's end
+     * @param loop runs the task that ends the window
      */
     boolean shouldLog(Kind kind, EventLoop loop) {
         synchronized (this) {

@@ -20,7 +20,7 @@ import java.util.function.Consumer;
  * Tracks the requests that the server has sent to the peer of one connection until they are answered or time out. Event
  * loop of the channel only.
  */
-@SuppressWarnings("FutureReturnValueIgnored") // a channel that fails says so by closing, which is watched
+@SuppressWarnings("FutureReturnValueIgnored") // a failed channel closes, and the close is handled
 final class OutboundRequests {
     /** No more requests are sent to a peer that leaves this many unanswered, since they would wait in buffers. */
     static final int UNANSWERED_MAX = 8;
@@ -38,7 +38,7 @@ final class OutboundRequests {
         }
     }
 
-    /** @param writer sends what it is given at once */
+    /** @param writer writes and flushes a frame */
     OutboundRequests(Channel channel, Consumer<ByteBuf> writer) {
         this.channel = channel;
         this.writer = writer;
@@ -54,7 +54,7 @@ final class OutboundRequests {
             result.complete(PeerAnswer.UNKNOWN);
             return;
         }
-        lastOpaque++; // what is too old to be pending has long been given up
+        lastOpaque++; // a number repeats only long after its request has timed out
         int opaque = lastOpaque;
         Future<?> deadline =
                 channel.eventLoop().schedule(() -> giveUp(opaque), timeout.toNanos(), TimeUnit.NANOSECONDS);
@@ -90,7 +90,7 @@ final class OutboundRequests {
         }
     }
 
-    /** The connection has ended. */
+    /** Completes all pending requests as {@code UNKNOWN}, because no more responses will be read. */
     void ended() {
         List<Pending> orphans = new ArrayList<>(pending.values());
         pending.clear();

@@ -16,10 +16,10 @@ import io.netty.util.concurrent.GenericFutureListener;
  * being read waits until the read ends; any other waits until the event loop has run its queued tasks. The small ones
  * then go out in one buffer by one write, since for them a write costs more than the bytes; large ones go as they are.
  *
- * <p>What waits here is not among the channel's unsent bytes yet. It is less than a batch of {@link #BATCH_BYTES_MAX}
- * and one small reply. Event loop of the channel only.
+ * <p>Batched replies do not yet count as the channel's unsent bytes. They are less than a batch of
+ * {@link #BATCH_BYTES_MAX} and one small reply. Event loop of the channel only.
  */
-@SuppressWarnings("FutureReturnValueIgnored") // whoever made this is told of every write that fails
+@SuppressWarnings("FutureReturnValueIgnored") // the listener "written" gets every failed write
 final class Outbox {
     private static final int BATCH_BYTES_MAX = 64 << 10;
     private static final int SMALL_BYTES_MAX = 16 << 10;
@@ -34,9 +34,9 @@ final class Outbox {
     private boolean unflushed; // something was written since the last flush
 
     /**
-     * @param flushLater has the event loop call {@link #flushAsPlanned} after what it has to do already
-     * @param flushed told after each flush, when the socket has taken what it can
-     * @param written told of the end of every write
+     * @param flushLater makes the event loop call {@link #flushAsPlanned} after its queued tasks
+     * @param flushed runs after each flush, when the socket has taken what it can
+     * @param written is notified when each write succeeds or fails
      */
     Outbox(
             Channel channel,
@@ -49,7 +49,7 @@ final class Outbox {
         this.written = written;
     }
 
-    /** Requests come; {@link #readingEnds} follows. */
+    /** Holds back flushes while requests are being read. {@link #readingEnds} must follow. */
     void readingBegins() {
         reading = true;
     }
@@ -59,7 +59,7 @@ final class Outbox {
         flush();
     }
 
-    /** @throws RuntimeException when it cannot be encoded; what was given before is not lost */
+    /** @throws RuntimeException if the response cannot be encoded; earlier replies are still sent */
     void reply(RequestHeader request, Response response) {
         if (ReplyBatch.takes(response) && response.body().length() <= SMALL_BYTES_MAX) {
             batch.add(request, response.body());
@@ -81,7 +81,7 @@ final class Outbox {
         flush();
     }
 
-    /** Sends it at once, behind all that was given before. */
+    /** Writes and flushes the bytes, after all earlier replies. */
     ChannelFuture send(ByteBuf bytes) {
         writeBatch();
         ChannelFuture sent = write(bytes);
@@ -89,7 +89,6 @@ final class Outbox {
         return sent;
     }
 
-    /** Whatever waits goes out now. */
     void flush() {
         writeBatch();
         if (unflushed) {
@@ -106,7 +105,7 @@ final class Outbox {
     }
 
     private ChannelFuture write(ByteBuf bytes) {
-        ChannelPromise promise = channel.newPromise(); // listened to before anything can happen
+        ChannelPromise promise = channel.newPromise(); // the listener is added before the write can complete
         promise.addListener(written);
         unflushed = true;
         return channel.write(bytes, promise);

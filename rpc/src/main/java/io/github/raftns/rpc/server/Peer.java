@@ -7,12 +7,12 @@ import java.util.concurrent.CompletionStage;
 
 /** Represents the client or broker at the other end of one accepted connection. */
 public interface Peer {
-    /** Unique within this process. */
+    /** Returns an id that is unique within this process. */
     long connectionId();
 
     /**
-     * The peer's address, for logs. Behind a proxy that sent a PROXY header it is the announced address, followed by
-     * {@code via} and the proxy's own. Never grant anything by it, since any peer may announce any address.
+     * Returns the peer's address, for logs. Behind a proxy that sent a PROXY header it is the announced address,
+     * followed by {@code via} and the proxy's own. Never grant anything by it, since any peer may announce any address.
      */
     String remoteAddress();
 
@@ -27,13 +27,13 @@ public interface Peer {
     /** Returns whether the connection uses TLS. Event loop of this peer only, once a request has arrived. */
     boolean isTls();
 
-    /** Returns the names in the peer's certificate, or none unless it was verified. Call it as {@link #isTls}. */
+    /** Returns the names in the peer's verified certificate, or none. The rules of {@link #isTls} apply. */
     List<String> certificateNames();
 
     /** Returns whether the socket comes over loopback, is no sidecar's, and did not begin with a PROXY header. */
     boolean isLoopback();
 
-    /** What the handler attached, or null. Event loop of this peer only. */
+    /** Returns the handler's attachment, or null. Event loop of this peer only. */
     Object attachment();
 
     /** Attaches whatever the handler wants to keep for this connection. Event loop of this peer only. */

@@ -2,10 +2,10 @@ package io.github.raftns.rpc.server;
 
 /** Says whether a peer answered a request that the server sent over the peer's own connection. */
 public enum PeerAnswer {
-    /** It answered, whatever it said. */
+    /** The peer sent a response, with any code. */
     ANSWERED,
-    /** It was asked, its connection is open and was being read, and it said nothing in time. */
+    /** The request was sent and the connection was being read, but no response came in time. */
     SILENT,
-    /** It could not be asked, or its answer could not have been read: says nothing of the peer. */
+    /** The request could not be sent, or a response could not have been read. The peer may be alive or not. */
     UNKNOWN
 }

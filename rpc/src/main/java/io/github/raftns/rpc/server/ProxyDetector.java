@@ -11,17 +11,16 @@ import java.util.List;
  * Checks whether a connection begins with a PROXY protocol header, installs its decoder if so, and removes itself from
  * the pipeline. One channel's event loop.
  *
- * <p>A frame begins with its length. One that began with {@code P} would have 1.25 GiB, which no limit allows. One that
- * begins with a carriage return has at least 208 MiB, so it is there whole only long after the twelve bytes that tell a
- * header; and it cannot go on as a header does, for the second four of those bytes, as the length of a frame's JSON
- * header, are followed by a {@code U} where that header begins with a brace. All other first bytes decide at once, and
- * a small frame waits for no more bytes.
+ * <p>A frame begins with its length, and cannot be mistaken for a PROXY header. Version 1 begins with {@code P}, which
+ * would mean 1.25 GiB, more than any limit allows. Version 2 begins with a carriage return, which would mean at least
+ * 208 MiB, so waiting for its signature of twelve bytes delays no frame. That signature also has a {@code U} where a
+ * frame's JSON header would have its opening brace. Any other first byte decides at once, so a small frame never waits.
  */
 final class ProxyDetector extends ByteToMessageDecoder {
     private static final byte VERSION_1_START = 'P';
     private static final byte VERSION_2_START = '\r';
 
-    /** What a load balancer adds to the addresses; a header that goes on after that many bytes is refused. */
+    /** The most bytes of extensions that a load balancer may add after the addresses. A longer header is refused. */
     private static final int EXTENSION_BYTES_MAX = 4 << 10;
 
     private final ServerConnection connection;

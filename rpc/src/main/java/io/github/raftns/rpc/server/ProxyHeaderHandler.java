@@ -36,15 +36,15 @@ final class ProxyHeaderHandler extends SimpleChannelInboundHandler<HAProxyMessag
     protected void channelRead0(ChannelHandlerContext context, HAProxyMessage header) {
         connection.markProxied();
         AddressFamily family = header.proxiedProtocol().addressFamily();
-        boolean speaksForAnother = header.command() == HAProxyCommand.PROXY; // else a health check of its own
-        // the path of a UNIX socket is anybody's text, and no address either
+        boolean speaksForAnother = header.command() == HAProxyCommand.PROXY; // LOCAL is a health check
+        // The path of a UNIX socket is arbitrary text, so only IP addresses are accepted.
         if (speaksForAnother && (family == AddressFamily.AF_IPv4 || family == AddressFamily.AF_IPv6)) {
             connection.announced(header.sourceAddress(), header.sourcePort());
         }
         context.pipeline().remove(this);
     }
 
-    /** Whatever the decoder before this handler throws, the header is to blame. */
+    /** Reports any failure of the decoder before this handler as a malformed PROXY header. */
     @Override
     public void exceptionCaught(ChannelHandlerContext context, Throwable thrown) {
         context.fireExceptionCaught(thrown instanceof DecoderException ? refusal(thrown) : thrown);
@@ -57,7 +57,7 @@ final class ProxyHeaderHandler extends SimpleChannelInboundHandler<HAProxyMessag
                         : VERSION_2 + reason(thrown) + VERSION_2_FORM));
     }
 
-    /** What Netty says about the header, where that is not about Java; it may hold the header, and that anything. */
+    /** Returns Netty's message, unless it names Java classes. It is escaped, since it may quote the header. */
     private static String reason(Throwable thrown) {
         String reason = "";
         for (Throwable cause = thrown; cause != null; cause = cause.getCause()) {

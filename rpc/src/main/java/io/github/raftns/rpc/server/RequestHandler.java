@@ -11,9 +11,6 @@ public interface RequestHandler {
     /** Called on the channel's event loop after a connection was accepted. */
     default void opened(Peer peer) {}
 
-    /**
-     * Called once, on the channel's event loop, when a connection has ended. Whatever the handler does for it on that
-     * loop afterwards comes too late.
-     */
+    /** Called once, on the channel's event loop, when a connection has ended. No later reply reaches the peer. */
     default void closed(Peer peer, Ending ending) {}
 }

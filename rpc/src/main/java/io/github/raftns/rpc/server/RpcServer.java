@@ -25,7 +25,7 @@ import java.util.concurrent.atomic.AtomicLong;
  * Listens on a port for the RocketMQ remoting protocol and passes each request to a {@link RequestHandler}. It owns its
  * listening socket and its connections and borrows the event loops, so close it before them. Any thread.
  */
-@SuppressWarnings("FutureReturnValueIgnored") // closing cannot fail in a way that anything could be done about
+@SuppressWarnings("FutureReturnValueIgnored") // a failure to close cannot be handled
 public final class RpcServer implements AutoCloseable {
     private static final AtomicLong CONNECTION_IDS = new AtomicLong();
 
@@ -43,7 +43,7 @@ public final class RpcServer implements AutoCloseable {
      * Listens, without TLS; connections are served from now on.
      *
      * @param address port 0 takes any free one, see {@link #port}
-     * @throws IOException when the address cannot be had
+     * @throws IOException if the address cannot be bound
      */
     public static RpcServer bind(
             InetSocketAddress address, RequestHandler handler, ServerLimits limits, EventLoops loops)
@@ -110,7 +110,6 @@ public final class RpcServer implements AutoCloseable {
         return new RpcServer(bound.channel(), connections, loops);
     }
 
-    /** The port it listens on. */
     public int port() {
         return ((InetSocketAddress) listener.localAddress()).getPort();
     }

@@ -91,7 +91,7 @@ final class ServerCall implements Call {
         connection.giveUp(header);
     }
 
-    /** Whether nobody has answered or given it up before; whoever gets true must. */
+    /** Returns true only to the first caller, which must then answer the request or give it up. */
     boolean trySettle() {
         return settled.compareAndSet(false, true);
     }

@@ -39,8 +39,8 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Serves one accepted connection: it passes requests to the handler, sends the replies, and stops reading while too
- * many requests are unanswered or the peer reads too slowly. All its state belongs to its channel's event loop; what
- * other threads ask for is carried there.
+ * many requests are unanswered or the peer reads too slowly. All its state belongs to its channel's event loop; calls
+ * from other threads are passed to that loop.
  *
  * <pre>
  * phase      frames are                 leaves when                                to
@@ -50,10 +50,10 @@ import org.slf4j.LoggerFactory;
  * any        -                          the peer closes; bad frame; idle; deadline (closed)
  * </pre>
  *
- * <p>Lingering exists because a socket that is closed with unread bytes in it sends a reset, and a reset can take the
- * replies just sent with it.
+ * <p>Lingering exists because a socket that is closed with unread bytes in it sends a reset, and a reset can make the
+ * peer discard the replies just sent.
  */
-@SuppressWarnings("FutureReturnValueIgnored") // a channel that fails says so by closing, which is watched
+@SuppressWarnings("FutureReturnValueIgnored") // a failed channel closes, and the close is handled
 final class ServerConnection extends SimpleChannelInboundHandler<Frame> implements Peer {
     private static final Logger LOG = LoggerFactory.getLogger(ServerConnection.class);
 
@@ -202,7 +202,7 @@ final class ServerConnection extends SimpleChannelInboundHandler<Frame> implemen
         return awaitsFirstReply;
     }
 
-    /** Closes for a newer connection. Its first request may still be unread, so the event loop reads once more before. */
+    /** Closes this connection for a newer one. It waits for one more read, as the first request may be unread. */
     void closeAtLimit() {
         Runnable close = () -> {
             if (awaitsFirstReply) {
@@ -318,8 +318,7 @@ final class ServerConnection extends SimpleChannelInboundHandler<Frame> implemen
         regulateReading();
     }
 
-    @SuppressWarnings(
-            "IllegalCatch") // the edge of the event loop: what cannot be encoded costs its channel, nothing more
+    @SuppressWarnings("IllegalCatch") // a response that cannot be encoded must close only its own channel
     private void send(RequestHeader header, Response response) {
         try {
             if (channel.isActive() && phase != Phase.LINGERING) {
@@ -345,7 +344,7 @@ final class ServerConnection extends SimpleChannelInboundHandler<Frame> implemen
         });
     }
 
-    /** As if it had come up from the channel: replies are lost, and a task of the event loop would only log it. */
+    /** Passes the error to the pipeline, which closes the channel. Replies are lost, so logging is not enough. */
     private void failed(OutOfMemoryError noBuffers) {
         channel.pipeline().fireExceptionCaught(noBuffers);
     }
@@ -422,8 +421,7 @@ final class ServerConnection extends SimpleChannelInboundHandler<Frame> implemen
         context.fireChannelReadComplete();
     }
 
-    @SuppressWarnings(
-            "IllegalCatch") // the edge of the event loop: a fault in one request is answered, not the channel's end
+    @SuppressWarnings("IllegalCatch") // a failed request gets an error reply and must not close the channel
     private void dispatch(ServerCall call) {
         try {
             handler.handle(call);
@@ -435,7 +433,7 @@ final class ServerConnection extends SimpleChannelInboundHandler<Frame> implemen
         }
     }
 
-    @SuppressWarnings("IllegalCatch") // the edge of the event loop: the handler's bookkeeping must not stop ours
+    @SuppressWarnings("IllegalCatch") // a failure in the handler must not skip this connection's cleanup
     private void guarded(String what, Runnable notice) {
         try {
             notice.run();
@@ -460,7 +458,7 @@ final class ServerConnection extends SimpleChannelInboundHandler<Frame> implemen
     private void countUnread() {
         ChannelOutboundBuffer unsent = channel.unsafe().outboundBuffer();
         if (phase == Phase.LINGERING || unsent == null || !channel.isActive()) {
-            return; // what waits is not sent any more
+            return; // the waiting replies will not be sent
         }
         long unsentBytes = unsent.totalPendingWriteBytes() + waitingBytes;
         if (unsentBytes > 0) {
@@ -471,7 +469,7 @@ final class ServerConnection extends SimpleChannelInboundHandler<Frame> implemen
         hasUnread = unsentBytes > 0;
     }
 
-    /** Any thread; later, as it may be this very connection in the middle of a reply. */
+    /** Closes the connection for unread replies. Any thread. It is deferred, as a reply may be in progress. */
     private void endUnread() {
         execute(() -> {
             if (channel.isOpen() && shouldLog(ClosingLog.Kind.UNREAD)) {
@@ -521,8 +519,8 @@ final class ServerConnection extends SimpleChannelInboundHandler<Frame> implemen
         } else if (cause instanceof FrameException) {
             refuse(ClosingLog.Kind.FRAME, cause);
         } else if (cause instanceof OutOfMemoryError) {
-            // of direct buffers (one of the heap ends the process): it hits whoever reads next, and a trace for each
-            // says nothing
+            // Direct memory is exhausted (a full heap ends the process). The error hits whichever connection reads
+            // next, so a stack trace would not show the cause.
             if (shouldLog(ClosingLog.Kind.FAULT)) {
                 LOG.error("closing connection from {}: {}", remoteAddress, cause.toString());
             }
@@ -541,10 +539,10 @@ final class ServerConnection extends SimpleChannelInboundHandler<Frame> implemen
         close();
     }
 
-    /** Logs once for each connection, whatever follows. */
+    /** Logs a refusal, at most once for each connection. */
     private void logRefusal(ClosingLog.Kind kind, Throwable why) {
         if (!closeIsOurs && shouldLog(kind)) {
-            // of what is no TLS record, Netty's message holds all of it
+            // For bytes that are not a TLS record, Netty's message quotes all of them.
             String reason = Printable.excerpt(String.valueOf(why.getMessage()));
             LOG.warn("closing connection from {}: {}: {}", remoteAddress, kind, reason);
         }
@@ -582,7 +580,7 @@ final class ServerConnection extends SimpleChannelInboundHandler<Frame> implemen
         phase = Phase.DRAINING;
         closeIsOurs = true;
         channel.config().setAutoRead(false);
-        outbound.ended(); // no answer is read any more, which says nothing about the peer
+        outbound.ended(); // responses are no longer read, so pending requests end as UNKNOWN
         closeAfter(limits.drainMax().toNanos());
         lingerIfDrained();
     }
@@ -630,7 +628,7 @@ final class ServerConnection extends SimpleChannelInboundHandler<Frame> implemen
         }
     }
 
-    /** What was answered before goes out first, as far as the socket takes it. */
+    /** Flushes the replies that the socket can take, and closes the channel. */
     private void close() {
         try {
             outbox.flush();

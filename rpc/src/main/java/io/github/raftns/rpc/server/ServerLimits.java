@@ -9,7 +9,7 @@ import java.util.function.Consumer;
 /**
  * Holds the limits of an {@link RpcServer} on connections, requests in flight, buffers and time.
  *
- * @param frame how much of a frame is accepted
+ * @param frame the size limits of received frames
  * @param connectionsMax accepted connections at a time; for one more, a recent one is closed
  * @param inFlightMax unanswered two-way requests of one channel; at that many the channel is not read
  * @param inFlightResume at that many or fewer it is read again

@@ -10,7 +10,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 public final class DaemonThreads {
     private DaemonThreads() {}
 
-    /** For an executor with one thread. */
+    /** Returns a factory for an executor with one thread. */
     public static ThreadFactory named(String name) {
         return task -> {
             Thread thread = new Thread(task, name);
@@ -35,7 +35,7 @@ public final class DaemonThreads {
                 .join();
     }
 
-    /** For a pool: {@code name-1}, {@code name-2} and so on. */
+    /** Returns a factory for a pool, which names its threads {@code name-1}, {@code name-2} and so on. */
     public static ThreadFactory numbered(String name) {
         AtomicInteger count = new AtomicInteger();
         return task -> named(name + "-" + count.incrementAndGet()).newThread(task);

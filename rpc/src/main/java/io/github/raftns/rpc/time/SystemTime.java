@@ -44,7 +44,7 @@ public final class SystemTime implements MonotonicClock, WallClock, Timers, Auto
                 executor.scheduleWithFixedDelay(guarded(task), delay.toNanos(), delay.toNanos(), TimeUnit.NANOSECONDS));
     }
 
-    /** After this no task starts; what is scheduled later is dropped. */
+    /** Stops the timer thread. No task starts after this, and tasks that are scheduled later are dropped. */
     @Override
     public void close() {
         executor.shutdownNow();

@@ -7,9 +7,9 @@ import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Extends the JDK's pool so that it goes on when the process may start no more threads. The JDK throws an
- * {@link OutOfMemoryError} at whoever submits a task then, also if the pool has idle threads. This pool gives the task to
- * the threads that it has, or rejects it as it does when it is full. Thread-safe.
+ * Extends the JDK's pool so that it keeps working when the process may start no more threads. The JDK's pool then
+ * throws {@link OutOfMemoryError} from {@code execute}, even if it has idle threads. This pool queues the task for its
+ * existing threads, or rejects it as if it were full. Thread-safe.
  */
 public final class ThreadPool extends ThreadPoolExecutor {
     private static final long IDLE_SECONDS = 60;

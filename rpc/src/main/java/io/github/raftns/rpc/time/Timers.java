@@ -13,9 +13,9 @@ public interface Timers {
      */
     Timer every(Duration delay, Runnable task);
 
-    /** A task that was scheduled. */
+    /** Cancels a scheduled task. */
     interface Timer {
-        /** No further run starts after this returned, save one already running. */
+        /** Prevents further runs. A run that has already started is not interrupted. */
         void cancel();
     }
 }

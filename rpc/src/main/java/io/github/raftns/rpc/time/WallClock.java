@@ -2,6 +2,6 @@ package io.github.raftns.rpc.time;
 
 /** Gives the time of day, for times that people read or that survive a restart, never for measuring. Any thread. */
 public interface WallClock {
-    /** Milliseconds since 1970. */
+    /** Returns the milliseconds since 1970. */
     long millis();
 }

@@ -5,9 +5,9 @@ import io.netty.handler.ssl.ClientAuth;
 /** Says whether clients are asked for a certificate of their own. */
 public enum ClientCertificates {
     NONE(ClientAuth.NONE),
-    /** Asked for; a client without one is served, too. */
+    /** Clients are asked for a certificate, but are also served without one. */
     OPTIONAL(ClientAuth.OPTIONAL),
-    /** No handshake without one. */
+    /** The handshake fails without a client certificate. */
     REQUIRE(ClientAuth.REQUIRE);
 
     private final ClientAuth netty;

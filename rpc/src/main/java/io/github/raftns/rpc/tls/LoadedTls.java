@@ -28,7 +28,7 @@ import javax.net.ssl.X509TrustManager;
 record LoadedTls(SslContext context, SslContext client, X509Certificate certificate, Optional<X509TrustManager> trust) {
     private static final String SELF_SIGNED_NAME = "raftns";
 
-    /** With the certificate that the files held. */
+    /** Loads the certificate and key from the contents of the files. */
     static LoadedTls of(TlsSettings settings, TlsFiles files, TlsContents contents) throws TlsFault {
         SslContextBuilder client = client(files, contents);
         SslContextBuilder server = server(files, contents);
@@ -43,7 +43,7 @@ record LoadedTls(SslContext context, SslContext client, X509Certificate certific
         return proven(settings, server, client, trust, files.chain() + " and " + files.key());
     }
 
-    /** Does the same for the members of a group, which verify each other. The certificate must itself be a member's. */
+    /** Loads a context for members that verify each other. This node's certificate must itself be a member's. */
     static LoadedTls mutual(
             TlsSettings settings,
             TlsFiles files,
@@ -84,7 +84,7 @@ record LoadedTls(SslContext context, SslContext client, X509Certificate certific
         return SslContextBuilder.forServer(PrivateKeys.read(files, contents.key(), chain[0].getPublicKey()), chain);
     }
 
-    /** With a certificate for this one start, whose key is never written to disk. */
+    /** Creates a self-signed certificate for this process. Its key is never written to disk. */
     static LoadedTls selfSigned(TlsSettings settings) throws TlsFault {
         SelfSignedCertificate made = SelfSignedCertificate.make(SELF_SIGNED_NAME);
         return proven(

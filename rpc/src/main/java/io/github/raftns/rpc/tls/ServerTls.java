@@ -18,7 +18,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Holds the TLS context of one server and reloads it when its files change. New connections get the newest context that
- * was proven to work; those that are there keep theirs. {@link #lookAgain} belongs to one thread; the rest any thread.
+ * passed a trial handshake, and open ones keep theirs. One thread calls {@link #lookAgain}, and any the rest.
  */
 public final class ServerTls {
     private static final Logger LOG = LoggerFactory.getLogger(ServerTls.class);
@@ -26,9 +26,9 @@ public final class ServerTls {
     /** The result of checking the files for changes. */
     public enum Look {
         UNCHANGED,
-        /** New connections get what the files hold now. */
+        /** New connections use the new contents of the files. */
         RENEWED,
-        /** What the files hold now does not work, or they cannot be read; new connections get what they got before. */
+        /** The files cannot be read or do not work, so new connections keep using the previous context. */
         REFUSED
     }
 
@@ -40,11 +40,11 @@ public final class ServerTls {
 
     private final TlsSettings settings;
     private final Loader loader;
-    private volatile LoadedTls current; // null = a handshake is refused
-    private TlsContents inUse; // of the thread that looks, as the two below; null without files
+    private volatile LoadedTls current; // null while handshakes are refused
+    private TlsContents inUse; // null without files; written only by load and lookAgain
     private TlsContents refused;
     private volatile String complaint = "";
-    /** Guarded by this; null = nobody has wanted TLS yet, and there is no certificate. */
+    /** Guarded by this. It is null while the self-signed certificate is deferred until the first TLS client. */
     private CompletableFuture<Void> prepared = CompletableFuture.completedFuture(null);
 
     private ServerTls(TlsSettings settings, Loader loader) {
@@ -52,16 +52,16 @@ public final class ServerTls {
         this.loader = loader;
     }
 
-    /** A server that refuses handshakes. */
+    /** Returns an instance that refuses all handshakes. */
     public static ServerTls disabled() {
         return new ServerTls(TlsSettings.disabled(), LoadedTls::of);
     }
 
     /**
-     * Reads the files, or makes a certificate: at once where something about it could be wrong or everybody needs it, and
-     * otherwise for the first client that wants TLS. It takes a fresh JVM a second, and hardly anybody uses it.
+     * Reads the files, or makes a self-signed certificate. With the default permissive settings, that certificate is
+     * made only for the first TLS client, because it takes a new JVM a second and is rarely needed.
      *
-     * @throws TlsFault when no TLS can be done like that
+     * @throws TlsFault if the settings or the files do not work
      */
     public static ServerTls load(TlsSettings settings) throws TlsFault {
         return load(settings, LoadedTls::of);
@@ -102,7 +102,7 @@ public final class ServerTls {
         return tls;
     }
 
-    /** Completes, on any thread, once {@link #newHandler} can answer; nearly always it has already. */
+    /** Returns a future that completes, on any thread, once {@link #newHandler} may be called. */
     public synchronized CompletableFuture<Void> prepared() {
         if (prepared == null) {
             prepared = CompletableFuture.runAsync(this::makeCertificate).whenComplete((done, fault) -> {
@@ -179,7 +179,7 @@ public final class ServerTls {
         return Optional.of(complaint).filter(text -> !text.isEmpty());
     }
 
-    /** Whether there are files that may change. */
+    /** Returns whether the certificate comes from files, which may change. */
     public boolean hasFiles() {
         return current != null && settings.files().isPresent();
     }
@@ -190,7 +190,7 @@ public final class ServerTls {
                 .map(loaded -> loaded.certificate().getNotAfter().toInstant());
     }
 
-    /** The handler of one new connection, once {@link #prepared}; empty when there is no TLS. */
+    /** Returns the handler for a new connection, or empty without TLS. Call it after {@link #prepared} is done. */
     public Optional<SslHandler> newHandler(ByteBufAllocator allocator) {
         return Optional.ofNullable(current).map(loaded -> loaded.context().newHandler(allocator));
     }
@@ -204,8 +204,8 @@ public final class ServerTls {
     }
 
     /**
-     * Reads the files again and takes what they hold, if it is new and works. The same complaint is logged, and
-     * reported, once: files that stay bad are {@link Look#UNCHANGED}.
+     * Rereads the files and uses their contents if these are new and work. Each failure is logged and returned once, so
+     * files that stay bad give {@link Look#UNCHANGED}.
      */
     public Look lookAgain() {
         if (!hasFiles()) {
@@ -215,14 +215,14 @@ public final class ServerTls {
         try {
             TlsContents contents = TlsContents.read(files, settings.verifyClients());
             if (contents.equals(inUse)) {
-                refused = null; // the same ones, should they come again, are news again
+                refused = null; // so that the same bad files are reported again if they return
                 complaint = "";
                 return Look.UNCHANGED;
             }
             if (contents.equals(refused)) {
                 return Look.UNCHANGED;
             }
-            refused = contents; // unless it works
+            refused = contents; // cleared below if loading succeeds
             take(loader.load(settings, files, contents), files.toString());
             refused = null;
             inUse = contents;

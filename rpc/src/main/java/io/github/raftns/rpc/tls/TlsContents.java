@@ -8,11 +8,11 @@ import java.nio.file.NoSuchFileException;
 import java.util.Optional;
 
 /**
- * Holds the bytes of the TLS files at one moment. Two of them are equal when every byte is: neither a time stamp nor a
- * link that now points elsewhere decides whether something has changed.
+ * Holds the bytes of the TLS files at one moment. Changes are detected by comparing these bytes, so modification times
+ * and the targets of symbolic links do not matter.
  */
 record TlsContents(ByteBuffer chain, ByteBuffer key, Optional<ByteBuffer> trusted) {
-    /** No certificate is that long; a device or a log named by mistake may be. */
+    /** The size limit of a file. It guards against a device or a log that is configured by mistake. */
     private static final int FILE_BYTES_MAX = 1 << 20;
 
     static TlsContents read(TlsFiles files, boolean verifyClients) throws TlsFault {
@@ -36,7 +36,7 @@ record TlsContents(ByteBuffer chain, ByteBuffer key, Optional<ByteBuffer> truste
         }
     }
 
-    /** Nothing of the key. */
+    /** Omits the key's bytes. */
     @Override
     public String toString() {
         return "contents of " + chain.capacity() + " and " + key.capacity() + " bytes";

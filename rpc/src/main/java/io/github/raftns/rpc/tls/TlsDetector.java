@@ -16,11 +16,11 @@ import java.util.concurrent.CompletableFuture;
  * <p>As in the stock server, the first byte alone decides: 22, the type of a handshake record. A frame that began with
  * it would have at least 352 MiB; a node's configuration allows less.
  */
-@SuppressWarnings("FutureReturnValueIgnored") // what goes wrong in a pipeline is told to its handlers
+@SuppressWarnings("FutureReturnValueIgnored") // failures in a pipeline are passed to its handlers
 public final class TlsDetector extends ByteToMessageDecoder {
     private static final byte HANDSHAKE_RECORD = 22;
     private static final String DISABLED = "a TLS handshake, and TLS is disabled on this server";
-    /** Far more than a client sends before the server's first reply. */
+    /** The most bytes that are buffered while the certificate is made. A ClientHello is far smaller. */
     private static final int HELLO_BYTES_MAX = 64 << 10;
 
     private final ServerTls tls;

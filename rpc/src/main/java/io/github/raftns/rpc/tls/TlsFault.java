@@ -20,7 +20,7 @@ public final class TlsFault extends Exception {
         return thrown.getCause() == null ? reason(thrown) : deepestReason(thrown.getCause());
     }
 
-    /** The text of an exception as part of a line. */
+    /** Returns the first line of an exception's message. */
     static String reason(Throwable thrown) {
         String text = String.valueOf(thrown.getMessage() == null ? thrown : thrown.getMessage());
         return text.lines().findFirst().orElse(thrown.getClass().getSimpleName());

@@ -12,7 +12,7 @@ import java.util.Optional;
  *     clients are verified
  */
 public record TlsFiles(NamedFile chain, NamedFile key, Optional<String> keyPassword, Optional<NamedFile> trusted) {
-    /** Without the password. */
+    /** Omits the password. */
     @Override
     public String toString() {
         return chain + ", " + key + trusted.map(file -> ", " + file).orElse("");

@@ -4,8 +4,8 @@ package io.github.raftns.rpc.tls;
 public enum TlsMode {
     /** A TLS handshake is refused. */
     DISABLED,
-    /** With or without TLS, as the other side begins. */
+    /** The client chooses between TLS and plain text. */
     PERMISSIVE,
-    /** Without TLS nothing is served. */
+    /** A connection without TLS is refused. */
     ENFORCING
 }

@@ -11,7 +11,7 @@ import java.util.Optional;
  * @param authorities empty for those of the JDK
  * @param serverName the name that every server's certificate must have; empty for the host that is dialled
  * @param certificate the client's own chain, given together with {@code key}
- * @param key its private key in PKCS#8, without a password
+ * @param key its private key in PKCS#8, PKCS#1 or SEC 1, without a password
  */
 public record TlsOptions(
         boolean verify,

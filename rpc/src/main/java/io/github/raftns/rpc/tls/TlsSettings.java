@@ -7,7 +7,7 @@ import java.util.Optional;
  * Holds the TLS settings of a server.
  *
  * @param files where the certificate comes from; empty = one that the server makes for itself after each start, which
- *     nobody can verify
+ *     clients cannot verify
  * @param clients whether they are asked for certificates
  * @param verifyClients whether the certificate of a client must come from a trusted authority; else any will do
  * @param protocols empty = those of the JDK
@@ -29,12 +29,12 @@ public record TlsSettings(
         return selfSigned(TlsMode.DISABLED);
     }
 
-    /** With a certificate that the server makes for itself. */
+    /** Returns settings with a certificate that the server makes for itself. */
     public static TlsSettings selfSigned(TlsMode mode) {
         return new TlsSettings(mode, Optional.empty(), ClientCertificates.NONE, false, List.of(), List.of());
     }
 
-    /** Without verifying clients, and with what the JDK has. */
+    /** Returns settings that ask for no client certificate and use the default protocols and ciphers. */
     public static TlsSettings of(TlsMode mode, TlsFiles files) {
         return new TlsSettings(mode, Optional.of(files), ClientCertificates.NONE, false, List.of(), List.of());
     }

@@ -10,11 +10,11 @@ import javax.net.ssl.SSLEngineResult.HandshakeStatus;
 import javax.net.ssl.SSLException;
 
 /**
- * Runs a handshake between two engines in memory. Nothing else shows as surely that key, certificate, protocols and
- * ciphers go together: the JDK builds a context of any key and any certificate, and it fails with the first client.
+ * Runs a TLS handshake in memory, to prove that the key, certificate, protocols and ciphers fit together. The JDK
+ * builds a context from any key and certificate, and would fail only at the first client.
  */
 final class TrialHandshake {
-    /** Flights in either direction; a handshake needs three of them, or four. */
+    /** The most round trips that are tried. A handshake needs only three or four flights. */
     private static final int ROUNDS_MAX = 16;
 
     private final SSLEngine from;
@@ -30,10 +30,8 @@ final class TrialHandshake {
     }
 
     /**
-     * Runs it.
-     *
-     * @return the certificate that the server showed
-     * @throws SSLException when the two do not come together
+     * @return the certificate that the server presented
+     * @throws SSLException if the handshake fails or does not finish
      */
     static X509Certificate between(SslContext client, SslContext server) throws SSLException {
         SSLEngine asking = client.newEngine(UnpooledByteBufAllocator.DEFAULT);
@@ -52,7 +50,7 @@ final class TrialHandshake {
         throw new SSLException("the handshake does not finish");
     }
 
-    /** What one side has to say now, as far as the other takes it. */
+    /** Passes one engine's pending handshake bytes to the other, as far as that one accepts them. */
     private void carry() throws SSLException {
         while (from.getHandshakeStatus() == HandshakeStatus.NEED_WRAP
                 && from.wrap(ByteBuffer.allocate(0), packets).bytesProduced() > 0) {

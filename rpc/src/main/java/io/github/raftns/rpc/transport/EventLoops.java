@@ -21,10 +21,10 @@ import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Owns the threads that all channels of a process run on: epoll where the platform has it, NIO elsewhere. Made and
- * closed by the composition root (or a test); servers and clients borrow it.
+ * Owns the threads that all channels of a process run on: epoll where the platform has it, NIO elsewhere. The program
+ * that starts it closes it; servers and clients only borrow it.
  */
-@SuppressWarnings("FutureReturnValueIgnored") // the end of the threads is awaited by the termination futures
+@SuppressWarnings("FutureReturnValueIgnored") // close waits for the termination futures
 public final class EventLoops implements AutoCloseable {
     private static final long CLOSE_SECONDS_MAX = 5;
 
@@ -75,9 +75,7 @@ public final class EventLoops implements AutoCloseable {
         return workers;
     }
 
-    /**
-     * Returns an executor for each thread, the accepting one first, so that a caller can check that each runs tasks.
-     */
+    /** Returns an executor for each thread, the acceptor first, so that a caller can check that each runs tasks. */
     public List<Executor> threads() {
         List<Executor> threads = new ArrayList<>();
         acceptors.forEach(threads::add);

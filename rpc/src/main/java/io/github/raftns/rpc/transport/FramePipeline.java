@@ -15,10 +15,10 @@ import java.util.concurrent.TimeUnit;
 /**
  * Installs the handlers that server and client connections share: the idle timeout and the frame splitter.
  *
- * <p>The handler that an end puts behind it gets {@link io.github.raftns.rpc.codec.Frame}s to release, one
+ * <p>The next handler in the pipeline gets {@link io.github.raftns.rpc.codec.Frame}s to release, one
  * {@link io.github.raftns.rpc.codec.FrameException} at most, and an {@code IdleStateEvent} when nothing was read or
- * written for the idle time; on both of the latter it must close. While it has turned auto-read off it gets no frame,
- * not even one that was already received.
+ * written for the idle time; it must close the channel on either of the last two. While it has turned auto-read off it
+ * gets no frame, not even one that was already received.
  */
 public final class FramePipeline {
     /**

@@ -213,7 +213,7 @@ final class FrameSplitter extends ChannelDuplexHandler {
 
     private void stopReading(ChannelHandlerContext context) {
         paused = true;
-        // Makes the channel stop reading. The read that auto-read then asks for is held back above.
+        // Turning auto-read off stops the reads. Turning it on again calls read(), which holds the read back.
         context.channel().config().setAutoRead(false).setAutoRead(true);
     }
 

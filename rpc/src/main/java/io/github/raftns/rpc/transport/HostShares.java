@@ -10,7 +10,7 @@ import java.util.Map;
  * address of the socket's peer, never one from a PROXY header, since anybody can claim those. Thread-safe.
  */
 public final class HostShares {
-    /** The share that limits nobody. */
+    /** The percentage that sets no limit. */
     public static final int WHOLE_PERCENT = 100;
 
     private final long share;

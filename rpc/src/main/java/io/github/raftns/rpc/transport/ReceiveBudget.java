@@ -22,7 +22,7 @@ public final class ReceiveBudget {
         this(limits, HostShares.WHOLE_PERCENT);
     }
 
-    /** A share is at least one frame of the largest size. The budget grows, if need be, to leave as much to others. */
+    /** Gives each host at least one largest frame, and raises the budget if needed to leave one more for others. */
     public ReceiveBudget(FrameLimits limits, int hostSharePercent) {
         shares = HostShares.percentOf(limits.unfinishedBytesMax(), hostSharePercent, limits.frameBytesMax());
         bytesMax = hostSharePercent == HostShares.WHOLE_PERCENT
@@ -30,7 +30,7 @@ public final class ReceiveBudget {
                 : Math.max(limits.unfinishedBytesMax(), shares.share() + limits.frameBytesMax());
     }
 
-    /** The memory of one frame, granted or still waited for. */
+    /** Represents the memory of one frame, which is either granted or waited for. */
     static final class Reservation {
         private final String host;
         private final int bytes;

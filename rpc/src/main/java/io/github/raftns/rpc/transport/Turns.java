@@ -11,7 +11,7 @@ import java.util.concurrent.atomic.AtomicLong;
 public final class Turns {
     static final Duration TURN = Duration.ofMillis(1);
 
-    /** The clock is read only before one of this many frames, which keeps it from slowing lookups down. */
+    /** The clock is read only once in this many frames, so that it does not slow lookups down. */
     static final int FRAMES_PER_CHECK = 4;
 
     private static final long TURN_NANOS = TURN.toNanos();

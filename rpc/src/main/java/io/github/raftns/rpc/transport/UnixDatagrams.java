@@ -19,15 +19,15 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Sends texts to one Unix datagram socket, which JDK 17 cannot. Linux only. One thread of its own, so that it still
- * speaks when the event loops are stuck. Any thread.
+ * Sends texts to one Unix datagram socket, which JDK 17 does not support. It works only on Linux. It has its own
+ * thread, so that it can still send when the event loops are stuck. Thread-safe.
  */
-@SuppressWarnings("FutureReturnValueIgnored") // the end of the thread is awaited by the termination future
+@SuppressWarnings("FutureReturnValueIgnored") // close waits for the termination future
 public final class UnixDatagrams implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(UnixDatagrams.class);
     private static final long CLOSE_SECONDS_MAX = 1;
 
-    /** Linux then gives a name of its own choice in the abstract namespace; unbound, Netty does not send. */
+    /** Netty sends only from a bound socket. For an empty name, Linux picks one in the abstract namespace. */
     private static final DomainSocketAddress UNNAMED = new DomainSocketAddress("");
 
     private final EventLoopGroup loop;
@@ -41,8 +41,8 @@ public final class UnixDatagrams implements AutoCloseable {
     }
 
     /**
-     * @param name path of the socket; with {@code @} for its first character a name of Linux's abstract namespace
-     * @throws IOException when there are no such sockets here
+     * @param name the socket's path, or {@code @} and a name in Linux's abstract namespace
+     * @throws IOException if this platform has no such sockets
      */
     public static UnixDatagrams open(String name) throws IOException {
         if (!Epoll.isAvailable()) {
@@ -74,7 +74,7 @@ public final class UnixDatagrams implements AutoCloseable {
                 });
     }
 
-    /** What was handed in before is sent first. */
+    /** Closes the socket after the datagrams that were already submitted. */
     @Override
     public void close() {
         channel.close().awaitUninterruptibly(CLOSE_SECONDS_MAX, TimeUnit.SECONDS);
