@@ -11,8 +11,8 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 
 /**
- * Finds what nobody has read for long, for {@code --absent-for}. A consumer behind a proxy is not connected to the
- * broker, so a subscription whose offsets have moved since the first count is never absent.
+ * Finds the subscriptions that have not been read for long, for {@code --absent-for}. A consumer behind a proxy is not
+ * connected to the broker, so a subscription whose offsets have moved since the first count is never absent.
  */
 final class AbsentGroups {
     private final Duration age;
@@ -23,8 +23,8 @@ final class AbsentGroups {
     }
 
     /**
-     * Returns all that belongs to a group which is gone, and what a running group has left in a topic that it no longer
-     * reads.
+     * Returns the remainders to leave out: all those of a group that is gone, and those of a running group in a topic
+     * that it no longer reads.
      *
      * @param longestWait gives the age of a subscription's oldest unread message
      */

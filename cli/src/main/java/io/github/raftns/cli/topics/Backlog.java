@@ -17,7 +17,7 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/** Works out what is left on a broker. It asks nobody. */
+/** Computes from {@link BacklogFacts} which messages are left on a broker. It sends no requests. */
 final class Backlog {
     private static final List<String> ROCKSDB_KEYS =
             List.of("popConsumerKVServiceEnable", "timerRocksDBEnable", "transRocksDBEnable");
@@ -41,9 +41,9 @@ final class Backlog {
     }
 
     /**
-     * Returns it by kind, and the largest of each kind first.
+     * Returns the remainders sorted by kind, with the largest of each kind first.
      *
-     * @param elsewhere the subscriptions that other brokers know, and whether only those of other zones do
+     * @param elsewhere the subscriptions that other brokers know; true if only brokers in other zones know one
      */
     static List<Remainder> of(BacklogFacts facts, Map<Subscription, Boolean> elsewhere) {
         Backlog backlog = new Backlog(facts);
@@ -94,7 +94,10 @@ final class Backlog {
         }
     }
 
-    /** Such a group was created while this broker was down. If no group has an offset, the topic is listed already. */
+    /**
+     * Adds a group that has offsets only at other brokers, as when it was created while this broker was down. If no
+     * group has an offset here, {@link #addTopic} has listed the topic already.
+     */
     private void addIfWithoutOffset(Subscription each, boolean isOnlyInOtherZones) {
         String topic = each.topic();
         boolean isReader = readers.getOrDefault(topic, Set.of()).contains(each.group());
@@ -159,7 +162,7 @@ final class Backlog {
         return BacklogFacts.isOfDeadLetters(topic) ? Kind.DEAD_LETTERS : Kind.UNREAD;
     }
 
-    /** These are in no queue that a consumer reads, but will be. */
+    /** Adds delayed and timed messages, open transactions and pops, which reach a consumer's queue only later. */
     private void addWaitingMessages() {
         addWaiting(Kind.DELAYED, BacklogFacts.DELAYED_TOPIC, id -> facts.nextDelayedOffset(id + 1));
         addWaiting(
@@ -169,7 +172,7 @@ final class Backlog {
         if (stored(BacklogFacts.TIMER_TOPIC) > 0 && !facts.isTimerReliable()) {
             found.add(new Remainder(Kind.UNRELIABLE_COUNT, 0, BacklogFacts.TIMER_TOPIC, ""));
         }
-        // The counts by topic can be wrong after a crash, so they only divide the timer's own total.
+        // The counts by topic can be wrong after a crash, so they serve only to split the timer's own total.
         long pops = facts.timed().entrySet().stream()
                 .filter(topic -> topic.getKey().startsWith(BacklogFacts.POP_TOPIC_PREFIX))
                 .mapToLong(topic -> Math.max(0, topic.getValue()))
@@ -194,7 +197,10 @@ final class Backlog {
         }
     }
 
-    /** A group's first heartbeat creates its retry topic. If it has left without storing any offset, it keeps its own. */
+    /**
+     * Adds the groups that seem to be stopped broadcasting consumers. A group's first heartbeat creates its retry
+     * topic, so a group with that topic but no offset on the broker keeps its offsets itself.
+     */
     private void addStoppedBroadcasts() {
         Set<String> topics =
                 facts.topics().keySet().stream().map(TopicName::value).collect(Collectors.toSet());

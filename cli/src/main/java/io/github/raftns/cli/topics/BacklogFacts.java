@@ -13,12 +13,12 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Holds all that a master says about the messages which it has not delivered. The parts are read one after another, so
- * they fit together only if the broker has stored nothing meanwhile.
+ * Holds all that a master reports about its undelivered messages. The parts are read one after another, so they are
+ * consistent only if the broker has stored nothing meanwhile.
  *
- * @param topics all but those for RocketMQ's own bookkeeping that no application reads
- * @param queues of those that are not static, and of the broker's topics for delays, timers and transactions
- * @param statistics read last
+ * @param topics all topics, except RocketMQ's internal ones that no application reads
+ * @param queues the queues of the non-static topics, and of the broker's topics for delays, timers and transactions
+ * @param statistics the broker's runtime statistics, which are read last
  * @param timed how many messages wait in the timer for each topic; empty if the timer is not in use
  */
 record BacklogFacts(
@@ -31,13 +31,13 @@ record BacklogFacts(
         Map<String, Long> timed) {
     private static final String DEAD_LETTER_PREFIX = "%DLQ%";
 
-    /** It has a queue for each delay level. */
+    /** This topic has a queue for each delay level. */
     static final String DELAYED_TOPIC = "SCHEDULE_TOPIC_XXXX";
 
     /** Each timed message is stored here until it is due. */
     static final String TIMER_TOPIC = "rmq_sys_wheel_timer";
 
-    /** The broker keeps each pop as a timed message for this topic, which has its cluster's name at the end. */
+    /** The broker keeps each pop as a timed message for the topic with this prefix and its cluster's name. */
     static final String POP_TOPIC_PREFIX = "rmq_sys_REVIVE_LOG_";
 
     static final Subscription TRANSACTION_CHECK = new Subscription("RMQ_SYS_TRANS_HALF_TOPIC", "CID_RMQ_SYS_TRANS");
@@ -117,8 +117,8 @@ record BacklogFacts(
     }
 
     /**
-     * Returns whether the timer's count can be believed. Each recall lowers it by one, even if it matches no message,
-     * and a broker whose timer is switched off reports 0.
+     * Returns whether the timer's count is reliable. Each recall lowers the count by one, even if it matches no
+     * message, and a broker whose timer is switched off reports 0.
      */
     boolean isTimerReliable() {
         return settings.isOn("timerWheelEnable")
@@ -129,14 +129,14 @@ record BacklogFacts(
                         .allMatch(topic -> timed.get(topic) >= 0 || topic.startsWith(POP_TOPIC_PREFIX));
     }
 
-    /** Returns the offset of the next delayed message to deliver. The broker lists only the levels that it has begun. */
+    /** Returns the offset of the next delayed message to deliver. The broker lists only levels that it has used. */
     long nextDelayedOffset(int level) {
         return number("scheduleMessageOffset_" + level);
     }
 
     /**
-     * Returns a number that grows with each stored message of any kind. It also grows while the broker goes through the
-     * pops that have left the timer, which are in no count until it returns the unacknowledged ones.
+     * Returns a number that grows with each stored message of any kind. It also grows while the broker processes pops
+     * that have left the timer. No count includes those until the broker redelivers the unacknowledged ones.
      */
     long activity() {
         return number("commitLogMaxOffset")

@@ -24,7 +24,7 @@ import java.util.function.Supplier;
 
 /** Sends requests to one process of a broker, and waits for the replies. A failure names the broker and the request. */
 final class BrokerChannel {
-    /** A broker starts again with its first page whenever its table changes, as it does for each new consumer group. */
+    /** Paging restarts whenever the broker's table changes, as it does for each new consumer group. */
     private static final int RESTARTS_MAX = 1;
 
     private final String broker;
@@ -39,7 +39,7 @@ final class BrokerChannel {
         }
     }
 
-    /** @param subject the topic or group, for the message, or an empty text */
+    /** @param subject the topic or group to name in an error message; may be empty */
     IncomingResponse ask(BrokerRequest request, String subject, Map<String, ?> fields) {
         return ask(request, subject, fields, EncodedBody.EMPTY);
     }
@@ -52,7 +52,7 @@ final class BrokerChannel {
         return await(request, subject, send(request, fields, body));
     }
 
-    /** Sends a request, and returns what waits for the reply. */
+    /** Sends a request without waiting. The returned supplier blocks until the reply arrives. */
     Supplier<IncomingResponse> begin(BrokerRequest request, Map<String, ?> fields) {
         CompletableFuture<IncomingResponse> reply = send(request, fields, EncodedBody.EMPTY);
         return () -> await(request, "", reply);
@@ -80,8 +80,8 @@ final class BrokerChannel {
     }
 
     /**
-     * Reads a table that brokers from 5.3.4 on may split into pages. If it keeps changing, this asks for it whole, which
-     * takes the broker more memory.
+     * Reads a table that brokers from 5.3.4 on may split into pages. If the table keeps changing, this requests it in
+     * one piece, which costs the broker more memory.
      *
      * @param item "Topic" or "Group", as in the names of the paging fields
      */

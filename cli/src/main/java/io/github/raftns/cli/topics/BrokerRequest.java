@@ -3,7 +3,7 @@ package io.github.raftns.cli.topics;
 import io.github.raftns.rpc.message.ResponseCode;
 import java.util.Set;
 
-/** Lists the requests to brokers under RocketMQ's names, with the replies that are no failure although no success. */
+/** Lists the requests to brokers under RocketMQ's names, each with the error codes that the caller handles itself. */
 enum BrokerRequest {
     QUERY_CONSUMER_OFFSET(14, "tell an offset", ResponseCode.QUERY_NOT_FOUND),
     UPDATE_CONSUMER_OFFSET(
@@ -40,7 +40,7 @@ enum BrokerRequest {
 
     final int code;
 
-    /** Follows "cannot" in a message. */
+    /** This text follows "cannot" in an error message. */
     final String purpose;
 
     @SuppressWarnings("ImmutableEnumChecker") // it is unmodifiable

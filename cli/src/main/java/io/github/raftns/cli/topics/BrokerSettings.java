@@ -4,7 +4,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
 
-/** Holds the settings with which one process of a broker runs. It also lists the keys of its file that it does not know. */
+/** Holds the settings of a running broker. They include any keys in its file that its release does not know. */
 record BrokerSettings(Map<String, String> values) {
     static BrokerSettings parse(String lines) {
         return new BrokerSettings(lines.lines()
@@ -21,7 +21,7 @@ record BrokerSettings(Map<String, String> values) {
         return Boolean.parseBoolean(values.get(key));
     }
 
-    /** Every broker of RocketMQ 5 has this key, and nobody writes it into the file of an older one. */
+    /** Every RocketMQ 5 broker reports this key, and it is unlikely to be in the file of an older one. */
     boolean isVersion5() {
         return values.containsKey("reviveQueueNum");
     }

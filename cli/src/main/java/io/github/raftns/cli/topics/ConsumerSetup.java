@@ -16,7 +16,7 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/** Gives the target what the consumers of some topics need there. It compares the two masters as they are now. */
+/** Writes the groups and offsets that consumers need on the target. It compares the two masters' current state. */
 final class ConsumerSetup {
     private static final int OFFSETS_PER_REPORT = 1_000;
 
@@ -33,7 +33,7 @@ final class ConsumerSetup {
 
     /**
      * @param copies the unopened topics as the target has them, in which every group starts at offset 0
-     * @param offsets where groups start in the target's other topics
+     * @param offsets the offsets at which groups start in the target's other topics
      */
     ConsumerSetup(
             MasterPair masters,
@@ -50,10 +50,10 @@ final class ConsumerSetup {
     }
 
     /**
-     * Copies all missing groups, since nothing tells which topics a broadcasting or an unused one reads. A group gets its
-     * planned offsets at once, before a consumer that waits for the group can start at the end of a queue.
+     * Copies all missing groups, since it is unknown which topics a broadcasting or an unused group reads. A group gets
+     * its planned offsets at once, before a consumer that waits for the group can start at the end of a queue.
      *
-     * @return why the target has refused each group that it has not taken
+     * @return the reason for each group that the target has refused
      */
     SortedMap<String, String> copyGroups() {
         SortedMap<String, List<Runnable>> writes = new TreeMap<>();
@@ -82,14 +82,14 @@ final class ConsumerSetup {
                 if (!failed.isRefusal()) {
                     throw failed;
                 }
-                target.requireMaster(); // one that has become a slave refuses everything
+                target.requireMaster(); // A master that has become a slave refuses everything.
                 refusals.put(group, failed.getMessage());
             }
         });
         return refusals;
     }
 
-    /** A broker spreads retries over the group's number of queues, but never enlarges a retry topic that it has created. */
+    /** Also enlarges the group's retry topic. A broker uses all {@code retryQueueNums}, but never adds the queues. */
     private void writeGroup(String group) {
         JsonObject settings = wanted.groups().get(group);
         int queues = (int) settings.number("retryQueueNums");
@@ -113,8 +113,8 @@ final class ConsumerSetup {
     }
 
     /**
-     * Returns the topics that a group reads at the source, or empty if they are unknown. A broker creates a group's retry
-     * topic for its first heartbeat, so a group with neither that nor an offset has never read there.
+     * Returns the topics that a group reads at the source, or empty if they are unknown. A broker creates a group's
+     * retry topic for its first heartbeat, so a group with neither that topic nor an offset has never read there.
      */
     Optional<Set<String>> topicsOf(String group) {
         Broker.Members members = masters.source.membersOf(List.of(group)).get(group);
@@ -135,8 +135,8 @@ final class ConsumerSetup {
     }
 
     /**
-     * Stores the offsets that are missing, since a consumer starts such a queue at its end. It also resets an offset
-     * beyond the end of a copy, which a consumer remembers from a replaced broker.
+     * Stores the missing offsets, since a consumer starts a queue without an offset at its end. It also resets an
+     * offset beyond the end of a copied queue, which a consumer may remember from a replaced broker.
      */
     Stored storeOffsets(Progress progress) {
         Map<Broker.Queue, Long> offsets = missingOffsets(subscriptions());

@@ -15,8 +15,8 @@ import java.util.stream.Stream;
  * Holds what one broker stores about consumers.
  *
  * @param groups the settings of each group, without those that brokers create for themselves
- * @param offsets the fields of each are queue ids
- * @param broadcasts those for which RocketMQ's proxy has stored the offsets of broadcasting consumers
+ * @param offsets the offsets of each subscription, by queue id
+ * @param broadcasts the subscriptions for which RocketMQ's proxy has stored the offsets of broadcasting consumers
  * @param requestModes whether to pop or pull, where that was set; empty before RocketMQ 5
  */
 record ConsumerState(
@@ -32,12 +32,12 @@ record ConsumerState(
         return SYSTEM_GROUP.matcher(group).matches();
     }
 
-    /** Returns who reads which topic, running or not. Broadcasting consumers store nothing, and so are not among them. */
+    /** Returns the subscriptions of running and stopped groups. Broadcasting ones store none, and are missing. */
     Stream<Subscription> subscriptions() {
         return subscriptionsOfAnyGroup().filter(subscription -> groups.containsKey(subscription.group()));
     }
 
-    /** Also returns those of deleted groups, and of groups whose consumers run although this broker lacks the group. */
+    /** Also returns the subscriptions of groups that were deleted, or that run although this broker lacks them. */
     Stream<Subscription> subscriptionsOfAnyGroup() {
         return Stream.concat(offsets.keySet().stream(), requestModes.orElse(Map.of()).keySet().stream())
                 .filter(subscription -> !isSystemGroup(subscription.group()))
@@ -55,8 +55,9 @@ record ConsumerState(
     }
 
     /**
-     * Returns the groups whose settings the target is to get: those that it lacks, and those that it has only created
-     * with its defaults for a heartbeat. Such a consumer also stores an offset in its retry topic, which does not count.
+     * Returns the groups to write to the target: those that it lacks, and those that it has only created with defaults
+     * for a consumer's heartbeat. Such a consumer also stores an offset in its retry topic, which does not count as
+     * use.
      */
     List<String> groupsToWriteIn(ConsumerState target) {
         Set<String> inUse = target.offsets.keySet().stream()

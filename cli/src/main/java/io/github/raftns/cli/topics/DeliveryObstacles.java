@@ -8,7 +8,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** Finds why the target of {@code spread} could take messages that no consumer then gets. Each text says what to do. */
+/** Finds reasons why the target of {@code spread} could accept messages that it never delivers, each with advice. */
 final class DeliveryObstacles {
     private DeliveryObstacles() {}
 

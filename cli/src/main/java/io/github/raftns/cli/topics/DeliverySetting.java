@@ -39,7 +39,7 @@ public enum DeliverySetting {
     private final int firstMajorRelease;
     private final Rule rule;
 
-    /** Follows "where" in a message about the broker with the worse value. */
+    /** This text follows "where" in a message about the broker with the worse value. */
     final String effect;
 
     DeliverySetting(String key, int firstMajorRelease, Rule rule, String effect) {

@@ -21,9 +21,9 @@ import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
 /**
- * Waits until a drained broker may stop. Messages move between its topics, as from the delayed ones to a retry topic,
- * and each move is a write. So a count of zero is believed only if the broker has stored nothing since an earlier count.
- * The wait follows a failover, and its quiet time then starts again.
+ * Waits until a drained broker may stop. Messages move between its topics, such as from the delay topic to a retry
+ * topic, and each move is a write. So a count of zero is trusted only if the broker has stored nothing since an earlier
+ * count. After a failover, the wait continues with the new master, and the quiet time starts again.
  */
 public final class DrainWait {
     private static final Duration POLL = Duration.ofSeconds(2);
@@ -47,10 +47,10 @@ public final class DrainWait {
     private Duration countTime = Duration.ZERO;
 
     /**
-     * Holds what the user asks.
+     * Holds the options of the wait.
      *
      * @param quietTime for how long no message may have arrived
-     * @param absentFor leaves out a subscription that nobody reads once a message has waited this long for it
+     * @param absentFor leaves out a subscription without consumers once a message has waited this long for it
      */
     public record Options(
             Duration quietTime,
@@ -60,7 +60,7 @@ public final class DrainWait {
             Optional<Duration> absentFor) {}
 
     /**
-     * Holds one count.
+     * Holds the result of counting the broker's messages once.
      *
      * @param waived what the options leave out
      * @param isQuiet whether no message has arrived for the quiet time
@@ -82,7 +82,7 @@ public final class DrainWait {
         }
     }
 
-    /** @param orderTopics those whose order configuration names the broker */
+    /** @param orderTopics the topics whose order configuration names the broker */
     public DrainWait(
             NameServers servers,
             BrokerConnector connector,
@@ -123,7 +123,7 @@ public final class DrainWait {
     private Count countAgain(Supplier<Boolean> isOver) {
         Supplier<Duration> patience = progress.countDown(UNREACHABLE_MAX);
         while (true) {
-            progress.pause(Collections.max(List.of(POLL, countTime))); // a large broker is asked less often
+            progress.pause(Collections.max(List.of(POLL, countTime))); // A large broker is asked less often.
             try {
                 return count();
             } catch (TopicsFailure failed) {
@@ -179,7 +179,7 @@ public final class DrainWait {
         return new Count(byWaiver.get(false), byWaiver.get(true), wasQuiet && isUnchanged);
     }
 
-    /** A mistyped name leaves its group in the count, so it is safe, but the wait would not end. */
+    /** Warns of a mistyped {@code --exclude-group}. No message is lost by it, but the wait would not end. */
     private void warnOfUnknownGroups(BacklogFacts facts, List<Remainder> all) {
         Set<String> known = new HashSet<>(facts.consumers().groups().keySet());
         all.forEach(each -> known.add(each.group()));
@@ -189,7 +189,10 @@ public final class DrainWait {
                         + TopicSelection.suggestion(group, known.stream())));
     }
 
-    /** A group that was created while this broker was down has offsets only at the others. A slave has its master's. */
+    /**
+     * Reads the other brokers' subscriptions, because a group that was created while this broker was down has offsets
+     * only there. If a broker name has no master, a slave is asked, since it has its master's offsets.
+     */
     private void readOtherBrokers(Placement placement) {
         for (RouteGroup other : placement.sharingTopicsWith(name)) {
             Optional<String> zone = placement.zoneOf(other.name());

@@ -7,7 +7,7 @@ import java.util.Objects;
 
 /** Compares the settings of consumer groups. Only a setting that both releases know can differ. */
 final class GroupSettings {
-    /** A broker creates a group with these for its first consumer. */
+    /** A broker uses these settings when it creates a group for its first consumer. */
     private static final Map<String, String> DEFAULTS = Map.ofEntries(
             Map.entry("consumeEnable", "true"),
             Map.entry("consumeFromMinEnable", "true"),

@@ -17,15 +17,15 @@ import java.util.function.Predicate;
 import java.util.function.Supplier;
 
 /**
- * Holds the connections to the source and the target, and runs the long steps. Those fail once either has restarted
- * or is no longer the routed master, since consumers may then have had less time, and offsets may be lost.
+ * Holds the connections to the source and the target, and runs the long steps. A step fails once either broker has
+ * restarted or is no longer the routed master, since consumers may then have had less time, and offsets may be lost.
  */
 final class MasterPair {
     private static final Duration POLL = Duration.ofSeconds(1);
 
     private static final Duration REFRESH_INTERVAL = Duration.ofSeconds(5);
 
-    /** A plain 5.x slave copies its master's topics once a minute, and a broker registers at least that often. */
+    /** A 5.x slave without a controller copies topics once a minute, and a broker registers at least that often. */
     private static final Duration PROPAGATION_MAX = Duration.ofSeconds(150);
 
     final Broker source;
@@ -43,7 +43,7 @@ final class MasterPair {
         this.progress = progress;
     }
 
-    /** Returns the target's replicas as the routes show them now. */
+    /** Fails if either master has changed or restarted. Returns the target's replicas as the routes show them now. */
     RouteGroup requireUnchanged() {
         Map<BrokerName, RouteGroup> routed = servers.brokers();
         for (Broker master : List.of(source, target)) {
@@ -102,7 +102,7 @@ final class MasterPair {
     }
 
     /**
-     * Names a slave of the target that is not up to date. One that does not answer counts until it leaves the routes.
+     * Names a slave of the target that is not up to date. A silent slave counts as such until it leaves the routes.
      *
      * @param test reads the master, and is only called if there are slaves
      */

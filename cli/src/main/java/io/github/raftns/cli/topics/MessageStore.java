@@ -41,7 +41,7 @@ final class MessageStore {
         return ranges(Map.of(topic, queues)).get(topic);
     }
 
-    /** Also returns the queues that follow and have had messages, which a topic keeps when it is shrunk. */
+    /** Also returns the queues beyond the given counts that have had messages. A shrunk topic keeps such queues. */
     Map<String, List<QueueRange>> rangesWithFormerQueues(Map<String, Integer> queueCounts) {
         Map<String, List<QueueRange>> ranges = new HashMap<>();
         Map<String, Integer> asked = new HashMap<>(queueCounts);
@@ -56,9 +56,7 @@ final class MessageStore {
         return ranges;
     }
 
-    /**
-     * Empties each write queue whose last message is deleted. Before RocketMQ 5, such a queue keeps its former start.
-     */
+    /** Marks each write queue whose last message has expired as empty. RocketMQ 4 still reports its former start. */
     void dropExpired(Map<String, List<QueueRange>> ranges) {
         channel.askAll(
                 BrokerRequest.QUERY_CONSUME_TIME_SPAN,
@@ -80,7 +78,7 @@ final class MessageStore {
                 });
     }
 
-    /** Returns what waits to learn whether a write queue of the topic has a message that has not expired. */
+    /** Asks whether a write queue of the topic has an unexpired message. The supplier blocks until the reply. */
     Supplier<Boolean> askWhetherStored(String topic) {
         Supplier<IncomingResponse> reply = channel.begin(BrokerRequest.QUERY_CONSUME_TIME_SPAN, spanQuery(topic));
         return () -> spans(reply.get()).stream().anyMatch(span -> span.number("maxTimeStamp") > 0);
@@ -130,7 +128,7 @@ final class MessageStore {
                 spans(reply).stream().mapToLong(MessageStore::waitMillis).reduce(0, Math::max));
     }
 
-    /** If the offset names no stored message, the broker gives the time since 1970. Its oldest message is then next. */
+    /** If the offset names no stored message, the broker reports the time since 1970, and its oldest one is next. */
     private static long waitMillis(JsonObject queue) {
         long delay = queue.number("delayTime");
         long oldestMillis = queue.number("minTimeStamp");

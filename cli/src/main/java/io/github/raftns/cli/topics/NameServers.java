@@ -53,7 +53,7 @@ public final class NameServers {
         T decode(EncodedBody body) throws BodyException;
     }
 
-    /** @param describeFailures words the message when no server answers */
+    /** @param describeFailures builds the error message when no server answers */
     public NameServers(
             NodeConnector connector,
             List<HostPort> addresses,
@@ -63,7 +63,7 @@ public final class NameServers {
         this.describeFailures = describeFailures;
     }
 
-    /** Returns one with the same servers, for another thread. */
+    /** Returns a reader with the same servers, for use by another thread. */
     NameServers copy() {
         return new NameServers(connector, addresses, describeFailures);
     }
@@ -77,7 +77,7 @@ public final class NameServers {
         return first(server -> decode(server, ask(server, NodeConnection::topics), TopicListBody::decode));
     }
 
-    /** Returns what is kept of each topic that has a route. All routes together may not fit the heap. */
+    /** Returns what {@code kept} extracts from each topic's route. All routes together may not fit the heap. */
     <T> SortedMap<TopicName, T> routes(Collection<TopicName> topics, Function<TopicRoute, T> kept) {
         return first(server -> routes(server, topics, kept));
     }
@@ -111,7 +111,7 @@ public final class NameServers {
     }
 
     /**
-     * Returns the leader's sentences about two brokers that claim this name. Any of the nodes may have become the leader.
+     * Returns the leader's report if two brokers claim this name. All nodes are asked, since any may lead by now.
      *
      * @throws TopicsFailure if no leader answers, because followers know of no conflict
      */
@@ -133,7 +133,7 @@ public final class NameServers {
                 .findFirst();
     }
 
-    /** Returns the topics that were deleted from a broker name and not created again, or empty if no events are kept. */
+    /** Returns the topics deleted from a broker name and not created again, or empty if the server keeps no events. */
     Optional<Set<String>> topicsDeletedFrom(BrokerName broker) {
         return first(server -> {
             try {
@@ -168,9 +168,10 @@ public final class NameServers {
     }
 
     /**
-     * Asks every server, since a consumer may use any. One that is down must not hold a run up, so it only gets a warning.
+     * Checks the routes at every server, since a consumer may use any. A server that is down only causes a warning, so
+     * that it does not block the run.
      *
-     * @return names a server and a topic whose queues at the broker are missing there or not as wanted
+     * @return a text naming a server and a topic for which the broker's queues are missing or not as wanted
      */
     Optional<String> findOutdatedRoute(
             Collection<TopicName> topics,

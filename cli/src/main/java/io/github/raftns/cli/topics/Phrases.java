@@ -3,7 +3,7 @@ package io.github.raftns.cli.topics;
 import java.util.Collection;
 import java.util.stream.Collectors;
 
-/** Words counts and lists of names, so that a line stays short however large the cluster is. */
+/** Formats counts and lists of names, so that a line stays short however large the cluster is. */
 public final class Phrases {
     private static final int NAMES_SHOWN = 5;
 

@@ -27,10 +27,10 @@ import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
-/** Knows from the routes which broker names have which application topics. */
+/** Records which broker names have which application topics, according to the routes. */
 public final class Placement {
     private final Map<BrokerName, RouteGroup> brokers; // sorted by name
-    private final SortedMap<TopicName, Holders> routes; // also of the system topics to which applications can send
+    private final SortedMap<TopicName, Holders> routes; // includes the system topics that applications can send to
     private final SystemTopics systemTopics;
     private final Set<TopicName> inUse;
     private final SortedMap<TopicName, Holders> topics;
@@ -39,8 +39,8 @@ public final class Placement {
     /**
      * Holds the broker names that have one topic.
      *
-     * @param unfinished those with a copy that {@code spread} has not opened, which are not among the finished ones
-     * @param writable those to which producers send
+     * @param unfinished the names with a copy that {@code spread} has not opened; these are not in {@code finished}
+     * @param writable the names to which producers send
      */
     record Holders(Set<BrokerName> finished, Set<BrokerName> unfinished, Set<BrokerName> writable, boolean isStatic) {
         static Holders of(TopicRoute route) {
@@ -154,7 +154,7 @@ public final class Placement {
         return brokers.values();
     }
 
-    /** Returns what a master lacks, by topic. A static topic is placed by its mapping. */
+    /** Returns the topics that a master lacks, sorted. Static topics are left out, since their mapping places them. */
     public List<Missing> missingAt(RouteGroup master, Predicate<TopicName> selected) {
         List<Missing> missing = new ArrayList<>();
         topics.forEach((topic, holders) -> {
@@ -220,7 +220,7 @@ public final class Placement {
         return topics.containsKey(topic) && topics.get(topic).finished().equals(Set.of(name));
     }
 
-    /** Returns a further master of the cluster that lacks the topic. One without any topic is new, and does not count. */
+    /** Returns another master of the cluster that lacks the topic. A master without topics is new, and is ignored. */
     Optional<BrokerName> otherMasterWithout(TopicName topic, BrokerName source, Set<BrokerName> targets) {
         ClusterName cluster = brokers.get(source).cluster();
         Holders holders = topics.get(topic);

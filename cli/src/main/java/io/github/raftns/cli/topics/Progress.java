@@ -8,11 +8,11 @@ import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 
-/** Tells the user of each step, and how far a long one is. It also has the clock of a run. One thread uses each. */
+/** Prints the progress of a command's steps, and provides its clock. An instance is used by one thread only. */
 public final class Progress {
     private static final Duration INTERVAL = Duration.ofSeconds(10);
 
-    /** Fewer requests than these take about a second. */
+    /** A step with fewer requests than this takes about a second at most. */
     private static final int MANY_REQUESTS = 200;
 
     private final MonotonicClock clock;
@@ -34,7 +34,7 @@ public final class Progress {
         this.place = place;
     }
 
-    /** Returns one whose lines name this broker. */
+    /** Returns a new instance whose lines name this broker. */
     Progress of(BrokerName broker) {
         return new Progress(clock, sleeper, output, " (" + broker + ")");
     }
@@ -46,7 +46,7 @@ public final class Progress {
         }
     }
 
-    /** Does the same for a step of so many items, and always prints its end. */
+    /** Reports how many items of a step are done, like {@link #report}. The end of the step is always printed. */
     void count(String presentStep, int done, int total) {
         if (done < total) {
             report(presentStep, done + " of " + total);
@@ -55,7 +55,7 @@ public final class Progress {
         }
     }
 
-    /** Does the same, unless the step is short. */
+    /** Reports like {@link #count}, unless the step has only a few items. */
     public void countIfMany(String presentStep, int done, int total) {
         if (total >= MANY_REQUESTS) {
             count(presentStep, done, total);
@@ -74,7 +74,7 @@ public final class Progress {
         }
     }
 
-    /** Returns what tells how much of this time is left, which is negative once it has passed. */
+    /** Starts a countdown. The supplier returns the time left, which is negative once it has passed. */
     Supplier<Duration> countDown(Duration time) {
         long begunNanos = clock.nanoTime();
         return () -> time.minusNanos(clock.nanoTime() - begunNanos);

@@ -3,8 +3,8 @@ package io.github.raftns.cli.topics;
 /**
  * Holds the offsets of the messages that a queue stores.
  *
- * @param start that of its oldest message
- * @param end that of its next message
+ * @param start the offset of the oldest message
+ * @param end the offset that the next message will get
  */
 record QueueRange(long start, long end) {
     /** Returns how many stored messages a consumer reads from this offset on. */

@@ -8,7 +8,7 @@ import java.util.Locale;
  * @param messages 0 for a kind that is not counted
  * @param topic empty if it is not about one topic
  * @param group empty if it is not about one group
- * @param advice says what would end it
+ * @param advice what the user can do to remove this reason
  */
 public record Remainder(Kind kind, long messages, String topic, String group, String advice) {
     /** Says what a kind means for the wait. */
@@ -21,7 +21,6 @@ public record Remainder(Kind kind, long messages, String topic, String group, St
         STAYS_OPEN
     }
 
-    /** Lists the kinds. */
     public enum Kind {
         UNREAD(
                 Effect.COUNTED,
@@ -68,7 +67,7 @@ public record Remainder(Kind kind, long messages, String topic, String group, St
 
         public final Effect effect;
 
-        /** Says what ends a row of this kind, unless the row knows better. */
+        /** A row of this kind gets this advice, unless it has more specific advice of its own. */
         public final String advice;
 
         Kind(Effect effect, String advice) {
@@ -91,7 +90,7 @@ public record Remainder(Kind kind, long messages, String topic, String group, St
         return new Remainder(kind, messages, "", "");
     }
 
-    /** Returns whether it no longer matters once its group is left out. Dead letters wait for a person, and so stay. */
+    /** Returns whether leaving out its group also leaves this out. Dead letters stay, as they need an operator. */
     boolean belongsToItsGroup() {
         return !group.isEmpty() && kind != Kind.DEAD_LETTERS;
     }

@@ -18,10 +18,10 @@ import java.util.stream.Collectors;
 /**
  * Compares the settings that decide delivery among the masters of each cluster.
  *
- * @param unasked why each master whose settings are unknown could not be asked
+ * @param unasked the reason for each master whose settings could not be read
  */
 public record SettingsComparison(List<Difference> differences, SortedMap<BrokerName, String> unasked) {
-    /** Holds the masters that have each value of a setting. Of values that mean the same, it has the first. */
+    /** Holds the masters by their value of a setting. Equivalent values are grouped under the first one seen. */
     public record Difference(ClusterName cluster, DeliverySetting setting, Map<String, List<BrokerName>> masters) {}
 
     /** Asks all masters at once, except one that is alone in its cluster. */

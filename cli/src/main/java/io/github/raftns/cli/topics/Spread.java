@@ -66,7 +66,7 @@ public final class Spread {
         return target;
     }
 
-    /** Returns one plan for each target, by their names. */
+    /** Returns one plan for each target, sorted by the target's name. */
     public List<SpreadPlan> plans() {
         return targets.stream().map(Target::plan).toList();
     }

@@ -40,7 +40,7 @@ record SpreadFacts(
             return new Master(broker.name, broker.requireMaster(), broker.topics(), broker.consumers());
         }
 
-        /** Returns the topics of the other that this one lacks, or has with less than the other's write permission. */
+        /** Returns the other master's topics that this one lacks, has unfinished, or has read-only unlike the other. */
         Stream<TopicName> topicsMissingOf(Master other) {
             return other.topics.keySet().stream().filter(topic -> {
                 TopicSettings own = topics.get(topic);
@@ -65,7 +65,7 @@ record SpreadFacts(
                             .anyMatch(queue -> consumers.lacksOffset(each, queue)));
         }
 
-        /** Returns its topics that the selection has, without system and static ones. */
+        /** Returns this master's selected topics, without system and static ones. */
         Set<TopicName> applicationTopics(TopicSelection selection, Placement placement) {
             return topics.keySet().stream()
                     .filter(topic -> selection.contains(topic)
@@ -76,17 +76,17 @@ record SpreadFacts(
     }
 
     /**
-     * Holds what the connected consumers of the missing topics have said.
+     * Holds which connected consumers of the missing topics consume in order.
      *
      * @param orderly the subscriptions whose consumer says that it consumes in order
-     * @param silentGroups those whose consumer has not answered
+     * @param silentGroups the groups whose consumer has not answered
      */
     record Orderliness(Set<Subscription> orderly, List<String> silentGroups) {}
 
     /**
      * Says why the target could take messages that no consumer then gets.
      *
-     * @param unaskedSlaves why the settings of these are unknown
+     * @param unaskedSlaves the reason for each slave whose settings could not be read
      */
     record Delivery(List<String> obstacles, List<String> unaskedSlaves) {}
 

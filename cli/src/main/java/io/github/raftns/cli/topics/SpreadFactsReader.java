@@ -89,7 +89,7 @@ final class SpreadFactsReader {
             Optional<Boolean> inOrder = from.consumesInOrder(members);
             if (inOrder.isEmpty()) {
                 said.silentGroups().add(members.group());
-                progress.count("asking consumers", i + 1, readers.size()); // each that hangs takes 10 s
+                progress.count("asking consumers", i + 1, readers.size()); // A hung consumer takes 10 s.
             } else if (inOrder.get()) {
                 members.topics().forEach(topic -> said.orderly().add(new Subscription(topic, members.group())));
             }

@@ -9,12 +9,12 @@ import java.util.SortedMap;
 /**
  * Says what {@code spread} would do to one target.
  *
- * @param topics those of the source that the target lacks, or has only read-only
+ * @param topics the source's topics that the target lacks, or has only read-only
  * @param groups the consumer groups that the target lacks
- * @param overwrittenGroups those that it has only with default settings and no offsets
- * @param offsets for topics that the target has already
+ * @param overwrittenGroups the groups that the target has only with default settings and no offsets
+ * @param offsets the first offsets to store in topics that the target has already
  * @param obstacles why no topic may be opened; any of them stops the run before its first write
- * @param warnings those about this cluster come before those that every copy gets
+ * @param warnings the warnings about this cluster, followed by those that every copy gets
  */
 public record SpreadPlan(
         BrokerName target,
@@ -57,21 +57,21 @@ public record SpreadPlan(
         }
     }
 
-    /** Holds a reason to skip a topic, with its clause for people. */
+    /** Holds a reason to skip a topic, with the text that is shown to the user. */
     public record Reason(Cause cause, String text) {}
 
     /**
      * Describes one topic.
      *
-     * @param groups those that get an offset in each queue
-     * @param reason also present if it is overruled
+     * @param groups the groups that get an offset in each queue
+     * @param reason why the topic is skipped; also present if {@code --topic} overrules it
      */
     public record Entry(TopicName topic, Action action, int queues, List<String> groups, Optional<Reason> reason) {}
 
     /**
      * Says where a group starts in the queues in which it has no offset.
      *
-     * @param byQueue the offset of the oldest message of each
+     * @param byQueue the offset of the oldest message in each queue
      * @param messages how many stored messages the group will then read
      */
     public record FirstOffsets(TopicName topic, String group, SortedMap<Integer, Long> byQueue, long messages) {

@@ -16,7 +16,7 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Decides which topics to copy and which to skip. It asks nobody. */
+/** Decides from {@link SpreadFacts} which topics to copy and which to skip. It sends no requests. */
 final class SpreadPlanner {
     private final SpreadFacts facts;
     private final SpreadFacts.Master source;
@@ -28,7 +28,7 @@ final class SpreadPlanner {
     private final Map<String, List<String>> orderlyReaders;
     private final Map<String, List<String>> forbiddenReaders;
 
-    /** @param targets all of this run, whose lack of a topic is no sign that it is placed on purpose */
+    /** @param targets all targets of this run; that they lack a topic does not suggest deliberate placement */
     SpreadPlanner(SpreadFacts facts, SpreadRequest request, Set<BrokerName> targets) {
         this.facts = facts;
         this.source = facts.source();
@@ -130,7 +130,7 @@ final class SpreadPlanner {
         return Optional.empty();
     }
 
-    /** Has the first cause, but the texts of all, so that nobody overrules one without having seen it. */
+    /** Returns the first cause with the texts of all, so that the user sees every reason before overruling them. */
     private Optional<Reason> whyOnlyIfNamed(TopicName topic) {
         return Stream.of(
                         whyMaybeClosed(topic),
@@ -143,7 +143,10 @@ final class SpreadPlanner {
                 .reduce((first, next) -> new Reason(first.cause(), first.text() + ", and " + next.text()));
     }
 
-    /** A failover can leave such a copy. But {@code mqadmin updateTopicPerm} also copies the mark to other masters. */
+    /**
+     * Skips an unfinished copy that has had messages. A failover can leave one, but it may also have been closed on
+     * purpose, because {@code mqadmin updateTopicPerm} copies the unfinished flag to other masters.
+     */
     private Optional<Reason> whyMaybeClosed(TopicName topic) {
         if (target.topics().containsKey(topic) && facts.hasHeldMessages(topic)) {
             return reason(
@@ -178,7 +181,7 @@ final class SpreadPlanner {
         return Optional.empty();
     }
 
-    /** What other masters have no longer matters once a copy is begun. */
+    /** Skips a topic that seems to be placed on purpose. Once a copy is begun, other masters no longer matter. */
     private Optional<Reason> whyPlaced(TopicName topic) {
         if (!source.topics().get(topic).permission().isWritable()) {
             return reason(Cause.PLACED, "it is not writable on " + source.name());

@@ -35,7 +35,7 @@ final class SpreadReport {
         left.add(refusal + ". Change that topic or broker, or leave the topic out with --exclude");
     }
 
-    /** @param areKnown whether the group reads these topics, or only may do so */
+    /** @param areKnown whether the group is known to read the held-back topics, rather than assumed to */
     void groupRefused(String group, String refusal, List<TopicName> heldBack, boolean areKnown) {
         refusedGroups.add(group);
         String effect = areKnown

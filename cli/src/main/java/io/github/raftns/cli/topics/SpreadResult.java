@@ -20,13 +20,13 @@ public record SpreadResult(
     /** Says what became of a topic that was to be copied. */
     public enum Outcome {
         OPENED,
-        /** Somebody has deleted it from one of the two brokers since the plan. */
+        /** The topic was deleted from the source or the target after the plan was made. */
         DELETED,
-        /** Somebody has changed it on one of them, so the plan no longer holds. */
+        /** The topic was changed on the source or the target, so the plan no longer holds. */
         CHANGED,
-        /** The target does not accept it. */
+        /** The target has refused the topic. */
         REFUSED,
-        /** A group that may read it could skip its messages. */
+        /** The topic was not opened, because a group that may read it could skip its messages. */
         HELD_BACK
     }
 

@@ -22,8 +22,8 @@ import java.util.function.Supplier;
  * harmless: stopped groups have offset 0, and running consumers, some of which ignore the broker's offsets, have had
  * the time to take the queues.
  *
- * <p>What the target refuses holds back only the topics that depend on it. Any other failure ends the run at once. It
- * keeps no record of its own, and the next plan finds the unopened copies.
+ * <p>If the target refuses a topic or group, only the topics that depend on it are held back. Any other failure ends
+ * the run at once. The run stores no record of its progress, because the next plan finds the unopened copies.
  */
 final class SpreadRun {
     /** A consumer stores its offsets every 5 s. */
@@ -150,7 +150,7 @@ final class SpreadRun {
         });
     }
 
-    /** One request both creates and overwrites a topic, so both brokers are asked just before each. */
+    /** The request that creates a topic would also overwrite one, so both brokers are checked just before it. */
     private void createReadOnly(TopicName topic) {
         TopicSettings copy = original(topic).asUnfinishedCopy();
         TopicSettings present = planned.target().topics().get(topic);
@@ -163,7 +163,7 @@ final class SpreadRun {
         }
     }
 
-    /** Returns whether the target has taken it. */
+    /** Writes the topic to the target, and returns whether the target has accepted it. */
     private boolean write(TopicName topic, TopicSettings settings) {
         try {
             target.write(topic, settings);
@@ -172,7 +172,7 @@ final class SpreadRun {
             if (!failed.isRefusal()) {
                 throw failed;
             }
-            target.requireMaster(); // one that has become a slave refuses everything
+            target.requireMaster(); // A master that has become a slave refuses everything.
             end(topic, Outcome.REFUSED);
             report.topicRefused(failed.getMessage());
             return false;
@@ -185,7 +185,7 @@ final class SpreadRun {
         return consumerSetup().storeOffsets(progress);
     }
 
-    /** This also serves the groups that have come since the plan. */
+    /** Stores offsets until none is missing. This also covers the groups that have appeared since the plan. */
     private void repeatUntilOffsetsHold() {
         ConsumerSetup.Stored stored = prepareConsumers();
         for (int round = 0; round < OFFSET_ROUNDS_MAX && !stored.subscriptions().isEmpty(); round++) {
@@ -245,7 +245,7 @@ final class SpreadRun {
         report.ended(topic, outcome);
     }
 
-    /** A slave that is elected without them would have messages of a topic that it does not know. */
+    /** A slave that is elected before it has the copies would hold messages of a topic that it does not know. */
     private void awaitSlavesHaveCopies() {
         awaitSlaves(() -> {
             dropDeletedAndChanged();
@@ -260,7 +260,7 @@ final class SpreadRun {
         return topics.keySet();
     }
 
-    /** @param refresh leaves out the topics that others have deleted or changed, for which it would wait in vain */
+    /** @param refresh drops the topics that were deleted or changed meanwhile, whose routes would never match */
     private void awaitRoutes(Set<TopicName> topics, Runnable refresh, BiPredicate<TopicName, RouteQueues> wanted) {
         masters.await(
                 "waiting for the routes",

@@ -10,7 +10,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 
-/** Words the warnings of a plan. Those about this cluster come first, so that the usual ones do not hide them. */
+/** Builds the warnings of a plan. Those about this cluster come first, so that the generic ones do not hide them. */
 final class SpreadWarnings {
     /** Each topic makes two events, and the nodes keep 10,000. */
     private static final int MANY_TOPICS = 1_000;

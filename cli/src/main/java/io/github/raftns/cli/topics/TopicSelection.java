@@ -17,10 +17,10 @@ public record TopicSelection(SortedSet<TopicName> named, SortedSet<TopicName> ex
     }
 
     /**
-     * Refuses an unknown name. With a mistyped exclusion, the keys of the topic that was meant would move.
+     * Refuses an unknown name. After a mistyped exclusion, the intended topic would be copied, and its keys would move.
      *
-     * @param owner has the topics that may be named
-     * @param others may only be excluded
+     * @param owner the broker name or cluster that has {@code topics}, for the error message
+     * @param others further topics, which may be excluded but not named with {@code --topic}
      */
     public void requireKnown(String owner, Set<TopicName> topics, Set<TopicName> others) {
         Stream.concat(named.stream(), excluded.stream().filter(topic -> !others.contains(topic)))

@@ -48,7 +48,7 @@ record TopicSettings(
         return with(READ_ONLY, systemFlags | TopicSpread.UNFINISHED_FLAG);
     }
 
-    /** The source may have the mark too, because {@code mqadmin updateTopicPerm} copies it from an unfinished copy. */
+    /** Clears the unfinished flag, which the source may have too, because {@code mqadmin updateTopicPerm} copies it. */
     TopicSettings asOpenedCopy() {
         return with(permission, systemFlags & ~TopicSpread.UNFINISHED_FLAG);
     }
@@ -62,8 +62,8 @@ record TopicSettings(
     }
 
     /**
-     * Returns what to send to a broker that has the topic. It keeps its attributes, and refuses to be given some of them
-     * again. None of its queues becomes unreadable.
+     * Returns the settings to send to a broker that has the topic. Unchanged attributes are left out, because the
+     * broker keeps them and refuses some if they are sent again. The number of read queues never shrinks.
      */
     TopicSettings asChangeOf(TopicSettings present) {
         SortedMap<String, Object> changed = new TreeMap<>(attributes);
