@@ -20,7 +20,7 @@ import picocli.CommandLine.Spec;
         },
         footer = {"  ns completion bash", "  ns completion zsh"})
 final class CompletionCommand implements Callable<Integer> {
-    /** Picocli writes one script for both: under zsh it turns on the emulation of bash's completion. */
+    /** Picocli writes one script for both shells. Under zsh, the script turns on the emulation of bash's completion. */
     enum Shell {
         BASH,
         ZSH;

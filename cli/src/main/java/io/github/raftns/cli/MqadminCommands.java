@@ -5,7 +5,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** Answers a command of RocketMQ's {@code mqadmin} with its equivalent in {@code ns}. It never runs one. */
+/** Tells a user who has typed a command of RocketMQ's {@code mqadmin} which {@code ns} command to run instead. */
 final class MqadminCommands {
     private static final Map<String, String> EQUIVALENTS = Map.ofEntries(
             Map.entry("clusterList", "ns brokers"),
@@ -52,7 +52,7 @@ final class MqadminCommands {
 
     private MqadminCommands() {}
 
-    /** Returns nothing if mqadmin lacks this command too. Like mqadmin, it ignores the case. */
+    /** Returns the hint, or nothing if mqadmin lacks this command too. Case is ignored, as in mqadmin. */
     static Optional<String> answer(String typed) {
         return Stream.concat(EQUIVALENTS.keySet().stream(), OTHERS.stream())
                 .filter(typed::equalsIgnoreCase)

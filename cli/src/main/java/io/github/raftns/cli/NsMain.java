@@ -54,8 +54,8 @@ import picocli.CommandLine.Model.UsageMessageSpec;
 import picocli.CommandLine.ScopeType;
 
 /**
- * Runs the command line {@code ns}. The exit code is 0 if nothing is wrong, 1 for a
- * finding or a failure (with one line on stderr), and 2 for wrong usage.
+ * Runs the command line {@code ns}. The exit code is 0 if nothing is wrong, 1 for a finding or a failure, and 2 for
+ * wrong usage. The help of a command lists any other codes that it uses.
  */
 @Command(
         name = "ns",

@@ -8,7 +8,7 @@ import java.util.Optional;
 /**
  * Holds one entry of {@code --address}: a node, or a DNS name or URL that lists the nodes.
  *
- * @param text as the native client reads it
+ * @param text the entry in the form that the native client reads
  * @param node empty when the nodes must be looked up
  */
 record AddressArgument(String text, Optional<HostPort> node) {
@@ -17,7 +17,7 @@ record AddressArgument(String text, Optional<HostPort> node) {
         Objects.requireNonNull(node, "node");
     }
 
-    /** @throws IllegalArgumentException when it is neither */
+    /** @throws IllegalArgumentException when the text is neither a node's address nor a valid URL */
     static AddressArgument parse(String text) {
         return text.contains("://")
                 ? new AddressArgument(ClientOptions.of(text).addresses(), Optional.empty())

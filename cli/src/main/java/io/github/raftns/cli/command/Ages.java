@@ -54,7 +54,7 @@ public final class Ages {
         return TIME.format(Instant.ofEpochMilli(timeMillis).atZone(ZoneId.systemDefault()));
     }
 
-    /** {@code 0 ms}, {@code 1.5 s}, {@code 12 min}, {@code 30 h}; a negative number means never. */
+    /** Formats a duration as {@code 0 ms}, {@code 1.5 s}, {@code 12 min} or {@code 30 h}. Negative means never. */
     public static String text(long millis) {
         if (millis < 0) {
             return "never";

@@ -9,9 +9,9 @@ import java.util.List;
 import java.util.Optional;
 import picocli.CommandLine.Option;
 
-/** Holds the options by which {@code ns} uses TLS and signs towards brokers. Those for the nodes never apply there. */
+/** Holds the TLS and signing options for connections to brokers. The options for nodes never apply to brokers. */
 public final class BrokerSecurityOptions {
-    /** A broker that changes a topic first registers it, and waits 24 s for a NameServer that hangs. */
+    /** A broker registers a changed topic before it replies, and may wait 24 s for a NameServer that hangs. */
     private static final Duration PATIENT_TIMEOUT_MIN = Duration.ofSeconds(30);
 
     @Option(
@@ -41,7 +41,7 @@ public final class BrokerSecurityOptions {
 
     BrokerSecurityOptions() {}
 
-    /** Returns one for a command that changes a broker, or reads its whole tables. */
+    /** Returns a connector with a longer timeout, for a command that changes a broker or reads its whole tables. */
     public BrokerConnector patientConnector(Duration timeout) throws CliFailure {
         return connector(Collections.max(List.of(timeout, PATIENT_TIMEOUT_MIN)));
     }

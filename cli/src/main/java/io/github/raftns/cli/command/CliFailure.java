@@ -2,7 +2,7 @@ package io.github.raftns.cli.command;
 
 import java.util.List;
 
-/** Ends a command with exit code 1; the message is the last line that the user sees, and mostly the only one. */
+/** Ends a command with its exit code for failures, usually 1. The message is the last line that the user sees. */
 public final class CliFailure extends Exception {
     private static final long serialVersionUID = 1L;
 

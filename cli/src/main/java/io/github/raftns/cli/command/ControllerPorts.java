@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
 
-/** Tells at which of the nodes that answered broker failover is on. Nodes of releases before 0.4.0 do not say. */
+/** Reports which nodes have broker failover turned on. Nodes of releases before 0.4.0 do not report it. */
 public final class ControllerPorts {
     private static final String HOW_TO_TURN_ON = "set enableControllerInNamesrv=true and raft.controllerPort";
 
@@ -32,7 +32,7 @@ public final class ControllerPorts {
         return allSay && on.isEmpty();
     }
 
-    /** Says so when failover is off, or on at only some nodes. */
+    /** Returns a warning if failover is off, or on at only some nodes. */
     public Optional<String> warning() {
         if (isOff()) {
             return Optional.of("failover is off; to turn it on, " + HOW_TO_TURN_ON + " at every node");

@@ -44,7 +44,7 @@ public final class Converters {
         throw new IllegalArgumentException("'" + text + "' is not " + String.join(", ", names) + " or " + last);
     }
 
-    /** A constant's name is typed in lower case, and a key as its file has it. */
+    /** Returns an enum constant's name in lower case. A setting's key, which has mixed case, stays unchanged. */
     private static String shown(String name) {
         return name.equals(name.toUpperCase(Locale.ROOT)) ? name.toLowerCase(Locale.ROOT) : name;
     }

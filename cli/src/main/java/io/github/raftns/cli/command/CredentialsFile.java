@@ -21,8 +21,8 @@ import org.yaml.snakeyaml.resolver.Resolver;
 
 /**
  * Reads an access key and its secret from a file like RocketMQ's {@code conf/tools.yml}, so that one file serves both
- * {@code ns} and {@code mqadmin}. It takes any YAML or JSON that has the two keys, and else lines with {@code =} or a
- * colon, as people type them. No message repeats a line, since it may hold the secret.
+ * {@code ns} and {@code mqadmin}. It accepts YAML or JSON with the two keys, and falls back to lines of the form
+ * {@code key=value} or {@code key:value}. No error message quotes a line, since it may hold the secret.
  */
 final class CredentialsFile {
     private static final int BYTES_MAX = 64 << 10;
@@ -55,7 +55,7 @@ final class CredentialsFile {
         return new Credentials(values.get(KEYS.get(0)), values.get(KEYS.get(1)));
     }
 
-    /** Of a repeated key, the last value counts, as it does for mqadmin. */
+    /** If a key is repeated, its last value counts, as it does for mqadmin. */
     private static Map<String, String> fromYaml(String text) {
         LoaderOptions options = new LoaderOptions();
         options.setWarnOnDuplicateKeys(false);
@@ -66,7 +66,7 @@ final class CredentialsFile {
                             new SafeConstructor(options), new Representer(unused), unused, options, new TextResolver())
                     .load(text);
         } catch (YAMLException | IllegalArgumentException notYaml) {
-            return Map.of(); // its message would show the line; the reading of lines says where the fault is
+            return Map.of(); // The YAML error would quote the line. fromLines reports the line's number instead.
         }
         Map<String, String> values = new HashMap<>();
         for (String key : KEYS) {
@@ -77,7 +77,7 @@ final class CredentialsFile {
         return values;
     }
 
-    /** Keeps a secret such as {@code 0123} or {@code no} as it is written, which is how a policy has it. */
+    /** Keeps a secret such as {@code 0123} or {@code no} as a string, as the access policy does. */
     private static final class TextResolver extends Resolver {
         @Override
         protected void addImplicitResolvers() {

@@ -18,7 +18,7 @@ public final class FirstAnswer {
         return first(ns, nodes, addresses, request, NodeFailure::ofRead);
     }
 
-    /** Does the same for a change that can be repeated. A failure says whether the change may still take effect. */
+    /** Sends a change that is safe to repeat. A failure says whether the change may still take effect. */
     public static <T> Answer<T> toChange(
             NsContext ns, Nodes nodes, List<HostPort> addresses, Function<NodeConnection, CompletableFuture<T>> request)
             throws CliFailure {

@@ -4,7 +4,7 @@ import io.github.raftns.rpc.model.HostPort;
 import java.util.List;
 import picocli.CommandLine.Option;
 
-/** Holds the option that says where to reach nodes that are not serving and have their remoting ports closed. */
+/** Holds the option that names the nodes' HTTP ports, which answer even while their remoting ports are closed. */
 public final class HttpFallback {
     private static final int HTTP_PORT_OFFSET = 20_000;
     private static final int PORT_MAX = 65_535;

@@ -6,26 +6,23 @@ import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 
-/**
- * Sends one request for each of many items, with a limit on those in flight, and delivers the responses in the order of
- * the items. Main thread only.
- */
+/** Sends a request for each item, a limited number at a time, and delivers the responses in order. Main thread only. */
 public final class InFlight {
     private InFlight() {}
 
-    /** Gets each item's answer. */
+    /** Receives the response for each item. */
     public interface Sink<I, T> {
-        /** Says whether to go on asking. */
+        /** Returns whether to send further requests. */
         boolean take(I item, T answer);
     }
 
     private record Asked<I, T>(I item, CompletableFuture<T> answer) {}
 
     /**
-     * Returns when all that was asked is answered.
+     * Sends the requests, and returns when each one that was sent has its response.
      *
-     * @param max requests in flight; those in flight when the sink says no are still awaited and handed over
-     * @param request whose future does not fail
+     * @param max the limit on requests in flight. After the sink returns false, it still gets their responses
+     * @param request sends one request; its future must not fail
      */
     public static <I, T> void ask(
             Collection<I> items, int max, Function<I, CompletableFuture<T>> request, Sink<I, T> sink) {

@@ -2,7 +2,7 @@ package io.github.raftns.cli.command;
 
 import io.github.raftns.rpc.time.DaemonThreads;
 
-/** Tells the user what a command leaves behind if Ctrl-C or another signal ends the process before it is closed. */
+/** Tells the user what a command leaves behind if a signal, such as Ctrl-C, ends the process before {@link #close}. */
 public final class InterruptNotice implements AutoCloseable {
     private volatile boolean isDue = true;
 

@@ -13,7 +13,7 @@ import java.io.Writer;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 
-/** Writes one JSON document as one line, or one that came as it came. No character in it steers a terminal. */
+/** Prints JSON documents, and escapes the control characters that a terminal would interpret. */
 public final class Json {
     private static final JsonFactory FACTORY = new JsonFactory();
 
@@ -33,7 +33,7 @@ public final class Json {
         out.println();
     }
 
-    /** Escapes what would steer a terminal. It leaves the output open. */
+    /** Escapes control characters. Closing this writer leaves the output open. */
     private static final class PrintableWriter extends Writer {
         private final PrintWriter out;
 
@@ -62,7 +62,7 @@ public final class Json {
         out.println(printable(MessageJson.text(reply)));
     }
 
-    /** A document that a node sent. */
+    /** Prints a document as a node sent it, apart from the escapes. */
     public static void print(PrintWriter out, EncodedBody document) {
         out.println(printable(text(document)));
     }
@@ -92,10 +92,7 @@ public final class Json {
         return new String(document.toByteArray(), StandardCharsets.UTF_8);
     }
 
-    /**
-     * Escapes control characters. Apart from line breaks and tabs, they occur only in strings, where an escape keeps the
-     * value.
-     */
+    /** Escapes control characters except line breaks and tabs. They occur only in strings, so values are unchanged. */
     private static String printable(String json) {
         StringBuilder printable = new StringBuilder(json.length());
         for (int i = 0; i < json.length(); i++) {

@@ -10,7 +10,7 @@ public final class LossReport {
 
     private LossReport() {}
 
-    /** Asks the leader, or else another node. A failure is only noted, so that it changes no exit code. */
+    /** Asks the leader, or another node if none leads. A failure prints a warning and leaves the exit code alone. */
     public static Losses read(NsContext ns, Nodes nodes, Survey survey) throws CliFailure {
         if (survey.present().isEmpty()) {
             return Losses.getDefaultInstance();

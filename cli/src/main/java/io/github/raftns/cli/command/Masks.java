@@ -14,7 +14,7 @@ import java.util.Set;
 public final class Masks {
     private Masks() {}
 
-    /** {@code wiped 3 h ago (2026-01-01 08:00:00+08:00)}; empty when there is none. */
+    /** Returns a text such as {@code wiped 3 h ago (2026-01-01 08:00:00+08:00)}, or "" if there is no mask. */
     public static String text(WriteMask mask, long now) {
         long since = mask.getSinceMillis();
         return since == 0
@@ -24,8 +24,8 @@ public final class Masks {
     }
 
     /**
-     * Returns the mask of a broker, whose time is 0 if it has none. Only the list of brokers says whether it is a
-     * drain.
+     * Returns the write mask of a broker, whose time is 0 if there is none. The broker's row has only that time, so the
+     * table's list of masks is needed to tell a drain from a wipe.
      */
     public static WriteMask of(BrokerRow row, BrokerTable table) {
         return table.getMasksList().stream()

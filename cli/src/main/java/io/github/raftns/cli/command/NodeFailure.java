@@ -21,7 +21,7 @@ public record NodeFailure(String address, CallFailed.Kind kind, String problem) 
         return new CliFailure(describe(failures));
     }
 
-    /** Does the same for a change that can be repeated, and says whether it may still take effect. */
+    /** Returns the failure of a change that is safe to repeat. It says whether the change may still take effect. */
     static CliFailure ofChange(List<NodeFailure> failures) {
         String uncertain = failures.stream()
                 .filter(NodeFailure::mayHaveExecuted)

@@ -18,10 +18,7 @@ import java.util.concurrent.CompletionException;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 
-/**
- * Sends a request to one node or to several at once, and waits for all of them. Every request has a deadline. Main
- * thread only.
- */
+/** Sends a request to one or several nodes at once, and waits for each with a deadline. Main thread only. */
 public final class Nodes implements AutoCloseable {
     private final NodeConnector client;
 
@@ -33,7 +30,7 @@ public final class Nodes implements AutoCloseable {
         return askAll(List.of(address), request).get(0);
     }
 
-    /** One answer an address, in their order. */
+    /** Returns one answer for each address, in the same order. */
     public <T> List<Answer<T>> askAll(
             Collection<HostPort> addresses, Function<NodeConnection, CompletableFuture<T>> request) {
         Map<HostPort, CompletableFuture<T>> asked = new HashMap<>();
@@ -57,7 +54,7 @@ public final class Nodes implements AutoCloseable {
         }
     }
 
-    /** Returns what reads routes from the first of these servers that answers. */
+    /** Returns a reader of routes that uses the first of these servers that answers. */
     public NameServers nameServers(List<HostPort> addresses) {
         return new NameServers(
                 client,
@@ -75,17 +72,17 @@ public final class Nodes implements AutoCloseable {
         return client.http();
     }
 
-    /** A monotonic time in nanoseconds, for deadlines. */
+    /** Returns a monotonic time in nanoseconds, for deadlines. */
     public long nanoTime() {
         return client.nanoTime();
     }
 
-    /** An open connection, for many requests. */
+    /** Opens a connection, for a caller that sends many requests to one node. */
     public Answer<NodeConnection> open(HostPort address) {
         return ask(address, CompletableFuture::completedFuture);
     }
 
-    /** Milliseconds since 1970. */
+    /** Returns the milliseconds since 1970. */
     public long wallMillis() {
         return client.wallMillis();
     }
@@ -106,7 +103,7 @@ public final class Nodes implements AutoCloseable {
         return settled(address, future).join();
     }
 
-    /** The same, but a failure becomes an {@link Answer} with a problem. */
+    /** Wraps a future's outcome in an {@link Answer}. A {@link CallFailed} becomes the answer's failure. */
     public static <T> CompletableFuture<Answer<T>> settled(HostPort address, CompletableFuture<T> future) {
         return future.handle((value, fault) -> {
             if (fault == null) {

@@ -58,7 +58,7 @@ public class NsContext {
     protected NsContext() {}
 
     /**
-     * Returns the given nodes, each once. A DNS name or a page is looked up at the first call.
+     * Returns the given nodes without duplicates. A DNS name or a URL is looked up at the first call.
      *
      * @throws CliFailure when none is found
      */
@@ -75,7 +75,7 @@ public class NsContext {
         return addresses;
     }
 
-    /** Asks the DNS name or the page again. If that fails, {@link #addresses} stays as it was. */
+    /** Looks up the DNS name or the URL again. If that fails, {@link #addresses} stays as it was. */
     public void lookUpAgain() throws CliFailure {
         Optional<String> discoveryAddress = discoveryAddress();
         if (discoveryAddress.isPresent()) {
@@ -84,7 +84,7 @@ public class NsContext {
     }
 
     /**
-     * Returns the DNS name or the page that lists the nodes, or nothing if the nodes themselves are given.
+     * Returns the DNS name or the URL that lists the nodes, or nothing if the nodes themselves are given.
      *
      * @throws CliFailure when another address is given beside it
      */
@@ -111,7 +111,7 @@ public class NsContext {
         }
     }
 
-    /** Sends any read to the cluster. Returns why no node answers, or nothing if one does. */
+    /** Sends a trivial read to the cluster. Returns why no node answers, or nothing if one does. */
     public static Optional<String> probe(NameServerClient client) {
         try {
             client.kv("raftns", "anybody");
@@ -168,7 +168,7 @@ public class NsContext {
         out().println(Printable.of(line));
     }
 
-    /** Prints a message to standard error, in the same way. */
+    /** Prints a message to standard error, with control characters as escapes. */
     public void note(String line) {
         spec.commandLine().getErr().println("ns: " + Printable.of(line));
     }

@@ -9,7 +9,7 @@ import java.util.Optional;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/** Tells what the nodes that answered say of their outer ports. */
+/** Checks the outer ports that the nodes report in their status. */
 public final class OuterPorts {
     private static final String GIVE_BROKER = "; give the address at which outer clients reach the broker itself";
 
@@ -29,7 +29,7 @@ public final class OuterPorts {
                 .getOuterWithoutVipChannel();
     }
 
-    /** Says so if a mapping would send outer clients to a port of a node. */
+    /** Returns an error message if a mapping would send outer clients to a port of a node. */
     public static Optional<String> nodePortProblem(Survey survey, OuterAddressMapping mapping) {
         return survey.present().stream()
                 .filter(node -> portsOf(node).anyMatch(mapping::leadsTo))

@@ -2,7 +2,7 @@ package io.github.raftns.cli.command;
 
 import io.github.raftns.rpc.model.Permission;
 
-/** Shows the permission of a topic. */
+/** Formats the permission of a topic. */
 public final class Permissions {
     private Permissions() {}
 

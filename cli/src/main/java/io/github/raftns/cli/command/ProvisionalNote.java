@@ -3,7 +3,7 @@ package io.github.raftns.cli.command;
 import io.github.raftns.rpc.model.HostPort;
 import io.github.raftns.rpc.wire.NodeStatus;
 
-/** Tells the operator when stock clients get other routes from a node than the committed ones that a command shows. */
+/** Warns that a node gives stock clients provisional routes, while the command shows the committed ones. */
 public final class ProvisionalNote {
 
     private ProvisionalNote() {}

@@ -11,7 +11,7 @@ import java.util.stream.Stream;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ScopeType;
 
-/** Holds the options by which every command uses TLS and signs. Secrets come only from files, never from arguments. */
+/** Holds the TLS and signing options for connections to nodes. Secrets come only from files, never from arguments. */
 public final class SecurityOptions {
     @Option(
             names = "--credentials",
@@ -76,7 +76,7 @@ public final class SecurityOptions {
             return credentials.map(encrypted::withCredentials).orElse(encrypted);
         }
 
-        /** Returns whether the caller shows a key or a certificate. */
+        /** Returns whether the caller presents an access key or a client certificate. */
         public boolean identifies() {
             return credentials.isPresent()
                     || options.flatMap(TlsOptions::certificate).isPresent();

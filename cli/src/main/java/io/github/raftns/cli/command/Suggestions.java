@@ -13,7 +13,7 @@ public final class Suggestions {
 
     private Suggestions() {}
 
-    /** Returns what accepts the wanted name, or every name if none is wanted. It fails if that name is unknown. */
+    /** Returns a filter for the wanted name, or for all names if none is given. An unknown name is a failure. */
     static Predicate<String> filter(String kind, Optional<String> wanted, Stream<String> known) throws CliFailure {
         if (wanted.isEmpty()) {
             return any -> true;

@@ -19,31 +19,31 @@ import java.util.stream.Stream;
 /**
  * Collects the status of all nodes of the cluster: those at the given addresses, and the members that they report.
  *
- * @param present by node id, each node once even if it was reached by two addresses
- * @param absent members that did not answer; as long as nobody answers, all that were asked
- * @param nonMembers given addresses without an answer that no node names as a member's: the name of one of them, or
- *     nobody's
+ * @param present the nodes that answered, sorted by id; a node that was reached at two addresses appears once
+ * @param absent the members that did not answer; if no node answered, all addresses that were asked
+ * @param nonMembers the given addresses that did not answer and that no node lists as a member's. Such an address is
+ *     either wrong or an alias of a member
  */
 public record Survey(List<Present> present, List<Absent> absent, List<Absent> nonMembers) {
-    /** Ids are mostly numbers: 2 comes before 10. */
+    /** Sorts ids by length first, so that node 2 comes before node 10. */
     public static final Comparator<String> BY_ID =
             Comparator.comparingInt(String::length).thenComparing(Comparator.naturalOrder());
 
-    /** The prefix that {@code native.proto} gives such troubles. */
+    /** A trouble in a node's status has this prefix if it is a configuration error; see {@code native.proto}. */
     private static final String CONFIGURATION_ERROR = "configuration error: ";
 
-    /** A node that answered. */
+    /** Holds the status of a node that answered. */
     public record Present(HostPort address, NodeStatus status) {
         public String id() {
             return status.getNodeId();
         }
 
-        /** The value of {@code raft.clusterId}. A release without histories sends it as {@code cluster_id}. */
+        /** Returns {@code raft.clusterId}. A release without histories sends it as {@code cluster_id}. */
         public String clusterId() {
             return status.getConfiguredClusterId().isEmpty() ? status.getClusterId() : status.getConfiguredClusterId();
         }
 
-        /** Empty for a release without histories. */
+        /** Returns the id of the node's history, or "" if its release has no histories. */
         public String historyId() {
             return status.getConfiguredClusterId().isEmpty() ? "" : status.getClusterId();
         }
@@ -52,23 +52,23 @@ public record Survey(List<Present> present, List<Absent> absent, List<Absent> no
             return status.getRole().equals("LEARNER");
         }
 
-        /** Whether the node counts towards a majority, by its own account. */
+        /** Returns whether the node is a voter according to its own status. */
         public boolean voter() {
             return !learner()
                     && status.getMembersList().stream()
                             .noneMatch(member -> member.getNodeId().equals(id()) && member.getNonVoter());
         }
 
-        /** How the node is called in messages. */
+        /** Returns the node's name for messages. */
         public String name() {
             return "node " + id() + " (" + address + ")";
         }
     }
 
     /**
-     * A node that did not.
+     * Describes a node that did not answer.
      *
-     * @param id empty when no other node could tell it
+     * @param id empty if no other node lists a member at this address
      */
     public record Absent(String id, NodeFailure failure) {
         public String address() {
@@ -92,7 +92,7 @@ public record Survey(List<Present> present, List<Absent> absent, List<Absent> no
         return take(addresses, asked -> nodes.askAll(asked, NodeConnection::status));
     }
 
-    /** The leader's status then also says what is wrong with failover groups. */
+    /** Takes a survey in which the leader's status also lists the problems of failover groups. */
     public static Survey takeWithGroups(Nodes nodes, List<HostPort> addresses) {
         return take(addresses, asked -> nodes.askAll(asked, NodeConnection::statusWithGroups));
     }
@@ -142,7 +142,7 @@ public record Survey(List<Present> present, List<Absent> absent, List<Absent> no
         return missing;
     }
 
-    /** The one that leads; of two that say so, the one in the later term. */
+    /** Returns the leader. If two nodes claim to lead, it returns the one with the higher term. */
     public Optional<Present> leader() {
         return present.stream()
                 .filter(node -> node.status().getRole().equals("LEADER"))
@@ -177,7 +177,7 @@ public record Survey(List<Present> present, List<Absent> absent, List<Absent> no
                 .toList();
     }
 
-    /** What is wrong with the cluster or with a node of it, one line each; empty when nothing is. */
+    /** Returns one line for each problem of the cluster or of a node. */
     public List<String> findings() {
         List<String> findings = new ArrayList<>();
         int all = present.size() + absent.size();
@@ -232,7 +232,7 @@ public record Survey(List<Present> present, List<Absent> absent, List<Absent> no
                         .anyMatch(trouble -> trouble.startsWith(CONFIGURATION_ERROR));
     }
 
-    /** What the nodes ask the operator to look at although they are well, one line each. */
+    /** Returns one line for each warning of a node. A warning needs attention, but the node is healthy. */
     public List<String> warnings() {
         return present.stream()
                 .flatMap(node -> node.status().getWarningsList().stream()
@@ -240,7 +240,7 @@ public record Survey(List<Present> present, List<Absent> absent, List<Absent> no
                 .toList();
     }
 
-    /** Says so when the nodes have different access policies, since a caller can choose the most lenient one. */
+    /** Returns a warning if the nodes' access policies differ, since a caller can choose the most lenient one. */
     public Optional<String> mixedPoliciesNote() {
         return present.stream()
                                 .map(node -> node.status().getAccessPolicyDigest())
@@ -251,7 +251,7 @@ public record Survey(List<Present> present, List<Absent> absent, List<Absent> no
                 : Optional.empty();
     }
 
-    /** Says so when the leader has fenced brokers. */
+    /** Returns a warning if the leader has fenced brokers. */
     public Optional<String> fencedBrokersNote() {
         return leader().map(Present::status)
                 .filter(status -> status.getFencedBrokers() > 0)
@@ -259,7 +259,7 @@ public record Survey(List<Present> present, List<Absent> absent, List<Absent> no
                         + " brokers fenced; to see which, run: ns brokers");
     }
 
-    /** One line for each address that was asked in vain and is none of the cluster's. */
+    /** Returns one line for each of the {@link #nonMembers}. */
     public List<String> nonMemberNotes() {
         return nonMembers.stream()
                 .map(address -> address.address() + " is not counted, because no node lists it as a member: "
@@ -267,7 +267,7 @@ public record Survey(List<Present> present, List<Absent> absent, List<Absent> no
                 .toList();
     }
 
-    /** Says so when nodes of more than one cluster, or of more than one history of a cluster, answered. */
+    /** Returns an error message if the nodes that answered belong to different clusters or histories. */
     public Optional<String> mixedClusters() {
         Set<String> clusters = new TreeSet<>();
         Map<String, List<String>> nodesByHistory = new LinkedHashMap<>();

@@ -6,9 +6,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Pattern;
 
-/**
- * Prints text in aligned columns, two blanks apart. No character in a cell ends a line.
- */
+/** Prints text in aligned columns, two spaces apart. Control characters in a cell, such as line breaks, are escaped. */
 public final class Table {
     private static final String INDENT = "     ";
 
@@ -27,7 +25,7 @@ public final class Table {
         rows.add(List.copyOf(headers));
     }
 
-    /** One cell a column; an empty one is shown as a dash. */
+    /** Adds a row with one cell for each column. An empty cell is shown as a dash. */
     public void row(Object... cells) {
         row(List.of(cells));
     }
@@ -54,7 +52,7 @@ public final class Table {
         printTo(out, Integer.MAX_VALUE);
     }
 
-    /** Does the same, but the last cell of a row that is wider than the screen goes on lines of its own. */
+    /** Prints the new rows. If a row is wider than the screen, its last cell is wrapped on the lines below it. */
     public void printTo(PrintWriter out, int screenWidth) {
         for (List<String> row : rows) {
             for (int i = 0; i < columns; i++) {

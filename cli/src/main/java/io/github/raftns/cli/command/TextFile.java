@@ -6,7 +6,7 @@ import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 
-/** Reads a text file that a user has written, in every encoding that a node accepts. No message repeats its content. */
+/** Reads a text file that a user has written, in any encoding that a node accepts. Errors never quote its content. */
 public final class TextFile {
     public static final String NOT_UNICODE =
             "has other characters than ASCII, and the file is not UTF-8; save it as UTF-8";
@@ -28,7 +28,7 @@ public final class TextFile {
         }
     }
 
-    /** Does the same for a stream, which messages call {@code file}. */
+    /** Reads a stream like a file. Error messages name it by the argument {@code file}. */
     public static FileText read(InputStream in, String file, String kind, int bytesMax, String advice)
             throws CliFailure {
         byte[] content;

@@ -19,7 +19,7 @@ public final class Timeouts {
         return time;
     }
 
-    /** Also accepts zero, and times that are too long for a request. */
+    /** Parses a time without the limits of a request's timeout, so zero and long times are accepted. */
     public static Duration parseAny(String text) {
         Matcher matcher = FORM.matcher(text);
         if (!matcher.matches()) {

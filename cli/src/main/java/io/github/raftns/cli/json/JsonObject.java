@@ -12,8 +12,8 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * Holds an object of a broker's JSON with all its fields, so that one of any release can be sent back as it came. A
- * field that is absent or of another type reads as empty, zero or false.
+ * Holds a JSON object from a broker. It keeps all fields, so that an object of any release can be sent back unchanged.
+ * A field that is absent or of another type reads as empty, zero or false.
  */
 public record JsonObject(SortedMap<String, Object> fields) {
     public static final JsonObject EMPTY = new JsonObject(Collections.emptySortedMap());
@@ -46,7 +46,7 @@ public record JsonObject(SortedMap<String, Object> fields) {
                 : List.of();
     }
 
-    /** Returns the objects that a field has by their names. */
+    /** Returns a field that maps names to objects. */
     public SortedMap<String, JsonObject> table(String name) {
         SortedMap<String, JsonObject> table = new TreeMap<>();
         object(name).fields.forEach((key, value) -> table.put(key, of(value)));
@@ -59,7 +59,7 @@ public record JsonObject(SortedMap<String, Object> fields) {
         return new JsonObject(changed);
     }
 
-    /** Returns it as standard JSON. */
+    /** Returns this object as standard JSON. */
     @Override
     public String toString() {
         StringWriter text = new StringWriter();

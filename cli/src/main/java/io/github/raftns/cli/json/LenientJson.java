@@ -17,7 +17,7 @@ import java.util.TreeMap;
  * are rejected.
  */
 public final class LenientJson {
-    /** What is read here nests a handful of levels; a reader that recurses needs a bound. */
+    /** The parser is recursive, so the depth needs a limit. Real documents have only a few levels. */
     private static final int DEPTH_MAX = 32;
 
     private static final JsonFactory FACTORY = JsonFactory.builder()
@@ -45,7 +45,7 @@ public final class LenientJson {
         return object(document, false);
     }
 
-    /** Does the same, but keeps numbers and booleans as such. */
+    /** Reads a document like {@link #object(byte[])}, but keeps the types of numbers and booleans. */
     static SortedMap<String, Object> typedObject(byte[] document) throws IOException {
         return object(document, true);
     }

@@ -23,8 +23,8 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 
 /**
- * Connects to RocketMQ's brokers. It shares nothing with a {@link NodeConnector}, so neither side ever gets the key of
- * the other. Its futures fail only with {@link CallFailed}, whose message says what to do. Any thread.
+ * Connects to RocketMQ's brokers. It shares nothing with a {@link NodeConnector}, so brokers and nodes never get each
+ * other's key. Its futures fail only with {@link CallFailed}, whose message says what to do. It is thread-safe.
  */
 public final class BrokerConnector implements AutoCloseable {
     /** A broker sends all its consumer offsets in one reply. */
@@ -37,7 +37,7 @@ public final class BrokerConnector implements AutoCloseable {
     private final boolean encrypted;
     private final Optional<Credentials> credentials;
 
-    /** Sends requests over one connection, which is never replaced. So a restart of the broker fails the next request. */
+    /** Sends requests over one connection that is never replaced, so a broker's restart fails the next request. */
     public interface Connection {
         /** Fails unless the reply is a success, or has one of the expected codes. */
         CompletableFuture<IncomingResponse> send(OutgoingRequest request, Set<Integer> expectedCodes);
@@ -83,7 +83,7 @@ public final class BrokerConnector implements AutoCloseable {
         return new CallFailed(failed.kind(), failed.getMessage() + "; " + advice, failed);
     }
 
-    /** The older ACL answers with a system error that names its exception. */
+    /** RocketMQ's older ACL denies a request with a system error that names {@code AclException}. */
     private static boolean isDenial(IncomingResponse response) {
         return response.code() == ResponseCode.NO_PERMISSION
                 || String.valueOf(response.remark()).contains("AclException");

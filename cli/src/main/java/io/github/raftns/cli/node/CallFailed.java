@@ -80,13 +80,13 @@ public final class CallFailed extends Exception {
         return new CallFailed("it answers code " + code + (remark.isEmpty() ? "" : ": " + remark));
     }
 
-    /** Keeps only the reason of a refusal. The request that it names is a step of the command that users do not know. */
+    /** Keeps only the reason of a refusal. The remark also names an internal request, which users do not know. */
     public static CallFailed notPermitted(String remark) {
         String reason = remark.replaceFirst("^.*? is refused: ", "");
         return new CallFailed(Kind.NOT_PERMITTED, reason.isEmpty() ? "no permission" : reason, null);
     }
 
-    /** Why a future failed. */
+    /** Converts the cause of a failed future. */
     static CallFailed of(Throwable fault, Duration timeout) {
         Throwable cause = Futures.cause(fault);
         if (cause instanceof CallFailed already) {
@@ -117,7 +117,7 @@ public final class CallFailed extends Exception {
                 if (fault.getCause() instanceof UnknownHostException) {
                     yield "unknown host";
                 }
-                // the platform's message differs by transport and repeats the address
+                // The platform's message differs by transport and repeats the address.
                 yield fault.getCause() instanceof ConnectException refused
                                 && String.valueOf(refused.getMessage()).contains("refused")
                         ? "connection refused"

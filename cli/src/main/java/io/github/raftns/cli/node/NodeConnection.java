@@ -58,9 +58,9 @@ import java.util.concurrent.CompletionException;
 import java.util.function.Function;
 
 /**
- * Sends requests to one node, with a typed method for each. Those of RocketMQ's own protocol also work with a stock
- * NameServer. Every future completes within the connector's timeout ({@link #RECOUNT_TIMEOUT_FACTOR} times that for
- * recounts) unless the method takes its own, and fails only with {@link CallFailed}. Nothing is retried. Any thread.
+ * Sends requests to one node, with a typed method for each. RocketMQ's own requests also work with a stock NameServer.
+ * A future completes within the connector's timeout ({@link #RECOUNT_TIMEOUT_FACTOR} times that for recounts), unless
+ * the method takes its own. It fails only with {@link CallFailed}. Nothing is retried. The class is thread-safe.
  */
 public final class NodeConnection implements AutoCloseable {
     /** A recount reads every row. */
@@ -83,8 +83,8 @@ public final class NodeConnection implements AutoCloseable {
     }
 
     /**
-     * Tells a node from a stock NameServer, by the fields that a node adds to its reply to a stock request. A request of
-     * raftns would not do, because stock 4.x never answers an unknown code.
+     * Tells a node from a stock NameServer, by the fields that a node adds to its reply to a stock request. A native
+     * request would not work, because stock 4.x never answers an unknown code.
      */
     public CompletableFuture<Boolean> isNode() {
         return send(
@@ -97,12 +97,11 @@ public final class NodeConnection implements AutoCloseable {
                         : CompletableFuture.failedFuture(CallFailed.of(response)));
     }
 
-    /** What the node is and how far it is. */
     public CompletableFuture<NodeStatus> status() {
         return ask(RequestCode.NODE_STATUS, body(StatusRequest.getDefaultInstance()), timeout, NodeStatus.parser());
     }
 
-    /** Also has a leader judge every failover group, which costs it more. */
+    /** Returns the status, for which a leader also checks every failover group. That costs it more. */
     public CompletableFuture<NodeStatus> statusWithGroups() {
         StatusRequest request = StatusRequest.newBuilder().setWithGroups(true).build();
         return ask(RequestCode.NODE_STATUS, body(request), timeout, NodeStatus.parser());
@@ -115,13 +114,13 @@ public final class NodeConnection implements AutoCloseable {
                 .thenApply(NodeStatus::getLosses);
     }
 
-    /** The digest of the state after the entry of this index, if the node keeps it. */
+    /** Returns the digest of the state after the entry at this index, if the node still keeps it. */
     public CompletableFuture<DigestReply> digestAt(long index) {
         DigestRequest request = DigestRequest.newBuilder().setIndex(index).build();
         return ask(RequestCode.DIGEST_AT, body(request), timeout, DigestReply.parser());
     }
 
-    /** Every broker; leases are known to the leader alone. */
+    /** Lists all brokers. Only the leader knows their leases. */
     public CompletableFuture<BrokerTable> brokers() {
         return ask(RequestCode.BROKER_TABLE, EncodedBody.EMPTY, timeout, BrokerTable.parser());
     }
@@ -141,7 +140,7 @@ public final class NodeConnection implements AutoCloseable {
         return ask(RequestCode.LIST_CLIENTS, body(query), timeout, ClientList.parser());
     }
 
-    /** Takes the write permission of a broker name, or gives it back. It may be repeated at any node. */
+    /** Begins or ends the drain of a broker name. The request may be repeated at any node. */
     public CompletableFuture<DrainReply> drain(DrainRequest request) {
         return ask(RequestCode.DRAIN_BROKER, body(request), timeout, DrainReply.parser());
     }
@@ -167,12 +166,12 @@ public final class NodeConnection implements AutoCloseable {
         return send(code, new TreeMap<>(), body, timeout, CompletableFuture::completedFuture);
     }
 
-    /** Writes a mark into the log; each node keeps its state at that index for a while. */
+    /** Appends a comparison entry to the log. Each node keeps its state at that index for a while. */
     public CompletableFuture<MarkReply> mark() {
         return ask(RequestCode.MARK_STATE, EncodedBody.EMPTY, timeout, MarkReply.parser());
     }
 
-    /** Counts the state at a mark anew, from the rows and from the view. */
+    /** Recomputes the digest at a comparison entry, both from the stored rows and from the view. */
     public CompletableFuture<RecountReply> recount(long index) {
         RecountRequest request = RecountRequest.newBuilder().setIndex(index).build();
         return ask(
@@ -182,7 +181,7 @@ public final class NodeConnection implements AutoCloseable {
                 RecountReply.parser());
     }
 
-    /** The rows of one bucket at a mark. */
+    /** Lists the row digests of one bucket at a comparison entry. */
     public CompletableFuture<BucketReply> bucket(long index, int bucket) {
         BucketRequest request =
                 BucketRequest.newBuilder().setIndex(index).setBucket(bucket).build();
@@ -198,12 +197,12 @@ public final class NodeConnection implements AutoCloseable {
         return ask(RequestCode.ADMINISTER_CLUSTER, body(request), within, AdminReply.parser());
     }
 
-    /** The route of a topic as standard JSON, byte for byte as the node sent it; empty when it knows no such topic. */
+    /** Returns a topic's route as the standard JSON that the node sent, or nothing if the topic is unknown. */
     public CompletableFuture<Optional<EncodedBody>> route(String topic) {
         return markedRoute(topic).thenApply(found -> found.map(MarkedRoute::body));
     }
 
-    /** Holds a route's JSON, and what marks its topic as ordered, which is empty if nothing does. */
+    /** Holds a route's JSON and the topic's order mark, which is empty if the topic is not ordered. */
     public record MarkedRoute(EncodedBody body, String orderMark) {}
 
     /** Returns the same as {@link #route}, with the mark. */
@@ -219,7 +218,7 @@ public final class NodeConnection implements AutoCloseable {
         });
     }
 
-    /** Returns what the node's outer port would answer, which need not be on or within reach. */
+    /** Returns the route that the node's outer port would give. That port need not be on or reachable. */
     public CompletableFuture<Optional<MarkedRoute>> outerRoute(String topic) {
         return markedRoute(topic)
                 .thenCombine(
@@ -259,22 +258,22 @@ public final class NodeConnection implements AutoCloseable {
                 new CallFailed("its answer cannot be read: " + unreadable.getMessage(), unreadable));
     }
 
-    /** The names of all topics, as the JSON that the node sent. */
+    /** Returns the names of all topics, as the JSON that the node sent. */
     public CompletableFuture<EncodedBody> topics() {
         return raw(RequestCode.ALL_TOPICS);
     }
 
-    /** The same for the topics of one cluster. */
+    /** Returns the names of one cluster's topics, as the JSON that the node sent. */
     public CompletableFuture<EncodedBody> topicsOfCluster(String cluster) {
         return raw(RequestCode.CLUSTER_TOPICS, Map.of("cluster", cluster));
     }
 
-    /** All clusters and brokers, as the node sent them; the keys of {@code brokerAddrs} may be bare numbers. */
+    /** Returns all clusters and brokers as the node sent them. The keys of {@code brokerAddrs} may be bare numbers. */
     public CompletableFuture<EncodedBody> clusterInfo() {
         return raw(RequestCode.CLUSTER_INFO);
     }
 
-    /** Sets one item of the key-value configuration; done when it is applied. */
+    /** Sets one key-value item. The future completes when the write is applied. */
     public CompletableFuture<Void> putKv(KvKey item, KvValue value) {
         SortedMap<String, String> fields = fields(item);
         fields.put("value", value.text());
@@ -292,7 +291,7 @@ public final class NodeConnection implements AutoCloseable {
         return send(RequestCode.UPDATE_CONFIG, new TreeMap<>(), properties, timeout, NodeConnection::done);
     }
 
-    /** One item of the key-value configuration; empty when there is none. */
+    /** Returns the value of one key-value item, or nothing if there is no such item. */
     public CompletableFuture<Optional<String>> kv(KvKey item) {
         return send(RequestCode.GET_KV, fields(item), EncodedBody.EMPTY, timeout, response -> {
             if (response.code() == ResponseCode.QUERY_NOT_FOUND) {
@@ -305,19 +304,19 @@ public final class NodeConnection implements AutoCloseable {
         });
     }
 
-    /** The items of one namespace, as the JSON that the node sent; empty when it knows no such namespace. */
+    /** Returns the items of one namespace as the JSON that the node sent, or nothing if the namespace is unknown. */
     public CompletableFuture<Optional<EncodedBody>> kvTable(KvNamespace namespace) {
         SortedMap<String, String> fields = new TreeMap<>();
         fields.put("namespace", namespace.value());
         return send(RequestCode.LIST_KV, fields, EncodedBody.EMPTY, timeout, bodyUnless(ResponseCode.QUERY_NOT_FOUND));
     }
 
-    /** The namespaces of the key-value configuration, sorted. */
+    /** Returns the key-value namespaces, sorted. */
     public CompletableFuture<KvNamespaces> kvNamespaces() {
         return ask(RequestCode.KV_NAMESPACES, EncodedBody.EMPTY, timeout, KvNamespaces.parser());
     }
 
-    /** The configuration that holds, as the text of properties that the node sent. */
+    /** Returns the node's effective configuration, in the properties format. */
     public CompletableFuture<EncodedBody> configuration() {
         return raw(RequestCode.READ_CONFIG);
     }
@@ -340,7 +339,7 @@ public final class NodeConnection implements AutoCloseable {
                 : CompletableFuture.failedFuture(CallFailed.of(response));
     }
 
-    /** @param missing the code that means that there is no such thing */
+    /** @param missing the response code for "not found", which gives an empty result */
     private static Function<IncomingResponse, CompletableFuture<Optional<EncodedBody>>> bodyUnless(int missing) {
         return response -> {
             if (response.code() == missing) {
@@ -396,7 +395,7 @@ public final class NodeConnection implements AutoCloseable {
                 .thenCompose(reading);
     }
 
-    /** The Raft port closes a connection at its first byte, and so does a node that enforces TLS a plain one. */
+    /** Adds advice if the connection closed before any reply. A Raft port does that, and so does enforced TLS. */
     private CallFailed explained(CallFailed failed) {
         if (failed.kind() != CallFailed.Kind.NO_ANSWER || connection.hasRead() || connection.isOpen()) {
             return failed;

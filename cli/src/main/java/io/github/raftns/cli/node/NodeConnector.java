@@ -18,8 +18,8 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 
 /**
- * Connects to nodes; owns the connections and the threads under them. It knows no cluster: which node to ask, and which
- * next when one fails, is its caller's choice. Any thread.
+ * Connects to nodes, and owns the connections and their threads. It has no failover: the caller chooses which node to
+ * ask, and which to try after a failure. It is thread-safe.
  */
 public final class NodeConnector implements AutoCloseable {
     private static final int IO_THREADS = 1;
@@ -37,7 +37,7 @@ public final class NodeConnector implements AutoCloseable {
         this(timeout, Optional.empty(), Optional.empty());
     }
 
-    /** Does the same with TLS, a key that signs every request, or both. */
+    /** Creates a connector that uses TLS, a key that signs every request, or both. */
     public NodeConnector(Duration timeout, Optional<ClientTls> tls, Optional<Credentials> credentials) {
         this.timeout = timeout;
         this.encrypted = tls.isPresent();
@@ -47,7 +47,7 @@ public final class NodeConnector implements AutoCloseable {
         rpc.warmUp();
     }
 
-    /** Opens a connection of the caller's own, or fails with {@link CallFailed} within the timeout. */
+    /** Opens an uncached connection, or fails with {@link CallFailed} within the timeout. */
     public CompletableFuture<NodeConnection> connect(HostPort address) {
         return rpc.connect(address, timeout)
                 .thenApply(connection -> new NodeConnection(address, connection, timeout, encrypted))
@@ -74,12 +74,12 @@ public final class NodeConnector implements AutoCloseable {
         return time.millis();
     }
 
-    /** A monotonic time in nanoseconds, for deadlines. */
+    /** Returns a monotonic time in nanoseconds, for deadlines. */
     public long nanoTime() {
         return time.nanoTime();
     }
 
-    /** Closes every connection, what is unanswered fails, and ends the threads. Not on an event loop. */
+    /** Closes all connections, which fails pending requests, and ends the threads. Never call it on an event loop. */
     @Override
     public void close() {
         rpc.close();

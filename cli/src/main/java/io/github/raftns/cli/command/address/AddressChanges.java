@@ -31,7 +31,7 @@ import java.util.stream.Stream;
 
 /** Checks, makes and reports the changes that the commands under {@code ns address} ask for. */
 final class AddressChanges {
-    /** The exit code that tells a script to wait for the former broker. It is not 3, which is the JVM's code when memory runs out. */
+    /** This exit code tells a script to wait for the former broker. The JVM uses 3 when it runs out of memory. */
     private static final int FORMER_IS_LIVE = 4;
 
     private final NsContext ns;
@@ -74,7 +74,7 @@ final class AddressChanges {
         }
     }
 
-    /** A file can be checked for its form without a cluster. */
+    /** If the cluster is unreachable, the input file's own problems are reported first, since they need no cluster. */
     private ClientOptions clientOptions(List<Problem> inputProblems) throws CliFailure {
         try {
             return ns.clientOptions();
@@ -84,7 +84,7 @@ final class AddressChanges {
         }
     }
 
-    /** Writes without a session, which an {@code address-writer} may not open. */
+    /** Removes one mapping. It uses no session, because an {@code address-writer} is not permitted to open one. */
     void remove(BrokerName broker, BrokerAddress registered) throws CliFailure {
         try (NameServerClient client = NameServerClient.start(ns.clientOptions());
                 Nodes nodes = ns.connect()) {

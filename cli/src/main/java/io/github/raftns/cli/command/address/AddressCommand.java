@@ -47,7 +47,7 @@ public final class AddressCommand {
         private BrokerAddress registered;
     }
 
-    /** Holds the option that frees each outer port minus 2. */
+    /** Holds {@code --no-vip-channel}. Without that option, each outer port also reserves the port 2 below it. */
     static final class VipChannel {
         @Option(
                 names = "--no-vip-channel",
@@ -169,7 +169,7 @@ public final class AddressCommand {
         @Override
         public Integer call() throws CliFailure {
             AddressFile input = AddressFile.read(file);
-            // With a line that cannot be read, pruning would report its mapping as lost.
+            // A malformed line turns pruning off, which would otherwise report that line's mapping as removed.
             boolean prunes = prune && input.problems().isEmpty();
             new AddressChanges(parent.ns)
                     .set(

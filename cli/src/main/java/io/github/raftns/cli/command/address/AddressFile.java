@@ -23,7 +23,7 @@ import java.util.regex.Pattern;
  * {@code ns address list}. It collects the problems of all lines, unless there are too many.
  */
 final class AddressFile {
-    /** The listing of as many mappings as a cluster can store. */
+    /** This fits the output of {@code ns address list} for as many mappings as a cluster can store. */
     private static final int BYTES_MAX = 16 << 20;
 
     private static final int PROBLEMS_MAX = 100;
@@ -32,7 +32,7 @@ final class AddressFile {
     private static final String FORM = "NAME REGISTERED OUTER, such as: broker-a 10.0.0.5:10911 mq.example.com:30911";
     private static final Pattern COMMENT = Pattern.compile("(?s)(^|\\h)#.*");
 
-    /** Files that were joined can have a byte-order mark or an end-of-file mark on any line. */
+    /** Concatenated files can have a byte-order mark or an end-of-file mark on any line. */
     private static final Pattern WORD = Pattern.compile("[^\\h\\v\\x{feff}\\x1a]+");
 
     private static final Pattern LISTED_ID = Pattern.compile("-?\\d+|" + AddressListCommand.ABSENT);

@@ -40,7 +40,7 @@ import picocli.CommandLine.ParentCommand;
         },
         footer = "  ns address list")
 final class AddressListCommand implements Callable<Integer> {
-    // The import reads the table too.
+    // AddressFile uses these constants to parse the printed table.
     static final List<String> COLUMNS = List.of("BROKER", "ID", "REGISTERED", "OUTER");
     static final String ABSENT = "absent";
     static final String NONE = "none:";
@@ -86,7 +86,7 @@ final class AddressListCommand implements Callable<Integer> {
         return 0;
     }
 
-    /** The mapping of an absent broker counts for the cluster of its name, if that has any broker. */
+    /** Applies the filters. An absent broker's mapping belongs to the cluster of the other brokers of its name. */
     private List<Row> chosen(AddressTable table, List<Row> all) throws CliFailure {
         Predicate<String> isCluster = cluster.among(
                 table.brokers().stream().map(each -> each.cluster().value()));

@@ -141,7 +141,7 @@ record AddressPlan(List<Change> changes, List<Problem> problems, List<String> wa
                         + (all.contains(other) ? "" : howToFree(other, wanted)));
     }
 
-    /** Clients that have not polled yet would read the new broker with the offsets of the former one. */
+    /** Refuses another broker name's address. Clients with an old route would read the new broker at old offsets. */
     private static Optional<String> formerOwner(OuterAddresses stored, OuterAddressMapping wanted) {
         return stored.clashesOf(wanted)
                 .filter(other -> !other.broker().equals(wanted.broker())

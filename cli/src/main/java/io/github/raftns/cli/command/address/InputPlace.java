@@ -5,13 +5,13 @@ import java.util.Comparator;
 import java.util.stream.Stream;
 
 /**
- * Says where in the input a mapping stands.
+ * Identifies the place of a mapping in the input.
  *
  * @param prefix starts each message about the mapping, like {@code "addresses.txt:3: "}
  * @param number of the line, or of the entry in JSON
  */
 record InputPlace(String prefix, int number) {
-    /** The place of a command's arguments, and of what concerns no single line. It comes after all lines. */
+    /** Stands for a command's arguments, and for problems that concern no single line. It sorts after all lines. */
     static final InputPlace NONE = new InputPlace("", Integer.MAX_VALUE);
 
     /** Describes something that is wrong at a place. */

@@ -18,9 +18,9 @@ import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-/** Prints what {@code ns drain --wait} finds on a broker, and whether that may stop. */
+/** Prints the messages that {@code ns drain --wait} finds on a broker, and whether the broker may stop. */
 final class BacklogPrinter {
-    /** The JVM exits with 3 when it runs out of memory. */
+    /** This exit code is not 3, because the JVM exits with 3 when it runs out of memory. */
     static final int CANNOT_TELL = 4;
 
     private static final int ROWS_OF_A_KIND_MAX = 10;

@@ -24,7 +24,7 @@ import java.util.Set;
  * Holds and prints what {@code ns brokers NAME} shows of one broker name.
  *
  * @param table only the replicas, the mask and the failover group of this name
- * @param events its latest, oldest first
+ * @param events the latest events of this name, oldest first
  */
 record BrokerDetails(String name, BrokerTable table, List<LostBroker> lost, List<Event> events) {
     static final int EVENTS_SHOWN = 10;
@@ -49,7 +49,7 @@ record BrokerDetails(String name, BrokerTable table, List<LostBroker> lost, List
         return table.getBrokersCount() > 0 || table.getMasksCount() > 0 || table.getGroupsCount() > 0;
     }
 
-    /** Returns whether only lost brokers or the replicas of a failover group are left of the name. */
+    /** Returns whether the name has neither a registered broker nor a write mask. */
     boolean isUnregistered() {
         return table.getBrokersCount() == 0 && table.getMasksCount() == 0;
     }

@@ -54,7 +54,7 @@ final class BrokerRows {
             rows.add(Map.of(
                     "BROKER", broker.getName(), "ID", broker.getId(), "ADDRESS", broker.getAddress(), "WHY", why));
         }
-        // The sort is stable, so a name's replicas that are not registered follow its brokers.
+        // The sort is stable, so the unregistered replicas of a name follow its registered brokers.
         rows.sort(Comparator.comparing(cells -> cells.get("BROKER").toString()));
         for (WriteMask mask : Masks.withoutBroker(brokers)) {
             rows.add(Map.of("BROKER", mask.getBrokerName(), "WRITE MASK", Masks.text(mask, now)));
@@ -99,7 +99,7 @@ final class BrokerRows {
                 "WHY", unregistered.state() + ", not registered");
     }
 
-    /** Why the broker is fenced, what the leader suspects, and why it could not fence the broker early. */
+    /** Returns why the broker is fenced, what the leader suspects, and why it could not fence the broker early. */
     private static String why(BrokerRow row) {
         return Stream.of(
                         row.getFenceReason().isEmpty() ? "" : "fenced because " + row.getFenceReason(),
@@ -109,7 +109,7 @@ final class BrokerRows {
                 .collect(Collectors.joining("; "));
     }
 
-    /** Where the broker answers probes. */
+    /** Returns where the broker answers probes: at its proven address, only on its channel, or nowhere. */
     private static String path(BrokerRow row) {
         if (row.getPathProven()) {
             return "proven";
@@ -117,7 +117,7 @@ final class BrokerRows {
         return row.getAnswersOnChannel() ? "channel" : "-";
     }
 
-    /** {@code -} for a broker that routes show. */
+    /** Returns the cause and the age of the fence, or a dash if the broker is not fenced. */
     private static String fence(BrokerRow row, long now) {
         return row.getFenced() ? row.getFenceCause() + " " + Ages.ago(row.getFencedSinceMillis(), now) : "-";
     }
@@ -134,7 +134,7 @@ final class BrokerRows {
         json.writeEndArray();
     }
 
-    /** Writes an object for each registered broker, and then for each one that is not registered, which has no {@code address}. */
+    /** Writes an object for each registered broker, and then one without {@code address} for each other replica. */
     static void writeReplicas(JsonGenerator json, BrokerTable brokers, List<LostBroker> lost, long now)
             throws IOException {
         Map<BrokerRow, Long> replicaIds = GroupReplica.ids(brokers);

@@ -14,7 +14,7 @@ import java.util.List;
 final class BrokerSkippedTopics {
     private BrokerSkippedTopics() {}
 
-    /** Adds what the other nodes know. Only a node that has parsed a registration knows what it skipped. */
+    /** Adds the skipped topics that other nodes report. Only a node that has parsed a registration knows them. */
     static BrokerTable merge(BrokerTable table, List<Answer<BrokerTable>> others) {
         List<BrokerRow> elsewhere = others.stream()
                 .filter(Answer::given)
@@ -34,7 +34,7 @@ final class BrokerSkippedTopics {
         return merged.build();
     }
 
-    /** Prints a table of them after an empty line, or nothing if there are none. */
+    /** Prints an empty line and a table of the skipped topics, or nothing if there are none. */
     static void print(NsContext ns, BrokerTable brokers) {
         if (brokers.getBrokersList().stream().allMatch(row -> row.getSkippedTopicsCount() == 0)) {
             return;

@@ -50,7 +50,7 @@ public final class BrokersCommand implements Callable<Integer> {
     @Mixin
     private ClusterFilter cluster;
 
-    /** Null if all are listed. */
+    /** The broker name to show, or null to list all brokers. */
     private BrokerName name;
 
     BrokersCommand() {}
@@ -86,7 +86,10 @@ public final class BrokersCommand implements Callable<Integer> {
         return 0;
     }
 
-    /** A lost replica of a failover group has a row already. The cluster of a name without brokers is unknown. */
+    /**
+     * Returns whether a lost broker gets a row. A replica of a failover group has one already. A name without brokers
+     * has no known cluster, so it is listed under any {@code --cluster}.
+     */
     private static boolean needsRow(String lost, BrokerTable all, BrokerTable chosen) {
         return !BrokerTables.isUnderFailover(all, lost) && (has(chosen, lost) || !has(all, lost));
     }
@@ -120,7 +123,7 @@ public final class BrokersCommand implements Callable<Integer> {
         return answer.value().getEventsList();
     }
 
-    /** The events of a name that is gone are still shown, because they say where it went. */
+    /** The events of a name that is gone are still shown, because they say why it was removed. */
     private void printOne(BrokerTable brokers, List<LostBroker> lost, List<Event> events, long now) throws CliFailure {
         BrokerDetails details = BrokerDetails.of(name.value(), brokers, lost, events);
         if (details.exists() || !details.lost().isEmpty() || !events.isEmpty()) {

@@ -39,7 +39,7 @@ import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.ParentCommand;
 import picocli.CommandLine.Spec;
 
-/** Implements {@code ns drain}, which takes a broker name's write permission, and can wait until the broker may stop. */
+/** Implements {@code ns drain}, which removes a broker name's write permission and can wait until it may stop. */
 @Command(
         name = "drain",
         description = {
@@ -170,7 +170,7 @@ public final class DrainCommand implements Callable<Integer> {
 
     private record Drained(DrainReply reply, List<String> lastWritableTopics, Optional<Placement> placement) {}
 
-    /** An operator may be draining a sick broker, so unreadable routes do not stop that, and it is asked only afterwards. */
+    /** Drains even if the routes cannot be read. The broker may be sick, so it is contacted only after the drain. */
     private Drained drain(Nodes nodes, List<HostPort> leaderFirst, NameServers servers, BrokerConnector brokers)
             throws CliFailure {
         Optional<Placement> placement = Optional.empty();

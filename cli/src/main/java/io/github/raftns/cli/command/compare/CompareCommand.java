@@ -123,8 +123,8 @@ public final class CompareCommand implements Callable<Integer> {
     }
 
     /**
-     * Compared with itself a cluster is equal, which says nothing. It is recognised by {@code READ_CONFIG} (code 319),
-     * which every server answers, unlike requests of ours.
+     * Returns whether the server is a raftns node, since comparing a cluster with itself proves nothing. The test uses
+     * {@code READ_CONFIG} (code 319), which every server answers, unlike a native request.
      */
     private static boolean isOurs(Nodes nodes, HostPort address) {
         Answer<EncodedBody> configuration = nodes.ask(address, NodeConnection::configuration);

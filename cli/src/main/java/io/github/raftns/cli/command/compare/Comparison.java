@@ -31,24 +31,24 @@ import java.util.concurrent.CompletableFuture;
  * times, so a difference is checked again a moment later and reported only if it persists. Main thread only.
  */
 final class Comparison {
-    /** On each side; a NameServer keeps thousands waiting. */
+    /** This limit applies to each server. A NameServer can queue thousands of requests. */
     private static final int IN_FLIGHT_MAX = 64;
-    /** Requests without an answer, after which a side is taken to be out of order. */
+    /** The comparison is given up when more requests than this have failed in one pass. */
     private static final int FAILURES_MAX = 16;
     /** A registration reaches the NameServers at different times, so a difference is checked again after this. */
     private static final Duration BEFORE_ASKING_AGAIN = Duration.ofSeconds(1);
 
     private static final String PERMISSION = " perm";
 
-    /** One pair of requests. */
+    /** Identifies one request that is sent to both servers. */
     private record Unit(Difference.Part part, String name) {}
 
     private static final Unit TOPIC_LISTS = new Unit(Difference.Part.TOPIC, "");
 
-    /** Both answers. */
+    /** Holds both servers' answers to one request. */
     private record Pair(Answer<Optional<EncodedBody>> atStock, Answer<Optional<EncodedBody>> here) {}
 
-    /** What one walk over some units found. */
+    /** Collects the differences and failures of one pass over some units. */
     private static final class Walk {
         private final List<Difference> differences = new ArrayList<>();
         private final SortedMap<String, String> failures = new TreeMap<>();
@@ -60,7 +60,7 @@ final class Comparison {
     }
 
     /**
-     * What came of it.
+     * Holds the outcome of the comparison.
      *
      * @param topics how many were compared
      * @param problems what could not be compared, one line each
@@ -73,7 +73,6 @@ final class Comparison {
     private final QueueOrderCheck queueOrder;
     private int brokers;
 
-    /** Over two open connections. */
     Comparison(Nodes nodes, NodeConnection stock, NodeConnection here) {
         this.nodes = nodes;
         this.stock = stock;
@@ -81,7 +80,7 @@ final class Comparison {
         this.queueOrder = new QueueOrderCheck(stock.address());
     }
 
-    /** Returns what {@link #run} has found that an operator should know but cannot change. */
+    /** Returns a warning about a difference that {@link #run} has found and that no setting can remove. */
     Optional<String> warning() {
         return queueOrder.warning();
     }
@@ -95,7 +94,7 @@ final class Comparison {
         SortedSet<String> topics = new TreeSet<>();
         Walk first = walk(general, topics);
         if (first.again.contains(TOPIC_LISTS) && topics.isEmpty()) {
-            // without both lists nobody knows which routes to compare
+            // Without both topic lists, it is unknown which routes to compare.
             return new Result(List.of(), List.copyOf(first.failures.values()), brokers, 0);
         }
         List<Unit> routes = topics.stream()
@@ -210,7 +209,7 @@ final class Comparison {
         return found;
     }
 
-    /** Empty, and a problem of the walk, when the answer cannot be read. */
+    /** Parses an answer. If it is malformed, this records a failure in the walk and returns an empty outer optional. */
     private static Optional<Optional<Facts>> facts(Unit unit, HostPort from, Optional<EncodedBody> answer, Walk walk) {
         if (answer.isEmpty()) {
             return Optional.of(Optional.empty());
@@ -256,10 +255,7 @@ final class Comparison {
         };
     }
 
-    /**
-     * Without the topics that are listed on one side only because they have a route on one side only: one line is
-     * enough.
-     */
+    /** Drops a difference in the topic lists if that topic's route differs too, since one line is enough. */
     private static List<Difference> withoutDuplicates(List<Difference> differences) {
         Set<String> routes = new HashSet<>();
         differences.stream()
@@ -271,7 +267,7 @@ final class Comparison {
                 .toList();
     }
 
-    /** Says of permissions that they differ because of a mask. */
+    /** Adds a note to each differing permission whose broker name has a write mask in the cluster. */
     private List<Difference> noted(List<Difference> differences) {
         boolean permissions = differences.stream().anyMatch(Comparison::isPermission);
         if (!permissions) {

@@ -14,14 +14,14 @@ import java.util.TreeSet;
 /**
  * Describes one difference between a stock NameServer and the cluster.
  *
- * @param subject what it is about: a broker name, a topic, an item, a switch
- * @param field of the subject; empty when the subject itself is there on one side only, or has one value
- * @param atStock empty when it is not there
- * @param here empty when it is not there
- * @param note why that may be so on purpose; empty when nothing is known
+ * @param subject a broker name, a topic, a key-value namespace or a setting
+ * @param field empty if only one side has the subject, or if the subject has a single value
+ * @param atStock the stock NameServer's value; empty if it has none
+ * @param here the cluster's value; empty if it has none
+ * @param note an explanation or advice; may be empty
  */
 record Difference(HostPort stock, Part part, String subject, String field, String atStock, String here, String note) {
-    /** What of a NameServer is compared. */
+    /** Lists the parts of a NameServer's state that are compared. */
     enum Part {
         BROKER,
         TOPIC,
@@ -39,15 +39,15 @@ record Difference(HostPort stock, Part part, String subject, String field, Strin
         return new Difference(stock, part, subject, field, atStock, here, other);
     }
 
-    /** What it is about, whatever the values. */
+    /** Returns a key that identifies this difference regardless of its values. */
     String about() {
         return stock + "\n" + part + "\n" + subject + "\n" + field;
     }
 
     /**
-     * The differences of two answers whose things are subjects.
+     * Compares two responses. Each key of {@link Facts#things} becomes the subject of its differences.
      *
-     * @param whole what the subject is called that is the whole answer
+     * @param whole the subject to use for {@link Facts#WHOLE}
      */
     static List<Difference> ofThings(HostPort stock, Part part, String whole, Facts atStock, Facts here) {
         List<Difference> found = new ArrayList<>();
@@ -65,7 +65,7 @@ record Difference(HostPort stock, Part part, String subject, String field, Strin
         return found;
     }
 
-    /** The differences of two routes of one topic; empty ones are of a side that knows no such topic. */
+    /** Compares two routes of one topic. A route is empty if that server does not know the topic. */
     static List<Difference> ofRoutes(HostPort stock, String topic, Optional<Facts> atStock, Optional<Facts> here) {
         List<Difference> found = new ArrayList<>();
         if (atStock.isEmpty() || here.isEmpty()) {
@@ -77,7 +77,7 @@ record Difference(HostPort stock, Part part, String subject, String field, Strin
         SortedMap<String, SortedMap<String, String>> theirs = atStock.get().things();
         SortedMap<String, SortedMap<String, String>> ours = here.get().things();
         for (String thing : union(theirs, ours)) {
-            // the topic itself is there on both sides, even where nothing is said of it
+            // Both sides have the topic itself, even if one has no topic-level fields.
             SortedMap<String, String> none = thing.equals(Facts.WHOLE) ? new TreeMap<>() : null;
             compare(theirs.getOrDefault(thing, none), ours.getOrDefault(thing, none))
                     .forEach((field, values) -> found.add(new Difference(
@@ -94,7 +94,7 @@ record Difference(HostPort stock, Part part, String subject, String field, Strin
 
     private record Values(String atStock, String here) {}
 
-    /** By field; by the empty field when one side does not have the thing at all. */
+    /** Returns the differing values by field. If one side is null, the only entry is under {@link Facts#VALUE}. */
     private static SortedMap<String, Values> compare(Map<String, String> theirs, Map<String, String> ours) {
         SortedMap<String, Values> found = new TreeMap<>();
         if (theirs == null || ours == null) {

@@ -19,28 +19,27 @@ import java.util.stream.Collectors;
  * Flattens one response of a NameServer, so that two can be compared field by field, whatever their order and JSON
  * dialect. It keeps every field of the JSON, known or not, except nulls and empty lists and maps.
  *
- * @param things what is said of each thing (a broker name, an item, a switch): field and value
- * @param queueOrder the broker names of a route's queues as they came; empty for other responses
+ * @param things the fields and values of each subject, such as a broker name, a topic or a setting
+ * @param queueOrder the broker names of a route's queues in the order received; empty for other responses
  */
 public record Facts(SortedMap<String, SortedMap<String, String>> things, List<String> queueOrder) {
-    /** The thing that is the whole answer. */
+    /** The key in {@link #things} for the fields of the response as a whole. */
     public static final String WHOLE = "";
 
-    /** The field of a thing that has one value only. */
+    /** The field name for a subject that has a single value. */
     static final String VALUE = "";
 
-    /** Before the names of clusters, to tell them from those of brokers. */
+    /** This prefix keeps the names of clusters apart from broker names. */
     static final String CLUSTER_PREFIX = "cluster ";
 
     private static final int WRITABLE = 2;
     private static final int READABLE = 4;
 
-    /** An answer that says nothing. */
     static Facts none() {
         return new Facts(new TreeMap<>(), new ArrayList<>());
     }
 
-    /** Reads a reply to {@code LOOKUP_ROUTE} (code 105): broker names, and what is said of the topic itself. */
+    /** Reads a reply to {@code LOOKUP_ROUTE} (code 105): the fields of each broker name, and of the topic itself. */
     static Facts ofRoute(EncodedBody body) throws IOException {
         Facts facts = none();
         for (Map.Entry<String, Object> jsonField : read(body).entrySet()) {
@@ -96,7 +95,7 @@ public record Facts(SortedMap<String, SortedMap<String, String>> things, List<St
         return facts;
     }
 
-    /** Reads a reply to {@code LIST_KV} (code 219): one thing, the namespace, whose fields are its items. */
+    /** Reads a reply to {@code LIST_KV} (code 219). The items become the fields of {@link #WHOLE}. */
     public static Facts ofKvTable(EncodedBody body) throws IOException {
         Facts facts = ofNoItems();
         for (Map.Entry<String, Object> jsonField : read(body).entrySet()) {
@@ -111,7 +110,7 @@ public record Facts(SortedMap<String, SortedMap<String, String>> things, List<St
         return facts;
     }
 
-    /** A namespace without items, which is the same as none. */
+    /** Returns the facts of an empty namespace, which also stand for one that does not exist. */
     public static Facts ofNoItems() {
         Facts facts = none();
         facts.of(WHOLE);
@@ -119,8 +118,8 @@ public record Facts(SortedMap<String, SortedMap<String, String>> things, List<St
     }
 
     /**
-     * Reads a reply to {@code READ_CONFIG} (code 319): the switches that hold for a whole cluster. A version that does
-     * not have one behaves by its default.
+     * Reads the cluster settings from a reply to {@code READ_CONFIG} (code 319). A setting that the server's release
+     * lacks counts as having its default value.
      */
     static Facts ofConfiguration(EncodedBody body) throws IOException {
         Properties properties = new Properties();
@@ -136,14 +135,14 @@ public record Facts(SortedMap<String, SortedMap<String, String>> things, List<St
         return facts;
     }
 
-    /** Returns its name. */
+    /** Adds the fields of a broker, and returns its name. */
     private String addBroker(SortedMap<String, Object> broker) throws IOException {
         if (!(broker.get("brokerName") instanceof String name)) {
             throw new IOException("a broker without a name");
         }
         SortedMap<String, String> fields = of(name);
         broker.forEach((field, value) -> {
-            // 4.9 does not know acting masters and says nothing of them
+            // RocketMQ 4.9 has no acting masters and omits this field, so false is treated as absent.
             boolean silent = field.equals("enableActingMaster") && "false".equals(value);
             if (field.equals("perm")) {
                 fields.put(field, permission(String.valueOf(value)));
@@ -210,7 +209,7 @@ public record Facts(SortedMap<String, SortedMap<String, String>> things, List<St
         throw new IOException("'" + what + "' is not an object");
     }
 
-    /** A thing in one line. */
+    /** Formats the fields of one subject as one line. */
     static String describe(Map<String, String> fields) {
         return fields.entrySet().stream()
                 .map(field -> Arrays.asList(field.getKey(), field.getValue()).stream()

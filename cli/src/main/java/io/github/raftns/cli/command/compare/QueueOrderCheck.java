@@ -9,9 +9,9 @@ import java.util.SortedSet;
 import java.util.TreeSet;
 
 /**
- * Compares the order in which two routes list their queues, for {@code ns compare}. A Go producer maps keys to queues in
- * that order. Another order counts as a difference if {@code raft.stockQueueOrder} would end it. Otherwise it comes
- * from the stock server's past, in which stock servers also differ from each other, and is only a warning.
+ * Compares the order in which two routes list their queues, because a Go producer maps keys to queues in that order. A
+ * mismatch counts as a difference if {@code raft.stockQueueOrder} would remove it. Otherwise it results from the stock
+ * server's past registrations, in which stock servers also differ from each other, and is only a warning.
  */
 final class QueueOrderCheck {
 

@@ -11,8 +11,8 @@ import java.util.function.Consumer;
  * Tracks how far {@code ns events --follow} has read, so that it repeats no event and skips none without a note.
  *
  * <p>Within one history, sequences are equal on all nodes. A restore or recovery starts a new history, which inherits
- * some of the events and then reuses the sequences of the others. It is therefore read from its start, and an event
- * counts as inherited if neither its sequence nor its time is beyond what was read of a former history.
+ * some of the events and reuses the sequences of the others. The cursor therefore reads a new history from its start.
+ * It skips an event as inherited if neither its sequence nor its time is beyond what was read of a former history.
  */
 final class EventCursor {
     private record Position(long sequence, long timeMillis) {
@@ -28,7 +28,7 @@ final class EventCursor {
     private long timeMillis;
 
     /**
-     * Starts behind all events that the node of the first batch had.
+     * Starts after the newest event of the node that sent the first batch.
      *
      * @param sinceMillis the time before which the first batch has left out events; 0 if it has not
      */
@@ -59,13 +59,13 @@ final class EventCursor {
                 + (sequence == 0 ? "" : "; it has dropped its events up to " + sequence));
     }
 
-    /** Moves behind a page that starts after {@link #sequence}, and returns those of its events that are new. */
+    /** Moves past a page that starts after {@link #sequence}, and returns those of its events that are new. */
     List<Event> advance(EventPage page) {
         if (page.getOldestSequence() > sequence + 1) {
             notes.accept("events " + (sequence + 1) + " to " + (page.getOldestSequence() - 1)
                     + " were dropped from the history before they could be read");
         }
-        // A node that lags has a lower newest sequence than the one that was asked before it.
+        // A node that lags may report a lower newest sequence than the previous node did.
         sequence = page.getMore() ? EventBatch.lastSequence(page) : Math.max(sequence, page.getNewestSequence());
         passTimesOf(page);
         return page.getEventsList().stream()

@@ -17,13 +17,11 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
-/**
- * Polls one node for new events, and moves to another when it fails or loses contact with the leader. Main thread only.
- */
+/** Polls one node for new events, and moves to another when it fails or loses the leader. Main thread only. */
 final class EventFollower {
     private static final Duration POLL_INTERVAL = Duration.ofMillis(250);
 
-    /** A node without leader contact for longer may be cut off from a cluster that goes on. */
+    /** A node without leader contact for longer may be partitioned from a cluster that still commits events. */
     private static final long LEADER_AGE_MAX_MILLIS = 5_000;
 
     private final NsContext ns;
@@ -41,7 +39,7 @@ final class EventFollower {
     /** Empty while a node must be chosen. */
     private Optional<HostPort> source = Optional.empty();
 
-    /** Null until a node has failed. It may still report its status, and must not be chosen again for that. */
+    /** The node whose poll failed last, or null. It may still report a good status, so other nodes are preferred. */
     private HostPort lastFailed;
 
     EventFollower(NsContext ns, Nodes nodes, EventQuery filter, EventCursor cursor, EventPrinter printer) {
@@ -100,7 +98,7 @@ final class EventFollower {
         }
     }
 
-    /** Another history is followed only once it has a leader, and the present one has none. */
+    /** Chooses the node to poll. It changes to another history only if that has a leader and the current has none. */
     private Optional<HostPort> choose() {
         Survey survey = Survey.take(nodes, List.copyOf(known));
         known.addAll(survey.addresses());

@@ -61,7 +61,7 @@ final class FailoverCaller {
         return reply.getGroupsList();
     }
 
-    /** A refusal does not keep the command from going on with other groups. */
+    /** Sends a change. A refusal is recorded as a problem, so that the command can go on with other groups. */
     FailoverReply change(FailoverRequest.Builder request) throws CliFailure {
         FailoverReply reply = FirstAnswer.toChange(ns, nodes, leaderFirst, node -> node.failover(request.build()))
                 .value();
@@ -74,7 +74,7 @@ final class FailoverCaller {
         return reply;
     }
 
-    /** Returns the end of the refusal of a name that has no group, and otherwise nothing. */
+    /** Returns a hint to append if the request was refused because the group is unknown, and otherwise "". */
     private String hintIfUnknown(String name, FailoverReply refusal) {
         if (refusal.getCode() != ControllerCode.BROKER_NEED_TO_BE_REGISTERED
                 && refusal.getCode() != ControllerCode.BROKER_METADATA_NOT_EXIST) {

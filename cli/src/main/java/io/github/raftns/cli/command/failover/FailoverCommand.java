@@ -49,7 +49,7 @@ public final class FailoverCommand {
 
     FailoverCommand() {}
 
-    /** Connects, runs one command, and prints what came of it. */
+    /** Connects, runs one subcommand, and prints its outcome. */
     abstract static class Subcommand implements Callable<Integer> {
         @ParentCommand
         private FailoverCommand parent;
@@ -105,7 +105,7 @@ public final class FailoverCommand {
 
         private List<FailoverStatus> chosen(List<FailoverStatus> all) throws CliFailure {
             if (all.isEmpty()) {
-                return all; // the reason for that says more than an unknown name
+                return all; // The reason why there are no groups helps more than an error about an unknown name.
             }
             Predicate<String> isCluster = cluster.among(all.stream().map(FailoverStatus::getCluster));
             Predicate<String> isBroker = broker.among(all.stream().map(FailoverStatus::getName));
@@ -141,7 +141,7 @@ public final class FailoverCommand {
         }
     }
 
-    /** Reads the lasting id of a replica. */
+    /** Parses a replica's id, which stays the same across elections, unlike its broker id. */
     static final class ReplicaId implements ITypeConverter<Long> {
         @Override
         public Long convert(String text) {

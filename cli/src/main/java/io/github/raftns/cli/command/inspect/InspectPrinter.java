@@ -17,7 +17,7 @@ import java.util.stream.Collectors;
 
 /** Prints the entries, the rows and the backup of {@code ns inspect}, as text or JSON. */
 final class InspectPrinter {
-    /** The characters that give a line its structure, besides those that {@link Printable#field} knows. */
+    /** These characters structure a line, so a value with one is quoted. {@link Printable#field} handles others. */
     private static final Pattern BRACKET_OR_COMMA = Pattern.compile("[\\[\\]{},]");
 
     private final NsContext ns;
@@ -85,7 +85,7 @@ final class InspectPrinter {
         });
     }
 
-    /** Says where the rows come from, and whether the log entries beyond that are in them. */
+    /** Says which store the rows come from, and whether they include the log entries after that store's index. */
     static String describe(Coverage coverage) {
         String text = "the rows are those of "
                 + coverage.store()

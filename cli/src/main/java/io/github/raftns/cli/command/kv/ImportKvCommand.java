@@ -59,7 +59,8 @@ public final class ImportKvCommand implements Callable<Integer> {
         HostPort address;
         KvImport plan;
         try (Nodes nodes = ns.connect()) {
-            // asked first what it is: a stock NameServer would take the items too
+            // The status request proves that the server is a raftns node. A stock NameServer would accept the items
+            // too.
             Answer<NodeStatus> asked = FirstAnswer.of(ns, nodes, ns.addresses(), NodeConnection::status);
             address = asked.address();
             NodeConnection node = connection(nodes, address);
@@ -84,7 +85,7 @@ public final class ImportKvCommand implements Callable<Integer> {
         return opened.value();
     }
 
-    /** Whether there is anything. */
+    /** Reports the items that failed or were not overwritten, and returns whether there are any. */
     private boolean complain(HostPort address, KvImport plan) {
         plan.items().stream()
                 .filter(item -> item.outcome() == KvImport.Outcome.FAILED)

@@ -38,7 +38,7 @@ import picocli.CommandLine.ParentCommand;
         footer = "  ns kv list",
         subcommands = {KvCommand.Get.class, KvCommand.Put.class, KvCommand.Delete.class, KvCommand.ListItems.class})
 public final class KvCommand {
-    /** Java puts it in place of the bytes of an argument that the locale's encoding cannot decode. */
+    /** Java substitutes this character for the bytes of an argument that the locale's encoding cannot decode. */
     private static final char REPLACEMENT_CHARACTER = '\ufffd';
 
     @ParentCommand
@@ -64,7 +64,7 @@ public final class KvCommand {
             return value.get();
         }
 
-        /** Prints the line, or with --json the item, and of a write the log index that includes it. */
+        /** Prints the line, or with {@code --json} the item and, after a write, its log index. */
         void print(NsContext ns, String line, String value, Optional<Stamp> written) {
             if (!ns.json()) {
                 ns.print(line);
@@ -88,7 +88,7 @@ public final class KvCommand {
         }
     }
 
-    /** Checks a key, which has no type of its own without a namespace. */
+    /** Validates a key. {@link KvKey} needs a namespace for that, so an arbitrary one is used. */
     static final class KeyConverter implements ITypeConverter<String> {
         @Override
         public String convert(String text) {

@@ -41,7 +41,7 @@ record KvFile(SortedMap<KvKey, KvValue> items, List<String> nulls) {
         nulls = List.copyOf(nulls);
     }
 
-    /** @throws CliFailure that says what is wrong, where, and what was expected */
+    /** @throws CliFailure if the file is invalid; the message says what is wrong, where, and what was expected */
     static KvFile read(Path file) throws CliFailure {
         FileText text = TextFile.decode(bytes(file), file.toString());
         try (JsonParser json = LenientJson.parser(text.text().getBytes(StandardCharsets.UTF_8))) {
@@ -56,7 +56,7 @@ record KvFile(SortedMap<KvKey, KvValue> items, List<String> nulls) {
         }
     }
 
-    /** Whether this is what stock leaves beside the file each time it writes it anew. */
+    /** Returns whether this is the backup that a stock NameServer makes before it rewrites the file. */
     static boolean isOlderCopy(Path file) {
         return String.valueOf(file.getFileName()).endsWith(".bak");
     }
@@ -83,8 +83,8 @@ record KvFile(SortedMap<KvKey, KvValue> items, List<String> nulls) {
     }
 
     /**
-     * Stock writes without syncing, so a crash may leave a broken file beside a good copy of the state before the last
-     * change.
+     * Returns a hint about the backup file, if there is one. A stock NameServer writes without syncing, so a crash may
+     * leave a broken file beside a good copy of the state before the last change.
      */
     private static String olderCopy(Path file) {
         Path copy = file.resolveSibling(file.getFileName() + ".bak");
@@ -106,7 +106,7 @@ record KvFile(SortedMap<KvKey, KvValue> items, List<String> nulls) {
         return "line " + location.getLineNr() + ", column " + location.getColumnNr();
     }
 
-    /** One walk through the document. */
+    /** Parses the document in one pass. */
     private static final class Reading {
         private final JsonParser json;
         private final SortedMap<KvKey, KvValue> items = new TreeMap<>();
@@ -189,7 +189,7 @@ record KvFile(SortedMap<KvKey, KvValue> items, List<String> nulls) {
         return text.length() <= max ? text : text.substring(0, text.offsetByCodePoints(0, max / 2)) + "...";
     }
 
-    /** JSON, but not what was expected. */
+    /** Reports valid JSON that has the wrong structure or an invalid item. */
     private static final class Unfit extends JsonProcessingException {
         private static final long serialVersionUID = 1L;
 

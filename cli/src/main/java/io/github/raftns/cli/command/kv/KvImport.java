@@ -28,10 +28,10 @@ import java.util.TreeSet;
  * items are not written. Main thread only.
  */
 final class KvImport {
-    /** Each is an entry of the log; a node takes this many at once without turning one away. */
+    /** Each write is one log entry. A node accepts this many at once without rejecting any. */
     private static final int WRITES_AT_ONCE = 16;
 
-    /** What an item needs, and with a run that writes, what was done with it. */
+    /** Says what is planned for an item or, after the writes, what was done with it. */
     enum Outcome {
         NEW("to be written", "written"),
         REPLACED("to be overwritten", "overwritten"),
@@ -58,7 +58,7 @@ final class KvImport {
     }
 
     /**
-     * @param here what the cluster had; null when nothing
+     * @param here the value that the cluster had; null if it had none
      * @param problem why it failed; empty when it did not
      */
     record Item(KvKey key, KvValue value, String here, Outcome outcome, String problem) {
@@ -73,7 +73,7 @@ final class KvImport {
         this.items = items;
     }
 
-    /** Looks what the cluster has of the file's namespaces; writes nothing. */
+    /** Compares the file's items with those of the cluster. It writes nothing. */
     static KvImport plan(HostPort address, NodeConnection node, KvFile file, boolean overwrite) throws CliFailure {
         SortedSet<KvNamespace> namespaces = new TreeSet<>();
         file.items().keySet().forEach(key -> namespaces.add(key.namespace()));
@@ -97,7 +97,7 @@ final class KvImport {
         return new KvImport(items);
     }
 
-    /** Writes what is to be written. After a failure nothing more is tried. */
+    /** Writes the new and the replaced items. It sends no further writes after a failure. */
     void write(HostPort address, NodeConnection node) {
         List<Item> writes = new ArrayList<>(items.values());
         writes.removeIf(item -> !item.outcome().isWrite());

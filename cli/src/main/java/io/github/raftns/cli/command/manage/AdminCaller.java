@@ -30,7 +30,7 @@ import java.util.Set;
 final class AdminCaller implements AutoCloseable {
     private static final Duration BETWEEN_ATTEMPTS = Duration.ofMillis(200);
 
-    /** Lets a command take part in its own repetition. */
+    /** Lets a command control how its request is retried. */
     interface Repetition {
         /** Returns the request to send after a PENDING or UNAVAILABLE reply. */
         default AdminRequest next(AdminRequest sent, AdminReply reply) {
@@ -136,7 +136,7 @@ final class AdminCaller implements AutoCloseable {
                     throw new CliFailure(state + (repeated ? advice(request) : ""));
                 }
                 if (firstRound && !closesPorts(request)) {
-                    ns.note(state + "; still trying"); // a wrong port would otherwise show only at the deadline
+                    ns.note(state + "; still trying"); // Otherwise a wrong port shows only at the deadline.
                 }
             }
             pause(state + (repeated ? advice(request) : ""));
@@ -149,7 +149,7 @@ final class AdminCaller implements AutoCloseable {
         if (!request.hasBeginBackup()) {
             return nodes.call(address, node -> node.administer(withToken, ns.timeout()));
         }
-        // Writing a backup may take all the time that is left. A node that hangs must not be given that long.
+        // A backup may take all the remaining time, so a status request first checks that the node does not hang.
         try {
             nodes.call(address, NodeConnection::status);
         } catch (CallFailed failed) {
@@ -186,7 +186,7 @@ final class AdminCaller implements AutoCloseable {
         }
     }
 
-    /** The connections, for requests that need no token. */
+    /** Returns the connections, for requests that need no token. */
     Nodes nodes() {
         return nodes;
     }
@@ -264,7 +264,7 @@ final class AdminCaller implements AutoCloseable {
                     + (token.isEmpty() ? "a node's data directory" : "the data directory of one of these nodes");
         }
 
-        /** A node first lists whom it accepts, as the advice does, and then says what is wrong with the caller's key. */
+        /** Returns what is wrong with the caller's key. The refusal's first part only repeats this command's advice. */
         private String whyUnauthorized(AdminReply refusal) {
             String[] parts = refusal.getMessage().split("; ", 2);
             return security.identifies() && parts.length == 2 ? parts[1] : "not authorized";

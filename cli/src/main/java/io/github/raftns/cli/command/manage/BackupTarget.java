@@ -15,7 +15,7 @@ import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 
 /**
- * Collects a backup in a temporary file beside its destination, and gives it its name once it is complete, verified and
+ * Collects a backup in a temporary file beside its destination, and renames the file once it is complete, verified and
  * on disk. Closing removes the temporary file. Only the owner can read the backup.
  */
 public final class BackupTarget implements AutoCloseable {

@@ -25,7 +25,7 @@ final class LeaderTransferCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws CliFailure {
-        // A repeat without the successor would make the new leader pass the leadership on.
+        // A retry must name the chosen successor, or the new leader would transfer the leadership again.
         AdminCaller.Repetition withSuccessor = new AdminCaller.Repetition() {
             @Override
             public AdminRequest next(AdminRequest sent, AdminReply reply) {

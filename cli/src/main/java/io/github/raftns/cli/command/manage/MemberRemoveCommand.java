@@ -45,7 +45,7 @@ final class MemberRemoveCommand implements Callable<Integer> {
             ClusterSummary cluster = caller.members();
             wasMember = cluster.getMembersList().stream()
                     .anyMatch(member -> member.getNodeId().equals(id));
-            // The absence of an id that was never listed confirms nothing, so only a node's reply counts for it.
+            // For an id that was never a member, its absence from the list proves nothing, so only a reply counts.
             outcome = wasMember ? caller.call(request, new Removal(caller.nodes(), cluster)) : caller.call(request);
         }
         boolean gone = wasMember && outcome.repeated() && outcome.reply().getResult() == AdminResult.NO_SUCH_MEMBER;
@@ -87,7 +87,7 @@ final class MemberRemoveCommand implements Callable<Integer> {
                     .filter(member -> !member.getRemotingAddress().isEmpty())
                     .map(member -> HostPort.parse(member.getRemotingAddress()))
                     .toList();
-            // A member that is cut off lists the node for ever, so the one that has applied the most decides.
+            // A partitioned member keeps listing the removed node, so the one with the highest applied index decides.
             return nodes.askAll(others, NodeConnection::status).stream()
                     .filter(Answer::given)
                     .map(Answer::value)

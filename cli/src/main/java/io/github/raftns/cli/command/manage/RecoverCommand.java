@@ -135,7 +135,10 @@ public final class RecoverCommand implements Callable<Integer> {
         return words.stream().map(ShellText::quoted).collect(Collectors.joining(" "));
     }
 
-    /** The node that recovers may stop answering for a while. Another must not take it for lost and recover as well. */
+    /**
+     * Makes retries only wait once the recovery has begun. The recovering node may stop answering for a while, and
+     * another node must not conclude that it is lost and start a second recovery.
+     */
     private static final class OnlyWaitOnceBegun implements AdminCaller.Repetition {
         @Override
         public AdminRequest next(AdminRequest sent, AdminReply reply) {

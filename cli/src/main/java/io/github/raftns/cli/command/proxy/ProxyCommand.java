@@ -33,7 +33,7 @@ import picocli.CommandLine.ParentCommand;
         },
         footer = "  ns proxy -n ns-1,ns-2,ns-3 --listen 127.0.0.1:9876")
 public final class ProxyCommand implements Callable<Integer> {
-    /** Answers are held in memory; a lookup beyond it gets the last known route, or its connection is closed. */
+    /** Limits the calls in memory. A further lookup gets the last known route, or its connection is closed. */
     private static final int CALLS_MAX = 2_000;
 
     @ParentCommand
@@ -51,7 +51,7 @@ public final class ProxyCommand implements Callable<Integer> {
     ProxyCommand() {}
 
     @Override
-    @SuppressWarnings("try") // closed by the hook: a signal ends the process, and no block is left then
+    @SuppressWarnings("try") // A signal ends the process inside the try block, so the hook closes the resources.
     public Integer call() throws CliFailure, InterruptedException {
         LogSetup.forProxy();
         String cluster = cluster();
@@ -65,11 +65,11 @@ public final class ProxyCommand implements Callable<Integer> {
                                 NonBlockingAppender.closeLog();
                             },
                             "raftns-proxy-stop"));
-            // so that the first application does not have to wait for what comes up with a process
+            // This read warms up the client, so that the first application does not wait for the proxy's startup.
             Optional<String> problem = NsContext.probe(client);
             announce(cluster, problem.isEmpty());
-            problem.ifPresent(ns::note); // last, because standard error may be blocked
-            new CountDownLatch(1).await(); // the process ends by a signal
+            problem.ifPresent(ns::note); // This comes last, because standard error may be blocked.
+            new CountDownLatch(1).await(); // Only a signal ends the process.
         } finally {
             NonBlockingAppender.closeLog();
         }
@@ -93,8 +93,8 @@ public final class ProxyCommand implements Callable<Integer> {
     }
 
     /**
-     * What names the nodes is followed as long as the proxy runs. Of a list, the default or a variable that is meant
-     * for the applications may name the proxy itself.
+     * Returns the cluster's address for the native client. A DNS name or URL is passed on, so that the client follows
+     * its changes. A list loses the proxy's own addresses, which the default or {@code NAMESRV_ADDR} may contain.
      */
     private String cluster() throws CliFailure {
         Optional<String> discoveryAddress = ns.discoveryAddress();
@@ -115,7 +115,7 @@ public final class ProxyCommand implements Callable<Integer> {
     }
 
     private ClientOptions options(String cluster) throws CliFailure {
-        // an answer must be on its way before its asker, who waits for the whole timeout, gives up
+        // The application gives up after the whole timeout, so the proxy must stop waiting for the cluster earlier.
         Duration forTheCluster = Duration.ofMillis(Math.max(1, ns.timeout().toMillis() * 4 / 5));
         return ns.security()
                 .applyTo(ClientOptions.of(cluster).withTimeout(forTheCluster).withCallsMax(CALLS_MAX));

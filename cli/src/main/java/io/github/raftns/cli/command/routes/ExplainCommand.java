@@ -72,7 +72,7 @@ public final class ExplainCommand implements Callable<Integer> {
         return explanation.getWritable() && explanation.getReadable() ? 0 : 1;
     }
 
-    /** A node that gives no list only lowers the counts of applications. {@code ns clients} would name it. */
+    /** Skips a node that gives no list, which only lowers the counts of applications. {@code ns clients} reports it. */
     private static List<ClientList> clientLists(Nodes nodes, Survey survey) {
         return nodes.askAll(survey.addresses(), node -> node.clients(AvoidedBrokers.QUERY)).stream()
                 .filter(Answer::given)

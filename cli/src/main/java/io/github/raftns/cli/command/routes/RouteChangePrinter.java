@@ -30,7 +30,7 @@ final class RouteChangePrinter implements RouteListener {
     private final Map<String, EncodedBody> routes = new HashMap<>();
     private boolean begun;
 
-    /** @param allTopics whether all topics are watched, whose routes at the start are too many to print */
+    /** @param allTopics whether all topics are watched; their initial routes are too many, and are not printed */
     RouteChangePrinter(NsContext ns, boolean allTopics, LongSupplier wallMillis) {
         this.ns = ns;
         this.allTopics = allTopics;
@@ -61,7 +61,7 @@ final class RouteChangePrinter implements RouteListener {
         begun = true;
     }
 
-    /** A route is null where there is none. */
+    /** {@code before} or {@code after} is null if the topic had or has no route. */
     private void printJson(long now, long index, String topic, EncodedBody before, EncodedBody after) {
         Json.print(ns.out(), json -> {
             json.writeStartObject();
@@ -100,7 +100,7 @@ final class RouteChangePrinter implements RouteListener {
         return after == null ? "removed" : "changed";
     }
 
-    /** Describes what a route has of each broker name. */
+    /** Returns the permission, queue counts and addresses of each broker name in a route, as text. */
     private static Map<String, String> brokers(EncodedBody body) {
         if (body == null) {
             return Map.of();

@@ -164,7 +164,7 @@ public final class RouteCommand implements Callable<Integer> {
         }
     }
 
-    /** A route does not show fences, so the node is asked to explain it, unless it would explain a provisional one. */
+    /** A route does not show fences, so this asks the node to explain it, unless the node has provisional routes. */
     private void noteFencedMasters(Nodes nodes, HostPort address, NodeStatus status) {
         if (status.getFencedBrokers() == 0 || status.getProvisionalRoutes()) {
             return;

@@ -22,7 +22,7 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.ParentCommand;
 
-/** Implements {@code ns watch}, which prints route changes as they happen. The client resumes after a node's loss. */
+/** Implements {@code ns watch}, which prints route changes as they happen, and goes on if a node fails. */
 @Command(
         name = "watch",
         description = "Prints route changes as they happen, until Ctrl-C. With --json, one object a line.",

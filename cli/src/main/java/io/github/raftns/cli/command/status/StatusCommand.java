@@ -41,7 +41,7 @@ import picocli.CommandLine.ParentCommand;
         },
         footer = {"  ns status", "  ns status -n ns-1:9876 --json", "  ns status --nodes-only --wait 120s"})
 public final class StatusCommand implements Callable<Integer> {
-    /** Enough to see by eye whether two are equal; 'verify' and --json show all 32. */
+    /** This is enough to compare digests by eye. {@code ns verify} and {@code --json} show all 32 digits. */
     private static final int DIGEST_DIGITS_SHOWN = 16;
 
     private static final int EXIT_MISCONFIGURED = 3;
@@ -77,7 +77,7 @@ public final class StatusCommand implements Callable<Integer> {
     @Mixin
     private HttpFallback http;
 
-    /** Reads the time of {@code --wait}, which has no upper limit, because loading a large state has none. */
+    /** Parses the time of {@code --wait}. It has no upper limit, because loading a large state can take any time. */
     public static final class WaitTime implements ITypeConverter<Duration> {
         @Override
         public Duration convert(String text) {

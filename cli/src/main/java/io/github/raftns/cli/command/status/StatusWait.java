@@ -45,7 +45,7 @@ public final class StatusWait {
     private final Duration limit;
     private final long deadlineNanos;
 
-    /** The lowest applied index that a leader has reported. A node of a busy cluster may never show the newest. */
+    /** The lowest applied index that a leader has reported. In a busy cluster, followers may never reach its latest. */
     private long indexToReach = Long.MAX_VALUE;
 
     private String lookupProblem = "";
@@ -146,7 +146,7 @@ public final class StatusWait {
         return Survey.takeWithGroups(nodes, ns.addresses());
     }
 
-    /** A DNS name or a page may list no node until the first one has started. */
+    /** Waits until the DNS name or URL lists a node. It may list none until the first node has started. */
     void awaitAddresses() throws CliFailure {
         while (true) {
             try {

@@ -21,7 +21,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
 
-/** Prints what {@code ns topics check} finds. It works out one master at a time, since there may be a million rows. */
+/** Prints what {@code ns topics check} finds. It checks one master at a time, since there may be a million rows. */
 final class CheckPrinter {
     private static final int COMMANDS_SHOWN = 10;
 
@@ -145,7 +145,7 @@ final class CheckPrinter {
         }
     }
 
-    /** Returns what the master lacks, and notes that for the commands. */
+    /** Returns the topics that the master lacks, and records them for the suggested commands. */
     private List<Missing> check(RouteGroup master) {
         List<Missing> missing = placement.missingAt(master, selection::contains);
         Map<BrokerName, List<TopicName>> bySource = new LinkedHashMap<>();
@@ -159,7 +159,7 @@ final class CheckPrinter {
         return missing;
     }
 
-    /** The commands keep to the selection. */
+    /** Returns the suggested {@code spread} commands, which respect {@code --topic} and {@code --exclude}. */
     private List<String> commands() {
         return targets.entrySet().stream()
                 .map(copy -> TopicSpread.command(

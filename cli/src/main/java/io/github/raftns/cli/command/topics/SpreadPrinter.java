@@ -56,7 +56,7 @@ record SpreadPrinter(NsContext ns, SpreadRequest request, List<SpreadPlan> plans
         }
     }
 
-    /** A warning that several plans have is printed at its last place, so the usual ones stay at the end. */
+    /** Prints a warning that several plans share only at its last position, so that the generic ones stay last. */
     void printWarnings() {
         Set<String> warnings = new LinkedHashSet<>();
         plans.stream().flatMap(plan -> warningsOf(plan).stream()).forEach(warning -> {
@@ -128,7 +128,7 @@ record SpreadPrinter(NsContext ns, SpreadRequest request, List<SpreadPlan> plans
     }
 
     /**
-     * Prints what was done, and then all that is left.
+     * Prints what was done, and then what remains to be done.
      *
      * @param results empty if nothing was carried out
      * @return whether nothing is left

@@ -101,7 +101,7 @@ public final class TopicsCommand implements Callable<Integer> {
         return ns;
     }
 
-    /** Returns the leader, the other members, and the given addresses, which may be those of stock NameServers. */
+    /** Returns a reader that tries the leader, the other members, and then the given addresses, which may be stock. */
     NameServers nameServers(Nodes nodes) throws CliFailure {
         if (cluster.name().isPresent()) {
             throw new ParameterException(

@@ -19,13 +19,13 @@ import java.util.stream.LongStream;
  * Finds the state digests of all reachable nodes at one log index. Nodes apply at their own pace and keep only the
  * latest digests, so the search starts at the lowest applied index and is repeated if the log moves on meanwhile.
  *
- * @param digests by node; nodes in the survey's order
+ * @param digests the digest of each node, in the survey's order
  */
 record CommonDigest(Survey survey, long index, Map<Survey.Present, String> digests) {
     private static final int ATTEMPTS = 10;
     private static final Duration BETWEEN_ATTEMPTS = Duration.ofMillis(200);
 
-    /** @throws CliFailure when no node can be asked, one refuses the caller, or no index is known to all that can */
+    /** @throws CliFailure if no node answers, one refuses the caller, or the nodes have no digest at a common index */
     static CommonDigest find(Nodes nodes, NsContext ns) throws CliFailure {
         String problem = "";
         for (int attempt = 0; attempt < ATTEMPTS; attempt++) {
@@ -38,8 +38,8 @@ record CommonDigest(Survey survey, long index, Map<Survey.Present, String> diges
             if (first.complete()) {
                 return first.digests();
             }
-            // the lowest applied entry may not be one that changes state; the newest known to the one furthest behind
-            // is
+            // The lowest applied index may have no digest, because not every entry changes the state. The next try uses
+            // the newest index for which the slowest node has a digest.
             Optional<Long> newest = first.newestOfAll();
             if (newest.isPresent() && newest.get() != first.index()) {
                 Replies second = ask(nodes, survey, newest.get());
@@ -59,7 +59,7 @@ record CommonDigest(Survey survey, long index, Map<Survey.Present, String> diges
         return survey.present().stream().mapToLong(node -> node.status().getAppliedIndex());
     }
 
-    /** All nodes are at one index, and their status already has the digest. */
+    /** Takes the digests from the nodes' statuses. All nodes must have the same applied index. */
     private static CommonDigest atApplied(Survey survey) {
         Map<Survey.Present, String> digests = new LinkedHashMap<>();
         survey.present().forEach(node -> digests.put(node, node.status().getDigest()));

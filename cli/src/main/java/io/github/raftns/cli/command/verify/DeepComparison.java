@@ -22,21 +22,21 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
- * Compares the state of all nodes at one mark in the log. Each node recomputes its digest from its stored rows and
- * from the view that serves lookups, and buckets that differ are compared row by row.
+ * Compares the state of all nodes at one comparison entry. Each node recomputes its digest from its stored rows and
+ * from the view that serves lookups. Buckets that differ are then compared row by row.
  *
- * @param recounts by node; nodes in the survey's order
- * @param rows the rows that are not the same everywhere, by key
+ * @param recounts the recomputed digests of each node, in the survey's order
+ * @param rows the rows that differ, sorted by key
  * @param problems nodes that could not be recounted, one line each
  */
 record DeepComparison(
         long index, Map<Survey.Present, RecountReply> recounts, List<DifferingRow> rows, List<String> problems) {
-    /** A node that lags gets ten seconds to reach the mark. */
+    /** A node that lags gets ten seconds to apply the comparison entry. */
     private static final int ATTEMPTS = 50;
 
     private static final Duration BETWEEN_ATTEMPTS = Duration.ofMillis(200);
 
-    /** One of the two things that are counted on each node. */
+    /** Identifies one copy of the state: the stored rows or the view of one node. */
     record Holder(Survey.Present node, Source source) {
         boolean voter() {
             return node.voter();
@@ -60,12 +60,12 @@ record DeepComparison(
     }
 
     /**
-     * A row that is not the same everywhere.
+     * Describes a row that differs between nodes, or between a node's stored rows and its view.
      *
      * @param held the row's digest by holder, empty where there is no such row
      */
     record DifferingRow(String key, Map<Holder, String> held) {
-        /** By node, rows before view. */
+        /** Returns the holders that differ from the majority, sorted by node, with the stored rows before the view. */
         List<Holder> odd() {
             return Majority.odd(held, Holder::voter).stream()
                     .sorted(Comparator.comparing(
@@ -92,7 +92,7 @@ record DeepComparison(
         return new DeepComparison(index, recounts, List.copyOf(rows), List.copyOf(problems));
     }
 
-    /** What differs, one line each; names node, index and key of every differing row. */
+    /** Returns one line for each difference. The line for a row names the node, the index and the key. */
     List<String> findings() {
         List<String> findings = new ArrayList<>();
         Map<Survey.Present, String> running = new LinkedHashMap<>();
@@ -142,7 +142,7 @@ record DeepComparison(
     private static Map<Survey.Present, RecountReply> recount(
             Nodes nodes, Survey survey, long index, List<String> problems) {
         Map<Survey.Present, RecountReply> done = new LinkedHashMap<>();
-        survey.present().forEach(node -> done.put(node, null)); // keeps the order
+        survey.present().forEach(node -> done.put(node, null)); // This fixes the map's order.
         List<Survey.Present> left = new ArrayList<>(survey.present());
         for (int attempt = 0; attempt < ATTEMPTS && !left.isEmpty(); attempt++) {
             if (attempt > 0) {
@@ -168,7 +168,7 @@ record DeepComparison(
         return done;
     }
 
-    /** Buckets that are not the same in the rows and the views of all nodes. */
+    /** Returns the buckets whose digest is not the same in the rows and the views of all nodes. */
     private static SortedSet<Integer> differingBuckets(Map<Survey.Present, RecountReply> recounts) {
         SortedMap<Integer, Set<String>> values = new TreeMap<>();
         int holders = 0;
@@ -213,8 +213,8 @@ record DeepComparison(
                         + ": " + (answer.given() ? "it keeps that state no longer" : answer.problem()));
             }
         }
-        // A changed row has another digest, and so, mostly, another bucket: the key's value is put together over all of
-        // them.
+        // A row's digest selects its bucket, so two versions of a row are usually in different buckets. The digests of
+        // a key are therefore collected across all buckets.
         for (Map.Entry<Holder, List<RowDigest>> holder : read.entrySet()) {
             for (RowDigest row : holder.getValue()) {
                 held.computeIfAbsent(row.getKey(), key -> new LinkedHashMap<>()).put(holder.getKey(), row.getDigest());

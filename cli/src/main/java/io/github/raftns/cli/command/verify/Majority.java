@@ -13,7 +13,7 @@ import java.util.function.Predicate;
 final class Majority {
     private Majority() {}
 
-    /** The value of more than half of the holders that vote. */
+    /** Returns the value that more than half of the voting holders have. */
     static <H, V> Optional<V> of(Map<H, V> held, Predicate<H> votes) {
         List<V> values = held.keySet().stream().filter(votes).map(held::get).toList();
         Map<V, Integer> counts = new HashMap<>();
@@ -26,7 +26,7 @@ final class Majority {
         return Optional.empty();
     }
 
-    /** The holders that differ from the majority, or all when there is none; empty when all hold the same. */
+    /** Returns the holders that differ from the majority, or all if there is no majority, or none if all agree. */
     static <H, V> List<H> odd(Map<H, V> held, Predicate<H> votes) {
         if (held.values().stream().distinct().count() <= 1) {
             return List.of();
