@@ -41,7 +41,7 @@ export const STATES = {
 /** The most urgent comes first. */
 const URGENCY = ["lost", "down", "fenced", "no-master", "starting", "suspect", "wiped", "drained", "absent", "live"];
 
-/** The lease of a broker that asks for none. */
+/** A broker gets this lease if it registers without a heartbeat timeout. */
 const DEFAULT_LEASE_MILLIS = 120_000;
 
 /**
@@ -198,7 +198,7 @@ function state({ states, broker, mask }) {
   ];
 }
 
-/** @param {Broker} broker whose reason is empty if the leader's release is older than 0.4.0 */
+/** @param {Broker} broker its fenceReason is empty if the leader's release is older than 0.4.0 */
 function fence({ fencedSinceMillis, fenceCause, fenceReason }) {
   const cause = fenceCause === "address-silent" ? t("it is silent") : t("it seems to be gone");
   const since = phrase("Fenced {0}: ", ago(fencedSinceMillis));

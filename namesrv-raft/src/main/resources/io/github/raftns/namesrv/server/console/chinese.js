@@ -337,7 +337,7 @@ export const LABELS = {
   "group-adopted": "已接管",
 };
 
-/** @type {Record<string, string | undefined>} What a code means. That must hold for every sentence that comes with it. */
+/** @type {Record<string, string | undefined>} Explains each code. The text must fit every sentence sent with it. */
 export const MEANINGS = {
   // brokers
   fenced: "该 Broker 因失去联系而被隔离。请检查它是否卡死、已停止或网络不通。",

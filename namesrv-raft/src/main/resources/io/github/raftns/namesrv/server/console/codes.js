@@ -28,7 +28,7 @@ const TONES = [
   ["bad", ["broker-expired", "broker-fenced", "group-held"]],
 ];
 
-/** @type {Record<string, string | undefined>} The codes that are no plain English without their hyphens. */
+/** @type {Record<string, string | undefined>} Labels the codes that are unclear with spaces for their hyphens. */
 const ENGLISH_LABELS = {
   "in-sync-changed": "SyncStateSet changed",
   "kv-put": "item set",
@@ -44,7 +44,7 @@ export function toneOf(code) {
   return TONES.find(([, codes]) => codes.includes(code))?.[0] ?? "plain";
 }
 
-/** @param {string} code which stays English if it comes from a later release */
+/** @param {string} code a code from a later release has no translation, and is shown in English */
 export function label(code) {
   return verbatim((isChinese() ? LABELS : ENGLISH_LABELS)[code] ?? code.replaceAll("-", " "));
 }
@@ -59,8 +59,8 @@ export function codeBadge(code) {
 }
 
 /**
- * Shows the sentences that the node has sent with a code. They have addresses, reasons and commands that no field has,
- * so in Chinese they stay, below what the code means.
+ * Shows the English sentences that the node has sent with a code. They contain addresses, reasons and commands that no
+ * other field has, so the Chinese page shows them too, below the translated meaning of the code.
  *
  * @param {string} code
  * @param {string} sentences

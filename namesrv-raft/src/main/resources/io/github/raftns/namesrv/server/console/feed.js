@@ -10,7 +10,7 @@ import { inEnglish, notice } from "./widgets.js";
 /** The node has answered with an error, which the message gives. */
 export class Refusal extends Error {}
 
-/** Longer than the node waits for a leader and then for itself. */
+/** This timeout is longer than the node takes to wait for the leader and then answer from its own state. */
 const TIMEOUT_MILLIS = 10_000;
 
 /**
@@ -53,7 +53,7 @@ export class Feed {
   }
 
   /**
-   * Asks again. If that fails, the last reply to the same URL stays, below a notice.
+   * Requests the URL. If that fails, the last reply to the same URL stays on the page, below a notice.
    *
    * @param {string} url
    * @param {(reply: Reply, ageMillis: number) => boolean} isCurrent tells that a reply to this URL needs no new request
@@ -88,7 +88,7 @@ export class Feed {
   }
 
   /**
-   * Stops asking, and shows this instead.
+   * Cancels the pending request, and shows the given content instead of a reply.
    *
    * @param {Content} content
    */

@@ -98,7 +98,7 @@ export function number(value) {
   return verbatim(value.toLocaleString("en-US", { maximumFractionDigits: value < 100 ? 1 : 0 }));
 }
 
-/** @param {(string | number | false | undefined)[]} items of which those that are absent are left out */
+/** @param {(string | number | false | undefined)[]} items any that are false or undefined are left out */
 export function listed(items) {
   return verbatim(items.filter((item) => item !== false && item !== undefined).join(chinese ? "、" : ", "));
 }

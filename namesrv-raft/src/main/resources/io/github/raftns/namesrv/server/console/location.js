@@ -11,7 +11,7 @@ export function current() {
 }
 
 /**
- * Returns a path with those choices as its query that are not empty.
+ * Returns the path with a query that holds the non-empty choices.
  *
  * @param {string} path
  * @param {Choices} choices

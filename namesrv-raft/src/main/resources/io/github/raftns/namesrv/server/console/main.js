@@ -39,7 +39,7 @@ const TYPING_PAUSE_MILLIS = 150;
 /** @type {NodeReply | undefined} */
 let node;
 let answeredMillis = 0;
-/** @type {unknown} Why the node does not answer, while it does not. */
+/** @type {unknown} The error of the last request for the node's state, or undefined if it succeeded. */
 let silence;
 
 const feeds = {
@@ -141,8 +141,8 @@ function isOfPresentState(reply) {
 }
 
 /**
- * Some replies read the history of events, which is too much for every refresh. They can also change without a log
- * entry, as when a registration is refused or an event gets old.
+ * Returns whether a reply that reads the event history can be reused, since that is too costly for every refresh. Such
+ * a reply also expires, as it can change without a log entry: a registration is refused, or an event gets old.
  *
  * @param {{index: number}} reply
  * @param {number} ageMillis
@@ -162,7 +162,7 @@ function loadView() {
   VIEWS[currentView()]({ limit: String(ROWS_AT_FIRST), ...current().choices });
 }
 
-/** Offers the RocketMQ clusters if there is a choice. A topic without a route may have no broker, and so no cluster. */
+/** Shows the cluster filter if there is a choice. It is hidden for unrouted topics, which may have no cluster. */
 function showClusters() {
   const { cluster = "", unrouted } = current().choices;
   const names = [...new Set([...(node?.clusters ?? []), cluster])].filter((each) => each !== "");
@@ -177,7 +177,7 @@ function showClusters() {
   }
 }
 
-/** Follows the URL. The link to a view keeps what was last chosen there. */
+/** Shows the view that the URL names. The sidebar's link to a view keeps the choices last made there. */
 function showView() {
   const shown = currentView();
   for (const view of Object.keys(VIEWS)) {

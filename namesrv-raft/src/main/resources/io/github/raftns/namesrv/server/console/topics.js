@@ -158,7 +158,7 @@ function abilities(writable, readable) {
 }
 
 /**
- * The node sends the summary of a route without a code.
+ * Derives a code for the summary of a route, because the node sends none.
  *
  * @param {boolean} writable
  * @param {boolean} readable

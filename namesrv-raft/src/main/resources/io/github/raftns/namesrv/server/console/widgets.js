@@ -16,7 +16,7 @@ const ROWS_MAX = 1000;
 /** A longer name may be cut off in a table, so it also gets a tooltip. */
 const SHORT_NAME_LENGTH = 24;
 
-/** Finds where a word begins in a name such as RMQ_SYS_TRACE_TOPIC or OrderEvents. Browsers know only hyphens. */
+/** Finds word starts in a name like RMQ_SYS_TRACE_TOPIC or OrderEvents. Browsers would wrap it only at hyphens. */
 const WORD_START = /(?<=.[_%|:])(?=[A-Za-z0-9])|(?<=[a-z][.]?)(?=[A-Z])|(?<=[.])(?=[a-z])/;
 
 /** How far the node's clock is ahead of the browser's. */
@@ -54,7 +54,7 @@ export function ago(millis) {
 }
 
 /**
- * Shows a name that somebody else chose, with its spaces, and apart from the writing direction around it.
+ * Shows a user-chosen name with its spaces preserved, isolated from the writing direction of the text around it.
  *
  * @param {string} text
  * @param {string} [href] makes it a link
@@ -71,7 +71,7 @@ export function brokerLink(broker) {
 }
 
 /**
- * Shows words of the node, which speaks only English.
+ * Shows a text from the node, which is always in English.
  *
  * @param {string} text
  */
