@@ -16,11 +16,15 @@ jobs:
     strategy:
       fail-fast: false
       matrix:
-        group: [applications, compat, containers, faults, scale, simulation, slow]
+        group: [applications, containers, faults, scale, simulation, slow]
         form: [short]
-        # These add every RocketMQ version and kind of broker, and repeat the faults.
         include:
-          - { group: compat, form: long, options: -Draftns.full=true -Draftns.sidebyside.seeds=200 }
+          # compat is the longest group, so two machines share it.
+          - { group: compat, form: short, half: 1, options: --half=1 }
+          - { group: compat, form: short, half: 2, options: --half=2 }
+          # These add every RocketMQ version and kind of broker, and repeat the faults.
+          - { group: compat, form: long, half: 1, options: --half=1 -Draftns.full=true -Draftns.sidebyside.seeds=200 }
+          - { group: compat, form: long, half: 2, options: --half=2 -Draftns.full=true -Draftns.sidebyside.seeds=200 }
           - { group: containers, form: long, options: -Draftns.full=true -Dit.test=KubernetesPageE2E }
           - { group: faults, form: long, options: -Draftns.full=true }
           - { group: scale, form: long, options: -Draftns.full=true }
@@ -56,7 +60,7 @@ jobs:
       - if: failure()
         uses: actions/upload-artifact@v6
         with:
-          name: reports-${{ matrix.group }}-${{ matrix.form }}
+          name: reports-${{ matrix.group }}${{ matrix.half }}-${{ matrix.form }}
           path: |
             target/test-groups
             */target/lab/**/*.log

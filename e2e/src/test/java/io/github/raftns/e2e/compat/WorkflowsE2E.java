@@ -31,10 +31,16 @@ final class WorkflowsE2E {
     void everyTestGroupRunsAtNight() {
         List<String> groups = Stream.of(Group.class.getFields())
                 .map(field -> field.getName().toLowerCase(Locale.ROOT))
+                .filter(group -> !group.equals(Group.COMPAT))
                 .sorted()
                 .toList();
 
-        assertThat(WORKFLOWS.resolve("e2e.yml")).content().contains("group: " + groups);
+        assertThat(WORKFLOWS.resolve("e2e.yml"))
+                .content()
+                .contains(
+                        "group: " + groups,
+                        "group: compat, form: short, half: 1, options: --half=1 }",
+                        "group: compat, form: short, half: 2, options: --half=2 }");
     }
 
     @Test
