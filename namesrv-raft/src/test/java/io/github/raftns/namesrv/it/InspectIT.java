@@ -57,6 +57,18 @@ class InspectIT {
     }
 
     @Test
+    void aFormerOuterAddressIsInTheSnapshotAndItsMoveInTheLog() throws IOException {
+        unpack("release-0.6.0");
+
+        assertThat(inspect(0)).containsPattern("condition +intact");
+        assertThat(inspect(0, "--rows", "--store", "snapshot")).contains("/broker-g@127.9.0.9:9896 value=");
+        assertThat(inspect(0, "--log", "--last", "1")).contains("replaceKv");
+        assertThat(inspect(0, "--rows", "--store", "snapshot", "--apply-log"))
+                .contains("/broker-g@127.9.0.8:9896 value=")
+                .doesNotContain("/broker-g@127.9.0.9:9896 value=");
+    }
+
+    @Test
     void aTombstoneIsInTheSnapshotAndItsPurgeInTheLog() throws IOException {
         unpack("release-0.4.0");
 

@@ -47,6 +47,16 @@ final class RecordedState {
         assertThat(route(cluster, node, "Lite")).contains(queues("broker-e", 6), queues("broker-f", 4));
     }
 
+    /** Checks the topics and the outer address of the master that the data of 0.6.0 adds. */
+    static void assertNewMarksAndMovedAddress(Operator operator) {
+        assertThat(operator.run("route", "MarkedLite")).contains("is ordered (LITE)");
+        assertThat(operator.run("route", "Compacted")).contains("is ordered (COMPACTION)");
+        assertThat(operator.run("address", "list"))
+                .containsPattern("broker-g +0 +127.9.0.8:9896 +127.9.2.1:30911")
+                .doesNotContain("127.9.0.9");
+        assertThat(operator.run("config", "get", "raft.outerWithoutVipChannel")).contains("true");
+    }
+
     private static String queues(String broker, int permission) {
         return "\"brokerName\":\"" + broker + "\",\"perm\":" + permission;
     }

@@ -23,7 +23,8 @@ import org.junit.jupiter.params.provider.CsvSource;
     "0.2.0, f2000000-0000-4000-8000-000000000003, 1",
     "0.3.0, f3000000-0000-4000-8000-000000000003, 2",
     "0.4.0, f4000000-0000-4000-8000-000000000003, 3",
-    "0.5.0, f4000000-0000-4000-8000-000000000003, 4"
+    "0.5.0, f4000000-0000-4000-8000-000000000003, 4",
+    "0.6.0, f4000000-0000-4000-8000-000000000003, 5"
 })
 class ReleasedDataIT {
     /** The nodes pose as a release that could choose a higher level than that of the data. */
@@ -100,6 +101,9 @@ class ReleasedDataIT {
         Operator operator = new Operator(cluster);
         assertThat(operator.run("events")).contains("broker-a", "broker-b", "broker-c");
         assertThat(operator.members().getFeatureLevel()).isEqualTo(featureLevel);
+        if (featureLevel >= Membership.FIFTH_FEATURE_LEVEL) {
+            RecordedState.assertNewMarksAndMovedAddress(operator);
+        }
 
         operator.run("upgrade", "finalize");
         items.put(1, "finalized");

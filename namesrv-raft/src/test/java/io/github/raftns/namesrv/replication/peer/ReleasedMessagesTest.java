@@ -30,7 +30,7 @@ import org.junit.jupiter.params.provider.CsvSource;
  * envelopes.
  */
 @ParameterizedClass(name = "{0}")
-@CsvSource({"0.2.0, 1, 11", "0.3.0, 2, 15", "0.4.0, 3, 20", "0.5.0, 4, 22"})
+@CsvSource({"0.2.0, 1, 11", "0.3.0, 2, 15", "0.4.0, 3, 20", "0.5.0, 4, 22", "0.6.0, 5, 24"})
 class ReleasedMessagesTest {
     private final Properties released = new Properties();
     private final int featureLevel;
@@ -119,12 +119,18 @@ class ReleasedMessagesTest {
     }
 
     @Test
+    void anUncountedCloseAndTheLostBytesOfAFormerReleaseAreRead() throws CodecException, IOException {
+        assumeTrue(featureLevel >= 5);
+
+        assertThat(HeartbeatReportCodec.decodeReport(content("report-with-uncounted-close")))
+                .isEqualTo(SampleMessages.REPORT_WITH_UNCOUNTED_CLOSE);
+        assertThat(FailoverAnswer.parseFrom(content("failover-reply-with-lost-bytes")))
+                .isEqualTo(SampleMessages.REPLY_WITH_LOST_BYTES);
+    }
+
+    @Test
     void aCloseThatDoesNotCountIsNotInTheFieldThatFormerReleasesRead() throws IOException {
-        HeartbeatReport.Disconnected close = SampleMessages.REPORT.disconnects().get(0);
-        HeartbeatReport report = new HeartbeatReport(
-                SampleMessages.REPORT.from(),
-                List.of(),
-                List.of(new HeartbeatReport.Disconnected(close.broker(), close.epoch(), 30, 0, false)));
+        HeartbeatReport report = SampleMessages.REPORT_WITH_UNCOUNTED_CLOSE;
 
         byte[] bytes = HeartbeatReportCodec.encode(report);
 

@@ -200,6 +200,20 @@ final class SampleMessages {
             .addAddressesWithoutRole("127.0.0.1:10921")
             .build();
 
+    // The following messages have the fields that 0.6.0 added.
+
+    static final HeartbeatReport REPORT_WITH_UNCOUNTED_CLOSE = new HeartbeatReport(
+            NODE.id(), List.of(), List.of(new HeartbeatReport.Disconnected(BROKER, EPOCH, 30, 0, false)));
+    static final FailoverAnswer REPLY_WITH_LOST_BYTES = FailoverAnswer.newBuilder()
+            .setReply(FailoverReply.newBuilder()
+                    .addGroups(GROUP.toBuilder()
+                            .setReplicas(
+                                    0,
+                                    GROUP.getReplicas(0).toBuilder()
+                                            .setLogShrunk(true)
+                                            .setLostBytes(10))))
+            .build();
+
     private SampleMessages() {}
 
     public static void main(String[] args) throws CodecException {
@@ -254,6 +268,10 @@ final class SampleMessages {
         all.put("failover-senders-reply", new FailoverCallReply("", SENDERS_REPLY.toByteArray()));
         all.put("failover-reply-with-shrunk-log", new FailoverCallReply("", REPLY_WITH_SHRUNK_LOG.toByteArray()));
         all.put("failover-query-reply-with-history", new FailoverCallReply("", QUERY_REPLY_WITH_HISTORY.toByteArray()));
+        all.put(
+                "report-with-uncounted-close",
+                new HeartbeatReportRequest(HISTORY, HeartbeatReportCodec.encode(REPORT_WITH_UNCOUNTED_CLOSE)));
+        all.put("failover-reply-with-lost-bytes", new FailoverCallReply("", REPLY_WITH_LOST_BYTES.toByteArray()));
         return all;
     }
 

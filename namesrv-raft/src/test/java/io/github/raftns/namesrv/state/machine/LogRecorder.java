@@ -19,6 +19,7 @@ import io.github.raftns.namesrv.state.command.PurgeRows;
 import io.github.raftns.namesrv.state.command.PutKv;
 import io.github.raftns.namesrv.state.command.PutTopic;
 import io.github.raftns.namesrv.state.command.RegisterBroker;
+import io.github.raftns.namesrv.state.command.ReplaceKv;
 import io.github.raftns.namesrv.state.command.UnfenceBroker;
 import io.github.raftns.namesrv.state.command.UnregisterBroker;
 import io.github.raftns.namesrv.state.outcome.Outcome;
@@ -42,6 +43,7 @@ import io.github.raftns.rpc.model.KvKey;
 import io.github.raftns.rpc.model.KvNamespace;
 import io.github.raftns.rpc.model.KvValue;
 import io.github.raftns.rpc.model.LogIndex;
+import io.github.raftns.rpc.model.OrderMark;
 import io.github.raftns.rpc.model.OuterAddressMapping;
 import io.github.raftns.rpc.model.ReportedTopic;
 import io.github.raftns.rpc.model.Term;
@@ -227,7 +229,9 @@ final class LogRecorder {
         ReportedTopic[] topics = {
             SmallWorld.topic("unmarked", 4),
             SmallWorld.topic("item", 4),
-            new ReportedTopic(SmallWorld.topic("fifo", 4).config(), null, true)
+            new ReportedTopic(SmallWorld.topic("fifo", 4).config(), null, OrderMark.FIFO),
+            new ReportedTopic(SmallWorld.topic("lite", 4).config(), null, OrderMark.LITE),
+            new ReportedTopic(SmallWorld.topic("compacted", 4).config(), null, OrderMark.COMPACTION)
         };
         append(SmallWorld.whole(SmallWorld.registration(healthy, SmallWorld.version(1), topics)));
         append(SmallWorld.whole(SmallWorld.registration(silent, SmallWorld.version(1), topics)));
@@ -243,13 +247,19 @@ final class LogRecorder {
         for (ClusterSetting setting : List.of(
                 ClusterSetting.STOCK_QUEUE_ORDER,
                 ClusterSetting.ORDER_MESSAGE_ENABLE,
-                ClusterSetting.SUPPORT_ACTING_MASTER)) {
+                ClusterSetting.SUPPORT_ACTING_MASTER,
+                ClusterSetting.OUTER_WITHOUT_VIP_CHANNEL)) {
             append(new ChangeSettings(new TreeMap<>(Map.of(setting, true)), false));
         }
         append(new ChangePermission(healthy.name(), false, 9));
         append(new ChangePermission(healthy.name(), true, 9));
         append(new FenceBroker(silent.key(), epoch, node.term(), FenceCause.SEEMS_GONE, 10, null));
         append(new UnfenceBroker(silent.key(), epoch, node.term()));
+        // The first move expects another former value, and is refused.
+        PutKv moved = new PutKv(new KvKey(OuterAddressMapping.NAMESPACE, "broker-b@h2:1"), new KvValue("outer:30911"));
+        for (String expected : List.of("outer:30912", "outer:30911")) {
+            append(new ReplaceKv(moved, new TreeMap<>(Map.of("broker-b@h1:1", new KvValue(expected)))));
+        }
     }
 
     private void startLog() {
